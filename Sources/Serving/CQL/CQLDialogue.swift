@@ -48,8 +48,9 @@ final class CQLDialogue: Dialogue {
     defer { pending.removeFirst(start) }
     while connection.hasRoom() {
       do throws(CQLFault) {
-        let rest = pending.span.extracting(start..<pending.count)
-        guard let (envelope, sizeBytes) = try CQLEnvelope.read(rest) else { return true }
+        guard let (envelope, sizeBytes) = try Self.envelope(in: pending, from: start) else {
+          return true
+        }
         start += sizeBytes
         try take(envelope)
       } catch {
@@ -58,6 +59,13 @@ final class CQLDialogue: Dialogue {
       }
     }
     return false
+  }
+
+  /// The bytes are a parameter, as a span of a class's property does not compile in release builds.
+  private static func envelope(
+    in bytes: [UInt8], from start: Int
+  ) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
+    try CQLEnvelope.read(bytes.span.extracting(start..<bytes.count))
   }
 
   private func refuse(_ fault: CQLFault) {
