@@ -24,15 +24,19 @@ let linking: [LinkerSetting] = [
     .when(platforms: [.linux], configuration: .release))
 ]
 
-/// Whether libedit, what it uses, Snowball's stemmers, Lua and the C library are there as archives:
-/// on Debian they come with libedit-dev, libstemmer-dev and liblua5.1-0-dev.
+/// Whether libedit, what it uses, Snowball's stemmers, Lua, OpenSSL and the C library are there as
+/// archives: on Debian they come with the packages that Scripts/needs installs.
 var hasArchives: Bool {
   areLibraries(
-    ["edit", "tinfo", "bsd", "md", "stemmer", "c"] + (hasLua ? ["lua5.1"] : []), ending: "a")
+    ["edit", "tinfo", "bsd", "md", "stemmer", "c"] + (hasLua ? ["lua5.1"] : [])
+      + (hasOpenSSL ? ["ssl", "crypto"] : []), ending: "a")
 }
 
 /// Without Lua 5.1 all works but the scripts of the kv family.
 var hasLua: Bool { areLibraries(["lua5.1"], ending: "so") }
+
+/// Without OpenSSL all works but TLS, and logging in to servers that ask by SCRAM or MD5.
+var hasOpenSSL: Bool { areLibraries(["ssl", "crypto"], ending: "so") }
 
 func areLibraries(_ names: [String], ending: String) -> Bool {
   #if os(Linux)
@@ -75,7 +79,6 @@ let package = Package(
     .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
     .library(name: "Cluster", targets: ["Cluster"]),
   ],
-  dependencies: [.package(url: "https://github.com/apple/swift-nio.git", from: "2.101.0")],
   targets: [
     .systemLibrary(
       name: "CEdit", pkgConfig: "libedit",
@@ -110,13 +113,13 @@ let package = Package(
     module(
       "Shell",
       uses: ["Cluster", "Core", "Hosting", "Importing", "Patterns", "Rendering", "Samples"]),
-    module("Serving", uses: ["Core", "Hosting", "Shell"]),
     .target(
-      name: "Sockets",
-      dependencies: [
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-      ], swiftSettings: rules),
+      name: "CSecrecy", cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
+      linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
+    module("Secrecy", uses: ["Core", "CSecrecy"]),
+    module("Serving", uses: ["Core", "Hosting", "Secrecy", "Shell"]),
+    .target(name: "CSockets"),
+    module("Sockets", uses: ["Core", "CSockets", "Secrecy"]),
     module("Lessons", uses: ["Core", "Hosting", "Rendering", "Shell"]),
     module("Histories", uses: ["Core"]),
     module("Cluster", uses: ["Core", "Histories", "SQLSyntax"]),
@@ -130,7 +133,8 @@ let package = Package(
       dependencies: [
         "Core", "Storage", "KeyValueEngine", "WideColumnEngine", "SQLEngine", "DocumentEngine",
         "StreamEngine", "QueueEngine", "GraphEngine", "SearchEngine", "Cluster", "Histories",
-        "Hosting", "Lessons", "Patterns", "Rendering", "Serving", "Shell", "Sockets", "Terminal",
+        "Hosting", "Lessons", "Patterns", "Rendering", "Secrecy", "Serving", "Shell", "Sockets",
+        "Terminal",
         "CAllocator",
       ],
       swiftSettings: rules, linkerSettings: linking),
@@ -168,7 +172,8 @@ let package = Package(
       of: "Serving",
       uses: [
         "Core", "DocumentEngine", "GraphEngine", "Hosting", "KeyValueEngine", "QueueEngine",
-        "SQLEngine", "SearchEngine", "Shell", "StreamEngine", "WideColumnEngine",
+        "Rendering", "SQLEngine", "SearchEngine", "Secrecy", "Shell", "StreamEngine",
+        "WideColumnEngine",
       ]),
     tests(
       of: "Lessons",

@@ -14,9 +14,12 @@ public final class Cancellations: Sendable {
   }
 
   private let secret: UInt64
+  private let offersTLS: Bool
   private let state = Mutex(State())
 
-  init(secret: UInt64) { self.secret = secret }
+  init(secret: UInt64, offersTLS: Bool = false) {
+    (self.secret, self.offersTLS) = (secret, offersTLS)
+  }
 
   /// - Returns: the key by which the statement can be stopped.
   func add(_ holder: InterruptFlag.Holder, process: Int32, client: Int) -> [UInt8] {
@@ -37,8 +40,8 @@ public final class Cancellations: Sendable {
   }
 
   /// Looks at the first bytes of a connection, and does what they ask for if no engine is needed.
-  /// Programs ask for encryption before they ask for an end: they must hear at once that there is
-  /// none.
+  /// Programs ask for encryption before they ask for an end: they must hear at once whether there
+  /// is some.
   /// - Returns: an answer, behind which the connection goes on; empty if that was all, and nil if
   ///   the bytes are for somebody else.
   public func glance(at bytes: [UInt8]) -> [UInt8]? {
@@ -46,6 +49,7 @@ public final class Cancellations: Sendable {
       bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)
     else { return nil }
     if bytes.count == 8 {
+      if code == StartupRequest.sslCode, offersTLS { return [UInt8(ascii: "S")] }
       return StartupRequest.isForEncryption(code) ? [UInt8(ascii: "N")] : nil
     }
     guard code == StartupRequest.cancelCode else { return nil }

@@ -19,6 +19,12 @@ public final class Connection {
   /// What connections of one protocol tell each other.
   let notes: SharedNotes
   let cancellations: Cancellations
+  /// Of its socket.
+  var id = 0
+  /// Tells the reception that it has something to do or to send.
+  var stir: (Connection) -> Void = { _ in }
+  /// The reception knows that already.
+  var isStirred = false
   private var dialogue: (any Dialogue)?
   private var input: [UInt8] = []
   private var start = 0
@@ -46,9 +52,18 @@ public final class Connection {
     (self.serverAddress, self.notes) = (serverAddress, notes)
     protocolName = service.protocolName
     dialogue = service.makeDialogue(self)
-    client.goOn = { [unowned self] in isReady = true }
-    client.takePush = { [unowned self] push, session in dialogue?.take(push, for: session) }
+    client.goOn = { [unowned self] in
+      isReady = true
+      stir(self)
+    }
+    client.takePush = { [unowned self] push, session in
+      dialogue?.take(push, for: session)
+      stir(self)
+    }
   }
+
+  /// The client is to get bytes, or the end.
+  var hasOutput: Bool { !output.isEmpty || isEnding }
 
   /// Whether the client keeps up with what it is sent. Who is told that it does not gets another
   /// chance when it has.
@@ -67,11 +82,13 @@ public final class Connection {
 
   /// Takes bytes that came, and does what is whole of them.
   func receive(_ bytes: [UInt8]) {
-    if start > 0 {
+    if start == input.count {
+      input = bytes
+    } else {
       input.removeFirst(start)
-      start = 0
+      input += bytes
     }
-    input.append(contentsOf: bytes)
+    start = 0
     proceed()
   }
 
@@ -103,9 +120,14 @@ public final class Connection {
 
   private var now: UInt64 { client.workbench.clock.stopwatch.monotonicNanoseconds }
 
-  /// How long the client's output is still held back; nil if it is not.
-  var millisecondsToRelease: Int? {
-    heldUntilNanoseconds.map { $0 <= now ? 0 : Int(($0 - now + 999_999) / 1_000_000) }
+  /// How long its output is still held back, or its dialogue has nothing to look at; nil for ever.
+  var millisecondsToDeadline: Int? {
+    if let end = heldUntilNanoseconds {
+      let now = now
+      return end <= now ? 0 : Int((end - now + 999_999) / 1_000_000)
+    }
+    guard let wake = client.wakeMilliseconds, !client.workbench.clock.isVirtual else { return nil }
+    return max(0, Int(wake - client.nowMilliseconds))
   }
 
   /// Whether `\fault` holds back what the client is to get.

@@ -9,20 +9,23 @@ public final class Reception {
   public let workbench: Workbench
   public let cancellations: Cancellations
   private var connections: [Int: Connection] = [:]
-  /// The ids of all, in the order in which they came.
-  private var ids: [Int] = []
   private var clientCount = 0
   private var notes: [String: SharedNotes] = [:]
-  /// Those that may have something to send, in the order in which they came to it.
-  private var touched: [Int] = []
+  /// Those that may have something to do or to send, in the order in which they came to it. The
+  /// others are not looked at, however many they are.
+  private var stirred: [Connection] = []
+  /// Hears what stops the statements of a connection, which any thread may use.
+  public var noteInterrupt: (_ id: Int, InterruptFlag.Holder) -> Void = { _, _ in }
 
   /// A client can go on that has been waiting for the network.
   public private(set) var isBusy = false
 
-  /// - Parameter secret: what the keys are made of by which clients may stop their statements.
-  public init(_ workbench: Workbench, secret: UInt64 = 0) {
+  /// - Parameters:
+  ///   - secret: what the keys are made of by which clients may stop their statements.
+  ///   - offersTLS: clients that ask are told that they may begin a handshake.
+  public init(_ workbench: Workbench, secret: UInt64 = 0, offersTLS: Bool = false) {
     self.workbench = workbench
-    cancellations = Cancellations(secret: secret)
+    cancellations = Cancellations(secret: secret, offersTLS: offersTLS)
   }
 
   /// A client has come.
@@ -38,37 +41,52 @@ public final class Reception {
     self.notes[service.protocolName] = notes
     let connection = Connection(
       client, service, cancellations, serverAddress: serverAddress, notes: notes)
+    connection.id = id
+    connection.stir = { [unowned self] in stir($0) }
+    client.noteInterrupt = { [unowned self] in noteInterrupt(id, $0) }
     connections[id] = connection
-    ids.append(id)
     if client.isLost { connection.end() }
-    touched.append(id)
+    stir(connection)
   }
 
-  /// Stops what a client runs. Any thread may; nil before it has asked for anything.
-  public func interrupt(of id: Int) -> InterruptFlag.Holder? { connections[id]?.client.interrupt }
+  private func stir(_ connection: Connection) {
+    guard !connection.isStirred else { return }
+    connection.isStirred = true
+    stirred.append(connection)
+  }
 
   public func receive(_ bytes: [UInt8], from id: Int) {
     guard let connection = connections[id] else { return }
+    stir(connection)
     connection.receive(bytes)
-    touched.append(id)
   }
 
   /// Tells how much of what a client was sent lies in the system still.
   public func note(unsentSizeBytes: Int, of id: Int) {
-    if connections[id]?.note(unsentSizeBytes: unsentSizeBytes) == true { isBusy = true }
+    guard let connection = connections[id], connection.note(unsentSizeBytes: unsentSizeBytes) else {
+      return
+    }
+    stir(connection)
+    isBusy = true
   }
 
   /// A client has gone: its transactions are rolled back.
   public func close(_ id: Int) {
     guard let connection = connections.removeValue(forKey: id) else { return }
-    ids.removeAll { $0 == id }
+    if connection.isStirred { stirred.removeAll { $0 === connection } }
+    // Nothing that happens while it leaves puts it there again.
+    connection.isStirred = true
     connection.leave()
   }
 
   /// How long nothing has to be done unless something comes in; nil for ever.
   public var millisecondsToDeadline: Int? {
-    let waking = connections.values.compactMap(\.millisecondsToRelease).min()
-    return [workbench.millisecondsToDeadline, waking].compactMap { $0 }.min()
+    var earliest = workbench.millisecondsToDeadline
+    for connection in stirred {
+      guard let milliseconds = connection.millisecondsToDeadline else { continue }
+      earliest = min(earliest ?? milliseconds, milliseconds)
+    }
+    return earliest
   }
 
   /// What a connection is to get.
@@ -84,51 +102,54 @@ public final class Reception {
     isBusy = false
     try? workbench.advanceDue()
     for number in cancellations.takeMissed() {
-      connections.values.first { $0.client.number == number }?.interrupt()
+      guard let asker = connections.values.first(where: { $0.client.number == number }) else {
+        continue
+      }
+      stir(asker)
+      asker.interrupt()
     }
     tellAll()
-    guard !touched.isEmpty else { return [] }
+    guard !stirred.isEmpty else { return [] }
     // A disk that refuses is told of by the next change.
     try? workbench.settle()
     var deliveries: [Delivery] = []
-    var held: [Int] = []
-    for id in touched {
-      guard let connection = connections[id], !connection.output.isEmpty || connection.isEnding
-      else { continue }
-      if connection.isHeld() {
-        if !held.contains(id) { held.append(id) }
-        continue
-      }
+    deliveries.reserveCapacity(stirred.count)
+    for connection in stirred where connection.hasOutput && !connection.isHeld() {
       deliveries.append(
-        Delivery(id: id, bytes: connection.output, isLast: connection.isEnding))
+        Delivery(id: connection.id, bytes: connection.output, isLast: connection.isEnding))
       connection.output = []
-      if connection.isEnding { close(id) }
     }
-    touched = held
+    for connection in stirred {
+      connection.isStirred = connection.hasOutput || connection.client.wakeMilliseconds != nil
+    }
+    stirred.removeAll { !$0.isStirred }
+    for delivery in deliveries where delivery.isLast {
+      close(delivery.id)
+      // Others may have waited for what it held.
+      isBusy = true
+    }
     return deliveries
   }
 
   /// Hands on what happened, and goes on where a wait is over, until nothing more comes of it.
   private func tellAll() {
-    workbench.tellClients()
     var isGoingOn = true
     while isGoingOn {
+      workbench.tellClients()
       isGoingOn = false
-      for id in ids {
-        guard let connection = connections[id] else { continue }
+      for connection in stirred {
         connection.lookAgain()
-        if connection.isReady {
-          connection.proceed()
-          isGoingOn = true
-        }
-        if !connection.output.isEmpty || connection.isEnding { touched.append(id) }
+        guard connection.isReady else { continue }
+        connection.proceed()
+        isGoingOn = true
       }
-      if isGoingOn { workbench.tellClients() }
     }
   }
 
   /// All connections end, in order.
   public func closeAll() {
-    for id in ids { close(id) }
+    for connection in connections.values.sorted(by: { $0.client.number < $1.client.number }) {
+      close(connection.id)
+    }
   }
 }

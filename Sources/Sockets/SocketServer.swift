@@ -1,72 +1,142 @@
-import NIOCore
-import NIOPosix
+import CSockets
+import Core
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+import Secrecy
 import Synchronization
 
-/// Listens on ports, with one thread that reads and writes and does nothing else.
+/// Listens on ports. The thread that owns the engines reads and writes for itself; another one
+/// reads in its place while it runs a long statement, or waits at the prompt.
 ///
-/// What comes in is put into an inbox, which another thread empties when it is woken.
+///     owner:   look ─► events ─► engines ─► send ─► look ─► events ─► a long statement …
+///     deputy:  asleep ─────────────────────────────────────────────────── look ─► wake
+///
+/// So a request is handed from thread to thread only where that is needed: to hear that a client
+/// has gone, or asks for the end of its statement.
 public final class SocketServer: Sendable {
-  private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-  private let inbox: Inbox
-  private let nextID = Atomic<Int>(1)
+  /// The deputy takes over when the owner has not looked for so long.
+  private static let absenceMicroseconds: UInt32 = 20_000
+  private static let readyCountMax = 256
+
+  /// Is readable while something can be done.
+  public let descriptor = loupe_new_poller()
+  private let table: Mutex<SocketTable>
+  private let wake: @Sendable () -> Void
+  private let lookCount = Atomic<Int>(0)
+  private let isAwaited = Atomic<Bool>(false)
+  private let isClosed = Atomic<Bool>(false)
 
   /// - Parameters:
-  ///   - glance: looks at the first bytes of a connection while the other thread may be busy. What
-  ///     it gives is sent at once, and the bytes are done with; if that is nothing, the connection
-  ///     ends. Nil leaves them to the other thread.
-  ///   - wake: is called when there is something in the inbox. Both run on the server's thread.
+  ///   - tls: for clients that begin with its handshake; nil if there is no certificate.
+  ///   - glance: looks at the first bytes of a connection while the owner may be busy. What it gives
+  ///     is sent at once, and the bytes are done with; if that is nothing, the connection ends. Nil
+  ///     leaves them to the owner.
+  ///   - wake: is called by the deputy when there are events.
   public init(
-    glance: @escaping @Sendable ([UInt8]) -> [UInt8]?, wake: @escaping @Sendable () -> Void
-  ) { inbox = Inbox(glance: glance, wake: wake) }
-
-  /// Why a port can't be listened on.
-  public struct Refusal: Error {
-    /// The system's number for the reason.
-    public var code: Int32
-    public var reason: String
+    tls: TLSContext?, glance: @escaping @Sendable ([UInt8]) -> [UInt8]?,
+    wake: @escaping @Sendable () -> Void
+  ) {
+    table = Mutex(SocketTable(poller: descriptor, tls: tls, glance: glance))
+    self.wake = wake
+    startDeputy()
   }
 
   /// Listens on a port.
   /// - Parameter port: 0 for one that is free.
   /// - Returns: the port.
-  public func listen(on host: String, port: Int) throws(Refusal) -> Int {
-    let bootstrap = ServerBootstrap(group: group)
-      .serverChannelOption(.backlog, value: 1024)
-      .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-      .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-      .childChannelOption(
-        .writeBufferWaterMark, value: .init(low: 1 << 20, high: 8 << 20)
-      )
-      .childChannelInitializer { [self] channel in
-        channel.eventLoop.makeCompletedFuture {
-          let id = nextID.add(1, ordering: .relaxed).oldValue
-          let socket = Socket(id: id, channel: channel, inbox: inbox)
-          try channel.pipeline.syncOperations.addHandler(SocketHandler(socket, inbox))
-        }
-      }
-    do {
-      let channel = try bootstrap.bind(host: host, port: port).wait()
-      return channel.localAddress?.port ?? port
-    } catch let error as IOError {
-      throw Refusal(code: error.errnoCode, reason: error.description)
-    } catch {
-      throw Refusal(code: 0, reason: "\(error)")
-    }
+  public func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
+    try table.withLock { (table) throws(SocketRefusal) in try table.listen(on: host, port: port) }
+  }
+
+  /// The owner waits for ``descriptor``, and then reads what has come.
+  public func look(after wait: () -> Void) {
+    isAwaited.store(true, ordering: .relaxed)
+    lookCount.add(1, ordering: .relaxed)
+    if table.withLock({ $0.events.isEmpty }) { wait() }
+    attend(waitingMilliseconds: 0)
+    lookCount.add(1, ordering: .relaxed)
+    isAwaited.store(false, ordering: .relaxed)
   }
 
   /// What came since it was asked last, in order.
-  public func takeEvents() -> [SocketEvent] { inbox.take() }
+  public func takeEvents() -> [SocketEvent] { table.withLock { $0.takeEvents() } }
+
+  /// - Parameter isLast: the connection is closed behind the bytes.
+  /// - Returns: how much waits to be sent.
+  public func send(_ bytes: [UInt8], to id: Int, isLast: Bool) -> Int {
+    table.withLock { table in
+      guard let socket = table[id] else { return 0 }
+      socket.isEnding = isLast
+      return table.send(bytes, to: socket) ? socket.unsentSizeBytes : 0
+    }
+  }
+
+  /// Says what is stopped at once when a client is gone.
+  public func set(_ interrupt: InterruptFlag.Holder, for id: Int) {
+    table.withLock { $0[id]?.interrupt = interrupt }
+  }
+
+  /// Ends a connection at once.
+  public func end(_ id: Int) {
+    table.withLock { table in
+      if let socket = table[id] { table.end(socket) }
+    }
+  }
 
   /// Closes all ports and connections.
-  public func close() { try? group.syncShutdownGracefully() }
-}
+  public func close() {
+    isClosed.store(true, ordering: .relaxed)
+    table.withLock { $0.closeAll() }
+  }
 
-/// What happened on the network.
-public enum SocketEvent: Sendable {
-  /// - Parameter port: the one that was listened on.
-  case opened(Socket, port: Int)
-  case received([UInt8], Socket)
-  /// Most of what was sent has gone.
-  case drained(Socket)
-  case closed(Socket)
+  /// - Returns: whether there are events.
+  @discardableResult
+  private func attend(waitingMilliseconds: Int32) -> Bool {
+    withUnsafeTemporaryAllocation(of: Int32.self, capacity: Self.readyCountMax) { ready in
+      let count = loupe_poll(descriptor, ready.baseAddress, Int32(ready.count), waitingMilliseconds)
+      return table.withLock { table in
+        for index in 0..<max(0, Int(count)) { table.attend(to: ready[index]) }
+        return !table.events.isEmpty
+      }
+    }
+  }
+
+  // The deputy.
+
+  private func deputize() {
+    while !isClosed.load(ordering: .relaxed) {
+      let count = lookCount.load(ordering: .relaxed)
+      usleep(Self.absenceMicroseconds)
+      while lookCount.load(ordering: .relaxed) == count, !isAwaited.load(ordering: .relaxed),
+        !isClosed.load(ordering: .relaxed)
+      {
+        if attend(waitingMilliseconds: 1000) { wake() }
+      }
+    }
+  }
+
+  private func startDeputy() {
+    // Signals are for the owner, whose waits they are to end.
+    var (all, before) = (sigset_t(), sigset_t())
+    sigfillset(&all)
+    pthread_sigmask(SIG_SETMASK, &all, &before)
+    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
+    #if canImport(Glibc)
+      var thread = pthread_t()
+    #else
+      var thread: pthread_t?
+    #endif
+    pthread_create(
+      &thread, nil,
+      { pointer in
+        let address: UnsafeMutableRawPointer? = pointer
+        if let address {
+          Unmanaged<SocketServer>.fromOpaque(address).takeRetainedValue().deputize()
+        }
+        return nil
+      }, Unmanaged.passRetained(self).toOpaque())
+  }
 }

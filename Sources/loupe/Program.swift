@@ -8,6 +8,8 @@ import Lessons
   import Darwin
 #endif
 import Rendering
+import Secrecy
+import Serving
 import Shell
 
 /// A run of loupe, from the command line to the exit status.
@@ -83,15 +85,15 @@ struct Program {
     } catch {
       return refuse(error.message, hint: error.hint)
     }
-    if options.command == .pipe { servePipe(workbench) }
     var gateway: Gateway?
-    if options.command == .serve {
-      do throws(EngineError) { gateway = try openGateway(workbench, options) } catch {
-        errors.write("loupe: \(error.message)\n")
-        if let hint = error.hint { errors.write("HINT:  \(hint)\n") }
-        end(workbench, .cannotOpen)
-      }
+    do throws(EngineError) {
+      if let address = options.serverAddress { try workbench.connect(to: address) }
+      if options.command == .serve { gateway = try openGateway(workbench, options) }
+    } catch {
+      _ = refuse(error.message, hint: error.hint)
+      end(workbench, .cannotOpen)
     }
+    if options.command == .pipe { servePipe(workbench) }
     if let gateway, !isInteractive { serve(gateway, workbench, options) }
     let console = makeConsole(workbench, options)
     do throws(EngineError) {
@@ -130,7 +132,7 @@ struct Program {
       ? WorkbenchClock(virtual: VirtualClock()) : WorkbenchClock(SystemClock())
     // A journal over a real folder costs copies of it: worth it where somebody may type \undo.
     let keepsJournal = options.directory == nil || isInteractive
-    return Workbench(
+    let workbench = Workbench(
       families: families, disks: disks, folderPath: options.directory.map(Workspace.expanded),
       clock: clock,
       budget: StatementBudget(
@@ -139,6 +141,10 @@ struct Program {
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
         keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax()))
+    workbench.findServer = { (address) throws(EngineError) in
+      try RemoteSystem.family(at: address, among: families, over: SystemNetwork())
+    }
+    return workbench
   }
 
   /// Without `--seed` every run draws differently; under a virtual clock every run is the same.
@@ -244,7 +250,10 @@ struct Program {
         "loupe: whoever reaches \(address) can read and change everything: nobody is asked for a "
           + "password\n")
     }
-    let gateway = Gateway(workbench, host: address)
+    let tls = try options.certificatePath.map { (path) throws(EngineError) in
+      try TLSContext(certificatePath: path, keyPath: options.keyPath ?? path)
+    }
+    let gateway = Gateway(workbench, host: address, tls: tls)
     try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
     errors.flush()
     return gateway

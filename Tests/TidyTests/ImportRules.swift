@@ -17,8 +17,9 @@ enum ImportRules {
       "Terminal": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
       "Lessons": ["Core", "Hosting", "Rendering", "Shell"],
       // Another thread than the engines' may ask to stop a statement.
-      "Serving": ["Core", "Hosting", "Shell", "Synchronization"],
-      "Sockets": ["NIOCore", "NIOPosix", "Synchronization"],
+      "Serving": ["Core", "Hosting", "Secrecy", "Shell", "Synchronization"],
+      "Sockets": ["Core", "CSockets", "Secrecy", "Glibc", "Darwin", "Synchronization"],
+      "Secrecy": ["Core", "CSecrecy"],
       "TestKit": ["Core", "Hosting", "Rendering", "Foundation", "Testing"],
     ]
     for engine in engines { table[engine] = ["Core", "RegularExpressions", "Storage"] }
@@ -33,7 +34,7 @@ enum ImportRules {
     table["loupe"] =
       engines + [
         "Core", "Storage", "Cluster", "Histories", "Hosting", "Lessons", "Patterns", "Rendering",
-        "Serving", "Shell", "Sockets", "Terminal", "Glibc", "Darwin", "CAllocator",
+        "Secrecy", "Serving", "Shell", "Sockets", "Terminal", "Glibc", "Darwin", "CAllocator",
       ]
     return table
   }()

@@ -8,6 +8,8 @@ final class Connection {
   private var lastTransaction = 0
   /// What `setReadPref`, `setReadConcern` and `setWriteConcern` have said for all commands.
   var defaults: [(field: String, value: BSONValue)] = []
+  /// What a real server knows the session by; made with the first command that it gets.
+  var remoteID: [UInt8]?
 
   init(_ client: ClientSession) { self.client = client }
 

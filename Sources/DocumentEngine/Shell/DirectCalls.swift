@@ -107,10 +107,10 @@ final class DirectCalls {
   func run(_ statement: StatementReader) throws(EngineError) -> Outcome? {
     // Reading the log back makes the collections anew.
     try engine.heal()
-    // The profiler wants to see commands as documents.
-    guard statement.isSingleCall, !engine.profiler.isOn, let call = call(statement) else {
-      return nil
-    }
+    // The profiler and a real server want to see commands as documents.
+    guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
+      let call = call(statement)
+    else { return nil }
     let arguments = statement.literals
     for argument in arguments where argument.isArray { return nil }
     switch (call.method, arguments.count) {

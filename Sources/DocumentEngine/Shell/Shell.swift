@@ -33,6 +33,10 @@ final class Shell {
   /// How many sessions `startSession()` has made, and those that are open.
   var sessionCount = 0
   var sessions: [Connection] = []
+  /// Gets the commands in place of the engine, while the shell is connected to one.
+  weak var server: (any RemoteServer)?
+  /// The numbers of the errors that the real server has named; it knows more than ``ErrorCode``.
+  var relayedCodes: [String: Int] = [:]
 
   /// - Parameter stackShare: the part of the stack that scripts may use is one of so many.
   init(_ engine: DocumentEngine, _ client: ClientSession, stackShare: Int = 1) {
@@ -92,20 +96,28 @@ final class Shell {
   func run(_ command: BSONDocument, in database: String, _ connection: Connection? = nil)
     throws(ScriptFault) -> BSONDocument
   {
-    let connection = connection ?? self.connection
     do throws(EngineError) {
-      return try engine.run(
-        connection.completing(command), in: database, session: connection.client)
+      return try send(command, in: database, connection ?? self.connection)
     } catch {
       throw refusal(error)
     }
+  }
+
+  /// Hands a command to the engine, or to the real server.
+  func send(_ command: BSONDocument, in database: String, _ connection: Connection)
+    throws(EngineError) -> BSONDocument
+  {
+    let command = connection.completing(command)
+    if let server { return try relay(command, in: database, connection, to: server) }
+    return try engine.run(command, in: database, session: connection.client)
   }
 
   /// An error of the server as scripts catch it.
   func refusal(_ error: EngineError, named name: String = "MongoServerError") -> ScriptFault {
     let fault = realm.throwing(error, named: name)
     guard case .thrown = fault, case .object(let object) = realm.thrown else { return fault }
-    object.define("code", .number(Double(ErrorCode.number(of: error.code))))
+    let number = relayedCodes[error.code] ?? ErrorCode.number(of: error.code)
+    object.define("code", .number(Double(number)))
     object.define("codeName", .string(error.code))
     object.defineHidden("errmsg", .string(error.message))
     return fault

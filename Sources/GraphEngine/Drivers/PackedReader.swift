@@ -6,11 +6,17 @@ import Core
 struct PackedReader {
   private let bytes: [UInt8]
   private var place = 0
+  /// Takes the nodes, relationships and paths of a server's answer; nil where there may be none.
+  private let entities: RelayedEntities?
 
   /// Deeper than any value may be nested.
   private static let depthMax = 1000
 
-  init(_ bytes: [UInt8]) { self.bytes = bytes }
+  init(_ bytes: [UInt8], entities: RelayedEntities? = nil) {
+    (self.bytes, self.entities) = (bytes, entities)
+  }
+
+  mutating func value() throws(EngineError) -> GraphValue { try value(depth: 0) }
 
   /// Reads bytes that are one map.
   static func map(_ bytes: [UInt8]) throws(EngineError) -> GraphMap {
@@ -98,6 +104,11 @@ struct PackedReader {
 
   private mutating func structure(_ count: Int, _ depth: Int) throws(EngineError) -> GraphValue {
     let tag = Unicode.Scalar(try number(UInt8.self))
+    if let entities, RelayedEntities.tags.contains(tag) {
+      var fields: [GraphValue] = []
+      for _ in 0..<count { fields.append(try value(depth: depth + 1)) }
+      return try entities.value(tag, fields)
+    }
     var (numbers, coordinates): ([Int], [Double]) = ([], [])
     var name: [UInt8] = []
     for _ in 0..<count {

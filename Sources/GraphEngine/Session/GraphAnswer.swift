@@ -113,7 +113,7 @@ final class AnswerRows {
   }
 
   /// A column is one of numbers if all its values are.
-  private static func kind(of value: GraphValue, after kind: Column.Kind?) -> Column.Kind {
+  static func kind(of value: GraphValue, after kind: Column.Kind?) -> Column.Kind {
     let own: Column.Kind =
       switch value {
       case .integer, .float: .number

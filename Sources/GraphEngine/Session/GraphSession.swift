@@ -34,6 +34,16 @@ final class GraphSession: Session {
     (packedForm, isReadOnly) = (nil, false)
     var text = statement.withUnsafeBufferPointer { Array($0) }
     files = StatementFiles(takenFrom: &text)
+    defer {
+      if !database.isWaiting(self) { files = StatementFiles() }
+      // An error may have ended a transaction for which others wait.
+      database.resumeWaits()
+    }
+    return try run(text, given(parameters))
+  }
+
+  /// The session's parameters, and those of one statement.
+  func given(_ parameters: Parameters) -> GraphMap {
     var given = self.parameters
     switch parameters {
     case .none: break
@@ -42,12 +52,7 @@ final class GraphSession: Session {
     case .positional(let values):
       for (index, value) in values.enumerated() { given.set("\(index)", GraphValue(value)) }
     }
-    defer {
-      if !database.isWaiting(self) { files = StatementFiles() }
-      // An error may have ended a transaction for which others wait.
-      database.resumeWaits()
-    }
-    return try run(text, given)
+    return given
   }
 
   func checkFree() throws(EngineError) {

@@ -50,6 +50,11 @@ struct VirtualGraph {
     return id
   }
 
+  /// - Parameter id: what ``add(_:)`` has given.
+  mutating func replace(_ id: NodeID, with node: Node) {
+    nodes[Int(id.number - Self.firstNumber)] = node
+  }
+
   mutating func add(_ relationship: Relationship) throws(EngineError) -> RelationshipID {
     let id = RelationshipID(number: try number(behind: relationships.count))
     relationships.append(relationship)

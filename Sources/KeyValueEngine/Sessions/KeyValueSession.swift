@@ -146,7 +146,14 @@ final class KeyValueSession: Session, Prompting, Exchanging {
   // MARK: - Lines
 
   private func execute(line text: Word) throws(EngineError) -> Outcome {
-    guard let start = Self.statementStart(text) else { return .reply(.null) }
+    guard let words = try words(of: text) else { return .reply(.null) }
+    return try engine.execute(words, for: self)
+  }
+
+  /// The words of a statement, valid until the next one is split; nil if it has none.
+  @inline(__always)
+  func words(of text: Word) throws(EngineError) -> Words? {
+    guard let start = Self.statementStart(text) else { return nil }
     let line = start == 0 ? text : Word(rebasing: text[start...])
     let isProtocol = line[0] == UInt8(ascii: "*")
     guard let words = isProtocol ? splitter.splitProtocol(line) : splitter.split(line) else {
@@ -154,8 +161,7 @@ final class KeyValueSession: Session, Prompting, Exchanging {
         ? .reply("ERR Protocol error: expected an array of bulk strings", .syntax)
         : .unbalancedQuotes
     }
-    guard words.count > 0 else { return .reply(.null) }
-    return try engine.execute(words, for: self)
+    return words.count > 0 ? words : nil
   }
 
   /// A statement is a line, or a RESP array. Blank lines and lines that begin with `#` are skipped.

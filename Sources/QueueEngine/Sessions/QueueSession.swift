@@ -11,6 +11,8 @@ final class QueueSession: Session {
   /// Why the last command was refused.
   var lastRefusal: RefusalSnapshot?
   var replicaPlaces = ReplicaPlaces.single
+  /// Consumers at a real broker whose deliveries are shown without what is usual.
+  var briefConsumers: Set<String> = []
 
   init(name: String, engine: QueueEngine) {
     self.name = name
@@ -52,6 +54,12 @@ final class QueueSession: Session {
     guard case .none = parameters else {
       throw .usage("commands take no parameters; write the words out")
     }
+    let (words, attachment) = try Self.split(statement)
+    return try engine.execute(words, attachment: attachment, for: self)
+  }
+
+  /// The words of a command, and the file that stands behind it.
+  static func split(_ statement: Span<UInt8>) throws(EngineError) -> ([[UInt8]], [UInt8]) {
     var text = statement.withUnsafeBufferPointer { Array($0) }
     // Comments may stand before a command.
     while let start = text.firstIndex(where: { !ASCII.isSpace($0) }),
@@ -63,8 +71,7 @@ final class QueueSession: Session {
     let end = text.withUnsafeBufferPointer { Self.end(of: $0, from: start) }
     var line = Array(text[start..<end])
     if line.contains(0x0A) { line = ToolLine.joined(line) }
-    let words = try WordSplitter.split(line)
-    return try engine.execute(words, attachment: Array(text[end...].dropFirst()), for: self)
+    return (try WordSplitter.split(line), Array(text[end...].dropFirst()))
   }
 
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {

@@ -6,7 +6,7 @@ extension SQLSession {
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     if name == "dump" { return .rows(try DumpSource(self)) }
     if name == "d", let pattern { return try description(pattern, isLong: isLong) }
-    guard let query = try listingQuery(name, pattern, isLong) else { return nil }
+    guard let query = listingQuery(name, pattern, isLong) else { return nil }
     return try execute(query)
   }
 
@@ -42,9 +42,55 @@ extension SQLSession {
     return test(name, pattern) + " AND \(visible)"
   }
 
-  private func listingQuery(_ name: String, _ pattern: String?, _ isLong: Bool)
-    throws(EngineError) -> String?
-  {
+  func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? {
+    let chosen = condition(
+      pattern, name: "c.relname", schema: "n.nspname", visible: "pg_table_is_visible(c.oid)")
+    switch name {
+    case "d" where pattern != nil: return Self.partsQuery(chosen)
+    case "du":
+      return """
+        SELECT rolname AS "Role name", concat_ws(', ', CASE WHEN rolsuper THEN 'Superuser' END,
+          CASE WHEN rolcreaterole THEN 'Create role' END, CASE WHEN rolcreatedb THEN 'Create DB'
+          END, CASE WHEN NOT rolcanlogin THEN 'Cannot login' END) AS "Attributes",
+          ARRAY(SELECT pg_get_userbyid(roleid) FROM pg_auth_members WHERE member = r.oid)
+          AS "Member of" FROM pg_roles r WHERE rolname !~ '^pg_' ORDER BY 1
+        """
+    case "dp":
+      return """
+        SELECT n.nspname AS "Schema", c.relname AS "Name", \(Self.kindWords) AS "Type",
+          c.relacl AS "Access privileges" FROM pg_class c JOIN pg_namespace n
+          ON n.oid = c.relnamespace WHERE c.relkind IN ('r','v','m','S','p')\(chosen) ORDER BY 1, 2
+        """
+    default: return listingQuery(name, pattern, isLong)
+    }
+  }
+
+  /// Columns, constraints and indexes of relations, for a catalog that only queries can reach.
+  private static func partsQuery(_ chosen: String) -> String {
+    """
+    WITH chosen AS (SELECT c.oid, c.relname FROM pg_class c
+      JOIN pg_namespace n ON n.oid = c.relnamespace WHERE true\(chosen))
+    SELECT relname AS "Relation", name AS "Name", definition AS "Definition" FROM (
+      SELECT c.relname, 1 AS part, a.attnum::int AS place, a.attname::text AS name,
+        format_type(a.atttypid, a.atttypmod)
+        || CASE WHEN a.attnotnull THEN ' not null' ELSE '' END
+        || coalesce(CASE a.attgenerated WHEN '' THEN ' default ' ELSE ' generated always as ' END
+          || pg_get_expr(d.adbin, d.adrelid), '') AS definition
+      FROM chosen c JOIN pg_attribute a ON a.attrelid = c.oid
+        LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
+      WHERE a.attnum > 0 AND NOT a.attisdropped
+      UNION ALL SELECT c.relname, 2, 0, k.conname::text, pg_get_constraintdef(k.oid)
+      FROM chosen c JOIN pg_constraint k ON k.conrelid = c.oid
+      UNION ALL SELECT c.relname, 3, 0, i.indexrelid::regclass::text,
+        pg_get_indexdef(i.indexrelid)
+      FROM chosen c JOIN pg_index i ON i.indrelid = c.oid
+      WHERE NOT EXISTS (SELECT FROM pg_constraint k
+        WHERE k.conindid = i.indexrelid AND k.conrelid = c.oid)
+    ) parts ORDER BY relname, part, place, name
+    """
+  }
+
+  private func listingQuery(_ name: String, _ pattern: String?, _ isLong: Bool) -> String? {
     let kinds: [String: String] = [
       "d": "'r','p','v','m','S'", "dt": "'r','p'", "dv": "'v'", "dm": "'m'", "di": "'i'",
       "ds": "'S'",

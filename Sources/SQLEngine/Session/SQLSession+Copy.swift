@@ -136,6 +136,18 @@ enum CopyExtent {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
+  /// Where a statement that reads data ends, and the data behind it; nil for other statements.
+  static func split(_ text: Span<UInt8>) -> (end: Int, data: [UInt8])? {
+    guard readsData(text, text.count),
+      case .statement(let end) = SQLStatementScanner.extent(of: text, isAtEnd: true),
+      end < text.count, readsData(text, end)
+    else { return nil }
+    var start = end
+    while start < text.count, text[start] != 10 { start += 1 }
+    let data = text.extracting(min(start + 1, text.count)..<text.count)
+    return (end, data.withUnsafeBufferPointer { Array($0) })
+  }
+
   /// What is behind the line that begins with `\.`.
   private static func markedEnd(of text: UnsafeRawBufferPointer, from start: Int) -> Int? {
     var place = start

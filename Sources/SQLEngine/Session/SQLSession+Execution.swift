@@ -106,14 +106,10 @@ extension SQLSession {
 
   /// The statement of a text; what follows COPY … FROM STDIN is kept beside.
   private func parse(_ text: Span<UInt8>) throws(EngineError) -> ParsedStatement? {
-    guard CopyExtent.readsData(text, text.count),
-      case .statement(let end) = SQLStatementScanner.extent(of: text, isAtEnd: true),
-      end < text.count, CopyExtent.readsData(text, end)
-    else { return try SQLText.parse(text, for: self) }
-    var start = end
-    while start < text.count, text[start] != 10 { start += 1 }
-    copyData = text.extracting(min(start + 1, text.count)..<text.count)
-      .withUnsafeBufferPointer { Array($0) }
+    guard let (end, data) = CopyExtent.split(text) else {
+      return try SQLText.parse(text, for: self)
+    }
+    copyData = data
     return try SQLText.parse(text.extracting(0..<end), for: self)
   }
 

@@ -22,15 +22,18 @@ final class SearchSession: Session {
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
-    let request: ConsoleRequest
-    do throws(SearchFault) { request = try read(statement) } catch {
+    let request = try request(in: statement)
+    let response = try engine.answer(request)
+    if request.path.last == "_search", response.status == 200 { lastSearch = engine.lastSearch }
+    return .response(response)
+  }
+
+  func request(in statement: Span<UInt8>) throws(EngineError) -> ConsoleRequest {
+    do throws(SearchFault) { return try read(statement) } catch {
       throw EngineError(
         "usage", .usage, error.reason,
         hint: error.details.first?.value.text ?? "GET / says what is here")
     }
-    let response = try engine.answer(request)
-    if request.path.last == "_search", response.status == 200 { lastSearch = engine.lastSearch }
-    return .response(response)
   }
 
   /// Files stand behind the statement that reads them.

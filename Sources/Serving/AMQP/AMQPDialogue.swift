@@ -7,14 +7,14 @@ import Shell
 ///
 /// Each channel is a session of the family: `client3.1` is channel 1 of client 3.
 final class AMQPDialogue: Dialogue {
-  private static let frameSizeMax = 128 << 10
+  static let frameSizeMax = 128 << 10
   private static let channelCountMax = 2047
   private static let bodySizeMax = 128 << 20
   private static let heartbeatSeconds = 60
   private static let frameEnd: UInt8 = 0xCE
-  private static let greeting = Array("AMQP".utf8) + [0, 0, 9, 1]
+  static let greeting = Array("AMQP".utf8) + [0, 0, 9, 1]
 
-  private enum FrameType: UInt8 { case method = 1, header, body, heartbeat = 8 }
+  enum FrameType: UInt8 { case method = 1, header, body, heartbeat = 8 }
 
   private unowned let connection: Connection
   private var isGreeted = false
@@ -258,7 +258,7 @@ final class AMQPDialogue: Dialogue {
   func lookAgain() {
     let client = connection.client
     guard let due = client.wakeMilliseconds, due <= client.nowMilliseconds else { return }
-    write(.heartbeat, [], on: 0)
+    Self.write(.heartbeat, [], on: 0, to: &connection.output)
     planHeartbeat()
   }
 
@@ -269,7 +269,7 @@ final class AMQPDialogue: Dialogue {
   }
 
   func send(_ method: AMQPWriter, on channel: Int) {
-    write(.method, method.bytes[...], on: channel)
+    Self.write(.method, method.bytes[...], on: channel, to: &connection.output)
   }
 
   /// A method with a message behind it.
@@ -281,25 +281,35 @@ final class AMQPDialogue: Dialogue {
       case .bytes(let bytes, _)?: bytes
       default: []
       }
+    Self.write(
+      record[field: "properties"], body, frameSize: frameSize, on: channel, to: &connection.output)
+  }
+
+  /// The header and the body of a message.
+  static func write(
+    _ properties: Value?, _ body: [UInt8], frameSize: Int, on channel: Int, to output: inout [UInt8]
+  ) {
     var header = AMQPWriter(60, 0)
     header.number(body.count, 8)
-    AMQPProperties.write(record[field: "properties"], to: &header)
-    write(.header, header.bytes[...], on: channel)
+    AMQPProperties.write(properties, to: &header)
+    write(.header, header.bytes[...], on: channel, to: &output)
     var rest = body[...]
     while !rest.isEmpty {
-      write(.body, rest.prefix(frameSize - 8), on: channel)
+      write(.body, rest.prefix(frameSize - 8), on: channel, to: &output)
       rest = rest.dropFirst(frameSize - 8)
     }
   }
 
-  private func write(_ type: FrameType, _ payload: ArraySlice<UInt8>, on channel: Int) {
+  static func write(
+    _ type: FrameType, _ payload: ArraySlice<UInt8>, on channel: Int, to output: inout [UInt8]
+  ) {
     var head = AMQPWriter()
     head.number(Int(type.rawValue), 1)
     head.number(channel, 2)
     head.number(payload.count, 4)
-    connection.output += head.bytes
-    connection.output += payload
-    connection.output.append(Self.frameEnd)
+    output += head.bytes
+    output += payload
+    output.append(frameEnd)
   }
 }
 

@@ -9,7 +9,7 @@ struct AMQPReader {
 
   struct Fault: Error {}
 
-  private let bytes: [UInt8]
+  let bytes: [UInt8]
   private(set) var offset = 0
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }

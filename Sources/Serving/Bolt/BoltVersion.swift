@@ -8,7 +8,7 @@ import Core
 /// **Source:** Neo4j documentation, "Bolt handshake".
 struct BoltVersion: Equatable {
   static let sizeBytes = 20
-  private static let magic: [UInt8] = [0x60, 0x60, 0xB0, 0x17]
+  static let magic: [UInt8] = [0x60, 0x60, 0xB0, 0x17]
   /// By their major numbers, the minor ones that are spoken.
   private static let spoken: [Int: ClosedRange<Int>] = [4: 4...4, 5: 0...4]
 

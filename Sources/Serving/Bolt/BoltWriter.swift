@@ -14,8 +14,15 @@ enum BoltWriter {
 
   /// - Parameter field: encoded; nil for a message without one.
   static func write(_ tag: Tag, _ field: ArraySlice<UInt8>?, to output: inout [UInt8]) {
-    let head: [UInt8] = [field == nil ? 0xB0 : 0xB1, tag.rawValue]
-    var rest = field ?? []
+    write(tag.rawValue, fieldCount: field == nil ? 0 : 1, field ?? [], to: &output)
+  }
+
+  /// - Parameter fields: encoded, one behind the other.
+  static func write(
+    _ tag: UInt8, fieldCount: Int, _ fields: ArraySlice<UInt8>, to output: inout [UInt8]
+  ) {
+    let head: [UInt8] = [0xB0 | UInt8(fieldCount), tag]
+    var rest = fields
     let first = rest.prefix(chunkSizeMax - head.count)
     append(size: head.count + first.count, to: &output)
     output += head

@@ -65,6 +65,12 @@ enum CQLFailure {
     return error.code == "unreachable" ? .unavailable : .server
   }
 
+  /// What a server means by the number of an ERROR.
+  static func error(_ number: UInt32, _ message: String) -> EngineError {
+    let name = codes.filter { $0.value.rawValue == number }.keys.min()
+    return EngineError(name.map { $0 + "Exception" } ?? "ServerError", .usage, message)
+  }
+
   /// The body of an ERROR.
   static func body(_ error: EngineError, _ request: Request) -> [UInt8] {
     let code = code(of: error)

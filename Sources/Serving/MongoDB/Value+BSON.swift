@@ -35,6 +35,9 @@ extension Value {
       bytes.append(littleEndian: increment)
       bytes.append(littleEndian: seconds)
     case .objectID(let id): bytes = id
+    case .bytes(let content, let subtype):
+      bytes.append(littleEndian: Int32(content.count))
+      bytes += [subtype] + content
     case .boolean(let isTrue): bytes = [isTrue ? 1 : 0]
     case .document: bytes = bson
     case .array(let elements):
@@ -51,6 +54,7 @@ extension Value {
     case .text: 0x02
     case .document: 0x03
     case .array: 0x04
+    case .bytes: 0x05
     case .objectID: 0x07
     case .boolean: 0x08
     case .date: 0x09

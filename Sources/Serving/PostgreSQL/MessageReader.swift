@@ -1,6 +1,6 @@
 import Core
 
-/// The parts of a message from a client, in order. Numbers are big-endian, texts end with a zero.
+/// The parts of a message, in order. Numbers are big-endian, texts end with a zero.
 struct MessageReader {
   /// What PostgreSQL takes of a message that carries data, and of one that does not.
   static let sizeMax = 0x3FFF_FFFE
@@ -27,6 +27,11 @@ struct MessageReader {
     throws(EngineError) -> Number
   {
     try take(Number.bitWidth / 8).reduce(0) { $0 << 8 | Number(truncatingIfNeeded: $1) }
+  }
+
+  mutating func rest() -> [UInt8] {
+    defer { offset = bytes.count }
+    return Array(bytes[offset...])
   }
 
   /// The bytes of a text.

@@ -1,6 +1,6 @@
 import Core
 
-/// Messages to a client: a letter, four bytes of size, the parts.
+/// Messages: a letter, four bytes of size, the parts.
 ///
 /// **Source:** PostgreSQL 15, manual, "Message Formats".
 enum MessageWriter {

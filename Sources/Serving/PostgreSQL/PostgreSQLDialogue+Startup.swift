@@ -76,9 +76,10 @@ struct StartupRequest {
   var unknownOptions: [String] = []
 
   static let cancelCode: UInt32 = 80_877_102
+  static let sslCode: UInt32 = 80_877_103
 
   /// SSLRequest and GSSENCRequest.
-  static func isForEncryption(_ code: UInt32) -> Bool { code == 80_877_103 || code == 80_877_104 }
+  static func isForEncryption(_ code: UInt32) -> Bool { code == sslCode || code == 80_877_104 }
 
   /// - Throws: 28000 without a user, 08P01.
   init(_ reader: inout MessageReader) throws(EngineError) {

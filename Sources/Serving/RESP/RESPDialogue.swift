@@ -11,6 +11,9 @@ final class RESPDialogue: Dialogue {
   private unowned let connection: Connection
   private var session: ClientSession?
   private var request = RESPRequest()
+  private var isQuitting = false
+  /// Made once: a closure for each request would cost an allocation.
+  private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
 
   init(_ connection: Connection) { self.connection = connection }
 
@@ -51,17 +54,19 @@ final class RESPDialogue: Dialogue {
 
   private func run(_ statement: Span<UInt8>, in session: ClientSession) {
     if Self.isFromBrowser(statement) { return connection.end() }
-    let isQuit = Self.isQuit(statement)
-    session.run(statement) { [unowned self] answer in
-      switch answer {
-      case .success(let outcome): write(outcome)
-      case .failure(let error):
-        let isCoded = error.message.prefix { $0.isUppercase }.count > 1
-        RESPWriter.write(
-          .error(isCoded ? error.message : "ERR \(error.message)"), to: &connection.output)
-      }
-      if isQuit { connection.end() }
+    isQuitting = Self.isQuit(statement)
+    session.run(statement, then: takeAnswer)
+  }
+
+  private func take(_ answer: ClientSession.Answer) {
+    switch answer {
+    case .success(let outcome): write(outcome)
+    case .failure(let error):
+      let isCoded = error.message.prefix { $0.isUppercase }.count > 1
+      RESPWriter.write(
+        .error(isCoded ? error.message : "ERR \(error.message)"), to: &connection.output)
     }
+    if isQuitting { connection.end() }
   }
 
   private func write(_ outcome: Outcome) {
@@ -92,6 +97,8 @@ final class RESPDialogue: Dialogue {
   /// `QUIT` in either form.
   private static func isQuit(_ statement: Span<UInt8>) -> Bool {
     guard statement.count < 24, statement.count > 3 else { return false }
+    // An array of more than one word is not.
+    if statement[0] == UInt8(ascii: "*"), statement[1] != UInt8(ascii: "1") { return false }
     let words = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
       .split(whereSeparator: \.isWhitespace)
     return words.last?.lowercased() == "quit" && (words.count == 1 || words.first == "*1")

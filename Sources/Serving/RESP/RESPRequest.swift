@@ -46,19 +46,28 @@ struct RESPRequest {
   /// Reads a line that is a letter and a number.
   /// - Returns: nil if the line is not whole.
   private mutating func number(
-    in input: Span<UInt8>, _ line: String, _ name: String, _ largest: Int
+    in input: Span<UInt8>, _ line: StaticString, _ name: StaticString, _ largest: Int
   ) throws(EngineError) -> Int? {
-    let last = min(input.count, offset + Self.lineSizeMax)
-    guard let end = (offset..<last).first(where: { input[$0] == 0x0A }) else {
-      if last < input.count { throw Self.fault("too big \(line) string") }
-      return nil
+    var (place, number, isNumber) = (offset + 1, 0, true)
+    let isNegative = place < input.count && input[place] == UInt8(ascii: "-")
+    if isNegative { place += 1 }
+    let start = place
+    while place < input.count, input[place] != 0x0A {
+      let digit = input[place] &- UInt8(ascii: "0")
+      if digit < 10, number <= largest {
+        number = number * 10 + Int(digit)
+      } else if input[place] != 0x0D || place == start {
+        isNumber = false
+      }
+      place += 1
+      if place - offset > Self.lineSizeMax { throw Self.fault("too big \(line) string") }
     }
-    let digits = (offset + 1..<end).map { input[$0] }.filter { $0 != 0x0D }
-    guard let number = Int(String(decoding: digits, as: UTF8.self)), number <= largest else {
+    guard place < input.count else { return nil }
+    guard isNumber, place > start, number <= largest else {
       throw Self.fault("invalid \(name) length")
     }
-    offset = end + 1
-    return number
+    offset = place + 1
+    return isNegative ? -number : number
   }
 
   private static func fault(_ text: String) -> EngineError {

@@ -6,11 +6,11 @@ enum RESPWriter {
     switch reply {
     case .status(let text): line("+", text, &output)
     case .error(let text): line("-", text, &output)
-    case .integer(let number): line(":", String(number), &output)
+    case .integer(let number): line(":", number: Int(number), &output)
     case .bulk(let bytes): bulk("$", bytes, &output)
-    case .null: output += Array("$-1\r\n".utf8)
-    case .nullArray: output += Array("*-1\r\n".utf8)
-    case .nothing: output += Array("_\r\n".utf8)
+    case .null: line("$", number: -1, &output)
+    case .nullArray: line("*", number: -1, &output)
+    case .nothing: line("_", "", &output)
     case .array(let elements): aggregate("*", elements.count, elements, &output)
     case .map(let elements): aggregate("%", elements.count / 2, elements, &output)
     case .set(let elements): aggregate("~", elements.count, elements, &output)
@@ -30,8 +30,21 @@ enum RESPWriter {
     output.append(0x0A)
   }
 
+  private static func line(_ type: Unicode.Scalar, number: Int, _ output: inout [UInt8]) {
+    output.append(UInt8(ascii: type))
+    if number < 0 { output.append(UInt8(ascii: "-")) }
+    var power: UInt = 1
+    while number.magnitude / power >= 10 { power *= 10 }
+    while power > 0 {
+      output.append(UInt8(ascii: "0") + UInt8(number.magnitude / power % 10))
+      power /= 10
+    }
+    output.append(0x0D)
+    output.append(0x0A)
+  }
+
   private static func bulk(_ type: Unicode.Scalar, _ bytes: [UInt8], _ output: inout [UInt8]) {
-    line(type, String(bytes.count), &output)
+    line(type, number: bytes.count, &output)
     output.append(contentsOf: bytes)
     output.append(0x0D)
     output.append(0x0A)
@@ -40,7 +53,7 @@ enum RESPWriter {
   private static func aggregate(
     _ type: Unicode.Scalar, _ count: Int, _ elements: [Reply], _ output: inout [UInt8]
   ) {
-    line(type, String(count), &output)
+    line(type, number: count, &output)
     for element in elements { write(element, to: &output) }
   }
 }

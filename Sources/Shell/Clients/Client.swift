@@ -30,7 +30,9 @@ public final class Client {
   public var takePush: (Push, ClientSession) -> Void = { _, _ in }
   /// Called when a wait is over: what came meanwhile can be done.
   public var goOn: () -> Void = {}
-  private var sessions: [ClientSession] = []
+  /// Hears what stops the statements of its first session, whenever that is another thing.
+  public var noteInterrupt: (InterruptFlag.Holder) -> Void = { _ in }
+  private(set) var sessions: [ClientSession] = []
 
   private static let statementSizeMax = 200
 
@@ -47,9 +49,6 @@ public final class Client {
     case nil: break
     }
   }
-
-  /// Stops what its first session runs; nil while it has none.
-  public var interrupt: InterruptFlag.Holder? { sessions.first?.interrupt }
 
   /// By the workbench's clock.
   public var nowMilliseconds: Int64 { workbench.clock.nowMilliseconds }
@@ -98,7 +97,8 @@ public final class Client {
   func note(_ statement: Span<UInt8>) {
     statementCount += 1
     let size = min(statement.count, Self.statementSizeMax)
-    lastStatement = statement.extracting(0..<size).withUnsafeBufferPointer { Array($0) }
+    lastStatement.removeAll(keepingCapacity: true)
+    statement.extracting(0..<size).withUnsafeBufferPointer { lastStatement.append(contentsOf: $0) }
   }
 
   func note(_ words: [[UInt8]]) {

@@ -105,7 +105,7 @@ public final class ClientSession {
       case nil: break
       }
       client.workbench.interrupt.clear()
-      client.workbench.advanceFlows(before: host)
+      if !client.workbench.flows.isEmpty { client.workbench.advanceFlows(before: host) }
       defer { conversation.interrupt.end() }
       let outcome = try work(conversation)
       guard case .blocked = outcome else { return take(.success(outcome)) }
@@ -176,6 +176,7 @@ public final class ClientSession {
 
   private func listen() {
     conversation.listener = { [weak self] event in self?.receive(event) }
+    if client.sessions.first.map({ $0 === self }) ?? true { client.noteInterrupt(interrupt) }
   }
 
   private func receive(_ event: HostEvent) {

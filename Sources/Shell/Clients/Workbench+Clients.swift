@@ -37,7 +37,7 @@ extension Workbench {
   /// The engine of a copy, or the family's current one.
   func host(of familyIndex: Int, copy name: String?) throws(EngineError) -> EngineHost {
     if let name, let index = copyIndex(name, familyIndex) { return copies[index].host }
-    return try host(familyIndex)
+    return try ownHost(familyIndex)
   }
 
   /// Every engine that may have something to do or to tell.

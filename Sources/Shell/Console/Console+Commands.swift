@@ -9,7 +9,7 @@ extension Console {
       let call = try MetaCall(
         parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
       let isRecording = call.command.name != "record"
-      if isRecording { recorder?.record(command: line) }
+      if isRecording { recorder?.record(command: AddressSecret.removed(from: line)) }
       log(call)
       if let outcome = try call.run() {
         showRemarks(of: outcome)

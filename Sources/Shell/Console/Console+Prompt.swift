@@ -7,6 +7,7 @@ extension Console {
   ///     kv      the family            [3]  what the session says of its state
   ///     ~try    the fork, if in one   *12  acknowledged records that a power cut would lose
   ///     @raft   or the cluster
+  ///     =db:80  or the server
   ///     /B      the session           …    its last statement waits
   ///
   /// Opens nothing: a family that has not been used has no marks.
@@ -14,7 +15,11 @@ extension Console {
     guard let family = workbench.currentFamily else { return "> " }
     var text = family.name
     let fork = workbench.forks(of: workbench.currentFamilyIndex).current
-    if fork != Workbench.mainFork { text += fork.hasPrefix("@") ? fork : "~\(fork)" }
+    if let server = workbench.chosenServer(of: workbench.currentFamilyIndex) {
+      text += "=\(server.engine.connection.place)"
+    } else if fork != Workbench.mainFork {
+      text += fork.hasPrefix("@") ? fork : "~\(fork)"
+    }
     text += Conversation.suffix(of: workbench.currentSessionName)
     if let conversation = workbench.currentConversationIfOpen {
       text += conversation.session.prompting?.promptMark ?? ""

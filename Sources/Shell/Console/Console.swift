@@ -85,6 +85,8 @@ public final class Console {
   var runDepth = 0
   /// Set while a file runs whose answers are not shown.
   var quietRun: QuietRun?
+  /// Set while `\compare` plays a file.
+  var comparedRun: ComparedRun? { didSet { noteExtras() } }
   var failureOfFile = FileFailure()
   private var settlingFailure: EngineError?
 
@@ -168,7 +170,7 @@ public final class Console {
   private func noteExtras() {
     hasExtras =
       !variables.isEmpty || showsTiming || watch.isOn || recorder != nil || statementLog != nil
-      || redirection != nil
+      || redirection != nil || comparedRun != nil
   }
 
   private func runWithExtras(
@@ -204,6 +206,9 @@ public final class Console {
   private func runExactly(
     _ statement: Span<UInt8>, in conversation: Conversation, at place: Place?
   ) -> ExitStatus? {
+    guard comparedRun?.begin(text(statement), in: conversation, at: place) != false else {
+      return nil
+    }
     recorder?.record(statement, in: conversation, of: self)
     let isLogged = log(statement, in: conversation)
     let start = showsTiming ? stopwatch.monotonicNanoseconds : 0
@@ -216,6 +221,7 @@ public final class Console {
       recorder?.note(success: true)
     } catch {
       recorder?.note(success: false)
+      comparedRun?.note(error)
       if isLogged, !hasRun, error.category == .interrupted { statementLog?.noteInterrupt() }
       failure = report(error, in: text(statement), at: place)
     }
@@ -273,8 +279,6 @@ public final class Console {
     return error == workbench.openingError ? .cannotOpen : .statementFailed
   }
 
-  // What happened besides.
-
   /// Says once that a file is not in UTF-8: what its bytes mean is the families' business, and a
   /// name may come out wrong.
   private func tellOfEncoding(_ statement: Span<UInt8>, of family: String, at place: Place) {
@@ -290,101 +294,6 @@ public final class Console {
       "\(place.file):\(place.line): the text is not in UTF-8 here; "
         + "iconv -f WINDOWS-1252 -t UTF-8 converts a file\n")
     errors.flush()
-  }
-
-  /// Shows waits that have ended and messages that have come.
-  func showEvents(of conversation: Conversation) {
-    show(conversation.host.takeEvents(), beside: conversation)
-  }
-
-  /// Lets time act and shows what came of it.
-  func showIdleEvents() {
-    do throws(EngineError) { try workbench.advanceDue() } catch {
-      report(error, in: "", at: nil)
-    }
-    show(workbench.takeEvents(), beside: nil)
-  }
-
-  /// Lets time act while a person types.
-  /// - Returns: what came of it, as lines to show above the prompt.
-  public func takeIdleLines() -> [String] {
-    let buffer = TextBuffer()
-    do throws(EngineError) { try workbench.advanceDue() } catch {
-      errorRenderer.render(error, in: "", to: buffer)
-    }
-    show(workbench.takeEvents(), beside: nil, to: buffer)
-    let lines = buffer.text.split(separator: "\n", omittingEmptySubsequences: false)
-    return lines.dropLast().map(String.init)
-  }
-
-  func show(
-    _ events: [HostEvent], beside current: Conversation?, to output: (any TextOutput)? = nil
-  ) {
-    guard !events.isEmpty else { return }
-    let output = output ?? target
-    for event in events {
-      if case .finished(let conversation, _) = event { logEndOfWait(of: conversation) }
-      switch event {
-      case .pushed(let conversation, let push):
-        write(of: conversation, current, to: output) { renderer.render(push, to: $0) }
-      case .dropped(let conversation, let count):
-        write(of: conversation, current, to: output) {
-          $0.write("(\(count) messages were dropped: they came faster than they were read)\n")
-        }
-      case .finished(let conversation, .success(let outcome)):
-        write(of: conversation, nil, to: output) { (buffer) throws(EngineError) in
-          try renderer.render(outcome, to: buffer)
-        }
-      case .finished(let conversation, .failure(let error)):
-        write(of: conversation, nil, to: output) { renderer.render(error, in: "", to: $0) }
-      }
-    }
-  }
-
-  /// Writes lines with the name of their session in front, unless it is the one that was just typed
-  /// to.
-  private func write(
-    of conversation: Conversation, _ current: Conversation?, to output: any TextOutput,
-    _ write: (any TextOutput) throws(EngineError) -> Void
-  ) {
-    let buffer = TextBuffer()
-    do throws(EngineError) { try write(buffer) } catch {
-      renderer.render(error, in: "", to: buffer)
-    }
-    guard conversation !== current else { return output.write(buffer.bytes) }
-    for line in buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
-      output.write("\(conversation.label)> \(line)\n")
-    }
-  }
-
-  // Waiting.
-
-  /// Before the next statement of a session that waits: sleeps until its time-out ends the wait.
-  private func awaitAnswer(of conversation: Conversation, at place: Place?) -> ExitStatus? {
-    while conversation.isWaiting {
-      guard let milliseconds = workbench.millisecondsToDeadline else {
-        return report(.stillWaiting(conversation.label), in: "", at: place)
-      }
-      if workbench.interrupt.isSet {
-        workbench.cancelWait(of: conversation)
-        logEndOfWait(of: conversation)
-        return report(.interrupted(), in: "", at: place)
-      }
-      output.flush()
-      sleep(milliseconds)
-      showIdleEvents()
-    }
-    return nil
-  }
-
-  /// At the end of a script: sees waits with a time-out to their end.
-  public func awaitAll() -> ExitStatus {
-    for host in workbench.openHosts {
-      for conversation in host.conversations where conversation.isWaiting {
-        if let failure = awaitAnswer(of: conversation, at: nil) { return failure }
-      }
-    }
-    return .ok
   }
 
   /// Before input is waited for, engines write what they buffer, and whoever reads the output gets

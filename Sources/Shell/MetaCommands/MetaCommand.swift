@@ -72,7 +72,7 @@ struct MetaCommand: Sendable {
 
   /// Every command, in the order in which `\help` shows them.
   static let all: [MetaCommand] =
-    sessionCommands + clientCommands + [guideCommand] + folderCommands + [
+    sessionCommands + serverCommands + clientCommands + [guideCommand] + folderCommands + [
       importCommand, exportCommand, copyCommand, sampleCommand,
     ]
     + resultCommands

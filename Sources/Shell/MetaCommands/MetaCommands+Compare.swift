@@ -4,25 +4,34 @@ import Rendering
 
 extension MetaCommand {
   static let compareCommand = MetaCommand(
-    name: "compare", group: .cluster, syntax: "\"SETTING\" vs \"SETTING\" FILE",
-    summary: "run the same lines under two settings, side by side",
+    name: "compare", group: .cluster,
+    syntax: "\"SETTING\" vs \"SETTING\" FILE | here vs there FILE",
+    summary: "run the same lines under two settings, or here and at a real server",
     details: [
       "SETTING is a topology of the current family, as `\\topology` takes it, or a statement that "
         + "changes a setting. Each line of FILE is a step: statements, faults, steps of time.",
       "Below stand verdicts: how many statements were answered, and whether one engine alone would "
         + "have answered the same. As each step ends before the next begins, that is what "
         + "linearizable means.", "Everything happens in copies: nothing here changes.",
+      "`here vs there` plays a script on the current family's engine and on the server that it is "
+        + "connected to, and changes both. It shows the first difference, and fails if there is one.",
     ],
     examples: [
       .init(
         "\\compare \"replicas async\" vs \"raft\" failover.sql", "which rows outlive the leader"),
       .init(
         "\\compare \"BEGIN\" vs \"BEGIN ISOLATION LEVEL SERIALIZABLE\" skew.sql", "two levels"),
+      .init("\\compare here vs there schema.sql", "whether PostgreSQL answers the same"),
     ],
     argument: .file
   ) { (call) throws(EngineError) in
     try call.expect(4...4)
     guard call.arguments[1] == "vs" else { throw call.wrongUsage() }
+    if Set([call.arguments[0], call.arguments[2]]) == ["here", "there"] {
+      let comparison = try ServerComparison(playing: call.arguments[3], at: try call.needConsole())
+      if !comparison.differences.isEmpty { call.console?.failureOfFile.status = .statementFailed }
+      return .view(name: "compare", comparison)
+    }
     let bytes = try call.files.open(call.arguments[3]).readAll()
     let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map(String.init)
       .filter { !$0.allSatisfy(\.isWhitespace) }

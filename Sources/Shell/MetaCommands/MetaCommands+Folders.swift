@@ -42,6 +42,10 @@ extension MetaCommand {
       ], argument: .words(["drop"])
     ) { (call) throws(EngineError) in
       guard call.arguments.isEmpty || call.arguments == ["drop"] else { throw call.wrongUsage() }
+      // What was typed to the engines here must not reach a server.
+      for server in call.workbench.servers {
+        try call.workbench.expectOwnEngine(server.familyIndex)
+      }
       guard let recover = call.console?.recover else {
         throw .usage("there is nothing to recover: no statements are written down here")
       }

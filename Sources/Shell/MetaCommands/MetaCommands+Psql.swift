@@ -7,24 +7,6 @@ extension MetaCommand {
   static let psqlCommands: [MetaCommand] =
     conditionCommands + sendingHelp + [
       MetaCommand(
-        name: "connect", aliases: ["c"], group: .session, syntax: "[DATABASE | - [ROLE]]",
-        summary: "go to another database of the current family, perhaps as another role",
-        examples: [.init("\\connect shop", "what CREATE DATABASE shop has made")]
-      ) { (call) throws(EngineError) in
-        try call.expect(0...2)
-        let conversation = try call.workbench.currentConversation()
-        let words = call.arguments.compactMap(databaseWord)
-        let text = Array("\\connect \(words.joined(separator: " "))".utf8)
-        return try call.workbench.execute(text.span, in: conversation)
-      },
-      MetaCommand(
-        name: "conninfo", group: .session, summary: "say which session this is"
-      ) { (call) throws(EngineError) in
-        try call.expect(0...0)
-        let conversation = try call.workbench.currentConversation()
-        return .said("This is session \(conversation.label), in this process.")
-      },
-      MetaCommand(
         name: "encoding", group: .results, syntax: "[NAME]",
         summary: "in which encoding statements of sql come; alone says it",
         examples: [.init("\\encoding LATIN1", "for files that were written so")]
@@ -99,16 +81,6 @@ extension MetaCommand {
         return .said(String(decoding: cell, as: UTF8.self))
       },
     ]
-
-  /// A name as \connect hands it on: psql lets a semicolon stand behind it, and dumps write
-  /// `-reuse-previous=on "dbname='shop'"`.
-  private static func databaseWord(_ argument: String) -> String? {
-    if argument.hasPrefix("-reuse-previous") { return nil }
-    var name = argument[...]
-    while name.last == ";" { name.removeLast() }
-    if name.hasPrefix("dbname=") { name = name.dropFirst("dbname=".count) }
-    return "\"" + name.filter { $0 != "\"" && $0 != "'" } + "\""
-  }
 
   /// Known by ``ScriptRunner``, which runs lines or leaves them out.
   private static let conditionCommands: [MetaCommand] = [

@@ -83,9 +83,9 @@ private enum FamilyList {
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 3)
-    for conversation in workbench.openHosts.flatMap(\.conversations) {
+    for conversation in workbench.spokenHosts.flatMap(\.conversations) {
       let isCurrent = conversation === workbench.currentConversationIfOpen
-      batch.append(conversation.label)
+      batch.append(conversation.label + (workbench.isAtServer(conversation) ? " (there)" : ""))
       batch.append(conversation.isWaiting ? "waits" : isCurrent ? "current" : "")
       batch.append(conversation.session.prompting?.promptMark ?? "")
     }
@@ -96,7 +96,7 @@ private enum SessionList {
   static func close(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     guard !workbench.families.isEmpty else { throw .noFamilies() }
-    let host = try workbench.host(workbench.currentFamilyIndex)
+    let host = try workbench.spokenHost(workbench.currentFamilyIndex)
     let name = call.arguments.first ?? workbench.currentSessionName
     guard let conversation = host.openConversation(named: name) else {
       throw .unknownSession(name, known: host.conversations.map(\.name))

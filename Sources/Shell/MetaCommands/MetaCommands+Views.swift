@@ -31,6 +31,7 @@ extension MetaCommand {
       summary: "the path that the last statement took, in whichever family"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
+      try call.workbench.expectOwnEngine(call.workbench.currentFamilyIndex)
       guard let why = call.workbench.why() else { return .said("nothing has been run yet") }
       call.workbench.lastSight = .why
       return .view(name: "why", why)

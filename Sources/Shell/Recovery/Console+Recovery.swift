@@ -10,10 +10,10 @@ extension Console {
     "close", "set", "unset",
   ]
 
-  /// Writes a statement down, unless it holds a secret.
+  /// Writes a statement down, unless it holds a secret or goes to a real server, which keeps it.
   /// - Returns: whether it did.
   func log(_ statement: Span<UInt8>, in conversation: Conversation) -> Bool {
-    guard let statementLog else { return false }
+    guard let statementLog, !workbench.isAtServer(conversation) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard conversation.session.prompting?.isSensitive(text) != true else { return false }
     statementLog.append([LoggedStatement(session: conversation.label, text: text)])
@@ -23,6 +23,9 @@ extension Console {
   func log(_ call: MetaCall) {
     guard let statementLog, let family = workbench.currentFamily else { return }
     let name = call.command.name
+    let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
+    let isAboutHere = call.namesOwnEngine ?? (!isAtServer || name == "set" || name == "unset")
+    guard isAboutHere, !AddressSecret.isIn(call.rest) else { return }
     guard Self.loggedCommands.contains(name), name != "copy" || !call.writesFile else { return }
     let session = workbench.currentSessionName
     statementLog.append([
@@ -35,6 +38,7 @@ extension Console {
 
   /// Without it a wait that had timed out would be served when everything runs again.
   func logEndOfWait(of conversation: Conversation) {
+    guard !workbench.isAtServer(conversation) else { return }
     statementLog?.append([LoggedStatement(session: conversation.label, text: "")])
   }
 
@@ -105,6 +109,13 @@ extension Console {
 }
 
 extension MetaCall {
+  /// Whether the family in `\reset kv` is with its own engine; nil if the command names none.
+  fileprivate var namesOwnEngine: Bool? {
+    guard [.time, .engine].contains(command.group) else { return nil }
+    let family = arguments.last.flatMap(workbench.familyNames.firstIndex)
+    return family.map { workbench.chosenServer(of: $0) == nil }
+  }
+
   /// `\copy … TO FILE`.
   fileprivate var writesFile: Bool { arguments.contains { $0.lowercased() == "to" } }
 }

@@ -67,7 +67,7 @@ struct Habit: Sendable {
     Habit(["use *"], sql: "SET search_path TO *;", kv: "SELECT 1"),
     Habit(
       ["\\c", "\\c *", "\\connect**", "connect**"],
-      "`\\session NAME` opens another connection, `\\open DIR` other data."),
+      "`\\session NAME` opens another session, `\\connect ADDRESS` reaches a real server."),
     client(["psql**", "mysql**", "sqlite3**"], of: "sql"),
     client(["mongosh**", "mongo"], of: "doc"),
     client(["redis-cli**", "valkey-cli**"], of: "kv"),

@@ -12,7 +12,7 @@ extension Workbench {
   func topics() throws(EngineError) -> [Topic] {
     var topics: [Topic] = []
     for index in families.indices where isOpen(index) || index == currentFamilyIndex {
-      topics += try host(index).engine.topics
+      topics += try ownHost(index).engine.topics
     }
     return topics
   }

@@ -23,6 +23,7 @@ extension Workbench {
   /// Begins a flow, or takes one up that another process began.
   func begin(_ flow: ChangeFlow) throws(EngineError) {
     var flow = flow
+    try expectOwnEngine(try familyIndex(named: flow.sourceFamily))
     let name = "\\flow \(flow.sourceFamily) \(flow.table)"
     steps.hold(as: name)
     defer { steps.release() }
@@ -74,8 +75,8 @@ private final class HostedDatabases: Databases {
 
   func run(_ statement: IntakeStatement, in family: String) throws(EngineError) -> Outcome {
     let index = try workbench.familyIndex(named: family)
-    let conversation = try workbench.conversation(family: index, session: Workbench.flowSession)
-    let host = conversation.host
+    let host = try workbench.ownHost(index)
+    let conversation = try host.conversation(named: Workbench.flowSession)
     let outcome: Outcome
     switch statement {
     case .text(let text): outcome = try host.execute(text.span, in: conversation)

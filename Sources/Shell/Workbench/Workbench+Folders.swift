@@ -8,7 +8,7 @@ extension Workbench {
   /// Writes what is there now into a new folder, and goes on there. If it fails, all is as it was.
   func save(into folder: DataFolder) throws(EngineError) {
     // Of a folder, families that were not asked for yet have data too.
-    if !isInMemory { for index in families.indices { _ = try host(index) } }
+    if !isInMemory { for index in families.indices { _ = try ownHost(index) } }
     var moved: [(familyIndex: Int, host: EngineHost)] = []
     do throws(EngineError) {
       try expectSettled()

@@ -4,21 +4,20 @@ import Hosting
 extension Workbench {
   /// When the next engine has something to do, by the workbench's clock; nil if none ever has.
   public var nextDeadlineMilliseconds: Int64? {
-    liveHosts.compactMap(\.engine.nextDeadlineMilliseconds).min()
+    (liveHosts + servers.map(\.host)).compactMap(\.engine.nextDeadlineMilliseconds).min()
   }
 
   /// How long a caller may sleep before ``advanceDue()`` has something to do; nil for as long as it
   /// likes. Under a virtual clock time does not pass by sleeping.
   public var millisecondsToDeadline: Int? {
-    let deadlines = [nextDeadlineMilliseconds] + clients.map(\.wakeMilliseconds)
-    guard !clock.isVirtual, let deadline = deadlines.compactMap(\.self).min() else { return nil }
+    guard !clock.isVirtual, let deadline = nextDeadlineMilliseconds else { return nil }
     return max(0, Int(deadline - clock.nowMilliseconds))
   }
 
   /// Lets time act where it is due: time-outs fire, syncs happen.
   public func advanceDue() throws(EngineError) {
     let now = clock.nowMilliseconds
-    for host in liveHosts {
+    for host in liveHosts + servers.map(\.host) {
       guard let deadline = host.engine.nextDeadlineMilliseconds, deadline <= now else { continue }
       try host.advance()
     }
@@ -33,6 +32,7 @@ extension Workbench {
   /// - Parameter duration: in milliseconds, `>= 0`.
   /// - Throws: `usage` beyond ``WorkbenchClock/lastMilliseconds``.
   func moveClock(byMilliseconds duration: Int64) throws(EngineError) {
+    try expectOwnEngine(currentFamilyIndex)
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
       throw .usage("the clock goes no further than the year 2500")
     }
@@ -69,6 +69,7 @@ extension Workbench {
   /// Takes back the last step that changed something, in each family that it changed.
   /// - Parameter familyIndex: looks at this family alone.
   func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
+    try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }
     let newest = hosts.compactMap(\.host.journal.newestChange).max()
@@ -128,6 +129,7 @@ extension Workbench {
   /// Takes up again what was left by going back last.
   /// - Returns: the families.
   func redo(in familyIndex: Int?) throws(EngineError) -> [Int] {
+    try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }
     guard let newest = hosts.compactMap(\.host.undone.last?.number).max() else {

@@ -6,6 +6,7 @@ import Hosting
 ///     Workbench ─┬─ kv ──┬─ main   EngineHost: engine, disk, clock, sessions main, B, …, journal
 ///                │       └─ try    (a fork: a second EngineHost of the family)
 ///                ├─ sql ─── …      opened on first use
+///                ├─ servers        real ones that families are connected to, an EngineHost each
 ///                └─ current: kv/main
 ///
 /// It runs statements and answers values; what people see is made by ``Console`` and
@@ -73,6 +74,10 @@ public final class Workbench {
   var clientFaults: [ClientFault] = []
   /// What some of them work with in place of a family's data.
   var copies: [ClientCopy] = []
+  /// Real servers that families are connected to.
+  var servers: [ConnectedServer] = []
+  /// Gives the family that speaks to the server of an address; nil where there is no network.
+  public var findServer: ((_ address: String) throws(EngineError) -> Family)?
   /// Why the last family could not be opened, which ends a script with a status of its own.
   public private(set) var openingError: EngineError?
 
@@ -120,8 +125,21 @@ public final class Workbench {
 
   func isOpen(_ familyIndex: Int) -> Bool { !slots[familyIndex].forks.isEmpty }
 
-  /// The family's current engine, opened if need be.
+  /// The engine that a command for a family is about, opened if need be.
+  /// - Throws: `unsupported` while the family speaks to a real server.
   func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+    try expectOwnEngine(familyIndex)
+    return try ownHost(familyIndex)
+  }
+
+  /// Where a family's statements go: to a real server, or to its engine.
+  func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+    if let server = chosenServer(of: familyIndex) { return server.host }
+    return try ownHost(familyIndex)
+  }
+
+  /// The family's current engine in this process, opened if need be.
+  func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     if let host = slots[familyIndex].current { return host }
     let family = families[familyIndex]
     do throws(EngineError) {
@@ -151,6 +169,9 @@ public final class Workbench {
   /// The hosts that are open, in the order of the families, each family's current one only.
   var openHosts: [EngineHost] { slots.compactMap(\.current) }
 
+  /// Those, and the real servers.
+  var spokenHosts: [EngineHost] { servers.isEmpty ? openHosts : openHosts + servers.map(\.host) }
+
   var openHostsByFamily: [(familyIndex: Int, host: EngineHost)] {
     slots.enumerated().compactMap { index, slot in slot.current.map { (index, $0) } }
   }
@@ -166,22 +187,23 @@ public final class Workbench {
   public func conversation(family familyIndex: Int, session: String) throws(EngineError)
     -> Conversation
   {
-    try host(familyIndex).conversation(named: session)
+    try spokenHost(familyIndex).conversation(named: session)
   }
 
   /// The session that a line without a family's name goes to.
   public func currentConversation() throws(EngineError) -> Conversation {
     if let found = currentFound, found.isOpen { return found }
     guard !families.isEmpty else { throw .noFamilies() }
-    let found = try host(currentFamilyIndex).conversation(named: currentSessionName)
+    let found = try spokenHost(currentFamilyIndex).conversation(named: currentSessionName)
     currentFound = found
     return found
   }
 
   /// The current session if it is open: what a prompt shows, without opening anything.
   public var currentConversationIfOpen: Conversation? {
-    families.isEmpty
-      ? nil : slots[currentFamilyIndex].current?.openConversation(named: currentSessionName)
+    guard !families.isEmpty else { return nil }
+    let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
+    return host?.openConversation(named: currentSessionName)
   }
 
   /// Makes a session of a family the one that lines without a route go to.
@@ -235,7 +257,7 @@ public final class Workbench {
   var lastHost: EngineHost? { lastConversation.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// What happened in any family, in order for each of them.
-  public func takeEvents() -> [HostEvent] { openHosts.flatMap { $0.takeEvents() } }
+  public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
 
   /// Gives up the wait of a session.
   public func cancelWait(of conversation: Conversation) {
@@ -247,6 +269,7 @@ public final class Workbench {
 
   /// Ends the engines. What is in memory only is left to the end of the process, which is faster.
   public func close() throws(EngineError) {
+    for server in servers { disconnect(server.familyIndex) }
     guard !disks.isInMemory else { return }
     var failure: EngineError?
     for host in openHosts {
@@ -260,6 +283,7 @@ public final class Workbench {
   /// each family it has the current fork, and of one that runs on several nodes what it began from.
   /// - Throws: `history` if a journal does not tell how things came to be as they are.
   func copied() throws(EngineError) -> Workbench {
+    try expectOwnEngine(currentFamilyIndex)
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
     let copy = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: now), budget: budget,
@@ -289,7 +313,7 @@ public final class Workbench {
 
   /// An engine of its own that goes on from a family's current state.
   func copyOfHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let source = try host(familyIndex)
+    let source = try ownHost(familyIndex)
     return try source.copied(as: recipe(for: source.family, on: disks))
   }
 

@@ -26,7 +26,7 @@ enum ConsumeCommands {
       }),
   ]
 
-  private static func isCommittedOnly(_ call: Call) throws(EngineError) -> Bool {
+  static func isCommittedOnly(_ call: Call) throws(EngineError) -> Bool {
     guard let level = call.arguments.text("isolation") else {
       return try call.setting(ClientKeys.isolation) == "read_committed"
     }

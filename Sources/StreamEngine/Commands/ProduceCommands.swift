@@ -75,12 +75,7 @@ enum ProduceCommands {
     var set = ChangeSet()
     let topic = try topic(name, call, in: &set)
     let isNew = !set.isEmpty
-    var message = Message(
-      timestamp: try call.arguments.number("timestamp") ?? call.now,
-      key: call.arguments.option("key")?.value, value: try value(call),
-      headers: call.arguments.options.filter { $0.name.hasPrefix("header.") }.map {
-        Message.Header(name: String($0.name.dropFirst(7)), value: $0.value)
-      })
+    var message = try message(call)
     let log = try choosePartition(for: message, topic, call)
     try check(message, log, call)
     let configuration = try call.settings(settings)
@@ -104,6 +99,16 @@ enum ProduceCommands {
       isChosen: call.arguments.option("partition") != nil, acks: delivery.acks,
       partitionCount: topic.partitions.count)
     return .records(placements.map { record($0, delivery) })
+  }
+
+  /// The record that a statement tells of.
+  static func message(_ call: Call) throws(EngineError) -> Message {
+    Message(
+      timestamp: try call.arguments.number("timestamp") ?? call.now,
+      key: call.arguments.option("key")?.value, value: try value(call),
+      headers: call.arguments.options.filter { $0.name.hasPrefix("header.") }.map {
+        Message.Header(name: String($0.name.dropFirst(7)), value: $0.value)
+      })
   }
 
   /// With `acks=0` a producer is told no offset.

@@ -41,6 +41,16 @@ enum DriverError {
     Int16(error.code) ?? numbers[plain(error.code)] ?? -1
   }
 
+  /// What a real broker means by a number; nil for 0.
+  static func error(_ number: Int64, about subject: String, message: String? = nil) -> EngineError?
+  {
+    guard number != 0 else { return nil }
+    let name = (names[Int(number)] ?? "UnknownServer") + "Exception"
+    return .kafka(
+      name, number == 3 ? .reference : .usage,
+      message ?? "the broker answers error \(number) for \(subject)")
+  }
+
   static func fields(of error: EngineError) -> [Value.Field] {
     [.init("error", .int32(Int32(code(error)))), .init("message", .text(error.message))]
   }

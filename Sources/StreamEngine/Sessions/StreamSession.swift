@@ -52,6 +52,12 @@ final class StreamSession: Session {
   /// Runs a command.
   /// - Parameter text: the statement as it was typed, if it was.
   func run(_ words: [Word], text: [UInt8] = []) throws(EngineError) -> Outcome {
+    let call = try call(words, text: text)
+    return try call.command.run(call)
+  }
+
+  /// The command that words name, with what follows its name.
+  func call(_ words: [Word], text: [UInt8]) throws(EngineError) -> Call {
     guard let (command, wordCount) = CommandTable.shared.find(words) else {
       throw CommandTable.shared.unknown(words)
     }
@@ -64,8 +70,7 @@ final class StreamSession: Session {
           ? "'\(command.spokenName)' has no use for '\(extra)'"
           : "'\(command.spokenName)' needs more words", syntax: command.usage)
     }
-    return try command.run(
-      Call(engine: engine, session: self, command: command, arguments: arguments, text: text))
+    return Call(engine: engine, session: self, command: command, arguments: arguments, text: text)
   }
 
   private func finishing(

@@ -74,11 +74,13 @@ public enum TerminalSignals {
   }
 
   /// Waits until ``wake()`` is called, a signal arrives or time is up. Needs ``install()``.
-  /// - Parameter milliseconds: nil to wait for ever.
-  public static func rest(milliseconds: Int?) {
-    var polled = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-    poll(&polled, 1, Int32(clamping: milliseconds ?? -1))
-    acknowledge()
+  /// - Parameters:
+  ///   - milliseconds: nil to wait for ever.
+  ///   - other: a descriptor that ends the wait when it can be read.
+  public static func rest(milliseconds: Int?, or other: Int32 = -1) {
+    var polled = [descriptor, other].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    poll(&polled, 2, Int32(clamping: milliseconds ?? -1))
+    if polled[0].revents != 0 { acknowledge() }
   }
 
   /// Ends a wait for keys, now or when it begins. Any thread may call it, and signal handlers.

@@ -102,6 +102,46 @@ extension CQLType {
     return "org.apache.cassandra.db.marshal.\(name)"
   }
 
+  private static let natives: [CQLType] = [
+    .ascii, .bigint, .blob, .boolean, .counter, .decimal, .double, .float, .int, .timestamp, .uuid,
+    .text, .varint, .timeuuid, .inet, .date, .time, .smallint, .tinyint, .duration,
+  ]
+  private static let optionDepthMax = 64
+
+  /// Reads an \[option\]. Values of a class that is not known are blobs.
+  init(option reader: inout RecordReader, depth: Int = 0) throws(RecordFault) {
+    guard depth < Self.optionDepthMax else { throw reader.fault("a type is nested too deeply") }
+    func inner(_ reader: inout RecordReader) throws(RecordFault) -> CQLType {
+      try CQLType(option: &reader, depth: depth + 1)
+    }
+    switch try reader.bigEndian(UInt16.self) {
+    case 0:
+      let name = try reader.text(sizedBy: UInt16.self)
+      self = name == CQLType.duration.className ? .duration : .blob
+    case 0x20: self = .list(try inner(&reader), isFrozen: false)
+    case 0x21: self = .map(key: try inner(&reader), value: try inner(&reader), isFrozen: false)
+    case 0x22: self = .set(try inner(&reader), isFrozen: false)
+    case 0x30:
+      var type = UserType(
+        keyspace: try reader.text(sizedBy: UInt16.self),
+        name: try reader.text(sizedBy: UInt16.self), fields: [], isFrozen: true)
+      for _ in 0..<(try reader.bigEndian(UInt16.self)) {
+        type.fields.append(
+          .init(name: try reader.text(sizedBy: UInt16.self), type: try inner(&reader)))
+      }
+      self = .user(type)
+    case 0x31:
+      var types: [CQLType] = []
+      for _ in 0..<(try reader.bigEndian(UInt16.self)) { types.append(try inner(&reader)) }
+      self = .tuple(types)
+    case let id:
+      guard let type = Self.natives.first(where: { $0.number?.id == id }) else {
+        throw reader.fault("there is no type \(id)")
+      }
+      self = type
+    }
+  }
+
   /// Appends the type as an \[option\].
   func appendOption(_ version: UInt8, to bytes: inout [UInt8]) {
     func append(_ text: String) { bytes.append(text.utf8, sizedBy: UInt16.self) }

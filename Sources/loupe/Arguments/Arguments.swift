@@ -53,6 +53,11 @@ struct Arguments: Equatable {
   var ports: [Port] = []
   /// The address that `serve` listens on.
   var listeningAddress = "127.0.0.1"
+  /// What `serve` shows clients that ask for TLS, and its key.
+  var certificatePath: String?
+  var keyPath: String?
+  /// Of a real server that statements go to.
+  var serverAddress: String?
   /// What `serve` runs, and ends with.
   var program: [String] = []
   /// What `learn` and `test` are about.
@@ -105,6 +110,9 @@ struct Arguments: Equatable {
       }
     }
     try place(places)
+    if keyPath != nil, certificatePath == nil {
+      throw Refusal(message: "--key needs --certificate")
+    }
   }
 
   // Words without a dash.
@@ -143,6 +151,9 @@ struct Arguments: Equatable {
         throw Refusal(message: "maelstrom needs --workload NAME", hint: Self.workloadHint)
       }
     case "help": command = .help
+    case _ where first.drop { $0 != ":" }.hasPrefix("://"):
+      serverAddress = first
+      try refuse(others)
     case _ where Usage.laterCommands.contains(first): command = .later(first)
     default:
       guard directory == nil else { throw Refusal(message: "there are two folders") }
@@ -192,6 +203,9 @@ struct Arguments: Equatable {
     case .workspace: directory = value
     case .port: ports.append(try Self.port(value))
     case .listen: listeningAddress = value
+    case .certificate: certificatePath = value
+    case .key: keyPath = value
+    case .connect: serverAddress = value
     case .keepGoing: keepsGoing = true
     case .noHistory: keepsHistory = false
     case .update: isUpdating = true

@@ -12,7 +12,8 @@ enum Usage {
   struct Option: Sendable {
     enum Kind: Sendable {
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
-        memory, port, listen, update, report, pace, cast, check, workload, help, version
+        memory, port, listen, certificate, key, connect, update, report, pace, cast, check,
+        workload, help, version
     }
 
     var names: [String]
@@ -43,10 +44,13 @@ enum Usage {
     Option(["--set"], value: "NAME=VALUE", .set, "set a variable"),
     Option(["--no-history"], .noHistory, "neither read nor write the history of statements"),
     Option(["--workspace"], value: "DIR", .workspace, "as DIR: where the data is kept"),
+    Option(["--connect"], value: "ADDRESS", .connect, "as ADDRESS: speak to a real server"),
     Option(
       ["--port"], value: "FAMILY=N", .port, "with serve: another port than the usual; 0 is any"),
     Option(
       ["--listen"], value: "ADDRESS", .listen, "with serve: another address than 127.0.0.1"),
+    Option(["--certificate"], value: "FILE", .certificate, "with serve: offer TLS, with this PEM"),
+    Option(["--key"], value: "FILE", .key, "with serve: its key, if that is in another file"),
     Option(["--update"], .update, "with test: write the answers that come into the lessons"),
     Option(["--junit"], value: "FILE", .report, "with test: write the results as JUnit does"),
     Option(["--pace"], value: "human", .pace, "with run: play a lesson so that one can follow"),
@@ -63,6 +67,7 @@ enum Usage {
       Eight kinds of database in one terminal.
 
       usage: loupe [DIR] [OPTION]…          a prompt; data in DIR, or in memory
+             loupe ADDRESS [OPTION]…        a prompt at a real server: redis://host
              loupe run FILE… [OPTION]…      run scripts and lessons
              loupe serve [DIR]              let programs in by their usual drivers
              loupe serve [DIR] -- PROGRAM…  the same for one program, with free ports

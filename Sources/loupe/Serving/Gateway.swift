@@ -4,6 +4,7 @@ import Core
 #else
   import Darwin
 #endif
+import Secrecy
 import Serving
 import Shell
 import Sockets
@@ -11,7 +12,7 @@ import Terminal
 
 /// Joins the sockets, which know no engine, with the reception, which knows no socket.
 ///
-///     sockets' thread ──events──► Gateway.serve() ──► Reception ──► engines
+///             sockets ──events──► Gateway.serve() ──► Reception ──► engines
 ///            ▲──────────────────── deliveries ◄──────────┘
 final class Gateway {
   /// A family and where it is to be found.
@@ -24,15 +25,16 @@ final class Gateway {
   private let server: SocketServer
   private let host: String
   private(set) var places: [Place] = []
-  private var sockets: [Int: Socket] = [:]
 
-  init(_ workbench: Workbench, host: String) {
-    reception = Reception(workbench, secret: .random(in: 0...UInt64.max))
+  /// - Parameter tls: nil if there is no certificate.
+  init(_ workbench: Workbench, host: String, tls: TLSContext?) {
+    reception = Reception(workbench, secret: .random(in: 0...UInt64.max), offersTLS: tls != nil)
     self.host = host
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
-      glance: { cancellations.glance(at: $0) }, wake: { TerminalSignals.wake() })
+      tls: tls, glance: { cancellations.glance(at: $0) }, wake: { TerminalSignals.wake() })
+    reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
   }
 
   /// Listens for every family.
@@ -43,7 +45,7 @@ final class Gateway {
     for service in Service.all {
       let asked = ports.last { $0.family == service.family }?.number
       let port = asked ?? (isAnyFree ? 0 : service.port)
-      do throws(SocketServer.Refusal) {
+      do throws(SocketRefusal) {
         places.append(Place(service: service, port: try server.listen(on: host, port: port)))
       } catch {
         guard error.code == EADDRINUSE else {
@@ -63,29 +65,18 @@ final class Gateway {
   func serve() {
     for event in server.takeEvents() {
       switch event {
-      case .opened(let socket, let port):
+      case .opened(let id, let port, let address, let serverAddress):
         guard let place = places.first(where: { $0.port == port }) else { continue }
-        sockets[socket.id] = socket
-        reception.open(
-          socket.id, place.service, address: socket.address, serverAddress: socket.serverAddress)
-      case .received(let bytes, let socket):
-        reception.receive(bytes, from: socket.id)
-        socket.remove(bytes.count)
-        if let interrupt = reception.interrupt(of: socket.id) {
-          socket.whenGone { interrupt.set() }
-        }
-      case .drained(let socket):
-        reception.note(unsentSizeBytes: socket.unsentSizeBytes, of: socket.id)
-      case .closed(let socket):
-        sockets[socket.id] = nil
-        reception.close(socket.id)
+        reception.open(id, place.service, address: address, serverAddress: serverAddress)
+      case .received(let id, let bytes): reception.receive(bytes, from: id)
+      case .drained(let id, let size): reception.note(unsentSizeBytes: size, of: id)
+      case .closed(let id): reception.close(id)
       }
     }
     for delivery in reception.takeDeliveries() {
-      guard let socket = sockets[delivery.id] else { continue }
-      socket.send(delivery.bytes, isLast: delivery.isLast)
-      reception.note(unsentSizeBytes: socket.unsentSizeBytes, of: delivery.id)
-      if socket.unsentSizeBytes > Connection.outputSizeMax { socket.close() }
+      let size = server.send(delivery.bytes, to: delivery.id, isLast: delivery.isLast)
+      reception.note(unsentSizeBytes: size, of: delivery.id)
+      if size > Connection.outputSizeMax { server.end(delivery.id) }
     }
   }
 
@@ -95,8 +86,10 @@ final class Gateway {
   /// Serves until the process is asked to end, or `isDone` says so.
   func run(until isDone: () -> Bool = { false }) {
     while !Signals.farewell.isSet, !Signals.interrupt.isFinal, !isDone() {
+      server.look {
+        TerminalSignals.rest(milliseconds: millisecondsToDeadline, or: server.descriptor)
+      }
       serve()
-      TerminalSignals.rest(milliseconds: millisecondsToDeadline)
     }
   }
 

@@ -92,9 +92,9 @@ extension CollectionObject {
       "drop": { call throws(ScriptFault) in
         let collection = try this(call)
         do throws(EngineError) {
-          _ = try collection.shell.engine.run(
+          _ = try collection.shell.send(
             ["drop": .string(collection.name)], in: collection.database.name,
-            session: collection.database.connection.client)
+            collection.database.connection)
           return .boolean(true)
         } catch {
           // A collection that is not there is dropped.

@@ -1,0 +1,150 @@
+#include "CSockets.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#ifdef __GLIBC__
+#include <nss.h>
+#endif
+
+static void turn_on(int socket, int level, int option) {
+  int on = 1;
+  setsockopt(socket, level, option, &on, sizeof on);
+}
+
+static int prepared(int socket) {
+  if (socket < 0) return -1;
+  fcntl(socket, F_SETFD, FD_CLOEXEC);
+  fcntl(socket, F_SETFL, O_NONBLOCK);
+  turn_on(socket, IPPROTO_TCP, TCP_NODELAY);
+  turn_on(socket, SOL_SOCKET, SO_KEEPALIVE);
+#ifdef SO_NOSIGPIPE
+  turn_on(socket, SOL_SOCKET, SO_NOSIGPIPE);
+#endif
+  return socket;
+}
+
+// Gives the first socket that `use` takes for an address of the host.
+static int first_socket(
+    const char *host, int port, int (*use)(int, const struct addrinfo *, int), int milliseconds) {
+#ifdef __GLIBC__
+  // Other sources of names are libraries, which a program that is linked whole must not load.
+  __nss_configure_lookup("hosts", "files dns");
+#endif
+  char service[16];
+  snprintf(service, sizeof service, "%d", port);
+  struct addrinfo wish = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV}, *all;
+  if (getaddrinfo(host, service, &wish, &all) != 0) {
+    errno = LOUPE_UNKNOWN_HOST;
+    return -1;
+  }
+  int found = -1, reason = 0;
+  for (struct addrinfo *one = all; one && found < 0 && reason != EINTR; one = one->ai_next) {
+    found = prepared(socket(one->ai_family, SOCK_STREAM, 0));
+    reason = found < 0 ? errno : use(found, one, milliseconds);
+    if (found >= 0 && reason != 0) {
+      close(found);
+      found = -1;
+    }
+  }
+  freeaddrinfo(all);
+  errno = reason;
+  return found;
+}
+
+static int listen_at(int socket, const struct addrinfo *address, int unused) {
+  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  if (bind(socket, address->ai_addr, address->ai_addrlen) != 0) return errno;
+  return listen(socket, SOMAXCONN) == 0 ? 0 : errno;
+}
+
+static int connect_to(int socket, const struct addrinfo *address, int milliseconds) {
+  if (connect(socket, address->ai_addr, address->ai_addrlen) == 0) return 0;
+  if (errno != EINPROGRESS) return errno;
+  struct pollfd polled = {.fd = socket, .events = POLLOUT};
+  int count = poll(&polled, 1, milliseconds);
+  if (count <= 0) return count == 0 ? ETIMEDOUT : errno;
+  int reason = 0;
+  socklen_t size = sizeof reason;
+  return getsockopt(socket, SOL_SOCKET, SO_ERROR, &reason, &size) == 0 ? reason : errno;
+}
+
+int loupe_listen(const char *host, int port) { return first_socket(host, port, listen_at, 0); }
+
+int loupe_connect(const char *host, int port, int milliseconds) {
+  return first_socket(host, port, connect_to, milliseconds);
+}
+
+int loupe_accept(int listener) { return prepared(accept(listener, NULL, NULL)); }
+
+int loupe_address(int socket, bool is_own, char *text, size_t size) {
+  struct sockaddr_storage storage;
+  struct sockaddr *address = (struct sockaddr *)&storage;
+  socklen_t length = sizeof storage;
+  char port[16];
+  if ((is_own ? getsockname(socket, address, &length) : getpeername(socket, address, &length)) ||
+      getnameinfo(address, length, text, size, port, sizeof port, NI_NUMERICHOST | NI_NUMERICSERV))
+    return -1;
+  return atoi(port);
+}
+
+#ifdef __linux__
+
+#include <sys/epoll.h>
+
+ssize_t loupe_send(int socket, const void *bytes, size_t count) {
+  return send(socket, bytes, count, MSG_NOSIGNAL);
+}
+
+int loupe_new_poller(void) { return epoll_create1(EPOLL_CLOEXEC); }
+
+void loupe_poll_for(int poller, int descriptor, bool reading, bool writing) {
+  struct epoll_event event = {
+      .events = (reading ? EPOLLIN : 0) | (writing ? EPOLLOUT : 0), .data.fd = descriptor};
+  if (!event.events)
+    epoll_ctl(poller, EPOLL_CTL_DEL, descriptor, &event);
+  else if (epoll_ctl(poller, EPOLL_CTL_MOD, descriptor, &event) != 0)
+    epoll_ctl(poller, EPOLL_CTL_ADD, descriptor, &event);
+}
+
+int loupe_poll(int poller, int *ready, int count, int milliseconds) {
+  struct epoll_event events[count];
+  int found = epoll_wait(poller, events, count, milliseconds);
+  for (int index = 0; index < found; index++) ready[index] = events[index].data.fd;
+  return found;
+}
+
+#else
+
+#include <sys/event.h>
+
+ssize_t loupe_send(int socket, const void *bytes, size_t count) {
+  return send(socket, bytes, count, 0);
+}
+
+int loupe_new_poller(void) { return kqueue(); }
+
+void loupe_poll_for(int poller, int descriptor, bool reading, bool writing) {
+  struct kevent changes[2];
+  EV_SET(&changes[0], descriptor, EVFILT_READ, EV_ADD | (reading ? EV_ENABLE : EV_DISABLE), 0, 0, 0);
+  EV_SET(&changes[1], descriptor, EVFILT_WRITE, EV_ADD | (writing ? EV_ENABLE : EV_DISABLE), 0, 0, 0);
+  kevent(poller, changes, 2, NULL, 0, NULL);
+}
+
+int loupe_poll(int poller, int *ready, int count, int milliseconds) {
+  struct kevent events[count];
+  struct timespec time = {milliseconds / 1000, milliseconds % 1000 * 1000000};
+  int found = kevent(poller, NULL, 0, events, count, &time);
+  for (int index = 0; index < found; index++) ready[index] = (int)events[index].ident;
+  return found;
+}
+
+#endif

@@ -1,0 +1,57 @@
+import Core
+
+/// A client's side of a login in which the password does not cross the network.
+///
+///     opening ─► server ─► challenge ─► proof(for:) ─► server ─► signature ─► check(_:)
+///
+/// **Source:** RFC 5802. **Differs:** no channel binding, and a password is taken as it is written,
+/// without SASLprep.
+public struct SCRAM {
+  /// A server that asks for more would keep the client busy for minutes.
+  private static let roundsMax: Int32 = 10_000_000
+
+  private let digest: Digest
+  private let password: String
+  private let nonce: String
+  private let introduction: String
+  private var signature: [UInt8]?
+
+  /// - Parameter nonce: random, and without a comma.
+  public init(_ digest: Digest, user: String, password: String, nonce: String) {
+    (self.digest, self.password, self.nonce) = (digest, password, nonce)
+    let name = user.map { $0 == "=" ? "=3D" : $0 == "," ? "=2C" : String($0) }.joined()
+    introduction = "n=\(name),r=\(nonce)"
+  }
+
+  /// The first message.
+  public var opening: [UInt8] { Array("n,,\(introduction)".utf8) }
+
+  /// The answer to the server's first message.
+  public mutating func proof(for challenge: [UInt8]) throws(EngineError) -> [UInt8] {
+    let text = String(decoding: challenge, as: UTF8.self)
+    guard let both = Self.attribute("r", in: text), both.hasPrefix(nonce),
+      let salt = Self.attribute("s", in: text).flatMap(Base64.bytes(of:)),
+      let rounds = Self.attribute("i", in: text).flatMap({ Int32($0) }),
+      (1...Self.roundsMax).contains(rounds)
+    else { throw .unreadableAnswer("it is no challenge of SCRAM") }
+    let salted = try digest.stretched(password, salt: salt, rounds: rounds)
+    let answer = "c=biws,r=\(both)"
+    let conversation = "\(introduction),\(text),\(answer)"
+    let key = try digest.hmac("Client Key", key: salted)
+    let mask = try digest.hmac(conversation, key: try digest.hash(key))
+    signature = try digest.hmac(conversation, key: try digest.hmac("Server Key", key: salted))
+    return Array("\(answer),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
+  }
+
+  /// - Throws: unless the server's last message shows that it knows the password, too.
+  public func check(_ message: [UInt8]) throws(EngineError) {
+    let given = Self.attribute("v", in: String(decoding: message, as: UTF8.self))
+    guard let signature, given.flatMap(Base64.bytes(of:)) == signature else {
+      throw EngineError("connection", .device, "the server does not prove to know the password")
+    }
+  }
+
+  private static func attribute(_ name: String, in text: String) -> String? {
+    text.split(separator: ",").first { $0.hasPrefix(name + "=") }.map { String($0.dropFirst(2)) }
+  }
+}

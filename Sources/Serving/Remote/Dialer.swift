@@ -1,0 +1,69 @@
+import Core
+
+/// Makes the connections of one session. What a driver notes in its address holds for the next
+/// connection, too: the database that was chosen, nodes that were heard of.
+final class Dialer {
+  static let timeoutNames = ["connect_timeout", "connecttimeoutms"]
+  private static let usualTimeoutSeconds = 10
+
+  var address: ServerAddress
+  let network: any Network
+  let budget: StatementBudget
+  let encryption: Encryption
+
+  init(
+    _ address: ServerAddress, _ encryption: Encryption, _ network: any Network,
+    _ budget: StatementBudget
+  ) {
+    (self.address, self.encryption) = (address, encryption)
+    (self.network, self.budget) = (network, budget)
+  }
+
+  /// For connecting, and for each step of logging in.
+  var timeoutMilliseconds: Int {
+    func number(_ name: String) -> Int? {
+      address.options[name].flatMap { Int32($0) }.flatMap { $0 > 0 ? Int($0) : nil }
+    }
+    return number("connecttimeoutms")
+      ?? 1000 * (number("connect_timeout") ?? Self.usualTimeoutSeconds)
+  }
+
+  /// The first place of the address at which a driver can begin.
+  /// - Parameter begin: logs in.
+  /// - Throws: why the last place could not be reached, or what a server has refused.
+  func dial(beginning begin: (Wire) throws(EngineError) -> Void) throws(EngineError) -> Wire {
+    var failure = EngineError.connection("the address names no server")
+    for place in address.places {
+      do throws(EngineError) { return try dial(place, beginning: begin) } catch {
+        guard error.category == .device else { throw error }
+        failure = error
+      }
+    }
+    throw failure
+  }
+
+  func dial(_ place: ServerAddress.Place, beginning begin: (Wire) throws(EngineError) -> Void)
+    throws(EngineError) -> Wire
+  {
+    let link = try network.open(
+      place.host, port: place.port, timeoutMilliseconds: timeoutMilliseconds)
+    let wire = Wire(link, to: place, budget)
+    wire.patienceMilliseconds = timeoutMilliseconds
+    // PostgreSQL's driver asks the server first.
+    let isAsked = address.scheme.hasPrefix("postgres")
+    if !isAsked, encryption.level != .none { try wire.encrypt(encryption) }
+    try begin(wire)
+    wire.patienceMilliseconds = nil
+    return wire
+  }
+
+  /// - Throws: where the address has none, and no variable either.
+  func password() throws(EngineError) -> String {
+    guard let password = address.password else {
+      throw EngineError(
+        "password", .usage, "the server asks for a password",
+        hint: "\(address.scheme)://USER:PASSWORD@HOST, or the variable LOUPE_PASSWORD")
+    }
+    return password
+  }
+}

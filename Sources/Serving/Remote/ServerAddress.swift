@@ -1,0 +1,89 @@
+import Core
+
+/// Where a real server is, as its own clients are told:
+///
+///     postgresql://ann:secret@db1:5432,db2/shop?sslmode=require
+///     scheme       user password places    path options
+///
+/// No error repeats a part of the text: a password in the wrong place is a password still.
+struct ServerAddress: Equatable, Sendable {
+  struct Place: Hashable, Sendable, CustomStringConvertible {
+    var host: String
+    var port: Int
+
+    /// Reads `host`, `host:port` or `[::1]:port`.
+    init?(_ text: Substring, usualPort: Int) {
+      let colon = text.lastIndex(of: ":").flatMap { text[$0...].contains("]") ? nil : $0 }
+      host = String(text[..<(colon ?? text.endIndex)].filter { $0 != "[" && $0 != "]" })
+      guard let number = colon.map({ Int(text[$0...].dropFirst()) }) ?? usualPort,
+        (1...65_535).contains(number)
+      else { return nil }
+      port = number
+    }
+
+    var description: String { "\(host.contains(":") ? "[\(host)]" : host):\(port)" }
+  }
+
+  var scheme: String
+  var user: String?
+  var password: String?
+  /// Tried in their order; at least one.
+  var places: [Place] = []
+  /// The database, keyspace or virtual host; empty if none is named.
+  var path = ""
+  /// By their names in small letters.
+  var options: [String: String] = [:]
+
+  /// What stands before `://`, in small letters.
+  static func scheme(of text: String) -> String { text.prefix { $0 != ":" }.lowercased() }
+
+  init(_ text: String, usualPort: Int) throws(EngineError) {
+    scheme = Self.scheme(of: text)
+    var rest = text.dropFirst(scheme.count + "://".count)
+    var authority = rest.prefix { $0 != "/" && $0 != "?" }
+    rest = rest[authority.endIndex...]
+    if let at = authority.lastIndex(of: "@") {
+      let parts = authority[..<at].split(
+        separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+      user = parts[0].isEmpty ? nil : Self.decoded(parts[0])
+      password = parts.count > 1 ? Self.decoded(parts[1]) : nil
+      authority = authority[at...].dropFirst()
+    }
+    for part in authority.split(separator: ",", omittingEmptySubsequences: false) {
+      guard var place = Place(part, usualPort: usualPort) else {
+        throw EngineError(
+          "usage", .usage, "the port of the address is no number from 1 to 65535",
+          hint: "In a password, `/` is written %2F and `?` %3F.")
+      }
+      if place.host.isEmpty { place.host = "localhost" }
+      places.append(place)
+    }
+    path = Self.decoded(rest.prefix { $0 != "?" }.dropFirst())
+    for option in rest.drop(while: { $0 != "?" }).dropFirst().split(separator: "&") {
+      let name = option.prefix { $0 != "=" }
+      options[name.lowercased()] = Self.decoded(option[name.endIndex...].dropFirst())
+    }
+    user = options.removeValue(forKey: "user") ?? user
+    password = options.removeValue(forKey: "password") ?? password
+  }
+
+  /// The value of an option that systems have different names for.
+  func option(_ names: [String]) -> String? { names.lazy.compactMap { options[$0] }.first }
+
+  func isOn(_ names: [String]) -> Bool { ["true", "1", "yes", ""].contains(option(names) ?? "no") }
+
+  private static func decoded(_ text: Substring) -> String {
+    var rest = Array(text.utf8)[...]
+    var bytes: [UInt8] = []
+    while let byte = rest.popFirst() {
+      if byte == UInt8(ascii: "%"), rest.count >= 2, let one = Hexadecimal.bytes(of: rest.prefix(2))
+      {
+        bytes += one
+        rest = rest.dropFirst(2)
+      } else {
+        bytes.append(byte)
+      }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}

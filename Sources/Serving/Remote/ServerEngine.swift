@@ -1,0 +1,88 @@
+import Core
+import Shell
+
+/// A real server in the place of an engine.
+///
+///     typed ─► ServerSession ─► stand-in (Relaying) ─► ServerSession.ask ─► Driver ─► Wire ─► Link
+///
+/// The stand-in is an empty engine of the same family. Its sessions read what is typed and show
+/// what is answered, so both look the same here and there. Each session has a connection of its own.
+final class ServerEngine: RemoteEngine {
+  /// While something may come unasked, it is looked for so often.
+  private static let lookingMilliseconds: Int64 = 50
+
+  let system: RemoteSystem
+  let address: ServerAddress
+  private let family: Family
+  private let network: any Network
+  private let encryption: Encryption
+  private let environment: Environment
+  private let standIn: any Engine
+  private(set) var sessions: [ServerSession] = []
+  var events = EventQueue()
+  var remarks: [String] = []
+  /// How the last connection was made.
+  var connection = RemoteConnection()
+  private var lookedMilliseconds: Int64 = 0
+
+  init(
+    _ system: RemoteSystem, at address: ServerAddress, _ family: Family, _ network: any Network,
+    _ environment: Environment
+  ) throws(EngineError) {
+    (self.system, self.address, self.family) = (system, address, family)
+    (self.network, self.environment) = (network, environment)
+    encryption = try Encryption(address, usual: family.name == "sql" ? .offered : .none)
+    standIn = try Self.emptyEngine(family, environment, network)
+    let known = system.optionNames + Encryption.optionNames + Dialer.timeoutNames
+    remarks = address.options.keys.filter { !known.contains($0) }.sorted().map {
+      "the option '\($0)' of the address is not used"
+    }
+  }
+
+  /// An engine of the family that holds nothing.
+  func emptyEngine() throws(EngineError) -> any Engine {
+    try Self.emptyEngine(family, environment, network)
+  }
+
+  private static func emptyEngine(
+    _ family: Family, _ environment: Environment, _ network: any Network
+  ) throws(EngineError) -> any Engine {
+    // Ids that the shell of doc makes must be new to the server, whatever the seed of this run is.
+    let seed = StableHash.hash(network.nonce(), seed: environment.seed)
+    return try family.open(
+      Environment(
+        time: environment.time, disk: MemoryDisk(), budget: environment.budget, seed: seed,
+        callDepthMax: environment.callDepthMax))
+  }
+
+  func openSession(named name: String) throws(EngineError) -> any Session {
+    let dialer = Dialer(address, encryption, network, environment.budget)
+    let session = try ServerSession(try standIn.openSession(named: name), dialer, of: self)
+    sessions.append(session)
+    return session
+  }
+
+  func forget(_ session: ServerSession) { sessions.removeAll { $0 === session } }
+
+  func advance() {
+    lookedMilliseconds = environment.time.nowMilliseconds
+    for session in sessions where session.expectsEvents { session.takeEvents() }
+  }
+
+  var nextDeadlineMilliseconds: Int64? {
+    sessions.contains(where: \.expectsEvents) ? lookedMilliseconds + Self.lookingMilliseconds : nil
+  }
+
+  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+    throw .onlyHere("\\view")
+  }
+
+  var recovery: any Snapshot { standIn.recovery }
+
+  func close() { for session in sessions { session.close() } }
+
+  func takeRemarks() -> [String] {
+    defer { remarks = [] }
+    return remarks
+  }
+}

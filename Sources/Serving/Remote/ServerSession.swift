@@ -1,0 +1,155 @@
+import Core
+import Shell
+
+/// A session at a real server. It outlives its connections.
+///
+/// | the connection ends | then |
+/// | --- | --- |
+/// | between statements | the next one makes another, and says so |
+/// | within a transaction | the next statement fails, so that it does not run outside of it |
+/// | while a statement runs | that fails, and is not sent again: it may have had its effect |
+final class ServerSession: Session, RemoteServer {
+  /// How long a statement is given to free those that wait for it, so that their answers follow it.
+  private static let freeingMilliseconds = 100
+
+  unowned let engine: ServerEngine
+  let standIn: any Session
+  let relay: any Relaying
+  let dialer: Dialer
+  /// Nil while there is no connection.
+  private(set) var driver: (any Driver)?
+  private var hasLostTransaction = false
+  /// The server's names, as they were; nil when a statement may have changed them.
+  var mirror: CatalogMirror?
+
+  init(_ standIn: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
+    guard let relay = standIn as? any Relaying else { throw .onlyHere("this family") }
+    (self.standIn, self.relay, self.dialer, self.engine) = (standIn, relay, dialer, engine)
+    do throws(EngineError) { _ = try connect() } catch {
+      standIn.close()
+      throw error
+    }
+    if engine.system.service.family == "doc", !dialer.address.path.isEmpty {
+      _ = try standIn.execute("use \(dialer.address.path)")
+    }
+  }
+
+  var name: String { standIn.name }
+
+  func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
+    standIn.extent(of: text, isAtEnd: isAtEnd)
+  }
+
+  func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    defer { finishStatement() }
+    return named(try relay.relay(statement, parameters: parameters, to: self))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    defer { finishStatement() }
+    return named(try relay.relay(words: words, to: self))
+  }
+
+  private func finishStatement() {
+    mirror?.isStale = true
+    for session in engine.sessions where session.expectsEvents {
+      let isFreed = session !== self && session.driver?.isWaiting == true
+      session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
+    }
+  }
+
+  /// A wait for a lock is told by the name of the session that holds it.
+  private func named(_ outcome: Outcome) -> Outcome {
+    guard case .blocked(let process?) = outcome else { return outcome }
+    let holder = engine.sessions.first { ($0.driver as? PostgreSQLDriver)?.process == Int(process) }
+    return .blocked(waitsFor: holder?.name)
+  }
+
+  // The connection.
+
+  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    try using { (driver) throws(EngineError) in try driver.ask(words) }
+  }
+
+  /// Does something over the connection, which is made anew if it is over.
+  func using<Result>(_ work: (any Driver) throws(EngineError) -> Result) throws(EngineError)
+    -> Result
+  {
+    guard driver?.isWaiting != true else {
+      throw EngineError("usage", .usage, "the session waits for its last statement")
+    }
+    takeEvents()
+    if hasLostTransaction {
+      hasLostTransaction = false
+      throw .connection(
+        "the connection has ended, and the open transaction with it; this statement was not sent")
+    }
+    let driver = if let driver { driver } else { try reconnect() }
+    (driver as? PostgreSQLDriver)?.neighbours = engine.sessions.compactMap {
+      $0 === self ? nil : ($0.driver as? PostgreSQLDriver)?.process
+    }
+    do throws(EngineError) { return try work(driver) } catch {
+      guard error.endsConnection else { throw error }
+      self.driver = nil
+      var error = error
+      if error.category == .device {
+        error.hint =
+          error.hint ?? "The statement may have had its effect. The next one connects anew."
+      }
+      throw error
+    }
+  }
+
+  private func connect() throws(EngineError) -> any Driver {
+    let made = try engine.system.makeDriver(dialer)
+    driver = made
+    engine.connection = RemoteConnection(
+      product: made.product, place: "\(made.wire.place)", isEncrypted: made.wire.isEncrypted)
+    return made
+  }
+
+  private func reconnect() throws(EngineError) -> any Driver {
+    let made = try connect()
+    if !engine.system.isStateless {
+      engine.remarks.append(
+        "connected anew to \(made.wire.place): what the session had set is gone")
+    }
+    return made
+  }
+
+  var expectsEvents: Bool { driver.map { $0.isWaiting || $0.isListening } ?? false }
+
+  /// Passes on what the server has sent, and notices a connection that is over.
+  func takeEvents(withinMilliseconds milliseconds: Int = 0) {
+    guard let driver else { return }
+    let (wasWaiting, wasListening) = (driver.isWaiting, driver.isListening)
+    do throws(EngineError) {
+      for event in try driver.takeEvents(withinMilliseconds: milliseconds) {
+        switch event {
+        case .pushed(let push): engine.events.append(relay.shown(push), to: name)
+        case .finished(let result): engine.events.append(.init(session: name, result: result))
+        }
+      }
+    } catch {
+      self.driver = nil
+      hasLostTransaction = driver.isInTransaction && !wasWaiting
+      if wasWaiting {
+        engine.events.append(.init(session: name, result: .failure(error)))
+      } else if wasListening {
+        engine.remarks.append("\(error.message); session \(name) listens no more")
+      }
+    }
+  }
+
+  func cancelWait() {
+    if driver?.isWaiting == true, driver?.cancelWait() == false { driver = nil }
+  }
+
+  func close() {
+    cancelWait()
+    driver?.close()
+    driver = nil
+    standIn.close()
+    engine.forget(self)
+  }
+}

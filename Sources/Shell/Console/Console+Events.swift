@@ -1,0 +1,111 @@
+import Core
+import Hosting
+import Rendering
+
+/// What happens besides the answers: waits that end, messages that come.
+extension Console {
+  /// Shows waits that have ended and messages that have come.
+  func showEvents(of conversation: Conversation) {
+    show(conversation.host.takeEvents(), beside: conversation)
+  }
+
+  /// Lets time act and shows what came of it.
+  func showIdleEvents() {
+    do throws(EngineError) { try workbench.advanceDue() } catch {
+      report(error, in: "", at: nil)
+    }
+    show(workbench.takeEvents(), beside: nil)
+  }
+
+  /// Lets time act while a person types.
+  /// - Returns: what came of it, as lines to show above the prompt.
+  public func takeIdleLines() -> [String] {
+    let buffer = TextBuffer()
+    do throws(EngineError) { try workbench.advanceDue() } catch {
+      errorRenderer.render(error, in: "", to: buffer)
+    }
+    show(workbench.takeEvents(), beside: nil, to: buffer)
+    let lines = buffer.text.split(separator: "\n", omittingEmptySubsequences: false)
+    return lines.dropLast().map(String.init)
+  }
+
+  func show(
+    _ events: [HostEvent], beside current: Conversation?, to output: (any TextOutput)? = nil
+  ) {
+    if !workbench.servers.isEmpty { showRemarksOfServers(to: output) }
+    guard !events.isEmpty else { return }
+    let output = output ?? target
+    for event in events {
+      if case .finished(let conversation, _) = event { logEndOfWait(of: conversation) }
+      switch event {
+      case .pushed(let conversation, let push):
+        write(of: conversation, current, to: output) { renderer.render(push, to: $0) }
+      case .dropped(let conversation, let count):
+        write(of: conversation, current, to: output) {
+          $0.write("(\(count) messages were dropped: they came faster than they were read)\n")
+        }
+      case .finished(let conversation, .success(let outcome)):
+        write(of: conversation, nil, to: output) { (buffer) throws(EngineError) in
+          try renderer.render(outcome, to: buffer)
+        }
+      case .finished(let conversation, .failure(let error)):
+        write(of: conversation, nil, to: output) { renderer.render(error, in: "", to: $0) }
+      }
+    }
+  }
+
+  /// - Parameter output: nil for where errors go.
+  private func showRemarksOfServers(to output: (any TextOutput)?) {
+    for remark in workbench.servers.flatMap({ $0.engine.takeRemarks() }) {
+      self.output.flush()
+      errorRenderer.render(noticesOf: .tag("", notices: [remark]), to: output ?? errors)
+      errors.flush()
+    }
+  }
+
+  /// Writes lines with the name of their session in front, unless it is the one that was just typed
+  /// to.
+  private func write(
+    of conversation: Conversation, _ current: Conversation?, to output: any TextOutput,
+    _ write: (any TextOutput) throws(EngineError) -> Void
+  ) {
+    let buffer = TextBuffer()
+    do throws(EngineError) { try write(buffer) } catch {
+      renderer.render(error, in: "", to: buffer)
+    }
+    guard conversation !== current else { return output.write(buffer.bytes) }
+    for line in buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
+      output.write("\(conversation.label)> \(line)\n")
+    }
+  }
+
+  // Waiting.
+
+  /// Before the next statement of a session that waits: sleeps until its time-out ends the wait.
+  func awaitAnswer(of conversation: Conversation, at place: Place?) -> ExitStatus? {
+    while conversation.isWaiting {
+      guard let milliseconds = workbench.millisecondsToDeadline else {
+        return report(.stillWaiting(conversation.label), in: "", at: place)
+      }
+      if workbench.interrupt.isSet {
+        workbench.cancelWait(of: conversation)
+        logEndOfWait(of: conversation)
+        return report(.interrupted(), in: "", at: place)
+      }
+      output.flush()
+      sleep(milliseconds)
+      showIdleEvents()
+    }
+    return nil
+  }
+
+  /// At the end of a script: sees waits with a time-out to their end.
+  public func awaitAll() -> ExitStatus {
+    for host in workbench.spokenHosts {
+      for conversation in host.conversations where conversation.isWaiting {
+        if let failure = awaitAnswer(of: conversation, at: nil) { return failure }
+      }
+    }
+    return .ok
+  }
+}

@@ -1,0 +1,36 @@
+/// Passwords and keys in addresses, which no file is to get.
+enum AddressSecret {
+  private static let optionNames = ["password", "apikey"]
+
+  static func isIn(_ text: String) -> Bool { removed(from: text) != text }
+
+  /// A text whose addresses have no secrets. They work still where a variable has the password.
+  static func removed(from text: String) -> String {
+    guard text.utf8.contains(UInt8(ascii: "/")) else { return text }
+    return text.split(separator: " ", omittingEmptySubsequences: false).map(removed(fromWord:))
+      .joined(separator: " ")
+  }
+
+  /// Where the rest of an address begins, behind `://`; nil if a word is none.
+  static func start(in word: Substring) -> Substring.Index? {
+    let colon = word.indices.first { word[$0...].hasPrefix("://") }
+    return colon.map { word.index($0, offsetBy: 3) }
+  }
+
+  private static func removed(fromWord word: Substring) -> String {
+    guard let start = start(in: word) else { return String(word) }
+    var rest = String(word[start...])
+    let authority = rest.prefix { $0 != "/" && $0 != "?" }
+    // Behind a port, `@` names a copy. Else a slash may be a part of the password.
+    let hasPort = Int(authority.split(separator: ":").last ?? "") != nil
+    let at = authority.lastIndex(of: "@") ?? (hasPort ? nil : rest.lastIndex(of: "@"))
+    if let at, let colon = authority.firstIndex(of: ":"), colon < at {
+      rest.removeSubrange(colon..<at)
+    }
+    let parts = rest.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
+    guard parts.count == 2 else { return word[..<start] + rest }
+    let options = parts[1].split(separator: "&", omittingEmptySubsequences: false)
+      .filter { !optionNames.contains($0.prefix { $0 != "=" }.lowercased()) }
+    return word[..<start] + parts[0] + (options.isEmpty ? "" : "?" + options.joined(separator: "&"))
+  }
+}

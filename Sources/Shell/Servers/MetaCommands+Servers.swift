@@ -1,0 +1,84 @@
+import Core
+import Hosting
+
+extension MetaCommand {
+  /// Real servers behind the prompt, and psql's `\connect`.
+  static let serverCommands: [MetaCommand] = [
+    MetaCommand(
+      name: "connect", aliases: ["c"], group: .session,
+      syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]",
+      summary: "put a real server behind the prompt, or go to another database",
+      details: [
+        "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. The "
+          + "scheme says which family speaks: postgresql, mongodb, redis, cassandra, bolt, http, "
+          + "kafka, amqp. `here` goes back to the family's own engine, `there` to the server again.",
+        "A password may come from LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or NEO4J_PASSWORD. One "
+          + "in an address reaches neither the history's file nor a recording.",
+        "TLS: rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. `ca=FILE` names "
+          + "the authority, `insecure=true` trusts anybody. `connect_timeout` is 10 seconds.",
+        "Each session is a connection. When one ends, the next statement makes another; none is "
+          + "sent twice. Views, \\undo, faults and lessons need the engines of this process.",
+      ],
+      examples: [
+        .init(
+          "\\connect postgresql://ann@localhost/shop", "the prompt becomes sql=localhost:5432>"),
+        .init("\\connect redis://localhost:7000", "any node of a cluster will do"),
+        .init("\\connect shop", "what CREATE DATABASE shop has made"),
+      ], argument: .words(["here", "there"])
+    ) { (call) throws(EngineError) in
+      try call.expect(0...2)
+      let (workbench, word) = (call.workbench, call.arguments.first ?? "")
+      if AddressSecret.start(in: word[...]) != nil {
+        try call.expect(1...1)
+        let connection = try workbench.connect(to: word)
+        return .said("\(workbench.currentFamily?.name ?? "") speaks to \(connection.words)")
+      }
+      // Without a server they are names of databases like others.
+      if ["here", "there"].contains(call.rest),
+        workbench.server(of: try call.family(at: .max)) != nil
+      {
+        try workbench.choose(server: word == "there")
+        return try connectionInfo(workbench)
+      }
+      if workbench.currentFamily?.name != "sql" { throw call.wrongUsage() }
+      let words = call.arguments.compactMap(databaseWord)
+      let text = Array("\\connect \(words.joined(separator: " "))".utf8)
+      return try workbench.execute(text.span, in: try workbench.currentConversation())
+    },
+    MetaCommand(
+      name: "disconnect", group: .session, syntax: "[FAMILY]",
+      summary: "end the connections to a real server, and go on with the family's own engine",
+      argument: .family
+    ) { (call) throws(EngineError) in
+      try call.expect(0...1)
+      let family = try call.family()
+      guard let server = call.workbench.server(of: family) else {
+        throw .notConnected(call.workbench.families[family].name)
+      }
+      call.workbench.disconnect(family)
+      return .said("disconnected from \(server.engine.connection.place)")
+    },
+    MetaCommand(name: "conninfo", group: .session, summary: "say which session this is") {
+      (call) throws(EngineError) in
+      try call.expect(0...0)
+      return try connectionInfo(call.workbench)
+    },
+  ]
+
+  private static func connectionInfo(_ workbench: Workbench) throws(EngineError) -> Outcome {
+    let label = try workbench.currentConversation().label
+    let server = workbench.chosenServer(of: workbench.currentFamilyIndex)
+    let place = server.map { "with \($0.engine.connection.words)" } ?? "in this process"
+    return .said("This is session \(label), \(place).")
+  }
+
+  /// A name as \connect hands it on: psql lets a semicolon stand behind it, and dumps write
+  /// `-reuse-previous=on "dbname='shop'"`.
+  private static func databaseWord(_ argument: String) -> String? {
+    if argument.hasPrefix("-reuse-previous") { return nil }
+    var name = argument[...]
+    while name.last == ";" { name.removeLast() }
+    if name.hasPrefix("dbname=") { name = name.dropFirst("dbname=".count) }
+    return "\"" + name.filter { $0 != "\"" && $0 != "'" } + "\""
+  }
+}

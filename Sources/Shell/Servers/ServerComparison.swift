@@ -1,0 +1,142 @@
+import Core
+import Hosting
+import Rendering
+
+/// What one side answers while `\compare here vs there` plays a file.
+final class ComparedRun {
+  struct Step: Equatable, Sendable {
+    var line: Int
+    var statement: String
+    /// What it wrote, and what came to other sessions by it.
+    var answer: [String] = []
+  }
+
+  let output = TextBuffer()
+  private let family: String
+  /// Statements of other families are run by the first side alone.
+  private let runsOthers: Bool
+  private var steps: [Step] = []
+  private var isCompared = false
+
+  init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
+
+  /// - Returns: whether the statement is to be run.
+  func begin(_ statement: String, in conversation: Conversation, at place: Place?) -> Bool {
+    endStep()
+    isCompared = conversation.host.family.name == family
+    guard isCompared else { return runsOthers }
+    let blanks = statement.prefix(while: \.isWhitespace)
+    let line = (place?.line ?? 0) + blanks.count(where: \.isNewline)
+    steps.append(Step(line: line, statement: String(statement[blanks.endIndex...])))
+    return true
+  }
+
+  /// Hints and places are each side's own, and are not compared.
+  func note(_ error: EngineError) {
+    let isCoded = error.message.hasPrefix(error.code)
+    output.write("error: " + (isCoded ? "" : "\(error.code) ") + error.message + "\n")
+  }
+
+  private func endStep() {
+    let lines = output.take().split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+    if isCompared { steps[steps.count - 1].answer = lines.map(String.init) }
+  }
+
+  func end() -> [Step] {
+    endStep()
+    return steps
+  }
+}
+
+/// The same file, played by the family's own engine and by its server.
+struct ServerComparison: Snapshot {
+  struct Difference: Equatable, Sendable {
+    var line: Int
+    var statement: String
+    var here: [String]
+    var there: [String]
+  }
+
+  /// Lines of an answer that are shown, and further differences that are named.
+  private static let shownCountMax = 8
+
+  var server: String
+  var statementCount: Int
+  /// Statements whose answers have the same lines in another order.
+  var reorderedCount = 0
+  var differences: [Difference] = []
+
+  /// Plays a file twice. What it changes stays changed, on both sides.
+  init(playing path: String, at console: Console) throws(EngineError) {
+    let workbench = console.workbench
+    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    guard let connected = workbench.server(of: family) else {
+      throw .notConnected(workbench.currentFamily?.name ?? "")
+    }
+    func play(atServer: Bool) throws(EngineError) -> [ComparedRun.Step] {
+      try workbench.choose(server: atServer)
+      let run = ComparedRun(family: workbench.families[family].name, runsOthers: !atServer)
+      let player = Console(
+        workbench: workbench, presentation: Presentation(), output: run.output,
+        errors: TextBuffer(), files: console.files, timeLimit: console.timeLimit)
+      (player.comparedRun, player.variables) = (run, console.variables)
+      (player.keepsGoing, player.sleep) = (true, console.sleep)
+      player.statementLog = console.statementLog
+      defer {
+        workbench.switchTo(family: family, session: session)
+        try? workbench.choose(server: connected.isChosen)
+      }
+      _ = try player.play(path)
+      if workbench.interrupt.isSet { throw .interrupted() }
+      return run.end()
+    }
+    let (here, there) = (try play(atServer: false), try play(atServer: true))
+    (server, statementCount) = (connected.engine.connection.words, max(here.count, there.count))
+    for index in 0..<statementCount {
+      let sides = [here, there].map { index < $0.count ? $0[index].answer : ["(not run)"] }
+      let step = index < here.count ? here[index] : there[index]
+      if sides[0].sorted() != sides[1].sorted() {
+        differences.append(
+          Difference(line: step.line, statement: step.statement, here: sides[0], there: sides[1]))
+      } else if sides[0] != sides[1] {
+        reorderedCount += 1
+      }
+    }
+  }
+
+  var claim: Claim? {
+    let order = reorderedCount > 0 ? "; \(reorderedCount) have their lines in another order" : ""
+    guard !differences.isEmpty else {
+      return Claim("all \(statementCount) statements answer the same" + order, .observation)
+    }
+    let lines = differences.prefix(Self.shownCountMax).map { "\($0.line)" }
+    return Claim(
+      "\(differences.count) of \(statementCount) statements answer differently, in line "
+        + lines.joined(separator: ", ") + (differences.count > lines.count ? ", …" : "") + order,
+      .observation)
+  }
+
+  func figure() -> Figure {
+    .panel(
+      Figure.Panel(
+        title: "compare", subject: server, body: .stack(differences.first.map(figures) ?? []),
+        claim: claim))
+  }
+
+  /// The statement, and both answers from a little before the first line that differs.
+  private func figures(of difference: Difference) -> [Figure] {
+    let sides = [difference.here, difference.there]
+    let first = zip(sides[0], sides[1]).prefix { $0 == $1 }.count
+    let rows = (max(0, first - 1)..<max(sides[0].count, sides[1].count))
+      .prefix(Self.shownCountMax).map { index in
+        let cells = sides.map { index < $0.count ? $0[index] : "" }
+          .map { String($0.map { $0 == "\t" ? " " : $0 }) }
+        return FigureTable.Row(cells, role: cells[0] == cells[1] ? .plain : .warning)
+      }
+    let statement = Excerpt.line(of: Array(difference.statement.utf8)[...], lengthMax: 200)
+    return [
+      .text("line \(difference.line): \(statement)"),
+      .table(FigureTable([.init("here"), .init("there")], rows: rows)),
+    ]
+  }
+}

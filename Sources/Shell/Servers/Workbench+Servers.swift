@@ -1,0 +1,75 @@
+import Core
+import Hosting
+
+/// A real server that a family is connected to. The family's own engine stays beside it.
+struct ConnectedServer {
+  var familyIndex: Int
+  var host: EngineHost
+  var engine: any RemoteEngine
+  /// What is typed goes to the server.
+  var isChosen = true
+}
+
+extension Workbench {
+  /// Puts the server of an address behind the prompt of its family, and goes there. If it can't be
+  /// reached, all is as it was.
+  @discardableResult
+  public func connect(to address: String) throws(EngineError) -> RemoteConnection {
+    guard let findServer else { throw .usage("no server can be reached from a lesson or a copy") }
+    let family = try findServer(address)
+    let index = try familyIndex(named: family.name)
+    var recipe = recipe(for: family, on: .memory)
+    recipe.journalRefusal = "a server keeps no journal for loupe"
+    let host = try EngineHost(recipe, disk: MemoryDisk())
+    guard let engine = host.engine as? any RemoteEngine else { throw .onlyHere("this family") }
+    _ = try host.conversation(named: Self.mainSession)
+    disconnect(index)
+    servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
+    switchTo(family: index)
+    return engine.connection
+  }
+
+  /// Ends a family's connections; their transactions are rolled back.
+  func disconnect(_ familyIndex: Int) {
+    guard let place = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
+    let host = servers.remove(at: place).host
+    for conversation in host.conversations { host.close(conversation) }
+    forgetPlaces()
+  }
+
+  /// Lets what is typed to the current family go to its server, or to its own engine.
+  func choose(server isChosen: Bool) throws(EngineError) {
+    guard let place = servers.firstIndex(where: { $0.familyIndex == currentFamilyIndex }) else {
+      throw .notConnected(currentFamily?.name ?? "")
+    }
+    servers[place].isChosen = isChosen
+    forgetPlaces()
+  }
+
+  func server(of familyIndex: Int) -> ConnectedServer? {
+    servers.first { $0.familyIndex == familyIndex }
+  }
+
+  /// The server that a family's statements go to; nil if they go to its own engine.
+  func chosenServer(of familyIndex: Int) -> ConnectedServer? {
+    servers.first { $0.familyIndex == familyIndex && $0.isChosen }
+  }
+
+  func isAtServer(_ conversation: Conversation) -> Bool {
+    servers.contains { $0.host === conversation.host }
+  }
+
+  /// - Throws: `unsupported` if the family's statements go to a server.
+  func expectOwnEngine(_ familyIndex: Int) throws(EngineError) {
+    guard let server = chosenServer(of: familyIndex) else { return }
+    var error = EngineError.onlyHere("this")
+    error.detail = "\(families[familyIndex].name) speaks to \(server.engine.connection.words)."
+    throw error
+  }
+}
+
+extension EngineError {
+  static func notConnected(_ family: String) -> EngineError {
+    .usage("\(family) is connected to no server", hint: "\\help connect says how.")
+  }
+}

@@ -1,0 +1,74 @@
+import CSockets
+import Core
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// A connection to a server, used by one thread that waits for it.
+public final class ClientSocket {
+  private static let readSizeBytes = 256 << 10
+  /// A wait for room looks at the interrupt so often.
+  private static let sliceMilliseconds: Int32 = 50
+
+  private let descriptor: Int32
+  private let interrupt: InterruptFlag
+  /// What has come while there was no room to send: a server that can't answer would not read.
+  private var early: [UInt8] = []
+
+  public init(to host: String, port: Int, timeoutMilliseconds: Int, interrupt: InterruptFlag)
+    throws(SocketRefusal)
+  {
+    let made = loupe_connect(host, Int32(port), Int32(clamping: timeoutMilliseconds))
+    guard made >= 0 else { throw SocketRefusal() }
+    (descriptor, self.interrupt) = (made, interrupt)
+  }
+
+  deinit { close(descriptor) }
+
+  /// Waits until the system has taken all.
+  /// - Throws: `EINTR` after Ctrl-C.
+  public func send(_ bytes: [UInt8]) throws(SocketRefusal) {
+    var rest = bytes[...]
+    while !rest.isEmpty {
+      let count = rest.withUnsafeBytes { loupe_send(descriptor, $0.baseAddress, $0.count) }
+      guard count < 0 else {
+        rest = rest.dropFirst(count)
+        continue
+      }
+      guard errno == EAGAIN || errno == EINTR else { throw SocketRefusal() }
+      guard !interrupt.isSet else { throw SocketRefusal(code: EINTR) }
+      wait(for: POLLIN | POLLOUT, milliseconds: Self.sliceMilliseconds)
+      early += try read()
+    }
+  }
+
+  /// What has come; nothing if nothing has in time.
+  /// - Throws: `ECONNRESET` when the server has ended the connection.
+  public func receive(waitingMilliseconds: Int) throws(SocketRefusal) -> [UInt8] {
+    guard early.isEmpty else {
+      defer { early = [] }
+      return early
+    }
+    return wait(for: POLLIN, milliseconds: Int32(clamping: waitingMilliseconds)) ? try read() : []
+  }
+
+  @discardableResult
+  private func wait(for events: Int32, milliseconds: Int32) -> Bool {
+    var polled = pollfd(fd: descriptor, events: Int16(events), revents: 0)
+    return poll(&polled, 1, milliseconds) > 0
+  }
+
+  private func read() throws(SocketRefusal) -> [UInt8] {
+    var (count, refusal) = (0, SocketRefusal(code: ECONNRESET))
+    let bytes = withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.readSizeBytes) {
+      room in
+      count = recv(descriptor, room.baseAddress, room.count, 0)
+      if count < 0 { refusal = SocketRefusal() }
+      return Array(room[..<max(0, count)])
+    }
+    guard count > 0 || refusal.code == EAGAIN || refusal.code == EINTR else { throw refusal }
+    return bytes
+  }
+}

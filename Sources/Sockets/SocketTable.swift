@@ -1,0 +1,139 @@
+import CSockets
+import Core
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+import Secrecy
+
+/// What happened on the network.
+public enum SocketEvent: Sendable {
+  /// - Parameters:
+  ///   - port: the one that was listened on.
+  ///   - address: where the other side is, as `127.0.0.1:51734`.
+  ///   - serverAddress: where the other side has found this one.
+  case opened(Int, port: Int, address: String, serverAddress: String)
+  case received(Int, [UInt8])
+  /// Some of what waited has been sent.
+  case drained(Int, unsentSizeBytes: Int)
+  case closed(Int)
+}
+
+/// All ports and connections, and what has happened to them. One thread uses it at a time.
+struct SocketTable {
+  private static let readSizeBytes = 64 << 10
+
+  let poller: Int32
+  private let tls: TLSContext?
+  private let glance: @Sendable ([UInt8]) -> [UInt8]?
+  /// Ports by their descriptors.
+  private var listeners: [Int32: Int] = [:]
+  /// By their descriptors, which are small numbers.
+  private var sockets: [Socket?] = []
+  private var openedCount = 0
+  private var buffer = [UInt8](repeating: 0, count: SocketTable.readSizeBytes)
+  /// Is given up for a moment when no descriptor is left, to turn a client away.
+  private var spare = open("/dev/null", O_RDONLY | O_CLOEXEC)
+  private(set) var events: [SocketEvent] = []
+
+  init(poller: Int32, tls: TLSContext?, glance: @escaping @Sendable ([UInt8]) -> [UInt8]?) {
+    (self.poller, self.tls, self.glance) = (poller, tls, glance)
+  }
+
+  /// An id is the count of all connections so far, with the descriptor in its low half.
+  subscript(id: Int) -> Socket? {
+    let place = id & 0xFFFF_FFFF
+    return place < sockets.count && sockets[place]?.id == id ? sockets[place] : nil
+  }
+
+  mutating func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
+    let descriptor = loupe_listen(host, Int32(port))
+    guard descriptor >= 0 else { throw SocketRefusal() }
+    let port = Socket.address(of: descriptor, isOwn: true).port
+    listeners[descriptor] = port
+    loupe_poll_for(poller, descriptor, true, false)
+    return port
+  }
+
+  /// Does what a descriptor is ready for. It need not be ready any more.
+  mutating func attend(to descriptor: Int32) {
+    guard descriptor < sockets.count, let socket = sockets[Int(descriptor)] else {
+      if let port = listeners[descriptor] { accept(at: descriptor, port: port) }
+      return
+    }
+    if socket.unsentSizeBytes > 0 {
+      guard send([], to: socket) else { return }
+      events.append(.drained(socket.id, unsentSizeBytes: socket.unsentSizeBytes))
+    }
+    if socket.isReading { read(socket) }
+  }
+
+  private mutating func accept(at listener: Int32, port: Int) {
+    while case let descriptor = loupe_accept(listener), descriptor >= 0 {
+      openedCount += 1
+      let id = openedCount << 32 | Int(descriptor)
+      while sockets.count <= descriptor { sockets.append(nil) }
+      sockets[Int(descriptor)] = Socket(id: id, descriptor: descriptor, poller: poller)
+      events.append(
+        .opened(
+          id, port: port, address: Socket.address(of: descriptor, isOwn: false).text,
+          serverAddress: Socket.address(of: descriptor, isOwn: true).text))
+    }
+    guard errno == EMFILE || errno == ENFILE else { return }
+    close(spare)
+    close(loupe_accept(listener))
+    spare = open("/dev/null", O_RDONLY | O_CLOEXEC)
+  }
+
+  private mutating func read(_ socket: Socket) {
+    let count = recv(socket.descriptor, &buffer, Self.readSizeBytes, 0)
+    guard count > 0 else {
+      if count == 0 || errno != EAGAIN && errno != EINTR { end(socket) }
+      return
+    }
+    var bytes = buffer.withUnsafeBufferPointer { Array($0[..<count]) }
+    do throws(EngineError) {
+      if socket.isNew, socket.tls == nil, let tls, TLSSession.isHello(bytes) {
+        socket.tls = try TLSSession(tls)
+      }
+      if let session = socket.tls {
+        bytes = try session.unsealed(bytes)
+        // The handshake has its own answers.
+        guard send([], to: socket), !bytes.isEmpty else { return }
+      }
+    } catch { return end(socket) }
+    if socket.isNew, let answer = glance(bytes) {
+      if answer.isEmpty { end(socket) } else { send(answer, to: socket) }
+      return
+    }
+    socket.isNew = false
+    socket.untakenCount += bytes.count
+    events.append(.received(socket.id, bytes))
+  }
+
+  /// - Returns: whether the connection is still there.
+  @discardableResult
+  mutating func send(_ bytes: [UInt8], to socket: Socket) -> Bool {
+    if socket.send(bytes), !socket.isEnding || socket.unsentSizeBytes > 0 { return true }
+    end(socket)
+    return false
+  }
+
+  mutating func end(_ socket: Socket) {
+    socket.interrupt?.set()
+    sockets[Int(socket.descriptor)] = nil
+    events.append(.closed(socket.id))
+  }
+
+  mutating func takeEvents() -> [SocketEvent] {
+    for case .received(let id, _) in events { self[id]?.untakenCount = 0 }
+    defer { events = [] }
+    return events
+  }
+
+  mutating func closeAll() {
+    for descriptor in listeners.keys { close(descriptor) }
+    (listeners, sockets) = ([:], [])
+  }
+}

@@ -1,0 +1,81 @@
+import Core
+
+/// Consumer groups of a real Kafka, seen from outside.
+extension RelayedCluster {
+  /// Each broker knows the groups that it coordinates.
+  func listGroups() throws(EngineError) -> Outcome {
+    var groups: [MessageFields] = []
+    for broker in try brokers() {
+      let listed = try ask("ListGroups", [:], at: broker)
+      try check(listed, about: "its groups")
+      let names = listed.list("groups").map { Value.text($0.text("group")) }
+      groups += try ask("DescribeGroups", ["groups": .array(names)], at: broker).list("groups")
+    }
+    return .records(
+      groups.sorted { $0.text("group") < $1.text("group") }.map { group in
+        [
+          "group": .text(group.text("group")), "state": .text(group.text("state")),
+          "members": .number(group.list("members").count),
+        ]
+      })
+  }
+
+  func describeGroup(_ call: Call) throws(EngineError) -> Outcome {
+    var topics: [String: Topic] = [:]
+    var records: [Record] = []
+    let offsets = try committed(by: try call.word(0, "a group").text, in: nil)
+    for (name, committed) in offsets.sorted(by: { $0.key < $1.key }) {
+      let topic = if let known = topics[name.topic] { known } else { try topic(name.topic) }
+      topics[name.topic] = topic
+      let end = try offset(.end, in: topic, name.partition)
+      records.append([
+        "topic": .text(name.topic), "partition": .number(name.partition),
+        "committed": .number(committed), "end": .number(end),
+        "lag": .number(max(0, end &- committed)),
+      ])
+    }
+    return .records(records)
+  }
+
+  func deleteGroup(_ call: Call) throws(EngineError) -> Outcome {
+    let name = try call.word(0, "a group").text
+    let answer = try ask("DeleteGroups", ["groups": [.text(name)]], at: try coordinator(of: name))
+    for part in answer.list("groups") { try check(part, about: "group '\(name)'") }
+    return call.done("Deleted group \(name).")
+  }
+
+  /// - Parameter topic: nil for all that the group has read.
+  func committed(by group: String, in topic: Topic?) throws(EngineError) -> [TopicPartition: Int64]
+  {
+    let topics = topic.map { topic -> Value in
+      [["name": .text(topic.name), "partitions": .array(topic.leaders.indices.map(Value.number))]]
+    }
+    let answer = try ask(
+      "OffsetFetch", ["group": .text(group), "topics": topics ?? .null],
+      at: try coordinator(of: group))
+    try check(answer, about: "group '\(group)'")
+    var offsets: [TopicPartition: Int64] = [:]
+    for topic in answer.list("topics") {
+      for part in topic.list("partitions") where part.integer("offset") >= 0 {
+        offsets[TopicPartition(topic.text("name"), part.partition)] = part.integer("offset")
+      }
+    }
+    return offsets
+  }
+
+  func commit(_ offsets: [TopicPartition: Int64], of topic: Topic, by group: String)
+    throws(EngineError)
+  {
+    let partitions = offsets.sorted { $0.key < $1.key }.map { name, offset -> Value in
+      ["partition": .number(name.partition), "offset": .int64(offset), "leader_epoch": -1]
+    }
+    let request: Value = [
+      "group": .text(group), "generation": -1, "retention": -1,
+      "topics": [["name": .text(topic.name), "partitions": .array(partitions)]],
+    ]
+    let answer = try ask("OffsetCommit", request, at: try coordinator(of: group))
+    for part in answer.list("topics").flatMap({ $0.list("partitions") }) {
+      try check(part, about: "group '\(group)'")
+    }
+  }
+}

@@ -1,0 +1,121 @@
+import Core
+
+/// A statement for a real server, which answers a page at a time.
+///
+/// **Source:** Cassandra's `native_protocol_v4.spec`, sections 4.1.4 and 4.2.5.
+struct RelayedQuery {
+  /// As drivers ask.
+  private static let pageRowCount: Int32 = 5000
+  private static let rowsKind: Int32 = 2
+
+  var text: [UInt8]
+  var consistency: Consistency
+  var serialConsistency: Consistency
+  var server: any RemoteServer
+
+  enum Answer {
+    case done
+    case rows(Page)
+  }
+
+  struct Page {
+    var columns: [(name: String, type: CQLType)] = []
+    var rows: [[[UInt8]?]] = []
+    /// Where the next page begins; nil behind the last.
+    var state: [UInt8]?
+  }
+
+  func page(after state: [UInt8]?) throws(EngineError) -> Answer {
+    func code(_ level: Consistency) -> UInt16 {
+      UInt16(Consistency.allCases.firstIndex(of: level) ?? 0)
+    }
+    let (hasPageSize, hasState, hasSerial): (UInt8, UInt8, UInt8) = (0x04, 0x08, 0x10)
+    var body: [UInt8] = []
+    body.append(text, sizedBy: Int32.self)
+    body.append(bigEndian: code(consistency))
+    body.append(hasPageSize | hasSerial | (state == nil ? 0 : hasState))
+    body.append(bigEndian: Self.pageRowCount)
+    if let state { body.append(state, sizedBy: Int32.self) }
+    body.append(bigEndian: code(serialConsistency))
+    let result = try server.askForBytes([body])
+    do throws(RecordFault) {
+      return try RecordReader.read(result) { (reader) throws(RecordFault) in
+        try reader.bigEndian(Int32.self) == Self.rowsKind ? .rows(try Self.page(&reader)) : .done
+      }
+    } catch { throw .unreadableAnswer(error.reason) }
+  }
+
+  private static func page(_ reader: inout RecordReader) throws(RecordFault) -> Page {
+    func skipTable(_ reader: inout RecordReader) throws(RecordFault) {
+      for _ in 0..<2 { _ = try reader.sized(by: UInt16.self) }
+    }
+    let flags = try reader.bigEndian(UInt32.self)
+    let columnCount = try reader.bigEndian(UInt32.self)
+    guard columnCount > 0 else { throw reader.fault("rows have no columns") }
+    var page = Page()
+    if flags & ColumnSpecifications.Flags.hasMorePages != 0 {
+      page.state = try reader.sized(by: Int32.self)
+    }
+    let hasOneTable = flags & ColumnSpecifications.Flags.hasOneTable != 0
+    if hasOneTable { try skipTable(&reader) }
+    for _ in 0..<columnCount {
+      if !hasOneTable { try skipTable(&reader) }
+      page.columns.append((try reader.text(sizedBy: UInt16.self), try CQLType(option: &reader)))
+    }
+    for _ in 0..<(try reader.bigEndian(UInt32.self)) {
+      var row: [[UInt8]?] = []
+      for _ in 0..<columnCount {
+        let size = Int(try reader.bigEndian(Int32.self))
+        row.append(size < 0 ? nil : Array(try reader.take(size)))
+      }
+      page.rows.append(row)
+    }
+    return page
+  }
+}
+
+/// The rows of a real server, fetched while they are read.
+final class RelayedRows: RowSource {
+  let columns: [Column]
+  let tag: String? = nil
+  private let query: RelayedQuery
+  private var page: RelayedQuery.Page
+
+  init(_ query: RelayedQuery, _ first: RelayedQuery.Page) {
+    (self.query, page) = (query, first)
+    columns = first.columns.map { Column($0.name, $0.type) }
+  }
+
+  var isMadeWhileRead: Bool { page.state != nil }
+
+  /// Takes the rows of the next page that has some; none at the end.
+  private func nextRows() throws(EngineError) -> [[[UInt8]?]] {
+    while page.rows.isEmpty, let state = page.state {
+      guard case .rows(let next) = try query.page(after: state), next.columns.count == columns.count
+      else { throw .unreadableAnswer("a page has other columns than the first") }
+      page = next
+    }
+    defer { page.rows = [] }
+    return page.rows
+  }
+
+  func nextBatch() throws(EngineError) -> RowBatch? {
+    var batch = RowBatch(columnCount: columns.count)
+    for row in try nextRows() {
+      for (value, column) in zip(row, page.columns) {
+        if let value { try column.type.validate(value) }
+        batch.append(value.map { column.type.cellText($0) })
+      }
+    }
+    return batch.rowCount > 0 ? batch : nil
+  }
+
+  /// The texts of one column with a blank line behind each, as cqlsh shows what DESCRIBE answers.
+  func paragraphs(ofColumn place: Int) throws(EngineError) -> String {
+    var text = ""
+    while case let rows = try nextRows(), !rows.isEmpty {
+      for row in rows { text += String(decoding: row[place] ?? [], as: UTF8.self) + "\n\n" }
+    }
+    return text
+  }
+}

@@ -1,0 +1,54 @@
+import Core
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+import Serving
+import Sockets
+
+/// The way to real servers, by sockets.
+struct SystemNetwork: Network {
+  func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
+    let place = "\(host):\(port)"
+    do throws(SocketRefusal) {
+      let socket = try ClientSocket(
+        to: host, port: port, timeoutMilliseconds: timeoutMilliseconds, interrupt: Signals.interrupt
+      )
+      return SocketLink(socket, place: place)
+    } catch {
+      if Signals.interrupt.isSet { throw .interrupted() }
+      throw .connection(
+        "could not connect to \(place): \(error.reason)", hint: "Is the server running there?")
+    }
+  }
+
+  func variable(_ name: String) -> String? { TerminalState.variable(name) }
+
+  func nonce() -> String { Base64.text(of: (0..<18).map { _ in .random(in: .min ... .max) }) }
+}
+
+private final class SocketLink: Link {
+  private let socket: ClientSocket
+  private let place: String
+
+  init(_ socket: ClientSocket, place: String) { (self.socket, self.place) = (socket, place) }
+
+  func send(_ bytes: [UInt8]) throws(EngineError) {
+    do throws(SocketRefusal) { try socket.send(bytes) } catch { throw failure(error) }
+  }
+
+  func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8] {
+    do throws(SocketRefusal) {
+      return try socket.receive(waitingMilliseconds: waitingMilliseconds)
+    } catch { throw failure(error) }
+  }
+
+  private func failure(_ refusal: SocketRefusal) -> EngineError {
+    switch refusal.code {
+    case EINTR: .interrupted()
+    case ECONNRESET, EPIPE: .connection("\(place) has closed the connection")
+    default: .connection("the connection to \(place) is broken: \(refusal.reason)")
+    }
+  }
+}
