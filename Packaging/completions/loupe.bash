@@ -16,15 +16,16 @@ _loupe() {
       mapfile -t COMPREPLY < <(compgen -W 'echo unique-ids broadcast g-set g-counter pn-counter lin-kv
         txn-list-append txn-rw-register kafka' -- "$word")
       return ;;
-    -f | --file | --junit | --cast) mapfile -t COMPREPLY < <(compgen -f -- "$word") && return ;;
+    -f | --file | --junit | --cast | --certificate | --key)
+      mapfile -t COMPREPLY < <(compgen -f -- "$word") && return ;;
     --workspace) mapfile -t COMPREPLY < <(compgen -d -- "$word") && return ;;
-    -c | --command | --seed | --timeout | --memory | --set | --port | --listen) return ;;
+    -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen) return ;;
   esac
   case $word in
     -*)
       mapfile -t COMPREPLY < <(compgen -W '--command --file --family --format --seed --clock
-        --keep-going --timeout --memory --set --no-history --workspace --port --listen --update --junit --pace
-        --cast --check --workload --help --version' -- "$word") ;;
+        --keep-going --timeout --memory --set --no-history --workspace --connect --port --listen
+        --certificate --key --update --junit --pace --cast --check --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then
         mapfile -t COMPREPLY < <(compgen -W 'run serve learn test histories demo maelstrom pipe' -- "$word"; compgen -d -- "$word")

@@ -23,7 +23,9 @@ extension KeyValueEngine {
     }
     if keyspace.waits.hasReadyKeys { try serveWaits() }
     if session.wait != nil { return .blocked(waitsFor: nil) }
-    return session.isSilent() ? .written("", then: nil) : .reply(session.inProtocol(reply))
+    // What a subscription confirms is a message, and no answer that could be left out.
+    let isSilent = session.isSilent() && !words[0].text.lowercased().hasSuffix("subscribe")
+    return isSilent ? .written("", then: nil) : .reply(session.inProtocol(reply))
   }
 
   private func run(_ words: Words, for session: KeyValueSession) throws(EngineError) -> Reply {

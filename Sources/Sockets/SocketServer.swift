@@ -31,9 +31,9 @@ public final class SocketServer: Sendable {
 
   /// - Parameters:
   ///   - tls: for clients that begin with its handshake; nil if there is no certificate.
-  ///   - glance: looks at the first bytes of a connection while the owner may be busy. What it gives
-  ///     is sent at once, and the bytes are done with; if that is nothing, the connection ends. Nil
-  ///     leaves them to the owner.
+  ///   - glance: looks at the first bytes of a connection while the owner may be busy. What it
+  ///     gives is sent at once, and the bytes are done with; if that is nothing, the connection
+  ///     ends. Nil leaves them to the owner.
   ///   - wake: is called by the deputy when there are events.
   public init(
     tls: TLSContext?, glance: @escaping @Sendable ([UInt8]) -> [UInt8]?,

@@ -28,20 +28,20 @@ struct AMQPTests {
   }
 
   /// A client that has logged in and opened channel 1.
-  private func talk() -> Talk {
-    let talk = Talk()
-    talk.open(1, "queue")
-    #expect(names(talk.send(Array("AMQP".utf8) + [0, 0, 9, 1], from: 1)) == ["10.10"])
+  private func harness() -> Harness {
+    let harness = Harness()
+    harness.open(1, "queue")
+    #expect(names(harness.send(Array("AMQP".utf8) + [0, 0, 9, 1], from: 1)) == ["10.10"])
     let login =
       [0, 10, 0, 11, 0, 0, 0, 0] + text("PLAIN")
       + [0, 0, 0, 12] + Array("\0guest\0guest".utf8) + text("en_US")
-    #expect(names(talk.send(frame(0, login), from: 1)) == ["10.30"])
+    #expect(names(harness.send(frame(0, login), from: 1)) == ["10.30"])
     let rest =
       frame(0, [0, 10, 0, 31, 0, 0, 0, 0, 0, 0, 0, 0])
       + frame(0, [0, 10, 0, 40] + text("/") + [0, 0])
       + frame(1, [0, 20, 0, 10, 0])
-    #expect(names(talk.send(rest, from: 1)) == ["10.41", "20.11"])
-    return talk
+    #expect(names(harness.send(rest, from: 1)) == ["10.41", "20.11"])
+    return harness
   }
 
   private func declare(_ name: String) -> [UInt8] {
@@ -55,29 +55,29 @@ struct AMQPTests {
   }
 
   @Test func deliversWhatIsPublished() {
-    let talk = talk()
-    #expect(names(talk.send(declare("jobs"), from: 1)) == ["50.11"])
+    let harness = harness()
+    #expect(names(harness.send(declare("jobs"), from: 1)) == ["50.11"])
     let consume = frame(1, [0, 60, 0, 20, 0, 0] + text("jobs") + text("me") + [2, 0, 0, 0, 0])
-    #expect(names(talk.send(consume, from: 1)) == ["60.21"])
-    #expect(names(talk.send(publish("hi", to: "jobs"), from: 1)) == ["60.60", "hi"])
+    #expect(names(harness.send(consume, from: 1)) == ["60.21"])
+    #expect(names(harness.send(publish("hi", to: "jobs"), from: 1)) == ["60.60", "hi"])
   }
 
   @Test func closesTheChannelThatWasRefused() {
-    let talk = talk()
+    let harness = harness()
     let look = frame(1, [0, 50, 0, 10, 0, 0] + text("nope") + [1, 0, 0, 0, 0])
-    #expect(names(talk.send(look, from: 1)) == ["20.40"])
+    #expect(names(harness.send(look, from: 1)) == ["20.40"])
     // What it says now does not count, until it has agreed.
-    #expect(names(talk.send(declare("jobs"), from: 1)) == [])
+    #expect(names(harness.send(declare("jobs"), from: 1)) == [])
     let again = frame(1, [0, 20, 0, 41]) + frame(1, [0, 20, 0, 10, 0])
-    #expect(names(talk.send(again + declare("jobs"), from: 1)) == ["20.11", "50.11"])
-    #expect(talk.ended.isEmpty)
+    #expect(names(harness.send(again + declare("jobs"), from: 1)) == ["20.11", "50.11"])
+    #expect(harness.ended.isEmpty)
   }
 
   @Test func endsWithFramesThatAreNone() {
     for bytes in [[1, 0, 0, 255, 0, 0, 0], [9, 0, 0, 0, 0, 0, 0, 0]] as [[UInt8]] {
-      let talk = talk()
-      #expect(names(talk.send(bytes, from: 1)) == ["10.50"])
-      #expect(talk.ended == [1])
+      let harness = harness()
+      #expect(names(harness.send(bytes, from: 1)) == ["10.50"])
+      #expect(harness.ended == [1])
     }
   }
 }

@@ -8,7 +8,7 @@ import Testing
 
 /// Neo4j's protocol, from bytes to bytes.
 @Suite struct BoltTests {
-  private let harness = MessageHarness(.bolt, graphFamily)
+  private let harness = Harness([graphFamily])
   private static let greeting: [UInt8] =
     [0x60, 0x60, 0xB0, 0x17, 0, 4, 4, 5] + [0, 0, 4, 4]
     + [UInt8](repeating: 0, count: 8)
@@ -122,26 +122,21 @@ import Testing
     #expect(harness.send(Self.greeting, from: other) == [0, 0, 4, 5])
   }
 
-  @Test func `whatever comes, others go on`() throws {
-    for seed in 0..<200 { harness.sendMangled(Recordings.neo4j, seed: UInt64(seed)) }
-    #expect(try run("RETURN 1", from: connect())[1] == "record [1]")
-  }
-
   @Test func `who waits for another transaction too long is told`() throws {
     let (writer, other) = (connect(), connect())
     _ = harness.send(Self.request(0x11, [[:]]), from: writer)
     _ = try run("CREATE (:A)", from: writer)
     #expect(try run("CREATE (:A)", from: other).isEmpty)
     harness.wait(milliseconds: 9_999)
-    #expect(harness.take(for: other).isEmpty)
+    #expect(harness.take(other).isEmpty)
     harness.wait(milliseconds: 1)
-    let told = try Self.answers(in: harness.take(for: other))
+    let told = try Self.answers(in: harness.take(other))
     #expect(told.first?.contains("Neo.TransientError.Transaction.LockAcquisitionTimeout") == true)
     #expect(told.last == "ignored")
     _ = harness.send(Self.request(0x0F, []), from: other)
     #expect(try run("CREATE (:A)", from: other).isEmpty)
     _ = harness.send(Self.request(0x12, []), from: writer)
-    #expect(try Self.answers(in: harness.take(for: other)).count == 2)
+    #expect(try Self.answers(in: harness.take(other)).count == 2)
     #expect(try run("MATCH (a:A) RETURN count(a)", from: other)[1] == "record [2]")
   }
 

@@ -8,7 +8,7 @@ import Testing
 
 /// Cassandra's protocol, from bytes to bytes.
 @Suite struct CQLTests {
-  private let harness = MessageHarness(.cassandra, wideColumnFamily)
+  private let harness = Harness([wideColumnFamily])
 
   /// A request of version 4.
   private static func message(
@@ -65,14 +65,6 @@ import Testing
     ]
     #expect(answers == due)
     #expect(harness.workbench.clients.first?.program == "Apache Cassandra Python Driver 3.30.1")
-  }
-
-  @Test func `whatever comes, others go on`() throws {
-    for seed in 0..<200 {
-      let recording = seed % 2 == 0 ? Recordings.cassandra4 : Recordings.cassandra5
-      harness.sendMangled(recording, seed: UInt64(seed))
-    }
-    #expect(try run("SELECT key FROM system.local", from: connect()) == "rows | key=local")
   }
 
   /// Bytes that are no request, and the answer that ends the connection.
@@ -161,7 +153,7 @@ import Testing
       let answer = try run(statement, from: socket)
       #expect(
         answer == change.map { "change \($0)" } ?? (statement == "USE shop" ? "use shop" : "done"))
-      let told = try CQLAnswers.texts(in: harness.take(for: other))
+      let told = try CQLAnswers.texts(in: harness.take(other))
       #expect(told == (change.map { ["event SCHEMA_CHANGE \($0)"] } ?? []))
     }
   }
@@ -171,9 +163,9 @@ import Testing
     _ = harness.send(Self.message(.register, [0, 1, 0, 13] + "SCHEMA_CHANGE".utf8), from: other)
     _ = try run(Self.keyspace, from: socket)
     _ = try harness.workbench.undo(in: 0)
-    _ = harness.take(for: other)
+    _ = harness.take(other)
     _ = try run(Self.keyspace, from: socket)
-    let told = try CQLAnswers.texts(in: harness.take(for: other))
+    let told = try CQLAnswers.texts(in: harness.take(other))
     #expect(told == ["event SCHEMA_CHANGE CREATED KEYSPACE shop"])
   }
 

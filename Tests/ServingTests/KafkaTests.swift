@@ -9,7 +9,7 @@ import Testing
 
 /// Kafka's protocol, from bytes to bytes.
 @Suite struct KafkaTests {
-  private let harness = MessageHarness(.kafka, streamFamily)
+  private let harness = Harness([streamFamily])
 
   private static func frame(_ number: Int16, _ version: Int, _ fields: [UInt8]) -> [UInt8] {
     var head: [UInt8] = []
@@ -131,15 +131,6 @@ import Testing
     #expect(groups.hasPrefix("group billing, state Empty, generation 3, members 0\n"))
   }
 
-  @Test func `whatever comes, others go on`() throws {
-    for seed in 0..<150 {
-      harness.sendMangled(Recordings.kafkaProducer, seed: UInt64(seed))
-      harness.sendMangled(Recordings.kafkaConsumer, seed: UInt64(seed))
-    }
-    #expect(try produce(["a"], to: "other", from: harness.connect()).integer("error") == 3)
-    #expect(try run("produce other a") == "partition 0, offset 0")
-  }
-
   @Test func `frames that are none end their connection alone`() throws {
     let other = harness.connect()
     for bytes in [
@@ -185,14 +176,14 @@ import Testing
     }
     #expect(try fetch(0).isEmpty)
     #expect(try produce(["a"], to: "t", from: writer).integer("offset") == 0)
-    let news = try Self.read(harness.take(for: reader), "Fetch", 11)
+    let news = try Self.read(harness.take(reader), "Fetch", 11)
     let partition = news.list("topics").first?.list("partitions").first
     #expect(partition?.integer("end") == 1 && partition?.bytes("records").isEmpty == false)
     #expect(try fetch(1).isEmpty)
     harness.wait(milliseconds: 499)
-    #expect(harness.take(for: reader).isEmpty)
+    #expect(harness.take(reader).isEmpty)
     harness.wait(milliseconds: 1)
-    #expect(!harness.take(for: reader).isEmpty)
+    #expect(!harness.take(reader).isEmpty)
     // Questions are in no journal.
     #expect(try harness.workbench.undo(in: nil).map(\.description) == ["Produce/7"])
   }

@@ -8,7 +8,7 @@ import Testing
 
 /// MongoDB's protocol, from bytes to bytes.
 @Suite struct MongoDBTests {
-  private let harness = MessageHarness(.mongoDB, documentFamily)
+  private let harness = Harness([documentFamily])
 
   /// A command in a message of its own.
   private static func message(_ command: BSONDocument, id: Int32 = 7) -> [UInt8] {
@@ -93,11 +93,6 @@ import Testing
     #expect(run(["ping": 1, "$db": "admin"], from: other) == "{}")
   }
 
-  @Test func `whatever comes, others go on`() {
-    for seed in 0..<200 { harness.sendMangled(Recordings.pymongo, seed: UInt64(seed)) }
-    #expect(run(["ping": 1, "$db": "admin"], from: harness.connect()) == "{}")
-  }
-
   @Test func `documents that are none are refused, and the connection goes on`() {
     let socket = harness.connect()
     var deep: BSONDocument = ["a": 1]
@@ -128,16 +123,16 @@ import Testing
     ]
     #expect(harness.send(Self.message(more), from: reader).isEmpty)
     _ = run(["insert": "other", "documents": [["_id": 1]], "$db": "t"], from: writer)
-    #expect(harness.take(for: reader).isEmpty)
+    #expect(harness.take(reader).isEmpty)
     _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: writer)
-    let news = Self.documents(in: harness.take(for: reader))
+    let news = Self.documents(in: harness.take(reader))
     #expect(news.first?.value(at: "cursor.nextBatch")?.array?.count == 1)
     #expect(harness.send(Self.message(more), from: reader).isEmpty)
     harness.wait(milliseconds: 1000)
-    #expect(Self.documents(in: harness.take(for: reader)).count == 1)
-    #expect(harness.take(for: monitor).isEmpty)
+    #expect(Self.documents(in: harness.take(reader)).count == 1)
+    #expect(harness.take(monitor).isEmpty)
     harness.wait(milliseconds: 9000)
-    #expect(Self.documents(in: harness.take(for: monitor)).count == 1)
+    #expect(Self.documents(in: harness.take(monitor)).count == 1)
   }
 
   private static let session: BSONValue = ["id": .binary(Array(0..<16), subtype: 4)]

@@ -11,17 +11,17 @@ struct RESPTests {
     ("NOPE\r\n", "-ERR unknown command 'NOPE'"), ("CLIENT REPLY OFF\r\nPING\r\n", ""),
   ])
   func answers(_ sent: String, _ beginning: String) {
-    let talk = Talk()
-    talk.open(1, "kv")
-    let answer = talk.send(sent, from: 1)
+    let harness = Harness()
+    harness.open(1, "kv")
+    let answer = harness.send(sent, from: 1)
     #expect(answer.hasPrefix(beginning) && answer.isEmpty == beginning.isEmpty, "\(answer)")
   }
 
   @Test func takesMessagesInPieces() {
-    let talk = Talk()
-    talk.open(1, "kv")
+    let harness = Harness()
+    harness.open(1, "kv")
     let sent = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$5\r\nhello\r\n*2\r\n$3\r\nGET\r\n$1\r\na\r\n"
-    let answers = sent.map { talk.send(String($0), from: 1) }
+    let answers = sent.map { harness.send(String($0), from: 1) }
     // A carriage return and a line feed are one character.
     #expect(answers.joined() == "+OK\r\n$5\r\nhello\r\n")
   }
@@ -34,33 +34,33 @@ struct RESPTests {
     ("POST / HTTP/1.1\r\nHost: a\r\n\r\nFLUSHALL\r\n", ""),
   ])
   func endsWithWhatCannotBeRead(_ sent: String, _ answer: String) {
-    let talk = Talk()
-    talk.open(1, "kv")
-    #expect(talk.send(sent, from: 1) == answer)
-    #expect(talk.ended == [1])
+    let harness = Harness()
+    harness.open(1, "kv")
+    #expect(harness.send(sent, from: 1) == answer)
+    #expect(harness.ended == [1])
   }
 
   @Test func answersWhenAWaitIsOver() {
-    let talk = Talk()
-    talk.open(1, "kv")
-    talk.open(2, "kv")
-    #expect(talk.send("BLPOP q 0\r\nPING\r\n", from: 1) == "")
-    #expect(talk.send("RPUSH q x\r\n", from: 2) == ":1\r\n")
+    let harness = Harness()
+    harness.open(1, "kv")
+    harness.open(2, "kv")
+    #expect(harness.send("BLPOP q 0\r\nPING\r\n", from: 1) == "")
+    #expect(harness.send("RPUSH q x\r\n", from: 2) == ":1\r\n")
     #expect(
-      String(decoding: talk.take(1), as: UTF8.self)
+      String(decoding: harness.take(1), as: UTF8.self)
         == "*2\r\n$1\r\nq\r\n$1\r\nx\r\n+PONG\r\n")
   }
 
   @Test func tellsSubscribersOfWhatOthersPublish() {
-    let talk = Talk()
-    talk.open(1, "kv")
-    talk.open(2, "kv")
-    _ = talk.send("SUBSCRIBE news\r\n", from: 1)
-    #expect(talk.send("PUBLISH news hi\r\n", from: 2) == ":1\r\n")
+    let harness = Harness()
+    harness.open(1, "kv")
+    harness.open(2, "kv")
+    _ = harness.send("SUBSCRIBE news\r\n", from: 1)
+    #expect(harness.send("PUBLISH news hi\r\n", from: 2) == ":1\r\n")
     #expect(
-      String(decoding: talk.take(1), as: UTF8.self)
+      String(decoding: harness.take(1), as: UTF8.self)
         == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
-    talk.leave(1)
-    #expect(talk.send("PUBLISH news hi\r\n", from: 2) == ":0\r\n")
+    harness.leave(1)
+    #expect(harness.send("PUBLISH news hi\r\n", from: 2) == ":0\r\n")
   }
 }

@@ -194,7 +194,7 @@ import Testing
   }
 
   /// Beside the test's own bundle.
-  private static var program: URL {
+  static var program: URL {
     URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(path: "loupe")
   }
 }

@@ -137,8 +137,14 @@ enum Administration {
 
   @Sendable
   private static func parameter(_ command: Command) throws(EngineError) -> BSONDocument {
-    command["featureCompatibilityVersion"] != nil || command["getParameter"] == "*"
-      ? ["featureCompatibilityVersion": ["version": "7.0"]] : [:]
+    let all: [(name: String, value: BSONValue)] = [
+      ("enableTestCommands", false), ("featureCompatibilityVersion", ["version": "7.0"]),
+    ]
+    var asked: BSONDocument = [:]
+    for (name, value) in all where command[name] != nil || command["getParameter"] == "*" {
+      asked.append(name, value)
+    }
+    return asked
   }
 
   // MARK: - Transactions

@@ -5,7 +5,7 @@ extension CommandTable {
     Command("del", -2, .write, .all, KeyCommands.delete),
     Command("unlink", -2, [.write, .fast], .all, KeyCommands.delete),
     Command("exists", -2, [.readOnly, .fast], .all, KeyCommands.exists),
-    Command("touch", -2, [.readOnly, .fast], .all, KeyCommands.exists),
+    Command("touch", -2, [.readOnly, .fast], .all, KeyCommands.touch),
     Command("type", 2, [.readOnly, .fast], .one, KeyCommands.type),
     Command("keys", 2, .readOnly, .none, KeyCommands.matching),
     Command("scan", -2, .readOnly, .none, KeyCommands.scan),
@@ -49,10 +49,18 @@ enum KeyCommands {
     return .integer(count)
   }
 
-  static func exists(_ call: Call) throws(EngineError) -> Reply {
+  static func touch(_ call: Call) throws(EngineError) -> Reply {
     var count: Int64 = 0
     for key in call.words(from: 1) where call.find(key) != nil { count += 1 }
     return .integer(count)
+  }
+
+  /// Unlike TOUCH, it leaves the time of the last access as it is.
+  static func exists(_ call: Call) throws(EngineError) -> Reply {
+    let found = call.words(from: 1).count { key in
+      call.keyspace.find(key, in: call.database, now: call.now, isRead: true, touches: false) != nil
+    }
+    return .integer(Int64(found))
   }
 
   static func type(_ call: Call) throws(EngineError) -> Reply {

@@ -107,7 +107,8 @@ final class Keyspace {
 
   @inline(__always)
   func find(
-    _ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64, isRead: Bool
+    _ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64, isRead: Bool,
+    touches: Bool = true
   ) -> Entry? {
     guard let entry = database.pointee.table.find(key) else {
       if isRead { missed(key, in: database) }
@@ -119,7 +120,7 @@ final class Keyspace {
       return nil
     }
     if isRead { statistics.pointee.keyspaceHits += 1 }
-    touch(entry, now: now)
+    if touches { touch(entry, now: now) }
     return entry
   }
 

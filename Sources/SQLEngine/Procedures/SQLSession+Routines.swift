@@ -179,7 +179,7 @@ extension SQLSession {
     let bound = try binder.bindProcedure(call)
     var arguments: [SQLValue] = []
     try binder.settleRequests()
-    for argument in bound.arguments { arguments.append(try evaluate(argument)) }
+    for argument in bound.arguments { arguments.append(try evaluate(argument, parameters: values)) }
     guard case .routine(let id, _) = bound.body, let routine = catalog.routine(id) else {
       throw .internalError("a procedure without a body")
     }

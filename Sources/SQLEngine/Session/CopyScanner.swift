@@ -170,6 +170,11 @@ struct CopyScanner {
         count += 1
       }
       made.append(UInt8(truncatingIfNeeded: value))
+    case UInt8(ascii: "x"):
+      let digits = text[place...].prefix(2).prefix(while: Hexadecimal.isDigit)
+      let value = digits.compactMap(Hexadecimal.value).reduce(0) { $0 << 4 | $1 }
+      made.append(digits.isEmpty ? byte : value)
+      place += digits.count
     default: made.append(byte)
     }
   }

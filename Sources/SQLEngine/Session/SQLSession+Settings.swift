@@ -164,9 +164,11 @@ extension SQLSession {
   }
 
   /// The value of an expression that names no columns.
-  func evaluate(_ expression: BoundExpression) throws(EngineError) -> SQLValue {
+  func evaluate(_ expression: BoundExpression, parameters: [SQLValue] = []) throws(EngineError)
+    -> SQLValue
+  {
     let evaluator = try ExpressionCompiler([], plainPlanner()).compile(expression)
-    return try evaluator.evaluate(.single, plainContext())[0]
+    return try evaluator.evaluate(.single, plainContext(parameters))[0]
   }
 
   func deallocate(_ name: Identifier?) throws(EngineError) -> Outcome {

@@ -209,9 +209,9 @@ final class SQLSession: Session, Prompting, Exchanging {
   /// For expressions outside of any plan: defaults, checks.
   func plainPlanner() -> Planner { Planner(session: self, needed: [], columnTypes: [:]) }
 
-  func plainContext() -> ExecutionContext {
+  func plainContext(_ parameters: [SQLValue] = []) -> ExecutionContext {
     ExecutionContext(
-      session: self, visibility: visibility(), parameters: [], columnCount: 0)
+      session: self, visibility: visibility(), parameters: parameters, columnCount: 0)
   }
 
   func visibility() -> Visibility {

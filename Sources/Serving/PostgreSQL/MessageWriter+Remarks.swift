@@ -72,12 +72,19 @@ extension MessageWriter {
     }
   }
 
+  /// Those that drivers tell by their codes.
+  private static let warnings = [
+    "there is already a transaction in progress": "25001",
+    "there is no transaction in progress": "25P01",
+  ]
+
   static func write(notice: String, to output: inout [UInt8]) {
     let remark = Remark(notice)
     write("N", to: &output) { body in
       let fields: [(Unicode.Scalar, String?)] = [
         ("S", remark.severity), ("V", remark.severity),
-        ("C", remark.severity == "WARNING" ? "01000" : "00000"), ("M", remark.message),
+        ("C", warnings[remark.message] ?? (remark.severity == "WARNING" ? "01000" : "00000")),
+        ("M", remark.message),
         ("D", remark.detail), ("H", remark.hint),
       ]
       for case (let letter, let text?) in fields {

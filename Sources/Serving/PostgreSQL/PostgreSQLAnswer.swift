@@ -76,7 +76,7 @@ struct PostgreSQLAnswer {
   func copyMessages() -> [UInt8] {
     var messages: [UInt8] = []
     var rest = (data ?? [])[...]
-    // The line that ends the data in a script is no part of it; newer servers would take it for one.
+    // The line that ends the data in a script is no part of it. Newer servers take it for a row.
     for ending in ["\\.\n", "\\.\r\n", "\\."]
     where rest.reversed().starts(with: ending.utf8.reversed()) {
       let before = rest.dropLast(ending.utf8.count)

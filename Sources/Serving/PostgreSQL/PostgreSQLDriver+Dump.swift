@@ -58,7 +58,8 @@ extension PostgreSQLDriver {
         string_agg(format('%I %s', a.attname, format_type(a.atttypid, a.atttypmod)), ', '
         ORDER BY a.attnum) \(columns))) \(relations) AND c.relkind = 'c'
       UNION ALL SELECT p.oid, pg_get_functiondef(p.oid) FROM pg_proc p
-        JOIN pg_namespace n ON n.oid = p.pronamespace WHERE \(isOwn("p")) AND p.prokind IN ('f', 'p')
+        JOIN pg_namespace n ON n.oid = p.pronamespace
+        WHERE \(isOwn("p")) AND p.prokind IN ('f', 'p')
       UNION ALL SELECT c.oid, \(tableStatement) \(relations) AND c.relkind IN ('r', 'p')
     ) objects ORDER BY oid
     """,
@@ -71,14 +72,15 @@ extension PostgreSQLDriver {
     SELECT format('ALTER TABLE %s ALTER %I SET DEFAULT %s', a.attrelid::regclass, a.attname,
       pg_get_expr(d.adbin, d.adrelid))
     FROM pg_attrdef d JOIN pg_attribute a ON d.adrelid = a.attrelid AND d.adnum = a.attnum
-    WHERE a.attgenerated = '' AND a.attrelid IN (SELECT c.oid \(relations) AND c.relkind IN ('r', 'p'))
+    WHERE a.attgenerated = ''
+      AND a.attrelid IN (SELECT c.oid \(relations) AND c.relkind IN ('r', 'p'))
     ORDER BY d.oid
     """,
   ]
 
   private static let tableStatement = """
-    format(E'CREATE TABLE %s (\\n%s\\n)%s', c.oid::regclass, (SELECT string_agg(format('  %I %s%s%s',
-      a.attname, format_type(a.atttypid, a.atttypmod), CASE
+    format(E'CREATE TABLE %s (\\n%s\\n)%s', c.oid::regclass, (SELECT string_agg(
+      format('  %I %s%s%s', a.attname, format_type(a.atttypid, a.atttypmod), CASE
         WHEN a.attgenerated <> ''
           THEN format(' GENERATED ALWAYS AS (%s) STORED', pg_get_expr(d.adbin, d.adrelid))
         WHEN a.attidentity = 'a' THEN ' GENERATED ALWAYS AS IDENTITY'

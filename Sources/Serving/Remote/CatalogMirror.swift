@@ -77,9 +77,9 @@ struct CatalogQuestion: Sendable {
     CatalogQuestion(
       """
       SELECT format('CREATE TABLE %s (%s)', c.oid::regclass, string_agg(format('%I %s', a.attname,
-        CASE WHEN t.typname IN ('bool', 'int2', 'int4', 'int8', 'numeric', 'float4', 'float8', 'date',
-          'time', 'timestamp', 'timestamptz', 'json', 'jsonb') THEN t.typname::text ELSE 'text' END),
-        ', ' ORDER BY a.attnum))
+        CASE WHEN t.typname IN ('bool', 'int2', 'int4', 'int8', 'numeric', 'float4', 'float8',
+          'date', 'time', 'timestamp', 'timestamptz', 'json', 'jsonb')
+        THEN t.typname::text ELSE 'text' END), ', ' ORDER BY a.attnum))
       FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         JOIN pg_attribute a ON a.attrelid = c.oid JOIN pg_type t ON t.oid = a.atttypid
       WHERE c.relkind IN ('r', 'p', 'v', 'm', 'f') AND a.attnum > 0 AND NOT a.attisdropped

@@ -6,7 +6,7 @@ import Shell
 ///     typed ─► ServerSession ─► stand-in (Relaying) ─► ServerSession.ask ─► Driver ─► Wire ─► Link
 ///
 /// The stand-in is an empty engine of the same family. Its sessions read what is typed and show
-/// what is answered, so both look the same here and there. Each session has a connection of its own.
+/// what is answered, so both look the same here and there. Each session has its own connection.
 final class ServerEngine: RemoteEngine {
   /// While something may come unasked, it is looked for so often.
   private static let lookingMilliseconds: Int64 = 50

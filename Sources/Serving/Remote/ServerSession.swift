@@ -52,7 +52,7 @@ final class ServerSession: Session, RemoteServer {
 
   private func finishStatement() {
     mirror?.isStale = true
-    for session in engine.sessions where session.expectsEvents {
+    for session in engine.sessions where session === self || session.expectsEvents {
       let isFreed = session !== self && session.driver?.isWaiting == true
       session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
     }

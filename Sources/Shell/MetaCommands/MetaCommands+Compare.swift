@@ -14,7 +14,7 @@ extension MetaCommand {
         + "have answered the same. As each step ends before the next begins, that is what "
         + "linearizable means.", "Everything happens in copies: nothing here changes.",
       "`here vs there` plays a script on the current family's engine and on the server that it is "
-        + "connected to, and changes both. It shows the first difference, and fails if there is one.",
+        + "connected to, and changes both. It shows the first difference, and then fails.",
     ],
     examples: [
       .init(

@@ -9,9 +9,10 @@ extension MetaCommand {
       syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]",
       summary: "put a real server behind the prompt, or go to another database",
       details: [
-        "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. The "
-          + "scheme says which family speaks: postgresql, mongodb, redis, cassandra, bolt, http, "
-          + "kafka, amqp. `here` goes back to the family's own engine, `there` to the server again.",
+        "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. "
+          + "The scheme says which family speaks: postgresql, mongodb, redis, cassandra, bolt, "
+          + "http, kafka, amqp. `here` goes back to the family's own engine, `there` to the server "
+          + "again.",
         "A password may come from LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or NEO4J_PASSWORD. One "
           + "in an address reaches neither the history's file nor a recording.",
         "TLS: rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. `ca=FILE` names "
