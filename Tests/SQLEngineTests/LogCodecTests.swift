@@ -104,6 +104,22 @@ import Testing
     }
   }
 
+  @Test func `rows in columns are written as their values are`() {
+    forAll(seeds: 0..<300) { random in
+      let makers: [(inout SeededRandom) -> SQLValue] = [
+        { .int(Int64(bitPattern: $0.next()) >> $0.below(64)) },
+        { .numeric(.small(Int64($0.below(9_000)) - 4_000, scale: 2)) },
+        { .text(Array(repeating: 97, count: $0.below(200))) }, { Self.value(&$0) },
+      ]
+      let rows = (0..<8).map { _ in makers.map { random.chance(1, in: 9) ? .null : $0(&random) } }
+      let columns = makers.indices.map { place in ColumnVector(rows.map { $0[place] }, type: .text)
+      }
+      var bytes: [UInt8] = []
+      ValueCodec.append(rows: 1..<8, of: columns, to: &bytes)
+      return bytes == rows[1...].joined().flatMap(Self.encoded) ? nil : "\(rows) differ"
+    }
+  }
+
   @Test func `bytes that were cut or changed never crash the reader`() {
     forAll(seeds: 0..<5000) { random in
       var bytes = Self.encoded(Self.value(&random))

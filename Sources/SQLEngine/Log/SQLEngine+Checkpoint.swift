@@ -39,7 +39,7 @@ extension SQLEngine {
   /// A checkpoint that nobody asked for: if it fails, the log stays as long as it is, and the next
   /// one is tried when it has doubled.
   func checkpointIfDue(_ session: SQLSession) {
-    guard database.log.wantsCheckpoint else { return }
+    guard database.log.wantsCheckpoint(database.heaps) else { return }
     do throws(EngineError) { try checkpoint() } catch {
       session.notices.append("the checkpoint that was due failed: \(error.message)")
       database.log.checkpointSizeBytes = 2 * (database.log.log?.segmentSizeBytes ?? 0)

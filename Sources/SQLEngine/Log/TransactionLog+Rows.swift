@@ -24,9 +24,8 @@ extension TransactionLog {
       appendPlace(heap, first + start - rows.lowerBound)
       scratch.append(count: end - start)
       scratch.append(count: columns.count)
-      for row in start..<end {
-        for column in columns { ValueCodec.append(column[row], to: &scratch) }
-      }
+      ValueCodec.append(rows: start..<end, of: columns, to: &scratch)
+      loadedSizeBytes[heap, default: 0] += scratch.count
       self.end()
       start = end
     }

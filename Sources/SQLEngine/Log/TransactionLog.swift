@@ -49,6 +49,8 @@ final class TransactionLog {
   private var hasGroup = false
   /// Of the last checkpoint.
   var checkpointSizeBytes = 0
+  /// Of the records since then that hold many new rows, by their heaps.
+  var loadedSizeBytes: [ObjectID: Int] = [:]
   /// Somebody follows the log: an UPDATE is there with all columns of its row, and what else only
   /// followers read.
   var hasFollowers = false
@@ -168,6 +170,7 @@ final class TransactionLog {
   func noteCheckpoint(_ counters: LogRecord.Counters) {
     self.counters = counters
     commitCount = 0
+    loadedSizeBytes = [:]
   }
 
   private func appendCounters(_ new: LogRecord.Counters) {
@@ -292,10 +295,18 @@ extension TransactionLog {
     return log.lastSyncMilliseconds + Durability.syncIntervalMilliseconds
   }
 
-  /// Whether the log has become long enough for a checkpoint.
-  var wantsCheckpoint: Bool {
+  /// Whether the log has become long enough for a checkpoint. Rows that were loaded together and
+  /// are still there do not count: a checkpoint would only write them once more.
+  func wantsCheckpoint(_ heaps: [ObjectID: Heap]) -> Bool {
     guard let log, failure == nil else { return false }
-    return log.segmentSizeBytes > max(Self.checkpointSizeBytesMin, checkpointSizeBytes)
+    let excess = log.segmentSizeBytes - max(Self.checkpointSizeBytesMin, checkpointSizeBytes)
+    guard excess > 0 else { return false }
+    var keptSizeBytes = 0
+    for (id, size) in loadedSizeBytes {
+      guard let heap = heaps[id], heap.versionCount > 0 else { continue }
+      keptSizeBytes += size / heap.versionCount * heap.liveCount
+    }
+    return excess > keptSizeBytes
   }
 
   var exposure: Exposure {

@@ -72,6 +72,36 @@ enum ValueCodec {
     }
   }
 
+  /// Rows that lie in columns, cell by cell. Of the usual ones no value is made on the way.
+  static func append(rows: Range<Int>, of columns: [ColumnVector], to bytes: inout [UInt8]) {
+    let columns = columns.span
+    for row in rows {
+      for index in columns.indices {
+        if !columns[index].nulls.isEmpty, columns[index].nulls[row] {
+          bytes.append(0)
+          continue
+        }
+        switch columns[index].storage {
+        case .ints(let values):
+          bytes.append(3)
+          Varint.append(signed: values[row], to: &bytes)
+        case .decimals(let values, let scale):
+          bytes.append(5)
+          Varint.append(signed: values[row], to: &bytes)
+          Varint.append(signed: Int64(scale), to: &bytes)
+        case .texts(let arena):
+          let range = arena.range(at: row)
+          bytes.append(10)
+          Varint.append(UInt64(range.count), to: &bytes)
+          arena.bytes.withUnsafeBufferPointer {
+            bytes.append(contentsOf: UnsafeBufferPointer(rebasing: $0[range]))
+          }
+        default: append(columns[index][row], to: &bytes)
+        }
+      }
+    }
+  }
+
   private static func append(_ value: Numeric, to bytes: inout [UInt8]) {
     switch value {
     case .small(let coefficient, let scale):

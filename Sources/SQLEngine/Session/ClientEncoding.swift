@@ -65,6 +65,13 @@ struct ClientEncoding {
   static func requireUTF8(_ text: Span<UInt8>) throws(EngineError) {
     var index = 0
     while index < text.count {
+      if index + 8 <= text.count,
+        text.bytes.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
+          & 0x8080_8080_8080_8080 == 0
+      {
+        index += 8
+        continue
+      }
       let first = text[index]
       if first < 0x80 {
         index += 1

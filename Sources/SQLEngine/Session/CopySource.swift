@@ -43,24 +43,33 @@ final class CopySource {
       var evaluation = context.session.evaluation
       evaluation.notices = []
       try self.reading { (text) throws(EngineError) in
-        while count < ColumnVector.batchRowCountMax {
-          guard try scanner.next(text) else {
-            isDone = true
-            break
-          }
-          try self.check(scanner)
-          for index in columns.indices {
-            try scanner.read(index, in: text) { (cell) throws(EngineError) in
-              try columns[index].append(cell, &evaluation)
-            }
-          }
-          count += 1
-        }
+        count = try self.readBatch(text, &scanner, into: &columns, &evaluation)
       }
+      isDone = count < ColumnVector.batchRowCountMax
       context.session.evaluation.notices += evaluation.notices
       guard count > 0 else { return nil }
       return Batch(columns: columns.indices.map { columns[$0].taken() }, count: count)
     }
+  }
+
+  /// In a closure that captures them, the scanner would be copied for every cell.
+  /// - Returns: how many rows were read.
+  @inline(never)
+  private func readBatch(
+    _ text: UnsafeBufferPointer<UInt8>, _ scanner: inout CopyScanner,
+    into columns: inout [CopyColumn], _ evaluation: inout EvaluationContext
+  ) throws(EngineError) -> Int {
+    var count = 0
+    while count < ColumnVector.batchRowCountMax, try scanner.next(text) {
+      if scanner.row.count != names.count { try check(scanner) }
+      for index in columns.indices {
+        try scanner.read(index, in: text) { (cell) throws(EngineError) in
+          try columns[index].append(cell, &evaluation)
+        }
+      }
+      count += 1
+    }
+    return count
   }
 
   private func reading(_ work: (UnsafeBufferPointer<UInt8>) throws(EngineError) -> Void)

@@ -30,6 +30,7 @@ final class SQLEngine: Engine {
   var stepCount = 0
   /// Nobody has run a statement since the shell waited for input: a person may be typing.
   var isAttended = true
+  var pace = StatementPace()
   /// What sessions' randomness is derived from.
   private var seed: UInt64
   /// Of databases that were given up.

@@ -48,7 +48,8 @@ extension SQLSession {
     evaluation.notices = []
     notices = []
     measuresRun = true
-    isAttended = engine.isAttended
+    engine.pace.note(atMicroseconds: evaluation.statementTime)
+    isAttended = engine.isAttended && !engine.pace.isRelentless
     engine.isAttended = false
     do throws(EngineError) {
       copyData = nil

@@ -165,18 +165,30 @@ extension SQLEngine {
   // Housekeeping by itself.
 
   /// Vacuums the tables in which enough has been ended since the last time. Tables that an open
-  /// transaction has written to wait for its end: only then is it known what is dead.
+  /// transaction has written to wait for its end: only then is it known what is dead. Where several
+  /// write at once that end may never come, so such a table waits for twice as many only.
   func vacuumWhereDue() {
     forgetOldTransactions()
     guard !database.vacuumDue.isEmpty else { return }
     for id in database.vacuumDue.sorted() {
-      if isLocked(id, for: .shareRowExclusive) { continue }
-      database.vacuumDue.remove(id)
+      let writers = database.locks.states[.relation(id)]?.blockers(of: .shareRowExclusive, owner: 0)
+      switch writers?.count ?? 0 {
+      case 0: database.vacuumDue.remove(id)
+      case 1: continue
+      default: if !isVacuumOverdue(id) { continue }
+      }
       guard let relation = database.catalog.relation(id),
         var vacuum = Vacuum(relation, database)
       else { continue }
       vacuum.run(self)
     }
+  }
+
+  private func isVacuumOverdue(_ id: ObjectID) -> Bool {
+    guard let heap = database.catalog.relation(id).flatMap({ database.heaps[$0.heap] })
+    else { return false }
+    return heap.isVacuumWorthwhile(for: (heap.endedCount - heap.vacuumMark.endedCount) / 2)
+      && !isLocked(id, for: .shareUpdateExclusive)
   }
 
   /// Whether somebody holds a lock that a mode would have to wait for.

@@ -110,13 +110,20 @@ struct FixedKeys<Key: FixedKey> {
   }
 
   /// The number of each key; −1 for one that is not there.
+  ///
+  /// Keys whose first slot is free are sorted out first, without a jump. So the processor fetches
+  /// many slots at once, and guesses wrong for few keys.
   func find(_ wanted: [Key]) -> [Int] {
     let mask = slots.count - 1
     return wanted.withUnsafeBufferPointer { wanted in
       keys.withUnsafeBufferPointer { keys in
         slots.withUnsafeBufferPointer { slots in
-          [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in
-            for row in wanted.indices {
+          let candidates = RowPicking.rows(below: wanted.count) {
+            slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
+          }
+          return [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in
+            numbers.initialize(repeating: -1)
+            for row in candidates {
               let key = wanted[row]
               var place = Int(truncatingIfNeeded: key.mark) & mask
               var number = Int(slots[place]) &- 1

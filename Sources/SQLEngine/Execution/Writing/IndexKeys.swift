@@ -106,7 +106,7 @@ extension SQLSession {
         }
       }
     }
-    try entries.sort(polling: context.budget, by: <)
+    try entries.sortEntries(polling: context.budget)
     if index.isUnique, !isRecovery {
       try refuseDuplicates(in: entries, keys, heap, relation, context)
     }

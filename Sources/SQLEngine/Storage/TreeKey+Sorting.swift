@@ -1,0 +1,61 @@
+import Core
+
+extension [TreeKey] {
+  /// Sorts entries whose versions ascend.
+  ///
+  /// Keys of numbers and days differ in a few bytes only. Those are packed into one word, and the
+  /// words are sorted by counting, a byte a pass.
+  ///
+  /// **Source:** Knuth, The Art of Computer Programming 3, section 5.2.5.
+  mutating func sortEntries(polling budget: StatementBudget) throws(EngineError) {
+    guard let places = differingBytes else { return try sort(polling: budget, by: <) }
+    try budget.check(taking: count * (MemoryLayout<TreeKey>.stride + 32))
+    var items = withUnsafeBufferPointer { entries in
+      entries.indices.map { (word: entries[$0].packed(places), place: $0) }
+    }
+    if items.indices.dropFirst().allSatisfy({ items[$0 - 1].word <= items[$0].word }) { return }
+    var spare = items
+    for pass in places.indices {
+      try budget.check(taking: 0)
+      func digit(_ word: UInt64) -> Int { Int(UInt8(truncatingIfNeeded: word &>> (8 * pass))) }
+      var starts = [Int](repeating: 0, count: 257)
+      for item in items { starts[digit(item.word) + 1] += 1 }
+      for value in 1..<256 { starts[value] += starts[value - 1] }
+      for item in items {
+        spare[starts[digit(item.word)]] = item
+        starts[digit(item.word)] += 1
+      }
+      swap(&items, &spare)
+    }
+    self = items.map { self[$0.place] }
+  }
+
+  /// Which of the words' bytes are not the same in all; nil if one word can't hold what differs.
+  private var differingBytes: [Int]? {
+    guard let first else { return [] }
+    var marks = TreeKey.Words.zero
+    for index in indices {
+      guard self[index].rest.isEmpty else { return nil }
+      marks |= self[index].words ^ first.words
+    }
+    let places = (0..<TreeKey.wordsLength).filter { TreeKey.byte($0, of: marks) != 0 }
+    return places.count <= 8 ? places : nil
+  }
+}
+
+extension TreeKey {
+  fileprivate typealias Words = SIMD3<UInt64>
+
+  fileprivate var words: Words { Words(high, middle, low) }
+
+  @inline(__always)
+  fileprivate static func byte(_ place: Int, of words: Words) -> UInt64 {
+    words[place >> 3] &>> UInt64(truncatingIfNeeded: 56 &- 8 &* (place & 7)) & 0xFF
+  }
+
+  @inline(__always)
+  fileprivate func packed(_ places: [Int]) -> UInt64 {
+    let words = words
+    return places.reduce(0) { $0 &<< 8 | Self.byte($1, of: words) }
+  }
+}

@@ -1,0 +1,59 @@
+import Core
+import TestKit
+import Testing
+
+@testable import SQLEngine
+
+/// What many rows, statements and writers at once ask of the engine.
+@Suite struct LoadTests {
+  @Test func `entries are sorted alike by counting and by comparing`() {
+    forAll(seeds: 0..<400) { random in
+      let length = 1 + random.below(28)
+      let spreads = (0..<length).map { _ in random.chance(1, in: 4) ? 1 + random.below(256) : 1 }
+      let entries = (0..<random.below(300)).map { version in
+        TreeKey(spreads.map { UInt8(random.below($0)) }, version: version)
+      }
+      var sorted = entries
+      try? sorted.sortEntries(polling: StatementBudget(interrupt: InterruptFlag()))
+      return sorted == entries.sorted() ? nil : "\(entries.count) keys of \(length) bytes"
+    }
+  }
+
+  @Test func `a table that always has a writer is vacuumed all the same`() throws {
+    let harness = try Harness()
+    for line in [
+      "CREATE TABLE t (id int PRIMARY KEY, n int)", "INSERT INTO t VALUES (1, 0), (2, 0)",
+      "B: BEGIN", "B: UPDATE t SET n = n + 1 WHERE id = 2",
+    ] { _ = harness.run(line) }
+    for _ in 0..<400 {
+      for line in [
+        "A: BEGIN", "A: UPDATE t SET n = n + 1 WHERE id = 1", "B: COMMIT", "B: BEGIN",
+        "B: UPDATE t SET n = n + 1 WHERE id = 2", "A: COMMIT",
+      ] { _ = harness.run(line) }
+    }
+    #expect(harness.engine.database.heaps.values.allSatisfy { $0.liveCount < 200 })
+    try harness.reopen()
+    #expect(harness.rows("SELECT n FROM t ORDER BY id") == ["400", "400"])
+  }
+
+  @Test func `a checkpoint is due for loaded rows when they are gone`() throws {
+    let harness = try Harness()
+    var hasCheckpoint: Bool { harness.engine.database.log.checkpointSizeBytes > 0 }
+    _ = harness.run("CREATE TABLE t (a text)")
+    _ = harness.run("INSERT INTO t SELECT repeat('x', 35000) FROM generate_series(1, 2000)")
+    #expect(harness.rows("SELECT count(*) FROM t") == ["2000"])
+    #expect(!hasCheckpoint)
+    _ = harness.run("TRUNCATE t")
+    #expect(hasCheckpoint)
+  }
+
+  @Test func `a pause ends a relentless pace, and a clock that stands makes none`() {
+    var pace = StatementPace()
+    for _ in 0..<5_000 { pace.note(atMicroseconds: 1) }
+    #expect(!pace.isRelentless)
+    for step in 1...Int64(5_000) { pace.note(atMicroseconds: step * 50) }
+    #expect(pace.isRelentless)
+    pace.note(atMicroseconds: 1_000_000)
+    #expect(!pace.isRelentless)
+  }
+}
