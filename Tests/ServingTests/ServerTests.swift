@@ -28,6 +28,16 @@ struct ServerTests {
     #expect(Typing(ConnectedPrompt().console).isSensitive(text) == (cleaned != nil))
   }
 
+  @Test func `a statement that was begun does not go to another server`() {
+    let prompt = ConnectedPrompt()
+    _ = prompt.reply("sql")
+    let typing = Typing(prompt.console)
+    #expect(typing.take("DELETE FROM t\n\\conninfo") == "\\conninfo")
+    #expect(typing.take(";") == "DELETE FROM t\n;")
+    _ = prompt.reply(typing.take("DELETE FROM t\n\\connect postgresql://localhost") ?? "")
+    #expect(typing.take("SELECT 1;") == "SELECT 1;")
+  }
+
   @Test func `an address has all its parts`() throws {
     let address = try ServerAddress("Redis://a%20b:p%2F@[::1]:7,h/x@y?TLS=true", usualPort: 9)
     #expect(address.scheme == "redis" && address.user == "a b" && address.password == "p/")

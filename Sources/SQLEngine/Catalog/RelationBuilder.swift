@@ -87,7 +87,7 @@ final class RelationBuilder {
 
   func add(_ definition: ColumnDefinition) throws(EngineError) {
     if let index = try merge(definition) {
-      for constraint in definition.constraints { try apply(constraint, to: index) }
+      try apply(definition.constraints, to: index)
       return
     }
     guard let typeName = definition.type else {
@@ -103,7 +103,7 @@ final class RelationBuilder {
     try append(RelationColumn(name: definition.name.text, type: type), at: definition.name.span)
     let index = relation.columns.count - 1
     if isSerial { try makeSequence(for: index, options: [], identity: nil) }
-    for constraint in definition.constraints { try apply(constraint, to: index) }
+    try apply(definition.constraints, to: index)
   }
 
   func checkType(_ type: SQLType, of name: String, at span: SyntaxSpan) throws(EngineError) {
@@ -119,17 +119,22 @@ final class RelationBuilder {
     }
   }
 
+  private func apply(_ constraints: [ColumnConstraint], to index: Int) throws(EngineError) {
+    for constraint in constraints { try apply(constraint, to: index) }
+    for constraint in constraints where relation.columns[index].isNotNull {
+      guard case .null = constraint.kind else { continue }
+      throw .syntax(
+        "conflicting NULL/NOT NULL declarations for column \"\(relation.columns[index].name)\" "
+          + "of table \"\(relation.name)\"", at: constraint.span)
+    }
+  }
+
   private func apply(_ constraint: ColumnConstraint, to index: Int) throws(EngineError) {
     let name = constraint.name?.text
     switch constraint.kind {
     case .notNull:
       relation.columns[index].isNotNull = true
-    case .null:
-      if relation.columns[index].isNotNull {
-        throw .syntax(
-          "conflicting NULL/NOT NULL declarations for column \"\(relation.columns[index].name)\" "
-            + "of table \"\(relation.name)\"", at: constraint.span)
-      }
+    case .null: break
     case .defaultValue(let expression):
       try refuseSecond(index, isIdentity: false, at: constraint.span)
       relation.columns[index].defaultValue = try bindDefault(expression, index)

@@ -102,6 +102,11 @@ final class AMQPDriver: Driver {
     return .tag(state.isTransactional ? "waits for tx.commit" : "sent", notices: [])
   }
 
+  /// Our own broker says where a message has gone; by the protocol it is only sent.
+  static func withoutRoute(_ line: String) -> String {
+    ["to ", "dropped: ", "refused: ", "held back"].contains(where: line.hasPrefix) ? "sent" : line
+  }
+
   private func fetch(_ values: Value) throws(EngineError) -> Outcome {
     _ = try send("basic.get", values, on: Self.channel)
     var method = try answer()

@@ -15,6 +15,8 @@ public struct RemoteSystem: Sendable {
   /// removed when the file turns out to be wrong.
   var importsFiles = false
   var catalog: [CatalogQuestion] = []
+  /// As ``RemoteEngine/comparable(_:)``.
+  var comparable: @Sendable (String) -> String = { $0 }
 
   static let all = [
     RemoteSystem(
@@ -41,7 +43,9 @@ public struct RemoteSystem: Sendable {
     RemoteSystem(
       service: .kafka, schemes: ["kafka"], makeDriver: KafkaDriver.init, optionNames: ["mechanism"],
       isStateless: true, catalog: CatalogQuestion.kafka),
-    RemoteSystem(service: .rabbitmq, schemes: ["amqp", "amqps"], makeDriver: AMQPDriver.init),
+    RemoteSystem(
+      service: .rabbitmq, schemes: ["amqp", "amqps"], makeDriver: AMQPDriver.init,
+      comparable: AMQPDriver.withoutRoute),
   ]
 
   /// The family whose statements go to the server of an address. Nothing is sent yet.

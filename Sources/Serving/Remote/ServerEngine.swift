@@ -62,6 +62,8 @@ final class ServerEngine: RemoteEngine {
     return session
   }
 
+  func comparable(_ line: String) -> String { system.comparable(line) }
+
   func forget(_ session: ServerSession) { sessions.removeAll { $0 === session } }
 
   func advance() {

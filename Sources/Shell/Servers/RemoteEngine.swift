@@ -6,6 +6,8 @@ public protocol RemoteEngine: Engine {
   var connection: RemoteConnection { get }
   /// What a person should know of its connections, since it was asked last.
   func takeRemarks() -> [String]
+  /// A line that the family's own engine has answered, without what a server does not tell.
+  func comparable(_ line: String) -> String
 }
 
 /// What is known of a connection to a server. No secret is.

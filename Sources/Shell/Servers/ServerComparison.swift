@@ -90,7 +90,10 @@ struct ServerComparison: Snapshot {
       if workbench.interrupt.isSet { throw .interrupted() }
       return run.end()
     }
-    let (here, there) = (try play(atServer: false), try play(atServer: true))
+    var (here, there) = (try play(atServer: false), try play(atServer: true))
+    for index in here.indices {
+      here[index].answer = here[index].answer.map(connected.engine.comparable)
+    }
     (server, statementCount) = (connected.engine.connection.words, max(here.count, there.count))
     for index in 0..<statementCount {
       let sides = [here, there].map { index < $0.count ? $0[index].answer : ["(not run)"] }

@@ -13,8 +13,19 @@ public final class Typing {
   private let console: Console
   private let assistant: PromptAssistant
   private let habits: Habits
-  /// The beginning of a statement in the middle of which something else was typed.
-  private var draft = ""
+  private var begun = (text: "", listener: "")
+
+  /// The beginning of a statement in the middle of which something else was typed. It is gone
+  /// when that has led to another family or server, for which the statement was not meant.
+  private var draft: String {
+    get { begun.text.isEmpty || begun.listener == listener ? begun.text : "" }
+    set { begun = (newValue, listener) }
+  }
+
+  private var listener: String {
+    let family = console.workbench.currentFamilyIndex
+    return "\(family) \(console.workbench.chosenServer(of: family)?.engine.connection.place ?? "")"
+  }
 
   public init(_ console: Console) {
     self.console = console
