@@ -109,9 +109,10 @@ extension ColumnVector {
   func gathering(_ rows: [Int]) -> ColumnVector {
     var result = ColumnVector(.values([]))
     // Without a jump: a sign bit is left if one of them has it.
-    var (signs, last) = (0, -1)
-    for row in rows { (signs, last) = (signs | row, max(last, row)) }
-    precondition(last < count)
+    var (signs, beyond) = (0, 0)
+    let last = count - 1
+    for row in rows { (signs, beyond) = (signs | row, beyond | (last &- row)) }
+    precondition(beyond >= 0)
     if hasNulls || signs < 0 {
       result.nulls = rows.map { $0 < 0 || (hasNulls && nulls[$0]) }
       if !result.nulls.contains(true) { result.nulls = [] }

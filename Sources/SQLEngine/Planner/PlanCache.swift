@@ -13,6 +13,10 @@ final class PlanCache {
   /// When so many shapes are known, all are forgotten: a session repeats few statements.
   static let shapeCountMax = 256
 
+  /// A plan that costs more is made for the statement's own literals: it runs much longer than
+  /// planning takes, and a guess at how many rows they leave may lead to a worse one.
+  static let guessedCostMax = 2_000.0
+
   /// What is known of a shape.
   private enum Known {
     /// It came once.
@@ -92,7 +96,8 @@ final class PlanCache {
     guard let parsed = try? SQLText.parse(Span(_unsafeElements: text), for: session),
       let plan = try? StatementPlan(
         parsed.statement, session, parameterTypes: slots.parameterTypes, literals: slots),
-      !slots.isContradictory
+      !slots.isContradictory,
+      plan.node.facts.cost <= Self.guessedCostMax || !slots.slots.contains(where: \.isParameter)
     else { return nil }
     var fixed: [(number: Int, text: [UInt8])] = []
     for (number, slot) in slots.slots.enumerated() where !slot.isParameter {

@@ -112,7 +112,9 @@ final class ConstantComparison: Evaluator {
     else { return nil }
     let isPadded = operandType == .bpchar
     let wanted = test == .equal
-    return (isPadded ? ValueOrder.withoutPadding(text) : text).withUnsafeBufferPointer { text in
+    let plain = isPadded ? ValueOrder.withoutPadding(text) : text
+    let rows = wanted ? arena.rows(among: rows, mayBeginWith: plain) : rows
+    return plain.withUnsafeBufferPointer { text in
       arena.rows(among: rows) { bytes, range in
         TextBytes.areEqual(bytes, range, text, isPadded: isPadded) == wanted
       }

@@ -40,11 +40,34 @@ final class LogicEvaluator: Evaluator {
   }
 
   func trueRows(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int] {
-    guard isAnd, let first = parts.first else { return try evaluate(batch, context).trueRows }
-    var rows = try first.evaluator.trueRows(batch, context)
-    for part in parts.dropFirst() where !rows.isEmpty {
-      rows = try part.trueRows(batch, among: rows, context)
+    guard isAnd, let first = parts.first else {
+      return try trueRows(batch, among: Array(0..<batch.count), context) ?? []
     }
+    let rows = try first.evaluator.trueRows(batch, context)
+    return try Self.rows(trueForAll: parts.dropFirst(), batch, among: rows, context)
+  }
+
+  func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
+    throws(EngineError) -> [Int]?
+  {
+    if isAnd { return try Self.rows(trueForAll: parts[...], batch, among: rows, context) }
+    var isTrue = [Bool](repeating: false, count: batch.count)
+    var open = rows
+    for part in parts where !open.isEmpty {
+      let found = try part.trueRows(batch, among: open, context)
+      guard !found.isEmpty else { continue }
+      for row in found { isTrue[row] = true }
+      open = RowPicking.rows(among: open) { !isTrue[$0] }
+    }
+    return RowPicking.rows(among: rows) { isTrue[$0] }
+  }
+
+  private static func rows(
+    trueForAll parts: ArraySlice<NarrowEvaluator>, _ batch: Batch, among rows: [Int],
+    _ context: ExecutionContext
+  ) throws(EngineError) -> [Int] {
+    var rows = rows
+    for part in parts where !rows.isEmpty { rows = try part.trueRows(batch, among: rows, context) }
     return rows
   }
 
@@ -58,7 +81,7 @@ final class LogicEvaluator: Evaluator {
         // Written in any case, and overwritten by the next unless it counts: no jumps.
         left[count] = row
         let isOpen = flags[place] == isAnd
-        count += isOpen ? 1 : 0
+        count += RowPicking.number(isOpen)
         if !isOpen {
           values[row] = !isAnd
           nulls[row] = false

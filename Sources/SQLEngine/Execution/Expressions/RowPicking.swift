@@ -1,13 +1,17 @@
 /// The rows for which something holds, in loops without jumps: every row is written, and the next
 /// one takes its place unless it counts.
 enum RowPicking {
+  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which takes five times as long.
+  @inline(__always)
+  static func number(_ flag: Bool) -> Int { Int(unsafeBitCast(flag, to: UInt8.self) & 1) }
+
   @inline(__always)
   static func rows(below count: Int, where holds: (Int) -> Bool) -> [Int] {
     [Int](unsafeUninitializedCapacity: count) { target, size in
       var found = 0
       for row in 0..<count {
         target[found] = row
-        found &+= holds(row) ? 1 : 0
+        found &+= number(holds(row))
       }
       size = found
     }
@@ -21,7 +25,7 @@ enum RowPicking {
         for place in 0..<rows.count {
           let row = rows[place]
           target[found] = row
-          found &+= holds(row) ? 1 : 0
+          found &+= number(holds(row))
         }
         size = found
       }
@@ -52,6 +56,21 @@ enum RowPicking {
 }
 
 extension ColumnVector.TextArena {
+  /// The rows whose texts may begin with some bytes. The first eight are compared at once.
+  /// - Parameter rows: which are looked at; nil for all.
+  func rows(among rows: [Int]?, mayBeginWith text: [UInt8]) -> [Int] {
+    var (wanted, mask): (UInt64, UInt64) = (0, 0)
+    for byte in text.prefix(8).reversed() {
+      (wanted, mask) = (wanted << 8 | UInt64(byte), mask << 8 | 0xFF)
+    }
+    return self.rows(among: rows) { bytes, range in
+      guard range.lowerBound &+ 8 <= bytes.count else { return true }
+      let word = UnsafeRawBufferPointer(bytes).loadUnaligned(
+        fromByteOffset: range.lowerBound, as: UInt64.self)
+      return UInt64(littleEndian: word) & mask == wanted
+    }
+  }
+
   /// The rows whose texts are as asked.
   /// - Parameter rows: which are looked at; nil for all.
   @inline(__always)

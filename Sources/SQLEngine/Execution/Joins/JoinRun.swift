@@ -109,6 +109,7 @@ final class JoinRun {
     for key in join.leftKeys { columns.append(try key.evaluate(left, context)) }
     var wanted = KeyTable(types: join.types)
     _ = try wanted.insert(columns, count: left.count, context.budget)
+    wanted.prepareForSearches()
     if let groups = join.groups {
       context.wantedGroups[groups.aggregate] = WantedGroups(table: wanted, places: groups.places)
     }
@@ -149,6 +150,7 @@ final class JoinRun {
       return
     }
     let numbers = try table.insert(columns, count: kept.count, context.budget)
+    table.prepareForSearches()
     context.meter?.note(
       memorySizeBytes: table.sizeBytes + right.sizeBytes, bucketCount: table.bucketCount)
     if table.count == kept.count {
@@ -186,7 +188,8 @@ final class JoinRun {
     let numbers = try numbers(batch)
     if let numbers, output.residual == nil, output.isHalf {
       let wanted = kind == .semi
-      return output.half(batch, numbers.indices.filter { (numbers[$0] >= 0) == wanted })
+      let rows = RowPicking.rows(below: numbers.count) { (numbers[$0] >= 0) == wanted }
+      return output.half(batch, rows)
     }
     let widthBytes = rightWidthBytes + batch.sizeBytes / max(1, batch.count)
     var progress = Progress(
@@ -202,13 +205,20 @@ final class JoinRun {
   /// Puts all rows of a batch beside their partners.
   /// - Returns: false if those are more than are tested at once; then nothing has happened.
   private func collect(_ numbers: [Int], _ pairs: inout JoinOutput.Pairs, countMax: Int) -> Bool {
-    starts.withUnsafeBufferPointer { starts in
+    let met = RowPicking.rows(below: numbers.count) { numbers[$0] >= 0 }
+    let rows = rows
+    if starts.count == rows.count + 1, met.count <= countMax {
+      // Each key has one row.
+      (pairs.lefts, pairs.rights) = (met, met.map { rows[numbers[$0]] })
+      return true
+    }
+    return starts.withUnsafeBufferPointer { starts in
       var count = 0
-      for number in numbers where number >= 0 { count += starts[number + 1] - starts[number] }
+      for row in met { count += starts[numbers[row] + 1] - starts[numbers[row]] }
       guard count <= countMax else { return false }
       pairs.lefts.reserveCapacity(count)
       pairs.rights.reserveCapacity(count)
-      for row in numbers.indices where numbers[row] >= 0 {
+      for row in met {
         for place in starts[numbers[row]]..<starts[numbers[row] + 1] {
           pairs.lefts.append(row)
           pairs.rights.append(rows[place])

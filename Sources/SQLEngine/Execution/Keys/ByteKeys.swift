@@ -92,12 +92,15 @@ extension ColumnVector {
     switch storage {
     case .ints(let values): Self.appendKey(values[row], to: &key)
     case .texts(let arena):
-      Self.appendKey(arena.bytes[arena.range(at: row)], as: type, to: &key)
+      arena.bytes.withUnsafeBufferPointer { bytes in
+        Self.appendKey(
+          UnsafeBufferPointer(rebasing: bytes[arena.range(at: row)]), as: type, to: &key)
+      }
     case .values(let values):
       switch values[row] {
       case .int(let number): Self.appendKey(number, to: &key)
       case .text(let text):
-        Self.appendKey(text[...], as: type, to: &key)
+        text.withUnsafeBufferPointer { Self.appendKey($0, as: type, to: &key) }
       default:
         key.append(1)
         KeyEncoding.append(values[row], as: type, to: &key)
@@ -121,21 +124,20 @@ extension ColumnVector {
 
   @inline(__always)
   private static func append(bytesOf number: UInt64, to key: inout [UInt8]) {
-    var rest = number
-    for _ in 0..<8 {
-      key.append(UInt8(truncatingIfNeeded: rest))
-      rest >>= 8
-    }
+    withUnsafeBytes(of: number) { key.append(contentsOf: $0.assumingMemoryBound(to: UInt8.self)) }
   }
 
   private static func appendKey(
-    _ text: ArraySlice<UInt8>, as type: TypeID, to key: inout [UInt8]
+    _ text: UnsafeBufferPointer<UInt8>, as type: TypeID, to key: inout [UInt8]
   ) {
-    var text = text
-    if type == .bpchar { while text.last == 0x20 { text.removeLast() } }
-    if type == .citext { text = CaseInsensitiveText.folded(Array(text))[...] }
+    if type == .citext {
+      return CaseInsensitiveText.folded(Array(text)).withUnsafeBufferPointer {
+        appendKey($0, as: .text, to: &key)
+      }
+    }
+    let kept = type == .bpchar ? TextBytes.withoutPadding(text, text.indices) : text.indices
     key.append(1)
-    append(bytesOf: UInt64(text.count), to: &key)
-    text.withUnsafeBufferPointer { key.append(contentsOf: $0) }
+    append(bytesOf: UInt64(kept.count), to: &key)
+    key.append(contentsOf: UnsafeBufferPointer(rebasing: text[kept]))
   }
 }

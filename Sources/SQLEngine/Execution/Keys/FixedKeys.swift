@@ -113,14 +113,17 @@ struct FixedKeys<Key: FixedKey> {
   ///
   /// Keys whose first slot is free are sorted out first, without a jump. So the processor fetches
   /// many slots at once, and guesses wrong for few keys.
-  func find(_ wanted: [Key]) -> [Int] {
+  /// - Parameter candidates: the places of those that may be there, if that is known.
+  func find(_ wanted: [Key], among candidates: [Int]? = nil) -> [Int] {
     let mask = slots.count - 1
     return wanted.withUnsafeBufferPointer { wanted in
       keys.withUnsafeBufferPointer { keys in
         slots.withUnsafeBufferPointer { slots in
-          let candidates = RowPicking.rows(below: wanted.count) {
-            slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
-          }
+          let candidates =
+            candidates
+            ?? RowPicking.rows(below: wanted.count) {
+              slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
+            }
           return [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in
             numbers.initialize(repeating: -1)
             for row in candidates {

@@ -20,6 +20,7 @@ struct KeyTable {
   private(set) var columns: [ColumnVector]
   private(set) var count = 0
   private var keys = Keys.undecided
+  private var bits: IntegerBits?
 
   init(types: [TypeID]) {
     self.types = types
@@ -82,6 +83,7 @@ struct KeyTable {
     }
     if !fresh.isEmpty {
       count += fresh.count
+      bits = nil
       for index in columns.indices { columns[index].append(new[index].gathering(fresh)) }
     }
     return numbers
@@ -192,6 +194,12 @@ struct KeyTable {
 
   // Looking for keys.
 
+  /// Makes searches quicker, until another key is added.
+  mutating func prepareForSearches() {
+    guard case .integers = keys, case .ints(let values) = columns[0].storage else { return }
+    bits = IntegerBits(values)
+  }
+
   /// The numbers of the keys of some rows; −1 for a key that is not there or has a NULL.
   func find(_ wanted: [ColumnVector], count rowCount: Int) -> [Int] {
     switch keys {
@@ -202,7 +210,7 @@ struct KeyTable {
           if case .int(let value) = wanted[0][row] { table.find([value])[0] } else { -1 }
         }
       }
-      var numbers = table.find(values)
+      var numbers = table.find(values, among: bits?.rows(in: values))
       if wanted[0].hasNulls {
         for row in 0..<rowCount where wanted[0].nulls[row] { numbers[row] = -1 }
       }

@@ -1,0 +1,34 @@
+/// Which integers of a narrow range are there, a bit for each.
+///
+/// Most keys that a join looks for are not there. These bits tell so from far less memory than the
+/// hash table takes, and keys that come in order find them side by side.
+struct IntegerBits {
+  /// With more, the bits would take more memory than the table.
+  private static let bitsPerKeyMax = 256
+
+  private let first: Int64
+  /// The last one is empty: it stands for all that lies outside of the range.
+  private var words: [UInt64]
+
+  /// - Returns: nil if they lie too far apart.
+  init?(_ values: [Int64]) {
+    guard let first = values.min(), let last = values.max() else { return nil }
+    let span = UInt64(bitPattern: last &- first)
+    guard span < UInt64(values.count * Self.bitsPerKeyMax + 8_192) else { return nil }
+    self.first = first
+    words = Array(repeating: 0, count: Int(span >> 6) + 2)
+    for value in values { words[Int(value - first) >> 6] |= 1 &<< UInt64(value - first) }
+  }
+
+  /// The places of those among some integers that are there.
+  func rows(in values: [Int64]) -> [Int] {
+    values.withUnsafeBufferPointer { values in
+      words.withUnsafeBufferPointer { words in
+        RowPicking.rows(below: values.count) { row in
+          let bit = UInt64(bitPattern: values[row] &- first)
+          return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
+        }
+      }
+    }
+  }
+}
