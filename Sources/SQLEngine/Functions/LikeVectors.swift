@@ -111,7 +111,9 @@ struct SimplePattern {
       let (first, end) = (UInt64(part[0]) &* one, UInt64(part[last]) &* one)
       var place = range.lowerBound
       // Eight places at once: those where the first byte stands and, further on, the last one.
-      while place &+ last &+ 8 <= range.upperBound {
+      // They may reach into the next text.
+      let placeMax = range.upperBound &- part.count
+      while place <= placeMax, place &+ last &+ 8 <= bytes.count {
         let ahead = UInt64(
           littleEndian: bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self))
         let behind = UInt64(
@@ -120,12 +122,13 @@ struct SimplePattern {
         var found = (difference &- one) & ~difference & (one &* 0x80)
         while found != 0 {
           let candidate = place &+ found.trailingZeroBitCount / 8
+          if candidate > placeMax { return nil }
           if areEqual(candidate, part, buffer) { return candidate }
           found &= found &- 1
         }
         place &+= 8
       }
-      while place &+ part.count <= range.upperBound {
+      while place <= placeMax {
         if areEqual(place, part, buffer) { return place }
         place &+= 1
       }

@@ -79,9 +79,8 @@ enum NumericVectors {
     guard digits <= Numeric.smallScaleMax else { return nil }
     var power: Int64 = 1
     for _ in 0..<digits { power *= 10 }
-    let limit = Numeric.smallMagnitudeMax / power
-    guard values.allSatisfy({ $0.magnitude <= UInt64(limit) }) else { return nil }
-    return values.map { $0 &* power }
+    let limit = UInt64(Numeric.smallMagnitudeMax / power)
+    return computed(values, values, []) { value, _ in (value &* power, value.magnitude > limit) }
   }
 
   /// double precision; what is not finite is left to the single values, for their errors.

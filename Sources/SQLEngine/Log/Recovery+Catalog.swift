@@ -10,7 +10,7 @@ extension Recovery {
     if objects[Catalog.publicSchema] == nil { _ = database.catalog.remove(Catalog.publicSchema) }
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
-    session.discardOrphans()
+    if report.objectCount > 0 { session.discardOrphans() }
     session.completePolicies()
     try takeUpPrepared()
     try rebuild(session)

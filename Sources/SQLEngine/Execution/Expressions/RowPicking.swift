@@ -63,11 +63,17 @@ extension ColumnVector.TextArena {
     for byte in text.prefix(8).reversed() {
       (wanted, mask) = (wanted << 8 | UInt64(byte), mask << 8 | 0xFF)
     }
-    return self.rows(among: rows) { bytes, range in
-      guard range.lowerBound &+ 8 <= bytes.count else { return true }
-      let word = UnsafeRawBufferPointer(bytes).loadUnaligned(
-        fromByteOffset: range.lowerBound, as: UInt64.self)
-      return UInt64(littleEndian: word) & mask == wanted
+    return bytes.withUnsafeBytes { [wanted, mask] bytes in
+      ends.withUnsafeBufferPointer { ends in
+        RowPicking.rows(
+          .equal, count: ends.count, among: rows,
+          { row in
+            let start = row == 0 ? 0 : Int(ends[row &- 1])
+            guard start &+ 8 <= bytes.count else { return 0 }
+            let word = bytes.loadUnaligned(fromByteOffset: start, as: UInt64.self)
+            return Int64(bitPattern: UInt64(littleEndian: word) & mask ^ wanted)
+          }, { _ in 0 })
+      }
     }
   }
 

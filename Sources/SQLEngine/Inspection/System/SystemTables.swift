@@ -24,12 +24,10 @@ struct SystemTable: Sendable {
     self.name = name
     self.isView = isView
     var constants: [(place: Int, value: SQLValue)] = []
-    self.columns = columns.split(separator: ",").enumerated().map { place, column in
-      let words = column.split(separator: " ")
-      let parts = words.last?.split(separator: "=") ?? []
-      let type = SQLType(BuiltinTypes.byName[String(parts.first ?? "")] ?? .text)
-      if parts.count > 1 { constants.append((place, Self.constant(parts[1], type))) }
-      return (String(words.first ?? ""), type)
+    self.columns = Self.words(columns).enumerated().map { place, words in
+      let type = SQLType(BuiltinTypes.byName[words[1]] ?? .text)
+      if words.count > 2 { constants.append((place, Self.constant(words[2], type))) }
+      return (words[0], type)
     }
     guard !constants.isEmpty else {
       self.rows = rows
@@ -45,10 +43,26 @@ struct SystemTable: Sendable {
     }
   }
 
-  private static func constant(_ text: Substring, _ type: SQLType) -> SQLValue {
+  /// Name, type and constant of each column. Every start pays for this, so it goes by bytes.
+  private static func words(_ columns: String) -> [[String]] {
+    var found: [[String]] = [[]]
+    var word: [UInt8] = []
+    for byte in Array(columns.utf8) + [0x20] {
+      guard byte == 0x20 || byte == UInt8(ascii: ",") || byte == UInt8(ascii: "=") else {
+        word.append(byte)
+        continue
+      }
+      if !word.isEmpty { found[found.count - 1].append(String(decoding: word, as: UTF8.self)) }
+      word.removeAll(keepingCapacity: true)
+      if byte == UInt8(ascii: ",") { found.append([]) }
+    }
+    return found
+  }
+
+  private static func constant(_ text: String, _ type: SQLType) -> SQLValue {
     if text == "null" { return .null }
     if type.id == .bool { return .bool(text == "t") }
-    return Int64(text).map { .int($0) } ?? .text(String(text))
+    return Int64(text).map { .int($0) } ?? .text(text)
   }
 }
 
