@@ -29,6 +29,7 @@ import Testing
           ColumnVector(rows.map { $0[place] }, type: SQLType(types[place]))
         }
         let known = model
+        if batch % 2 == 1 { table.prepareForSearches() }
         let found = table.find(columns, count: rows.count)
         let numbers = table.insert(columns, count: rows.count)
         for (row, values) in rows.enumerated() {
@@ -67,6 +68,49 @@ import Testing
       return .text((isOdd ? "Long enough for no word " : "T") + "\(number)")
     case .bpchar: return .text("\(number)" + String(repeating: " ", count: random.below(4)))
     default: return .int(number)
+    }
+  }
+
+  @Test(arguments: [[5, 69, -3], [.max, .max - 70], [.min, .min + 64], [0]] as [[Int64]])
+  func `bits tell the integers that are there, up to the ends of their type`(values: [Int64]) {
+    let asked = values.flatMap { [$0, $0 &+ 1, $0 &- 1, $0 &+ 64, ~$0] } + [.min, .max, 0]
+    let due = asked.indices.filter { values.contains(asked[$0]) }
+    #expect(IntegerBits(values)?.rows(in: asked) == due)
+    #expect(IntegerBits(values + [.min, .max]) == nil)
+  }
+
+  /// As a column of the result a condition is computed for every row, and picks none.
+  @Test(arguments: seeds)
+  func `a condition picks the rows in which it is true`(seed: UInt64) throws {
+    var random = SeededRandom(seed: seed)
+    func word() -> String {
+      let letters = (0..<random.below(4)).map { _ in ["a", "b", "aaaaaaa", " "][random.below(4)] }
+      return letters.joined()
+    }
+    func condition(_ depth: Int) -> String {
+      switch random.below(depth < 3 ? 9 : 6) {
+      case 0: "t = '\(word())'"
+      case 1: "c \(random.chance(1, in: 3) ? "<>" : "=") '\(word())'"
+      case 2: "t LIKE '%\(word())%\(word())%'"
+      case 3: "n < \(random.below(9))"
+      case 4: "n > m"
+      case 5: "id > \(random.below(200))"
+      case 6: "(\(condition(depth + 1)) AND \(condition(depth + 1)))"
+      default: "(\(condition(depth + 1)) OR \(condition(depth + 1)) OR \(condition(depth + 1)))"
+      }
+    }
+    let harness = try Harness()
+    _ = harness.run("CREATE TABLE w (id int, t text, c char(24), n int, m int)")
+    let rows = (0..<200).map {
+      "(\($0), '\(word())', '\(word())', \($0 % 9), nullif(\($0 % 7), 3))"
+    }
+    #expect(harness.run("INSERT INTO w VALUES " + rows.joined(separator: ", ")) == "INSERT 0 200")
+    for _ in 0..<60 {
+      let text = condition(0)
+      // As a regular expression, LIKE goes another way.
+      let byRow = text.replacing("LIKE", with: "~").replacing("%", with: ".*")
+      let due = harness.rows("SELECT id, \(byRow) FROM w").filter { $0.hasSuffix("|t") }
+      #expect(harness.rows("SELECT id, true FROM w WHERE \(text)") == due, "seed \(seed): \(text)")
     }
   }
 

@@ -47,6 +47,16 @@ import Testing
     #expect(hasCheckpoint)
   }
 
+  @Test func `a dear statement is planned for its own literals`() throws {
+    let harness = try Harness()
+    _ = harness.run("CREATE TABLE t AS SELECT n FROM generate_series(1, 1000) AS n")
+    var hitCount: Int? { (harness.session("probe") as? SQLSession)?.plans.hitCount }
+    for n in 1...4 { _ = harness.rows("SELECT count(*) FROM t a, t b WHERE a.n + b.n < \(n)") }
+    #expect(hitCount == 0)
+    for n in 1...4 { _ = harness.rows("SELECT count(*) FROM t WHERE n < \(n)") }
+    #expect(hitCount == 2)
+  }
+
   @Test func `a pause ends a relentless pace, and a clock that stands makes none`() {
     var pace = StatementPace()
     for _ in 0..<5_000 { pace.note(atMicroseconds: 1) }
