@@ -27,7 +27,7 @@ import Testing
     ("kv", "select 99", "-"), ("kv", "nonsense", "-"), ("sql", "\\d t", "-"),
     ("sql", "select 1\\G", "`\\x` shows one line a column; a statement ends with `;`."),
     ("sql", "\\e", "Up brings the last statement back, to be edited in its place."),
-    ("sql", "\\copy t from x", "-"),
+    ("sql", "\\copy t from x", "-"), ("sql", "\\connect redis://h:1", "-"),
     ("sql", "exit()", "Here that is `\\q`"),
   ]
 

@@ -65,6 +65,7 @@ struct Habit: Sendable {
     Habit(["show processlist", "\\conninfo"], "\\sessions"),
     // Places.
     Habit(["use *"], sql: "SET search_path TO *;", kv: "SELECT 1"),
+    Habit(["\\c **://**", "\\connect **://**"], ""),
     Habit(
       ["\\c", "\\c *", "\\connect**", "connect**"],
       "`\\session NAME` opens another session, `\\connect ADDRESS` reaches a real server."),
