@@ -156,7 +156,9 @@ struct ExpressionParser {
   private func parse(_ found: ExpressionOperator, _ name: String, _ value: BSONValue)
     throws(EngineError) -> Expression
   {
-    let parts = try operands(value)
+    // What takes no arguments is written with an empty document: `{$rand: {}}`.
+    let isBare = found.arity == 0...0 && value.document?.isEmpty == true
+    let parts = isBare ? [] : try operands(value)
     if !found.arity.contains(parts.count) {
       if found.arity.count == 1 {
         throw .server(
