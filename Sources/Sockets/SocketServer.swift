@@ -20,6 +20,9 @@ public final class SocketServer: Sendable {
   /// The deputy takes over when the owner has not looked for so long.
   private static let absenceMicroseconds: UInt32 = 20_000
   private static let readyCountMax = 256
+  /// After an answer the owner looks so often before it sleeps: about a tenth of a millisecond.
+  /// The next request mostly comes sooner, and waking a core takes as long as a short statement.
+  private static let lingeringTurnCount = 150
 
   /// Is readable while something can be done.
   public let descriptor = loupe_new_poller()
@@ -27,6 +30,7 @@ public final class SocketServer: Sendable {
   private let wake: @Sendable () -> Void
   private let lookCount = Atomic<Int>(0)
   private let isAwaited = Atomic<Bool>(false)
+  private let wasAsked = Atomic<Bool>(false)
   private let isClosed = Atomic<Bool>(false)
 
   /// - Parameters:
@@ -55,14 +59,26 @@ public final class SocketServer: Sendable {
   public func look(after wait: () -> Void) {
     isAwaited.store(true, ordering: .relaxed)
     lookCount.add(1, ordering: .relaxed)
-    if table.withLock({ $0.events.isEmpty }) { wait() }
-    attend(waitingMilliseconds: 0)
+    var turnCount = wasAsked.load(ordering: .relaxed) ? Self.lingeringTurnCount : 0
+    while !attend(waitingMilliseconds: 0) {
+      guard turnCount > 0 else {
+        wait()
+        attend(waitingMilliseconds: 0)
+        break
+      }
+      turnCount -= 1
+      sched_yield()
+    }
     lookCount.add(1, ordering: .relaxed)
     isAwaited.store(false, ordering: .relaxed)
   }
 
   /// What came since it was asked last, in order.
-  public func takeEvents() -> [SocketEvent] { table.withLock { $0.takeEvents() } }
+  public func takeEvents() -> [SocketEvent] {
+    let events = table.withLock { $0.takeEvents() }
+    wasAsked.store(!events.isEmpty, ordering: .relaxed)
+    return events
+  }
 
   /// - Parameter isLast: the connection is closed behind the bytes.
   /// - Returns: how much waits to be sent.
