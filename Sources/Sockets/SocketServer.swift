@@ -20,7 +20,7 @@ public final class SocketServer: Sendable {
   /// The deputy takes over when the owner has not looked for so long.
   private static let absenceMicroseconds: UInt32 = 20_000
   private static let readyCountMax = 256
-  /// After an answer the owner looks so often before it sleeps: about a tenth of a millisecond.
+  /// After an answer the owner looks so often before it sleeps.
   /// The next request mostly comes sooner, and waking a core takes as long as a short statement.
   private static let lingeringTurnCount = 150
 

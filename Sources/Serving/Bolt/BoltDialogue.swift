@@ -10,23 +10,6 @@ import Shell
 final class BoltDialogue: Dialogue {
   private static let messageSizeMax = 256 << 20
 
-  /// Requests by their tags.
-  private enum Request: UInt8 {
-    case hello = 0x01
-    case goodbye = 0x02
-    case reset = 0x0F
-    case run = 0x10
-    case begin = 0x11
-    case commit = 0x12
-    case rollBack = 0x13
-    case discard = 0x2F
-    case pull = 0x3F
-    case telemetry = 0x54
-    case route = 0x66
-    case logOn = 0x6A
-    case logOff = 0x6B
-  }
-
   unowned let connection: Connection
   private var version: BoltVersion?
   /// Moments come and go in UTC although the version is 4.4: the client has asked for it.
@@ -108,7 +91,7 @@ final class BoltDialogue: Dialogue {
   private func take(_ message: [UInt8]) throws(BoltReader.Fault) {
     var reader = BoltReader(message[...])
     let tag = try reader.message().tag
-    guard let request = Request(rawValue: tag) else {
+    guard let request = BoltRequest(rawValue: tag) else {
       throw BoltReader.Fault(reason: "there is no message \(tag)")
     }
     if hasFailed, request != .reset, request != .goodbye { return write(.ignored) }

@@ -5,18 +5,6 @@ import Core
 ///
 /// **Source:** Neo4j documentation, "Bolt message specification".
 final class BoltDriver: Driver {
-  private enum Request: UInt8 {
-    case hello = 0x01
-    case goodbye = 0x02
-    case reset = 0x0F
-    case run = 0x10
-    case begin = 0x11
-    case commit = 0x12
-    case rollback = 0x13
-    case pull = 0x3F
-    case logon = 0x6A
-  }
-
   /// 5.4 to 5.0, and 4.4.
   private static let proposals: [UInt8] = [0, 4, 4, 5, 0, 0, 4, 4] + [0, 0, 0, 0, 0, 0, 0, 0]
 
@@ -52,7 +40,7 @@ final class BoltDriver: Driver {
     let fields = BoltWriter.encoded(.document(version.hasLogon ? hello : hello + login))
     var greeting = BoltReader(try exchange(.hello, [fields], over: wire)[0][...])
     if version.hasLogon {
-      _ = try exchange(.logon, [BoltWriter.encoded(.document(login))], over: wire)
+      _ = try exchange(.logOn, [BoltWriter.encoded(.document(login))], over: wire)
     }
     return (try? greeting.value())?["server"]?.string
   }
@@ -88,7 +76,7 @@ final class BoltDriver: Driver {
       dialer.address.path = (words.first ?? []).text
       return .tag("OK", notices: [])
     case "begin": _ = try Self.exchange(.begin, [place], over: wire)
-    default: _ = try Self.exchange(name == "commit" ? .commit : .rollback, [], over: wire)
+    default: _ = try Self.exchange(name == "commit" ? .commit : .rollBack, [], over: wire)
     }
     isInTransaction = name == "begin"
     return .tag(name.uppercased(), notices: [])
@@ -96,7 +84,7 @@ final class BoltDriver: Driver {
 
   /// - Returns: the field of each RECORD, and that of the SUCCESS behind them.
   /// - Throws: what a FAILURE says.
-  private static func exchange(_ request: Request, _ fields: [[UInt8]], over wire: Wire)
+  private static func exchange(_ request: BoltRequest, _ fields: [[UInt8]], over wire: Wire)
     throws(EngineError) -> [[UInt8]]
   {
     try send(request, fields, over: wire)
@@ -122,7 +110,7 @@ final class BoltDriver: Driver {
     }
   }
 
-  private static func send(_ request: Request, _ fields: [[UInt8]], over wire: Wire)
+  private static func send(_ request: BoltRequest, _ fields: [[UInt8]], over wire: Wire)
     throws(EngineError)
   {
     var bytes: [UInt8] = []

@@ -1,7 +1,7 @@
 /// The rows for which something holds, in loops without jumps: every row is written, and the next
 /// one takes its place unless it counts.
 enum RowPicking {
-  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which takes five times as long.
+  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which is often guessed wrong.
   @inline(__always)
   static func number(_ flag: Bool) -> Int { Int(unsafeBitCast(flag, to: UInt8.self) & 1) }
 

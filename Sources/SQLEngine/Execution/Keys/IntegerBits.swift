@@ -3,7 +3,7 @@
 /// Most keys that a join looks for are not there. These bits tell so from far less memory than the
 /// hash table takes, and keys that come in order find them side by side.
 struct IntegerBits {
-  /// With more, the bits would take more memory than the table.
+  /// With more, the bits would take far more memory than the table.
   private static let bitsPerKeyMax = 256
 
   private let first: Int64
