@@ -85,12 +85,13 @@ let package = Package(
       providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
     .target(name: "CChecksum"),
     .systemLibrary(name: "CAllocator"),
+    .systemLibrary(name: "CPrefetch"),
     module("Core", uses: ["CChecksum"]),
     module("Storage", uses: ["Core"]),
     .target(
       name: "CLua", cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
       linkerSettings: hasLua ? [.linkedLibrary("lua5.1"), .linkedLibrary("m")] : []),
-    module("KeyValueEngine", uses: ["CLua", "Core", "Storage"]),
+    module("KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
     module("WideColumnEngine", uses: ["Core", "Storage"]),
     module("SQLSyntax", uses: ["Core"]), module("RegularExpressions", uses: ["Core"]),
     module(

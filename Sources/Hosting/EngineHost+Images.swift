@@ -73,16 +73,15 @@ extension EngineHost {
   }
 
   private func isWorthImage(_ sizeBytes: Int) -> Bool {
-    guard let last = journal.segments.last, sizeBytes > Journal.sizeBytesPerImage else {
-      return false
-    }
-    return recipe.hasCheapImages || sizeBytes > min(last.image.sizeBytes, Journal.sizeBytesMax / 2)
+    guard journal.isRecording, sizeBytes > Journal.sizeBytesPerImage else { return false }
+    return recipe.hasCheapImages
+      || sizeBytes > min(journal.imageSizeBytes, Journal.sizeBytesMax / 2)
   }
 
   /// A copy of a real folder is worth its cost only after as many bytes of statements.
   private var isImageTooDear: Bool {
     guard let last = journal.segments.last else { return false }
-    return last.bytes.count < max(Journal.sizeBytesPerImage, last.image.sizeBytes)
+    return last.bytes.count < max(Journal.sizeBytesPerImage, journal.imageSizeBytes)
   }
 
   func sessionRecipes() -> [Journal.SessionRecipe]? {

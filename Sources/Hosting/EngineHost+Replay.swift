@@ -1,14 +1,26 @@
 import Core
 
 extension EngineHost {
-  /// Replays a segment's events over its image, from which the engine has just been opened. What
+  /// Replays events over the image of a segment, from which the engine has just been opened. What
   /// the statements answer is dropped: it was shown when they were typed.
-  func replay(upTo end: Journal.Position) throws(EngineError) {
-    let segment = journal.segments[end.segment]
-    try restorePreambles(segment)
+  func replay(from first: Int, upTo end: Journal.Position) throws(EngineError) {
+    try restorePreambles(journal.segments[first])
+    for segment in first...end.segment {
+      if segment > first {
+        // The image that has been given up was taken with new generators.
+        clock.nowMilliseconds = journal.segments[segment].nowMilliseconds
+        engine.reseed(journal.segments[segment].seed)
+      }
+      try replay(segment, eventCount: segment == end.segment ? end.event : .max)
+    }
+    journal.continueFrom(milliseconds: clock.nowMilliseconds)
+    _ = takeEvents()
+  }
+
+  private func replay(_ segment: Int, eventCount: Int) throws(EngineError) {
     var parameters = Parameters.none
-    var position = Journal.Position(segment: end.segment, event: 0)
-    while position.event < end.event, let event = journal.event(at: position) {
+    var position = Journal.Position(segment: segment, event: 0)
+    while position.event < eventCount, let event = journal.event(at: position) {
       clock.nowMilliseconds &+= event.millisecondsPassed
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
@@ -18,8 +30,6 @@ extension EngineHost {
       }
       position.event += 1
     }
-    journal.continueFrom(milliseconds: clock.nowMilliseconds)
-    _ = takeEvents()
   }
 
   private func restorePreambles(_ segment: Journal.Segment) throws(EngineError) {
@@ -52,7 +62,6 @@ extension EngineHost {
     case .flush: _ = try? engine.perform(.flush)
     case .compact: _ = try? engine.perform(.compact(oneStep: false))
     case .compactStep: _ = try? engine.perform(.compact(oneStep: true))
-    case .reseed: if case .seed(let seed) = event.payload { engine.reseed(seed) }
     case .parameters: break
     }
     _ = takeFinishedWaits()

@@ -69,13 +69,14 @@ public final class EngineHost {
     self.recipe = recipe
     self.disk = disk
     self.journal = Journal()
-    let segment = journal.segments[end.segment]
+    let (first, image) = journal.beginning(before: end)
+    let segment = journal.segments[first]
     clock = StatementClock(
       nowMilliseconds: segment.nowMilliseconds, stopwatch: recipe.clock.stopwatch)
-    do throws(DiskError) { try disk.restore(segment.image) } catch { throw .device(error) }
+    do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
     engine = try Self.openEngine(recipe, disk, clock, seed: segment.seed)
     self.journal = journal
-    try replay(upTo: end)
+    try replay(from: first, upTo: end)
   }
 
   private static func openEngine(

@@ -13,7 +13,7 @@ import Storage
 final class KeyValueEngine: Engine {
   let environment: Environment
   var keyspace: Keyspace
-  var store: CommandLog
+  let store: CommandLog
   private(set) var sessions: [KeyValueSession] = []
   private var nextSessionID: Int64 = 1
   var events = EventQueue()

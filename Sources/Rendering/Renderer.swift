@@ -5,11 +5,14 @@ import Core
 ///
 /// One decision per outcome (the kind, then the format), then a plain loop. The commonest outcome
 /// of a script, a status reply, costs two writes of bytes that exist already.
-public struct Renderer {
+public final class Renderer {
   let presentation: Presentation
   let palette: ResultPalette
   /// Ends the writing of long answers; whoever set it says what became of them.
   let interrupt: InterruptFlag
+  /// The room in which the last short reply was put together.
+  var spareBytes: [UInt8]?
+  static let spareSizeBytesMax = 4096
 
   public init(_ presentation: Presentation, interrupt: InterruptFlag = InterruptFlag()) {
     self.presentation = presentation
@@ -22,7 +25,7 @@ public struct Renderer {
   public func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
     switch outcome {
     case .reply(let reply): render(reply, to: output)
-    case .rows(let source) where source.columns.map(\.kind) == [.line]:
+    case .rows(let source) where source.columns.count == 1 && source.columns[0].kind == .line:
       try render(lines: source, to: output)
     case .rows(let source):
       if presentation.isTerminal { write(notices: source.notices, to: output) }

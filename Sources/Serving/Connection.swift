@@ -98,6 +98,8 @@ public final class Connection {
     isReceiving = true
     defer { isReceiving = false }
     isReady = false
+    // It was given away with the last delivery, and would grow by doubling from a few bytes.
+    if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
     while !isEnding, dialogue.isConcurrent || !client.isWaiting {
       let isFree = dialogue.goOn()
       if client.isLost { end() }

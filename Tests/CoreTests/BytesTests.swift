@@ -3,6 +3,25 @@ import TestKit
 import Testing
 
 @Suite struct BytesTests {
+  @Test func `a writer gives what appending one by one does, on the stack and beyond it`() {
+    forAll(seeds: 0..<200) { random in
+      let number = Gen.signed(&random)
+      let bytes = [UInt8](repeating: 7, count: random.below(1200))
+      var (written, appended): ([UInt8], [UInt8]) = ([1], [1])
+      written.append(atMost: bytes.count + 48) { writer in
+        writer.put(decimal: number)
+        writer.put(littleEndian: number)
+        writer.put(signed: number)
+        bytes.withUnsafeBytes { writer.put(sized: $0) }
+      }
+      appended += String(number).utf8
+      appended.append(littleEndian: number)
+      Varint.append(signed: number, to: &appended)
+      appended.append(sized: bytes)
+      return written == appended ? nil : "\(number), \(bytes.count) bytes"
+    }
+  }
+
   @Test func `a varint takes as few bytes as the table says and reads back`() {
     let table: [(UInt64, [UInt8])] = [
       (0, [0]), (1, [1]), (127, [127]), (128, [0x80, 1]), (300, [0xAC, 2]), (16_383, [0xFF, 0x7F]),

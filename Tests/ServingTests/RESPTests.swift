@@ -17,6 +17,23 @@ struct RESPTests {
     #expect(answer.hasPrefix(beginning) && answer.isEmpty == beginning.isEmpty, "\(answer)")
   }
 
+  /// From some thousand keys on, the session looks at a pipeline's requests ahead of their time.
+  @Test func answersAPipelineOverManyKeys() {
+    let harness = Harness()
+    harness.open(1, "kv")
+    func request(_ words: String...) -> String {
+      "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+    }
+    let sets = (0..<6000).map { request("SET", "k\($0)", "\($0 % 10)") }
+    #expect(harness.send(sets.joined(), from: 1) == String(repeating: "+OK\r\n", count: 6000))
+    let mixed =
+      request("GET", "k17") + "*0\r\n" + request("PING") + "GET k5\r\n" + request("GET", "x")
+    let answers = "$1\r\n7\r\n+PONG\r\n$1\r\n5\r\n$-1\r\n"
+    #expect(
+      harness.send(mixed + mixed + "*2\r\n$3\r\nGET\r\n$2\r\nk", from: 1) == answers + answers)
+    #expect(harness.send("9\r\n", from: 1) == "$1\r\n9\r\n")
+  }
+
   @Test func takesMessagesInPieces() {
     let harness = Harness()
     harness.open(1, "kv")

@@ -148,6 +148,22 @@ import Testing
     check(stage.answer("toy/B where") == "place\n", "a session from the preamble")
   }
 
+  @Test func `going back is exact where images have been given up`() throws {
+    let stage = Stage()
+    let host = try stage.workbench.host(0)
+    var drawn: [String] = []
+    for _ in 0..<(2 * Journal.imageCountMax) {
+      _ = stage.answer("draw")
+      drawn.append(stage.answer("get drawn"))
+      host.takeImage()
+    }
+    check(host.journal.imageCount < host.journal.segments.count, "some images are gone")
+    for expected in drawn.reversed() {
+      check(stage.answer("get drawn") == expected, "each draw is made again with its generator")
+      _ = stage.answer("\\undo")
+    }
+  }
+
   @Test func `an open transaction puts images off`() {
     let stage = Stage()
     _ = stage.answer("begin")
@@ -174,7 +190,7 @@ import Testing
       }
     }
     let size = journal.segments.reduce(0) { $0 + $1.bytes.count }
-    check(journal.segments.count <= Journal.segmentCountMax, "bounded images")
+    check(journal.imageCount <= Journal.imageCountMax, "bounded images")
     check(size <= Journal.sizeBytesMax + (1 << 20), "bounded bytes: \(size)")
     check(journal.wayBack(stepCount: 100, skipsIdle: false) != nil, "reaches back")
     let position = Journal.Position(segment: 0, event: 0)

@@ -23,7 +23,7 @@ enum ImportRules {
       "TestKit": ["Core", "Hosting", "Rendering", "Foundation", "Testing"],
     ]
     for engine in engines { table[engine] = ["Core", "RegularExpressions", "Storage"] }
-    table["KeyValueEngine"]?.append("CLua")
+    table["KeyValueEngine"]? += ["CLua", "CPrefetch"]
     table["JavaScript"] = ["Core", "RegularExpressions"]
     table["TextAnalysis"] = ["Core", "CStemmer"]
     for engine in ["DocumentEngine", "GraphEngine", "SearchEngine"] {

@@ -12,6 +12,12 @@ extension [UInt8] {
   }
 }
 
+extension Int {
+  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which is often guessed wrong.
+  @inlinable @inline(__always)
+  public init(counting flag: Bool) { self = Int(unsafeBitCast(flag, to: UInt8.self) & 1) }
+}
+
 /// Integers and floating-point numbers as big-endian bytes.
 public enum BigEndian {
   /// All bytes of a number.

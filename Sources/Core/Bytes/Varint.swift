@@ -4,15 +4,11 @@
 /// **Source:** Protocol Buffers encoding, "Base 128 varints" and ZigZag.
 public enum Varint {
   /// No 64-bit number needs more bytes than this.
-  public static let sizeBytesMax = 10
+  @inlinable public static var sizeBytesMax: Int { 10 }
 
   public static func append(_ value: UInt64, to output: inout [UInt8]) {
-    var rest = value
-    while rest >= 0x80 {
-      output.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-      rest >>= 7
-    }
-    output.append(UInt8(rest))
+    guard value >= 0x80 else { return output.append(UInt8(value)) }
+    output.append(atMost: sizeBytesMax) { $0.put(varint: value) }
   }
 
   /// Small numbers of either sign in few bytes.

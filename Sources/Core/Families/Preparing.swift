@@ -21,6 +21,8 @@ public protocol Preparing: AnyObject {
   /// What the system calls the session's process.
   var processNumber: Int { get }
   func setting(_ name: String) -> String?
+  /// The settings that the session has been given: while these stay the same, all do.
+  var givenSettings: [String: String] { get }
 }
 
 /// Whether a transaction block is open.

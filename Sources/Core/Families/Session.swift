@@ -18,6 +18,10 @@ public protocol Session: AnyObject {
   /// stream ask for records all the time.
   /// - Returns: nil for all others; they are to be executed.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome?
+  /// Hears of statements that are to be run next, and may fetch what they need into the processor's
+  /// caches. Nothing changes.
+  /// - Returns: how many bytes it has looked at, or need not hear of again.
+  func foresee(_ text: Span<UInt8>) -> Int
   /// Gives up the wait that the last statement is in (Ctrl-C, a closed connection).
   func cancelWait()
   /// Ends the conversation: rolls back, unsubscribes, unblocks.
@@ -45,6 +49,8 @@ public protocol Session: AnyObject {
 
 extension Session {
   public func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? { nil }
+
+  public func foresee(_ text: Span<UInt8>) -> Int { text.count }
 
   /// Waits are given up where there are any.
   public func cancelWait() {}

@@ -16,10 +16,11 @@ public protocol InputSource: AnyObject {
 extension InputSource {
   public var failure: EngineError? { nil }
 
-  /// Everything up to the end.
-  public func readAll() throws(EngineError) -> [UInt8] {
-    var bytes: [UInt8] = []
-    if let sizeBytes { bytes.reserveCapacity(sizeBytes) }
+  /// Everything up to the end, perhaps behind other bytes.
+  public func readAll(behind beginning: [UInt8] = []) throws(EngineError) -> [UInt8] {
+    var bytes = beginning
+    // One byte more, for whoever ends the last line.
+    if let sizeBytes { bytes.reserveCapacity(beginning.count + sizeBytes + 1) }
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while true {
       let count = piece.withUnsafeMutableBytes { read(into: $0) }

@@ -82,6 +82,7 @@ private struct JSONParser {
   }
 
   private mutating func parseString() throws(JSON.SyntaxError) -> String {
+    if let plain = scanner.takePlainString() { return plain }
     let bytes: [UInt8]
     do throws(JSONScanner.Fault) { bytes = try scanner.takeString(.lenient) } catch {
       throw self.error(error.message)

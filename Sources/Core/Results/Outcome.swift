@@ -1,4 +1,6 @@
 /// What a statement answers. Closed: renderers and the pipe protocol switch over it.
+///
+/// Large cases lie elsewhere, as an outcome is handed on through many calls.
 public enum Outcome {
   /// A command tag (`CREATE TABLE`) and what the engine remarked on the way.
   case tag(String, notices: [String])
@@ -7,24 +9,24 @@ public enum Outcome {
   /// Documents, pulled one batch at a time.
   case documents(any DocumentSource)
   /// One value: what a document database's shell prints for everything that is not a cursor.
-  case value(Value)
+  indirect case value(Value)
   /// What a script wrote while it ran, whole lines, and what it answered besides.
   indirect case written(String, then: Outcome?)
   /// What a program asked for as JSON: the state behind a view.
-  case json(JSON)
+  indirect case json(JSON)
   /// A RESP reply.
   case reply(Reply)
   /// An HTTP-like answer.
-  case response(Response)
+  indirect case response(Response)
   /// Messages and records handed over.
   case records([Record])
   /// A query plan.
-  case plan(Figure)
+  indirect case plan(Figure)
   /// The statement waits, for a session if that is known. It is finished by
   /// ``EngineEvent/finished(_:)``.
   case blocked(waitsFor: String?)
   /// A drawing of state.
-  case view(name: String, any Snapshot)
+  indirect case view(name: String, any Snapshot)
 }
 
 extension Outcome {

@@ -1,7 +1,7 @@
 /// A reply of the Redis protocol, version 2 or 3.
 ///
 /// **Source:** Redis documentation, "Redis serialization protocol specification".
-public indirect enum Reply: Equatable, Sendable {
+public enum Reply: Equatable, Sendable {
   case status(String)
   /// The whole text, its first word the code: `ERR syntax error`.
   case error(String)
@@ -23,7 +23,7 @@ public indirect enum Reply: Equatable, Sendable {
   /// RESP3 only: decimal digits.
   case big(String)
   /// RESP3 only: three letters (`txt`, `mkd`) and the text.
-  case verbatim(format: String, [UInt8])
+  indirect case verbatim(format: String, [UInt8])
   /// RESP3 only: its one null.
   case nothing
   /// RESP3 only: out of band.

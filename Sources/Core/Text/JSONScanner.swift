@@ -69,12 +69,13 @@ public struct JSONScanner: Sendable {
     var result: [UInt8] = []
     while true {
       let start = offset
-      while offset < text.count, text[offset] >= 0x20, text[offset] != UInt8(ascii: "\""),
-        text[offset] != UInt8(ascii: "\\")
-      {
-        offset += 1
+      offset = plainEnd(from: start)
+      if mode != .checked {
+        if result.capacity == 0, at(UInt8(ascii: "\\")) { result.reserveCapacity(end() - start) }
+        text.withUnsafeBufferPointer { [offset] in
+          result.append(contentsOf: UnsafeBufferPointer(rebasing: $0[start..<offset]))
+        }
       }
-      if mode != .checked { result.append(contentsOf: text[start..<offset]) }
       guard offset < text.count else { throw .unclosedString }
       let byte = text[offset]
       offset += 1
@@ -83,6 +84,49 @@ public struct JSONScanner: Sendable {
       guard offset < text.count else { throw .unfinishedEscape }
       try takeEscape(mode, into: &result)
     }
+  }
+
+  /// The same for a string of ASCII without an escape, as most are; nil for others, which stay.
+  public mutating func takePlainString() -> String? {
+    let (start, end) = (offset + 1, plainEnd(from: offset + 1))
+    guard end < text.count, text[end] == UInt8(ascii: "\"") else { return nil }
+    let string: String? = text.withUnsafeBufferPointer {
+      let bytes = UnsafeBufferPointer(rebasing: $0[start..<end])
+      return bytes.reduce(0, |) < 0x80 ? String(decoding: bytes, as: UTF8.self) : nil
+    }
+    if string != nil { offset = end + 1 }
+    return string
+  }
+
+  /// Where the next quote, backslash or control character is, or the end of the text.
+  ///
+  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  private func plainEnd(from start: Int) -> Int {
+    text.withUnsafeBytes { bytes in
+      let ones: UInt64 = 0x0101_0101_0101_0101
+      var place = start
+      while place &+ 8 <= bytes.count {
+        let word = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self))
+        let (quote, backslash) = (word ^ (ones &* 0x22), word ^ (ones &* 0x5C))
+        let borrows = (quote &- ones) | (backslash &- ones) | (word &- ones &* 0x20)
+        let found = borrows & ~word & (ones &* 0x80)
+        if found != 0 { return place &+ found.trailingZeroBitCount / 8 }
+        place &+= 8
+      }
+      while place < bytes.count, bytes[place] >= 0x20, bytes[place] != 0x22, bytes[place] != 0x5C {
+        place &+= 1
+      }
+      return place
+    }
+  }
+
+  /// Where the string ends that is being read. An array that grows to its size would be copied.
+  private func end() -> Int {
+    var place = offset
+    while place + 1 < text.count, text[place] == UInt8(ascii: "\\") {
+      place = plainEnd(from: place + 2)
+    }
+    return place
   }
 
   private mutating func takeEscape(_ mode: StringMode, into result: inout [UInt8]) throws(Fault) {

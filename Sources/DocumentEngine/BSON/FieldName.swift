@@ -39,7 +39,10 @@ final class FieldName {
       }
       var byte = place.load(fromByteOffset: index, as: UInt8.self)
       if index == count, byte == 0 { return BSONView(BSONType(type), place + index + 1) }
+      // Two a turn: of a plain loop the compiler makes a call of strlen, dear for short names.
       while byte != 0 {
+        index &+= 1
+        if place.load(fromByteOffset: index, as: UInt8.self) == 0 { break }
         index &+= 1
         byte = place.load(fromByteOffset: index, as: UInt8.self)
       }

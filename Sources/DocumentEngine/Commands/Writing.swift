@@ -92,6 +92,7 @@ enum Writing {
     var errors = Errors()
     var (index, count) = (0, 0)
     var elements = list.elements
+    command.writer.expect(sizeBytes: list.sizeBytes)
     while let element = elements.next() {
       if index & 1023 == 1023 { try command.context.poll() }
       do throws(EngineError) {

@@ -53,6 +53,9 @@ struct OperationBatch {
     bytes.append(isTransaction ? 1 : 0)
   }
 
+  /// Makes room at once for operations that are about to come.
+  mutating func reserve(sizeBytes: Int) { bytes.reserveCapacity(bytes.count + sizeBytes) }
+
   /// Gives the bytes away.
   mutating func take() -> [UInt8] {
     var taken: [UInt8] = []

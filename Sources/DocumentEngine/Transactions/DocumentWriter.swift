@@ -45,6 +45,11 @@ final class DocumentWriter {
     else { throw Self.conflict }
   }
 
+  /// Hears of documents that are about to be inserted.
+  func expect(sizeBytes: Int) {
+    if transaction == nil { batch.reserve(sizeBytes: sizeBytes * 9 / 8) }
+  }
+
   func insert(_ document: UnsafeRawPointer, into collection: Collection) throws(EngineError) {
     let record: Int
     if let transaction {

@@ -3,6 +3,8 @@ struct CSVReader {
   private let bytes: [UInt8]
   private let separator: UInt8
   private var offset = 0
+  /// Of the line before.
+  private var fieldCount = 0
 
   init(_ bytes: [UInt8], separator: UInt8) {
     self.bytes = bytes
@@ -15,11 +17,13 @@ struct CSVReader {
     while offset < bytes.count, bytes[offset] == 0x0A || bytes[offset] == 0x0D { offset += 1 }
     guard offset < bytes.count else { return nil }
     var fields: [[UInt8]] = []
+    fields.reserveCapacity(fieldCount)
     while true {
       fields.append(field())
       guard offset < bytes.count, bytes[offset] == separator else { break }
       offset += 1
     }
+    fieldCount = fields.count
     return fields
   }
 

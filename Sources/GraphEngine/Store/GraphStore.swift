@@ -207,6 +207,7 @@ final class GraphStore {
   ) {
     version &+= 1
     let index = Int(id.number)
+    let isNewest = relationships.count <= index
     while relationships.count <= index {
       relationships.append(Relationship(type: 0, start: 0, end: 0, isDeleted: true))
       relationshipProperties.append(PropertyList())
@@ -215,9 +216,11 @@ final class GraphStore {
       relationships[index] = Relationship(
         type: type, start: start.number, end: end.number, isDeleted: false)
       outgoing.base[Int(start.number)].insert(
-        .init(relationship: id.number, type: type, neighbour: end.number), leaving: &outgrown)
+        .init(relationship: id.number, type: type, neighbour: end.number), isNewest: isNewest,
+        leaving: &outgrown)
       incoming.base[Int(end.number)].insert(
-        .init(relationship: id.number, type: type, neighbour: start.number), leaving: &outgrown)
+        .init(relationship: id.number, type: type, neighbour: start.number), isNewest: isNewest,
+        leaving: &outgrown)
       relationshipCount += 1
       while countOfType.count <= type { countOfType.append(0) }
       countOfType[Int(type)] += 1

@@ -19,11 +19,12 @@ struct LinkList {
   var links: UnsafeBufferPointer<Link> { UnsafeBufferPointer(start: base, count: Int(count)) }
 
   /// Adds a link at its place: nearly always behind all others, as numbers only rise.
-  mutating func insert(_ link: Link, leaving outgrown: inout OutgrownLinks) {
+  /// - Parameter isNewest: no relationship has a higher number, so the list need not be read.
+  mutating func insert(_ link: Link, isNewest: Bool, leaving outgrown: inout OutgrownLinks) {
     if count == capacity { grow(&outgrown) }
     guard let base else { return }
     var index = Int(count)
-    while index > 0, base[index - 1].relationship > link.relationship {
+    while !isNewest, index > 0, base[index - 1].relationship > link.relationship {
       base[index] = base[index - 1]
       index -= 1
     }

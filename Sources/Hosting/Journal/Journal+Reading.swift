@@ -8,7 +8,6 @@ extension Journal {
       case none
       case text([UInt8])
       case words([[UInt8]])
-      case seed(UInt64)
     }
 
     public var kind: Kind
@@ -66,9 +65,6 @@ extension Journal {
         words.append(word)
       }
       payload = .words(words)
-    case .reseed:
-      guard let seed = Varint.read(bytes, at: &offset) else { return nil }
-      payload = .seed(seed)
     default: break
     }
     return Event(

@@ -11,7 +11,8 @@ extension Journal {
 
   /// An image and what was done after it was taken.
   public struct Segment: Sendable {
-    var image: DiskImage
+    /// Nil once it has been given up: then a replay begins at the last image before.
+    var image: DiskImage?
     var seed: UInt64
     var enginePreamble: [String] = []
     var sessions: [SessionRecipe] = []
@@ -23,32 +24,41 @@ extension Journal {
     public var offsets: [UInt32] = []
     /// The step that the last event belongs to.
     var newestStep: UInt64?
+
+    /// What it takes in memory, about, without its image.
+    var sizeBytes: Int { 256 + bytes.count + offsets.count * 4 }
   }
 }
 
 extension Journal.Segment {
   /// Appends the head of an event, which is all that many have.
+  /// - Parameter count: of the bytes or words that follow.
   mutating func begin(
-    _ kind: Journal.Kind, isStep: Bool, by origin: Journal.Origin, millisecondsPassed: Int64
+    _ kind: Journal.Kind, isStep: Bool, by origin: Journal.Origin, millisecondsPassed: Int64,
+    count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
-    bytes.append(kind.rawValue | (isStep ? Journal.stepFlag : 0))
-    Varint.append(UInt64(origin.session), to: &bytes)
-    Varint.append(origin.step, to: &bytes)
-    Varint.append(signed: millisecondsPassed, to: &bytes)
+    bytes.append(atMost: 1 + 4 * Varint.sizeBytesMax) { head in
+      head.put(kind.rawValue | (isStep ? Journal.stepFlag : 0))
+      head.put(varint: UInt64(origin.session))
+      head.put(varint: origin.step)
+      head.put(signed: millisecondsPassed)
+      if let count { head.put(varint: UInt64(count)) }
+    }
     newestStep = origin.step
   }
 
   mutating func append(statement: Span<UInt8>, by origin: Journal.Origin, millisecondsPassed: Int64)
   {
-    begin(.statement, isStep: true, by: origin, millisecondsPassed: millisecondsPassed)
-    Varint.append(UInt64(statement.count), to: &bytes)
+    begin(
+      .statement, isStep: true, by: origin, millisecondsPassed: millisecondsPassed,
+      count: statement.count)
     statement.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
   }
 
   mutating func append(words: [[UInt8]], by origin: Journal.Origin, millisecondsPassed: Int64) {
-    begin(.words, isStep: true, by: origin, millisecondsPassed: millisecondsPassed)
-    Varint.append(UInt64(words.count), to: &bytes)
+    begin(
+      .words, isStep: true, by: origin, millisecondsPassed: millisecondsPassed, count: words.count)
     for word in words { append(text: word) }
   }
 

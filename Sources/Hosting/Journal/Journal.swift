@@ -21,23 +21,24 @@ import Core
 ///
 /// Invariants:
 /// 1. Replaying a segment's events over its image gives the state at the next segment's image.
-/// 2. There are at most ``segmentCountMax`` segments and about ``sizeBytesMax`` bytes of events:
+/// 2. There are at most ``imageCountMax`` images and about ``sizeBytesMax`` bytes of events:
 ///    what is older is forgotten, image by image, so memory stays flat however long a script runs.
 /// 3. Step numbers never fall.
+/// 4. The first segment has its image.
 public struct Journal {
   /// A segment takes no more events than this before it asks for the next image.
   public static let eventCountPerImage = 4096
   static let sizeBytesPerImage = 1 << 20
-  public static let segmentCountMax = 32
+  public static let imageCountMax = 32
   public static let sizeBytesMax = 16 << 20
-  /// Above this size of an image only ``largeSegmentCountMax`` of them are kept.
+  /// Above this size of an image only ``largeImageCountMax`` of them are kept.
   static let largeImageSizeBytes = 64 << 20
-  static let largeSegmentCountMax = 6
+  static let largeImageCountMax = 6
 
   /// What was done to the engine.
   public enum Kind: UInt8, Sendable {
     case statement, words, open, close, advance, cancelWait, checkpoint, flush, compact,
-      compactStep, reseed, parameters
+      compactStep, parameters
   }
 
   /// How a session is brought back.
@@ -92,6 +93,20 @@ public struct Journal {
   /// The step that the last event belongs to.
   private var newestStep: UInt64? { segments.lazy.reversed().compactMap(\.newestStep).first }
 
+  /// How many segments have their image still.
+  public var imageCount: Int { segments.count { $0.image != nil } }
+
+  /// Of the newest image.
+  var imageSizeBytes: Int { segments.isEmpty ? 0 : beginning(before: end).image.sizeBytes }
+
+  /// The image from which a replay reaches a position, and its segment.
+  func beginning(before position: Position) -> (segment: Int, image: DiskImage) {
+    for index in (0...position.segment).reversed() {
+      if let image = segments[index].image { return (index, image) }
+    }
+    preconditionFailure("the first segment has its image")
+  }
+
   /// Nothing has happened since the last image.
   var isAtImage: Bool { segments.last?.offsets.isEmpty ?? false }
 
@@ -100,9 +115,10 @@ public struct Journal {
 
   /// It is time for another image.
   var wantsImage: Bool {
-    guard let last = segments.last, !isPaused else { return false }
-    return last.offsets.count >= Self.eventCountPerImage
-      || last.bytes.count >= Self.sizeBytesPerImage
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return false }
+    return segments[last].offsets.count >= Self.eventCountPerImage
+      || segments[last].bytes.count >= Self.sizeBytesPerImage
   }
 
   /// The number of a session in events.
@@ -158,8 +174,9 @@ public struct Journal {
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
   private mutating func markLast(_ flag: UInt8) {
-    guard !isPaused, let offset = segments.last?.offsets.last else { return }
-    segments[segments.count - 1].bytes[Int(offset)] |= flag
+    let last = segments.count - 1
+    guard last >= 0, !isPaused, let offset = segments[last].offsets.last else { return }
+    segments[last].bytes[Int(offset)] |= flag
   }
 
   // Segments.
@@ -171,10 +188,15 @@ public struct Journal {
   ) {
     unavailable = nil
     lastMilliseconds = clock.nowMilliseconds
-    segments.append(
-      Segment(
-        image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
-        nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step))
+    var segment = Segment(
+      image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
+      nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step)
+    if let last = segments.last {
+      // It is likely to become as large, and an array that grows is copied.
+      segment.bytes.reserveCapacity(min(last.bytes.count * 9 / 8, 2 * Self.sizeBytesPerImage))
+      segment.offsets.reserveCapacity(min(last.offsets.count, Self.eventCountPerImage))
+    }
+    segments.append(segment)
     forgetOldest()
   }
 
@@ -201,46 +223,32 @@ public struct Journal {
   }
 
   private mutating func forgetOldest() {
-    let isLarge = (segments.last?.image.sizeBytes ?? 0) > Self.largeImageSizeBytes
-    let countMax = isLarge ? Self.largeSegmentCountMax : Self.segmentCountMax
-    while segments.count > countMax { mergeOrDrop() }
-    var size = segments.reduce(0) { $0 + $1.bytes.count + $1.offsets.count * 4 }
-    while segments.count > 1, size > Self.sizeBytesMax {
-      size -= segments[0].bytes.count + segments[0].offsets.count * 4
-      dropFirst()
-    }
+    let isLarge = imageSizeBytes > Self.largeImageSizeBytes
+    while imageCount > (isLarge ? Self.largeImageCountMax : Self.imageCountMax) { giveUpImage() }
+    while imageCount > 1, sizeBytes(of: segments.indices) > Self.sizeBytesMax { dropFirst() }
   }
 
+  /// Forgets the oldest image, and the events up to the next one.
   private mutating func dropFirst() {
-    forgottenStep = segments[0].newestStep ?? forgottenStep
-    segments.removeFirst()
+    repeat {
+      forgottenStep = segments.removeFirst().newestStep ?? forgottenStep
+    } while segments[0].image == nil
   }
 
-  /// Gives up one image: of the two neighbours in the older half that are smallest together, the
-  /// second image goes and its events join the first's.
-  private mutating func mergeOrDrop() {
-    let candidates = (0..<segments.count / 2).filter { segments[$0 + 1].cause == nil }
-    guard
-      let first = candidates.min(by: { size(ofPair: $0) < size(ofPair: $1) }),
-      size(ofPair: first) <= Self.sizeBytesMax / 4
-    else {
-      dropFirst()
-      return
+  /// Of the images in the older half that one goes without which a replay is shortest.
+  private mutating func giveUpImage() {
+    let held = segments.indices.filter { segments[$0].image != nil }
+    let candidates = (1...held.count / 2).filter { segments[held[$0]].cause == nil }.map {
+      (segment: held[$0], sizeBytes: sizeBytes(of: held[$0 - 1]..<held[$0 + 1]))
     }
-    let second = segments.remove(at: first + 1)
-    var merged = segments[first]
-    // The image was taken with new generators: the replay needs them from here on.
-    merged.offsets.append(UInt32(merged.bytes.count))
-    merged.bytes.append(Kind.reseed.rawValue)
-    for value: UInt64 in [0, 0, 0, second.seed] { Varint.append(value, to: &merged.bytes) }
-    let base = UInt32(merged.bytes.count)
-    merged.bytes.append(contentsOf: second.bytes)
-    merged.newestStep = second.newestStep ?? merged.newestStep
-    merged.offsets.append(contentsOf: second.offsets.map { $0 + base })
-    segments[first] = merged
+    guard let best = candidates.min(by: { $0.sizeBytes < $1.sizeBytes }),
+      best.sizeBytes <= Self.sizeBytesMax / 4
+    else { return dropFirst() }
+    segments[best.segment].image = nil
+    segments[best.segment].sessions = []
   }
 
-  private func size(ofPair first: Int) -> Int {
-    segments[first].bytes.count + segments[first + 1].bytes.count
+  private func sizeBytes(of range: Range<Int>) -> Int {
+    range.reduce(0) { $0 + segments[$1].sizeBytes }
   }
 }

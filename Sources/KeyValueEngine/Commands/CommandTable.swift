@@ -14,18 +14,21 @@ struct CommandTable: Sendable {
   ]
 
   let commands: [Command]
+  private let names: [[UInt8]]
   /// Open addressing over lower-case names; -1 is empty.
   private let slots: [Int16]
   private let mask: Int
 
   init(_ commands: [Command]) {
     self.commands = commands
+    let names = commands.map { Array($0.name.utf8) }
+    self.names = names
     var slotCount = 64
     while slotCount < commands.count * 3 { slotCount *= 2 }
     mask = slotCount - 1
     var slots = [Int16](repeating: -1, count: slotCount)
-    for (index, command) in commands.enumerated() {
-      var slot = Int(truncatingIfNeeded: withWord(Array(command.name.utf8), Self.hash)) & mask
+    for (index, name) in names.enumerated() {
+      var slot = Int(truncatingIfNeeded: withWord(name, Self.hash)) & mask
       while slots[slot] >= 0 { slot = (slot + 1) & mask }
       slots[slot] = Int16(index)
     }
@@ -40,7 +43,7 @@ struct CommandTable: Sendable {
     while true {
       let index = Int(slots[slot])
       if index < 0 { return nil }
-      if Self.isSame(commands[index].name, name) { return index }
+      if Self.isSame(names[index], name) { return index }
       slot = (slot + 1) & mask
     }
   }
@@ -53,11 +56,10 @@ struct CommandTable: Sendable {
     return hash ^ hash >> 32
   }
 
-  private static func isSame(_ lowercase: String, _ name: Word) -> Bool {
-    let utf8 = lowercase.utf8
-    guard utf8.count == name.count else { return false }
+  private static func isSame(_ lowercase: [UInt8], _ name: Word) -> Bool {
+    guard lowercase.count == name.count else { return false }
     var index = 0
-    for byte in utf8 {
+    for byte in lowercase {
       var other = name[index]
       if other >= 0x41 && other <= 0x5A { other |= 0x20 }
       if byte != other { return false }

@@ -17,11 +17,6 @@ struct RecoverySnapshot: Snapshot {
     var text: String
   }
 
-  mutating func note(_ record: CommandLog.Record, lsn: UInt64) {
-    if newestRecords.count == Self.recordsShownMax { newestRecords.removeFirst() }
-    newestRecords.append(Line(lsn: lsn, text: Self.text(record)))
-  }
-
   static func text(_ record: CommandLog.Record) -> String {
     // In the record of a transaction each command stands behind the SELECT of its database.
     let commands = stride(from: record.commands.count > 1 ? 1 : 0, to: record.commands.count, by: 2)

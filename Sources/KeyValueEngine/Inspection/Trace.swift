@@ -67,7 +67,8 @@ struct Trace {
     isKeyCut = false
     let place = CommandTable.shared.commands[index].keys.first
     if place > 0, place < words.count {
-      key.append(contentsOf: words[place].prefix(Self.keySizeMax))
+      let kept = Word(rebasing: words[place].prefix(Self.keySizeMax))
+      key.append(contentsOf: kept.assumingMemoryBound(to: UInt8.self))
       isKeyCut = words[place].count > Self.keySizeMax
     }
   }

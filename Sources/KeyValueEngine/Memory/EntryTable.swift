@@ -1,3 +1,4 @@
+import CPrefetch
 import Core
 
 /// A hash table of entries: open addressing, linear probing, rehashed a few slots at a time.
@@ -87,6 +88,27 @@ struct EntryTable {
     if let slot = Self.slot(of: key, hash: hash, in: main) { return Self.entry(main.memory[slot]) }
     guard let old else { return nil }
     return Self.slot(of: key, hash: hash, in: old).map { Self.entry(old.memory[$0]) }
+  }
+
+  /// Begins to fetch the slot at which the search for a key starts.
+  func prefetchSlot(hash: UInt64) {
+    prefetch_memory(main.memory + Int(truncatingIfNeeded: hash >> main.shift))
+  }
+
+  /// Begins to fetch the entry that a key most likely has.
+  func prefetchEntry(hash: UInt64) {
+    var index = Int(truncatingIfNeeded: hash >> main.shift)
+    while main.memory[index] != 0, main.memory[index] & ~Self.addressMask != hash << 48 {
+      index = (index + 1) & (main.slotCount - 1)
+    }
+    Self.prefetchEntry(in: main.memory[index])
+  }
+
+  /// An entry with a short key and value lies in two lines of the cache at most.
+  private static func prefetchEntry(in slot: UInt64) {
+    guard isFull(slot) else { return }
+    prefetch_memory(entry(slot).base)
+    prefetch_memory(entry(slot).base + 40)
   }
 
   /// Puts in an entry whose key is known to be absent.
@@ -221,6 +243,9 @@ struct EntryTable {
     guard let source = old else { return }
     let end = min(movedCount + Self.movedSlotsPerOperation, source.slotCount)
     while movedCount < end {
+      // Each key is read for its hash.
+      let ahead = min(movedCount + 2 * Self.movedSlotsPerOperation, source.slotCount - 1)
+      Self.prefetchEntry(in: source.memory[ahead])
       let slot = source.memory[movedCount]
       if Self.isFull(slot) {
         let entry = Self.entry(slot)

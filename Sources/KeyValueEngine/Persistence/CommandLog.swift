@@ -11,7 +11,7 @@ import Storage
 /// | database | the number selected |
 /// | command count | 1, or more for a transaction |
 /// | per command | word count, then each word as size and bytes |
-struct CommandLog {
+final class CommandLog {
   static let prefix = "log"
   /// A larger buffer is handed to the disk before the next change, whatever `appendfsync` says.
   static let bufferSizeMax = 64 << 10
@@ -26,42 +26,45 @@ struct CommandLog {
   var rewriteFailure: StorageError?
   /// Size of the log after the last rewrite.
   var sizeAfterRewrite = 0
-  private var scratch: [UInt8] = []
 
   init(disk: any Disk) { self.disk = disk }
 
   // MARK: - Writing
 
-  mutating func append(_ words: Words, databaseIndex: Int, at now: Int64) {
-    begin(databaseIndex: databaseIndex, at: now, commandCount: 1)
-    Varint.append(UInt64(words.count), to: &scratch)
-    for word in words {
-      Varint.append(UInt64(word.count), to: &scratch)
-      scratch.append(contentsOf: word)
+  func append(_ words: Words, databaseIndex: Int, at now: Int64) {
+    let room = words.reduce(4 * Varint.sizeBytesMax) { $0 + Varint.sizeBytesMax + $1.count }
+    append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: 1) { record in
+      record.put(varint: UInt64(words.count))
+      for word in words { record.put(sized: word) }
     }
-    end()
   }
 
-  mutating func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64) {
-    begin(databaseIndex: databaseIndex, at: now, commandCount: commands.count)
-    for words in commands {
-      Varint.append(UInt64(words.count), to: &scratch)
-      for word in words {
-        Varint.append(UInt64(word.count), to: &scratch)
-        scratch.append(contentsOf: word)
+  func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64) {
+    let room = commands.joined().reduce((3 + commands.count) * Varint.sizeBytesMax) {
+      $0 + Varint.sizeBytesMax + $1.count
+    }
+    append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: commands.count) {
+      record in
+      for words in commands {
+        record.put(varint: UInt64(words.count))
+        for word in words { word.withUnsafeBytes { record.put(sized: $0) } }
       }
     }
-    end()
   }
 
-  private mutating func begin(databaseIndex: Int, at now: Int64, commandCount: Int) {
-    scratch.removeAll(keepingCapacity: true)
-    Varint.append(signed: now, to: &scratch)
-    Varint.append(UInt64(databaseIndex), to: &scratch)
-    Varint.append(UInt64(commandCount), to: &scratch)
+  @inline(__always)
+  private func append(
+    atMost room: Int, databaseIndex: Int, at now: Int64, commandCount: Int,
+    _ putCommands: (inout ByteWriter) -> Void
+  ) {
+    ByteWriter.with(room: room) { record in
+      record.put(signed: now)
+      record.put(varint: UInt64(databaseIndex))
+      record.put(varint: UInt64(commandCount))
+      putCommands(&record)
+      _ = log?.append(record.written)
+    }
   }
-
-  private func end() { log?.append(scratch) }
 
   /// Whether something is to be done before the next change; see ``KeyValueEngine/prepareLog()``.
   @inline(__always)
@@ -72,7 +75,7 @@ struct CommandLog {
   }
 
   /// Hands the buffer to the disk. If it refuses, the buffer is kept.
-  mutating func write() throws(StorageError) {
+  func write() throws(StorageError) {
     do throws(StorageError) { try log?.write() } catch {
       health = .writeDue(error)
       throw error
@@ -80,7 +83,7 @@ struct CommandLog {
   }
 
   /// Makes everything durable.
-  mutating func sync(at now: Int64) throws(StorageError) {
+  func sync(at now: Int64) throws(StorageError) {
     log?.lastSyncMilliseconds = now
     try write()
     do throws(StorageError) { try log?.sync() } catch {

@@ -51,6 +51,7 @@ extension KeyValueEngine {
     keyspace.isReplaying = true
     defer { keyspace.isReplaying = false }
     let replayer = KeyValueSession(name: "log", id: 0, engine: self)
+    var newest: [(lsn: UInt64, record: CommandLog.Record)] = []
     let (log, found) = try WriteAheadLog.open(
       on: environment.disk, prefix: CommandLog.prefix, from: start
     ) { (lsn, payload) throws(StorageError) in
@@ -58,7 +59,11 @@ extension KeyValueEngine {
         throw .damaged(file: "log", offset: Int(lsn), reason: "a record is not one of commands")
       }
       replay(record, for: replayer)
-      recoveryReport.note(record, lsn: lsn)
+      if newest.count == RecoverySnapshot.recordsShownMax { newest.removeFirst() }
+      newest.append((lsn, record))
+    }
+    recoveryReport.newestRecords = newest.map {
+      RecoverySnapshot.Line(lsn: $0.lsn, text: RecoverySnapshot.text($0.record))
     }
     store.log = log
     log.lastSyncMilliseconds = environment.time.nowMilliseconds

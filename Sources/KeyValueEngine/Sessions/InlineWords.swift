@@ -33,11 +33,7 @@ struct WordSplitter {
       guard index < line.count else { break }
       if count == wordCapacity { growWords(count) }
       let start = index
-      while index < line.count, !Self.isBlank(line[index]), line[index] != UInt8(ascii: "\""),
-        line[index] != UInt8(ascii: "'")
-      {
-        index += 1
-      }
+      while index < line.count, Self.isPlain(line[index]) { index += 1 }
       if index == line.count || Self.isBlank(line[index]) {
         words[count] = Word(rebasing: line[start..<index])
       } else {
@@ -155,6 +151,13 @@ struct WordSplitter {
     scratch.deallocate()
     scratch = .allocate(byteCount: size * 2, alignment: 1)
     scratchCapacity = size * 2
+  }
+
+  /// Neither a blank nor a quote, as most bytes are by the first test.
+  @inline(__always)
+  private static func isPlain(_ byte: UInt8) -> Bool {
+    byte > UInt8(ascii: "'")
+      || !isBlank(byte) && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "'")
   }
 
   private static func isBlank(_ byte: UInt8) -> Bool {

@@ -79,6 +79,32 @@ final class KeyValueSession: Session, Prompting, Exchanging {
     return try engine.execute(splitter.copy(parts), for: self)
   }
 
+  /// A key is found by two reads from far away, its slot and its entry. Those of a pipeline's
+  /// commands are begun together, so that they are waited for once.
+  func foresee(_ text: Span<UInt8>) -> Int {
+    let table = engine.keyspace.databases[databaseIndex].pointee.table
+    guard table.count > Self.cachedKeyCountMax else { return text.count }
+    return withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in
+      text.withUnsafeBytes { text in
+        var (reader, count) = (ProtocolReader(text), 0)
+        while count < hashes.count, let wordCount = reader.header(UInt8(ascii: "*")) {
+          for index in 0..<max(0, wordCount) {
+            guard let word = reader.bulk() else { break }
+            guard index == 1 else { continue }
+            hashes[count] = table.hash(word)
+            table.prefetchSlot(hash: hashes[count])
+            count += 1
+          }
+        }
+        for hash in hashes[..<count] { table.prefetchEntry(hash: hash) }
+        return reader.offset
+      }
+    }
+  }
+
+  /// So many keys stay in the processor's nearest caches by themselves.
+  private static let cachedKeyCountMax = 4096
+
   func cancelWait() { engine.keyspace.waits.remove(self) }
 
   func close() { engine.closeSession(self) }

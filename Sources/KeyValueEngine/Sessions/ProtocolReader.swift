@@ -12,20 +12,27 @@ struct ProtocolReader {
   init(_ text: Word) { self.text = text }
 
   /// The number behind a type byte, up to the end of the line.
+  @inline(__always)
   mutating func header(_ type: UInt8) -> Int? {
-    guard offset < text.count, text[offset] == type,
-      let end = ByteSearch.firstIndex(of: 0x0A, in: text, from: offset)
-    else { return nil }
-    let stop = end > 0 && text[end - 1] == 0x0D ? end - 1 : end
-    guard stop > offset, let number = Word(rebasing: text[offset + 1..<stop]).integer else {
-      return nil
+    guard offset &+ 1 < text.count, text[offset] == type else { return nil }
+    let isNegative = text[offset &+ 1] == UInt8(ascii: "-")
+    let first = offset &+ 1 &+ Int(counting: isNegative)
+    var (place, number) = (first, 0)
+    while place < text.count, text[place] &- 0x30 < 10, number <= Self.bulkSizeMax {
+      number = number &* 10 &+ Int(text[place] &- 0x30)
+      place &+= 1
     }
-    guard number >= -1, number <= Self.bulkSizeMax else { return nil }
-    offset = end + 1
-    return Int(number)
+    guard place > first, isNegative ? number == 1 : number <= Self.bulkSizeMax,
+      text[first] != 0x30 || place == first &+ 1
+    else { return nil }
+    if place < text.count, text[place] == 0x0D { place &+= 1 }
+    guard place < text.count, text[place] == 0x0A else { return nil }
+    offset = place &+ 1
+    return isNegative ? -1 : number
   }
 
   /// A bulk string with its line end.
+  @inline(__always)
   mutating func bulk() -> Word? {
     guard let size = header(UInt8(ascii: "$")), size >= 0, offset + size <= text.count else {
       return nil

@@ -1,3 +1,4 @@
+import CPrefetch
 import Core
 
 extension ScoreTree {
@@ -10,6 +11,16 @@ extension ScoreTree {
       root.place(right, at: 1)
     }
     count += 1
+  }
+
+  /// Begins to fetch the leaf where a score belongs, all of it: a search in it, and the room that is
+  /// made, would wait for one line of the cache after the other.
+  func prefetchLeaf(for score: Double) {
+    var node = root
+    for _ in 0..<root.level {
+      node = node.children[max(0, node.partition { other, _ in other <= score } - 1)]
+    }
+    for offset in stride(from: 0, to: Node.leafSize, by: 64) { prefetch_memory(node.base + offset) }
   }
 
   /// Takes out a member that stands under this score.

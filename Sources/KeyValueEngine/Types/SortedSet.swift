@@ -113,6 +113,8 @@ struct SortedSet {
   private func addToTree(_ member: Word, _ score: Double, _ rules: Rules) -> Addition {
     let tree = tree
     let hash = tree.pointee.members.hash(member)
+    tree.pointee.members.prefetchSlot(hash: hash)
+    tree.pointee.scores.prefetchLeaf(for: score)
     if let present = tree.pointee.members.find(member, hash: hash) {
       let change = Self.change(present.score, score, rules)
       if case .updated(let score) = change { tree.pointee.setScore(present, to: score) }

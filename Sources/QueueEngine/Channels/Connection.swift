@@ -23,8 +23,8 @@ final class Connection {
   /// The connection that a session belongs to, and its channel there: `X.2` is channel 2 of `X`,
   /// and a plain name has a connection with one channel.
   static func place(ofSession name: String) -> (connection: String, channel: Int) {
-    guard let dot = name.lastIndex(of: "."), dot > name.startIndex,
-      let number = Int(name[name.index(after: dot)...]), number > 0
+    guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex,
+      let number = Int(name[name.utf8.index(after: dot)...]), number > 0
     else { return (name, 0) }
     return (String(name[..<dot]), number)
   }

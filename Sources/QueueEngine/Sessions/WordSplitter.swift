@@ -20,6 +20,7 @@ struct WordSplitter {
   static func words(of line: [UInt8]) -> (words: [Word], isComplete: Bool) {
     var splitter = WordSplitter(scanner: ByteScanner(line))
     var words: [Word] = []
+    words.reserveCapacity(8)
     while let word = splitter.next() { words.append(word) }
     return (words, splitter.isComplete)
   }
@@ -72,7 +73,9 @@ struct WordSplitter {
       while index < text.count, isMember(text[index]) { index += 1 }
       return index
     }
-    bytes.append(contentsOf: scanner.bytes[start..<end])
+    scanner.bytes.withUnsafeBufferPointer {
+      bytes.append(contentsOf: UnsafeBufferPointer(rebasing: $0[start..<end]))
+    }
     scanner.offset = end
   }
 

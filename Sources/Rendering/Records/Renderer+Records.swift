@@ -34,8 +34,12 @@ extension Renderer {
     if presentation.isTerminal { write(notices: notices, to: output) }
     switch presentation.format {
     case .aligned, .box, .vertical, .graph, .tsv:
-      // A definition, as DESCRIBE answers with it, has several lines.
       guard !tag.isEmpty else { return }
+      if tag.utf8.withContiguousStorageIfAvailable(VisibleText.isPlain) == true {
+        output.write(tag)
+        return output.write(Self.newline)
+      }
+      // A definition, as DESCRIBE answers with it, has several lines.
       for line in VisibleText.lines(ArraySlice(tag.utf8)) {
         output.write(line)
         output.write("\n")

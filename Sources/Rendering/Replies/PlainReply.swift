@@ -12,7 +12,7 @@ struct PlainReply {
     switch reply {
     case .status(let text): output.append(contentsOf: text.utf8)
     case .error(let text): output.append(contentsOf: (text + "\n").utf8)
-    case .integer(let value): output.append(contentsOf: String(value).utf8)
+    case .integer(let value): output.append(atMost: 20) { $0.put(decimal: value) }
     case .bulk(let bytes), .verbatim(_, let bytes): output.append(contentsOf: bytes)
     case .null, .nullArray, .nothing: break
     case .double(let text), .big(let text): output.append(contentsOf: text.utf8)

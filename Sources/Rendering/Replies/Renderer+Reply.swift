@@ -16,7 +16,9 @@ extension Renderer {
       output.write(Self.okLine)
       return
     }
-    var bytes: [UInt8] = []
+    var bytes = spareBytes.take() ?? []
+    bytes.removeAll(keepingCapacity: true)
+    defer { if bytes.capacity <= Self.spareSizeBytesMax { spareBytes = bytes } }
     let plain = PlainReply(interrupt: interrupt)
     switch presentation.format {
     case .aligned, .box, .vertical, .graph:

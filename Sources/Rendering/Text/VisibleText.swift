@@ -24,6 +24,11 @@ enum VisibleText {
       .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
+  /// Whether all is ASCII that shows.
+  static func isPlain(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
+    bytes.allSatisfy { $0 &- 0x20 < 0x5F }
+  }
+
   private static func escaped(_ bytes: ArraySlice<UInt8>, keepsLines: Bool) -> String {
     var result = ""
     var decoder = UTF8.ForwardParser()

@@ -43,7 +43,18 @@ struct Catalog {
   }
 
   /// Every object by its number.
-  var objects: LayeredTable<ObjectID, CatalogObject> { tables.objects }
+  var objects: Objects { Objects(held: tables.objects) }
+
+  /// What a catalog holds, and the tables of the system behind that.
+  struct Objects {
+    fileprivate let held: LayeredTable<ObjectID, CatalogObject>
+
+    subscript(id: ObjectID) -> CatalogObject? {
+      if let found = held[id] { return found }
+      guard id < Catalog.firstUserID, SystemTables.table(id) != nil else { return nil }
+      return SystemTables.definitions[id].map { .relation($0) }
+    }
+  }
 
   /// Called before any change: other catalogs keep the tables as they are.
   private mutating func makeOwn() {
@@ -79,7 +90,9 @@ struct Catalog {
   /// - Returns: the change, to be undone by ``undo(_:)``.
   mutating func put(_ object: CatalogObject) -> CatalogChange {
     makeOwn()
-    let before = tables.objects[object.id]
+    // Only a relation can be one that the catalog has without holding it.
+    let before =
+      if case .relation = object { objects[object.id] } else { tables.objects[object.id] }
     if let before { forget(before) }
     tables.objects[object.id] = object
     note(object)
@@ -193,9 +206,10 @@ struct Catalog {
   }
 
   func find(_ space: NameSpace, _ name: String, in schema: ObjectID) -> CatalogObject? {
-    tables.names[ScopedName(space: space, schema: schema, name: name)].flatMap {
-      tables.objects[$0]
-    }
+    let id =
+      tables.names[ScopedName(space: space, schema: schema, name: name)]
+      ?? (space == .relation ? SystemTables.id(of: name, in: schema) : nil)
+    return id.flatMap { objects[$0] }
   }
 
   /// - Parameter database: 0 for the first one, which has the system's schemas.
@@ -204,7 +218,7 @@ struct Catalog {
   }
 
   func relation(_ id: ObjectID) -> Relation? {
-    if case .relation(let relation)? = tables.objects[id] { relation } else { nil }
+    if case .relation(let relation)? = objects[id] { relation } else { nil }
   }
 
   func index(_ id: ObjectID) -> IndexDefinition? {
@@ -217,7 +231,14 @@ struct Catalog {
 
   /// All objects, oldest first.
   var sorted: [CatalogObject] {
-    tables.objects.keys.sorted().compactMap { tables.objects[$0] }
+    Set(tables.objects.keys).union(SystemTables.definitions.keys).sorted().compactMap {
+      objects[$0]
+    }
+  }
+
+  /// The relations that users have made, oldest first.
+  var userRelations: [Relation] {
+    tables.objects.keys.filter { $0 >= Self.firstUserID }.sorted().compactMap { relation($0) }
   }
 
   var relations: [Relation] {

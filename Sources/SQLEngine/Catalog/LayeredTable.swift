@@ -15,18 +15,20 @@ struct LayeredTable<Key: Hashable, Value> {
     init(_ values: [Key: Value]) { self.values = values }
   }
 
-  private var base = Base([:])
+  /// Nil until something is put: most tables of most catalogs stay empty.
+  private var base: Base?
   /// What differs from ``base``; nil inside for what is gone.
   private var changes: [Key: Value?] = [:]
 
   subscript(key: Key) -> Value? {
     get {
       if !changes.isEmpty, let change = changes[key] { return change }
-      return base.values[key]
+      return base?.values[key]
     }
     set {
+      if base == nil { base = Base([:]) }
       if changes.isEmpty, isKnownUniquelyReferenced(&base) {
-        base.values[key] = newValue
+        base?.values[key] = newValue
       } else {
         changes[key] = .some(newValue)
       }
@@ -35,6 +37,7 @@ struct LayeredTable<Key: Hashable, Value> {
 
   /// In no order that means anything.
   var keys: [Key] {
+    guard let base else { return [] }
     if changes.isEmpty { return Array(base.values.keys) }
     return base.values.keys.filter { changes[$0] == nil }
       + changes.compactMap { $0.value == nil ? nil : $0.key }
@@ -44,8 +47,8 @@ struct LayeredTable<Key: Hashable, Value> {
   /// - Complexity: O(changes) if nobody else holds it.
   mutating func settle() {
     guard !changes.isEmpty else { return }
-    if !isKnownUniquelyReferenced(&base) { base = Base(base.values) }
-    for (key, value) in changes { base.values[key] = value }
+    if !isKnownUniquelyReferenced(&base) { base = Base(base?.values ?? [:]) }
+    for (key, value) in changes { base?.values[key] = value }
     changes = [:]
   }
 }

@@ -7,12 +7,7 @@ import SQLSyntax
 extension SQLSession {
   /// Casts of the session's database, in the order of their making.
   var casts: [UserCast] {
-    catalog.sorted.compactMap { object in
-      guard case .entry(let entry) = object, entry.kind == .cast, entry.home == databaseID else {
-        return nil
-      }
-      return UserCast(entry)
-    }
+    catalog.entries(of: .cast).compactMap { $0.home == databaseID ? UserCast($0) : nil }
   }
 
   func createCast(_ statement: CreateCastStatement) throws(EngineError) -> Outcome {

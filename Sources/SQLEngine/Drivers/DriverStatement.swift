@@ -8,9 +8,7 @@ final class DriverStatement {
   let statement: Statement?
   /// All known: those that the driver told, and those that the statement tells.
   let types: [SQLType]
-  /// Nil if it gives no rows.
-  let columns: [Column]?
-  let transfer: DataTransfer?
+  let outline: StatementOutline
   /// Of its last run.
   var plan: StatementPlan?
   /// Under which it was bound.
@@ -23,15 +21,10 @@ final class DriverStatement {
   ) {
     self.statement = statement
     self.types = types
-    self.columns = columns
-    self.transfer = transfer
+    outline = StatementOutline(
+      parameterTypes: types.map(\.id.rawValue), columns: columns, transfer: transfer)
     catalogVersion = session.catalogVersion
     settings = session.settings
-  }
-
-  var outline: StatementOutline {
-    StatementOutline(
-      parameterTypes: types.map(\.id.rawValue), columns: columns, transfer: transfer)
   }
 
   func isCurrent(for session: SQLSession) -> Bool {
@@ -44,25 +37,37 @@ final class DriverStatements {
   /// When there are so many, all are forgotten: a session repeats few statements.
   private static let countMax = 256
 
-  private struct Key: Hashable {
+  private struct Entry {
     var text: [UInt8]
     var types: [UInt32]
+    var statement: DriverStatement
   }
 
-  private var known: [Key: DriverStatement] = [:]
+  /// By a hash of text and types. Of two that have the same, the later one is kept.
+  private var known: [UInt64: Entry] = [:]
 
-  func find(_ text: [UInt8], _ types: [UInt32], _ session: SQLSession) -> DriverStatement? {
-    guard let found = known[Key(text: text, types: types)], found.isCurrent(for: session) else {
-      return nil
-    }
-    return found
+  /// - Parameter text: as it was sent.
+  func find(_ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32], _ session: SQLSession)
+    -> DriverStatement?
+  {
+    guard let found = known[Self.hash(text, types)], found.types == types,
+      found.text.elementsEqual(text), found.statement.isCurrent(for: session)
+    else { return nil }
+    return found.statement
   }
 
   /// Keeps a statement for its text: as the driver wrote its types, and with all of them known.
-  func keep(_ statement: DriverStatement, _ text: [UInt8], _ types: [UInt32]) {
+  func keep(_ statement: DriverStatement, _ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32]) {
     if known.count >= Self.countMax { known.removeAll() }
-    known[Key(text: text, types: types)] = statement
-    known[Key(text: text, types: statement.types.map(\.id.rawValue))] = statement
+    let bytes = Array(text)
+    for types in [types, statement.outline.parameterTypes] {
+      known[Self.hash(text, types)] = Entry(text: bytes, types: types, statement: statement)
+    }
+  }
+
+  private static func hash(_ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32]) -> UInt64 {
+    let seed = types.withUnsafeBytes { StableHash.hash($0, seed: 0) }
+    return StableHash.hash(UnsafeRawBufferPointer(text), seed: seed)
   }
 }
 
@@ -71,8 +76,8 @@ extension SQLSession {
   func driverStatement(_ text: Span<UInt8>, _ types: [UInt32]) throws(EngineError)
     -> DriverStatement
   {
+    if let found = text.withUnsafeBufferPointer({ drivers.find($0, types, self) }) { return found }
     let bytes = try decoded(text)
-    if let found = drivers.find(bytes, types, self) { return found }
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     guard let parsed = try SQLText.parse(bytes.span, for: self) else {
       return DriverStatement(nil, in: self)
@@ -96,7 +101,9 @@ extension SQLSession {
       transfer: try transfer(
         parsed.statement, Array(bytes[Int(parsed.span.start)..<Int(parsed.span.end)])),
       in: self)
-    if parsed.statement.hasKeptPlan { drivers.keep(found, bytes, types) }
+    if parsed.statement.hasKeptPlan || parsed.statement.isPlainControl {
+      text.withUnsafeBufferPointer { drivers.keep(found, $0, types) }
+    }
     return found
   }
 
@@ -152,11 +159,9 @@ extension SQLSession {
     -> StatementRun?
   {
     var types: [UInt32] = []
+    types.reserveCapacity(parameters.count)
     for (index, parameter) in parameters.enumerated() {
-      let start = "$\(index + 1)::"
-      guard parameter.name.hasPrefix(start),
-        let type = UInt32(parameter.name.dropFirst(start.count))
-      else {
+      guard let type = Self.type(in: parameter.name, number: index + 1) else {
         _ = try SQLText.values(.named(parameters))
         return nil
       }
@@ -171,16 +176,29 @@ extension SQLSession {
           + "\(known.types.count)")
     }
     if transaction == nil { evaluation.transactionTime = evaluation.statementTime }
-    var values: [SQLValue] = []
-    for (value, type) in zip(try SQLText.values(.positional(parameters.map(\.value))), known.types)
-    {
-      guard case .text(let text) = value else {
-        values.append(value)
-        continue
-      }
-      values.append(try TextForm.parse(text, as: type, &evaluation))
+    var values = try SQLText.values(.positional(parameters.map(\.value)))
+    for (index, type) in known.types.enumerated() {
+      guard case .text(let text) = values[index] else { continue }
+      values[index] = try TextForm.parse(text, as: type, &evaluation)
     }
     return StatementRun(statement, values, of: self, driven: known)
+  }
+
+  /// The 23 of `$1::23`; nil for a name of another form, or with another number.
+  private static func type(in name: String, number: Int) -> UInt32? {
+    var (numbers, colonCount) = ((0, 0), 0)
+    guard name.utf8.first == UInt8(ascii: "$"), name.utf8.count <= 19,
+      name.utf8.last != UInt8(ascii: ":")
+    else { return nil }
+    for byte in name.utf8.dropFirst() {
+      switch (byte, colonCount) {
+      case (UInt8(ascii: ":"), ..<2): colonCount += 1
+      case (0x30...0x39, 0): numbers.0 = numbers.0 * 10 + Int(byte & 15)
+      case (0x30...0x39, 2): numbers.1 = numbers.1 * 10 + Int(byte & 15)
+      default: return nil
+      }
+    }
+    return colonCount == 2 && numbers.0 == number ? UInt32(exactly: numbers.1) : nil
   }
 
   /// Runs a statement whose plan is kept.
@@ -225,6 +243,14 @@ extension Statement {
     switch self {
     case .query(let query): query.intoClause == nil
     case .insert, .update, .delete, .merge: true
+    default: false
+    }
+  }
+
+  /// It begins or ends a transaction, and names nothing.
+  var isPlainControl: Bool {
+    switch self {
+    case .transaction(.begin), .transaction(.commit), .transaction(.rollback): true
     default: false
     }
   }

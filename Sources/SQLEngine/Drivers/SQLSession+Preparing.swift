@@ -67,6 +67,8 @@ extension SQLSession: Preparing {
 
   var processNumber: Int { number }
 
+  var givenSettings: [String: String] { settings.values }
+
   // Results.
 
   /// A column of a result, as people and as drivers are told of it.

@@ -43,6 +43,12 @@ struct Batch: Sendable {
     count += other.count
   }
 
+  /// Adds some rows of a batch that may have further columns.
+  mutating func append(_ other: Batch, at rows: [Int]) {
+    for index in columns.indices { columns[index].append(other.columns[index], at: rows) }
+    count += rows.count
+  }
+
   /// Rows that came in parts; nil if there is none.
   ///
   /// Columns are joined one after the other, and the parts let go of each: so all rows are there

@@ -59,6 +59,11 @@ extension ColumnVector {
   /// Whether the values lie in no storage of their own kind.
   var isMixed: Bool { if case .values = storage { true } else { false } }
 
+  /// The values if they lie as integers and none is NULL.
+  var integers: [Int64]? {
+    if case .ints(let values) = storage, !hasNulls { values } else { nil }
+  }
+
   /// Bytes of texts that lie together.
   var textSizeBytes: Int { if case .texts(let arena) = storage { arena.bytes.count } else { 0 } }
 
@@ -143,6 +148,36 @@ extension ColumnVector {
           }
         }
       }
+    }
+  }
+
+  /// Adds the values at some places of another vector at the end.
+  mutating func append(_ other: ColumnVector, at rows: [Int]) {
+    guard !hasNulls, !other.hasNulls else { return append(other.gathering(rows)) }
+    // The storage is taken out and put back, so that its array has one owner and is not copied.
+    switch other.storage {
+    case .ints(let source):
+      guard case .ints(var values) = storage else { break }
+      storage = .values([])
+      Self.append(source, at: rows, to: &values)
+      storage = .ints(values)
+      return
+    case .decimals(let source, let scale):
+      guard case .decimals(var values, scale) = storage else { break }
+      storage = .values([])
+      Self.append(source, at: rows, to: &values)
+      storage = .decimals(values, scale: scale)
+      return
+    default: break
+    }
+    append(other.gathering(rows))
+  }
+
+  private static func append(_ source: [Int64], at rows: [Int], to values: inout [Int64]) {
+    let start = values.count
+    values += repeatElement(0, count: rows.count)
+    values.withUnsafeMutableBufferPointer { values in
+      for (place, row) in rows.enumerated() { values[start &+ place] = source[row] }
     }
   }
 
@@ -266,103 +301,5 @@ extension ColumnVector {
         RowPicking.rows(below: values.count) { values[$0] && !nulls[$0] }
       }
     }
-  }
-}
-
-extension ColumnVector.TextArena {
-  func slice(_ rows: Range<Int>) -> ColumnVector.TextArena {
-    guard !rows.isEmpty else { return ColumnVector.TextArena() }
-    let start = range(at: rows.lowerBound).lowerBound
-    let end = range(at: rows.upperBound - 1).upperBound
-    var result = ColumnVector.TextArena()
-    result.bytes = Array(bytes[start..<end])
-    result.ends = ends[rows].map { $0 - Int32(start) }
-    return result
-  }
-
-  mutating func append(_ other: ColumnVector.TextArena) {
-    let start = Int32(bytes.count)
-    bytes.append(contentsOf: other.bytes)
-    for end in other.ends { ends.append(start + end) }
-  }
-
-  /// The texts at some places, empty ones at negative places. What grows beyond an arena, as a text
-  /// that is repeated often enough can, is put into values.
-  func gathering(_ rows: [Int]) -> ColumnVector.Storage {
-    var total = 0
-    let newEnds = ends.withUnsafeBufferPointer { ends in
-      [Int32](unsafeUninitializedCapacity: rows.count) { target, count in
-        for row in rows {
-          if row >= 0 { total &+= Int(ends[row]) &- (row == 0 ? 0 : Int(ends[row &- 1])) }
-          target[count] = Int32(truncatingIfNeeded: total)
-          count &+= 1
-        }
-      }
-    }
-    guard total < Int(Int32.max) else {
-      return .values(rows.map { $0 < 0 ? .null : .text(Array(bytes[range(at: $0)])) })
-    }
-    var result = ColumnVector.TextArena()
-    result.ends = newEnds
-    // Room behind the end, as short texts are copied as sixteen bytes.
-    result.bytes = [UInt8](unsafeUninitializedCapacity: total + Self.shortLength) { target, count in
-      bytes.withUnsafeBytes { source in
-        ends.withUnsafeBufferPointer { ends in
-          guard let source = source.baseAddress, let target = target.baseAddress else { return }
-          for row in rows where row >= 0 {
-            let start = row == 0 ? 0 : Int(ends[row &- 1])
-            let length = Int(ends[row]) &- start
-            let place = UnsafeMutableRawPointer(target + count)
-            if length <= Self.shortLength, start &+ Self.shortLength <= bytes.count {
-              let short = source.loadUnaligned(fromByteOffset: start, as: SIMD2<UInt64>.self)
-              place.storeBytes(of: short, as: SIMD2<UInt64>.self)
-            } else {
-              place.copyMemory(from: source + start, byteCount: length)
-            }
-            count &+= length
-          }
-        }
-      }
-    }
-    return .texts(result)
-  }
-
-  private static let shortLength = 16
-
-  /// The texts without the blanks at their ends.
-  var unpadded: ColumnVector.TextArena {
-    cut { bytes, range in TextBytes.withoutPadding(bytes, range) }
-  }
-
-  /// The same part of each text, by characters from 1.
-  /// - Returns: nil if a character may have more than one byte.
-  func substrings(from first: Int, count: Int) -> ColumnVector.TextArena? {
-    guard first >= 1, count >= 0, bytes.allSatisfy({ $0 < 0x80 }) else { return nil }
-    return cut { _, range in
-      let start = min(range.lowerBound + min(first - 1, range.count), range.upperBound)
-      return start..<(start + min(count, range.upperBound - start))
-    }
-  }
-
-  /// A part of each text.
-  private func cut(_ part: (UnsafeBufferPointer<UInt8>, Range<Int>) -> Range<Int>)
-    -> ColumnVector.TextArena
-  {
-    var result = ColumnVector.TextArena()
-    result.ends.reserveCapacity(count)
-    result.bytes = [UInt8](unsafeUninitializedCapacity: bytes.count) { target, size in
-      bytes.withUnsafeBufferPointer { source in
-        var start = 0
-        for end in ends {
-          for index in part(source, start..<Int(end)) {
-            target[size] = source[index]
-            size &+= 1
-          }
-          result.ends.append(Int32(truncatingIfNeeded: size))
-          start = Int(end)
-        }
-      }
-    }
-    return result
   }
 }

@@ -11,25 +11,33 @@ final class ExecutionContext {
   /// Values of columns of outer rows, by column number.
   lazy var outer = [SQLValue](repeating: .null, count: columnCount + 1)
   private let columnCount: Int
-  /// What common table expressions have put out.
-  var commonTables: [Int: CommonTableState] = [:]
-  /// Expressions that are the same for all rows, by what computes them.
-  var constants: [ObjectIdentifier: ColumnVector] = [:]
-  /// Lists of IN, by what looks in them.
-  var lists: [ObjectIdentifier: InListEvaluator.List] = [:]
-  /// What queries in expressions that name no outer row have answered, by what asks them.
-  var answers: [ObjectIdentifier: SubqueryEvaluator.Answer] = [:]
-  /// What joins want of the aggregates below them, by the first key of each.
-  var wantedGroups: [ColumnID: WantedGroups] = [:]
+  /// Made when first asked for: a statement about one row has none.
+  private(set) lazy var notes = Notes()
   /// What has been done so far.
   var work = WorkCounts()
   /// Counts what the plan's nodes do, if somebody wants to know.
   var meter: PlanMeter?
-  /// Versions that scans give instead of what they would find, by the number of the column that
-  /// names versions; nil for no row. While a row is looked at again: see ``RowRecheck``.
-  var pins: [ColumnID: Int?] = [:]
   /// Rows that the statement inserted, changed or deleted.
   var affectedCount = 0
+
+  /// What operators keep for each other, and from batch to batch.
+  final class Notes {
+    /// What common table expressions have put out.
+    var commonTables: [Int: CommonTableState] = [:]
+    /// Expressions that are the same for all rows, by what computes them.
+    var constants: [ObjectIdentifier: ColumnVector] = [:]
+    /// Lists of IN, by what looks in them.
+    var lists: [ObjectIdentifier: InListEvaluator.List] = [:]
+    /// What queries in expressions that name no outer row have answered, by what asks them.
+    var answers: [ObjectIdentifier: SubqueryEvaluator.Answer] = [:]
+    /// What joins want of the aggregates below them, by the first key of each.
+    var wantedGroups: [ColumnID: WantedGroups] = [:]
+    /// What joins want of the scans that are being opened.
+    var sieves: [KeySieve] = []
+    /// Versions that scans give instead of what they would find, by the number of the column that
+    /// names versions; nil for no row. While a row is looked at again: see ``RowRecheck``.
+    var pins: [ColumnID: Int?] = [:]
+  }
 
   init(
     session: SQLSession, visibility: Visibility, parameters: [SQLValue], columnCount: Int

@@ -10,4 +10,13 @@ import Core
 protocol PlanOperator {
   /// Begins an execution.
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream
+
+  /// The scan from which a column comes as it is, if rows that are left out there because of its
+  /// value take no rows with other values along. See ``KeySieve``.
+  /// - Parameter place: among the columns that are put out.
+  func source(ofColumnAt place: Int) -> KeySieve.Source?
+}
+
+extension PlanOperator {
+  func source(ofColumnAt place: Int) -> KeySieve.Source? { nil }
 }

@@ -8,6 +8,8 @@ struct WorkCounts: Equatable, Sendable {
   var versions = 0
   /// Rows that conditions have held back.
   var filtered = 0
+  /// Rows that scans have left out, as a join above has no partner for them.
+  var sieved = 0
   /// Pairs of rows that joins have put together, before their other conditions.
   var pairs = 0
   /// Pairs that these other conditions have held back.
@@ -72,7 +74,7 @@ struct WorkCounts: Equatable, Sendable {
       heapPages: operation(heapPages, other.heapPages),
       indexPages: operation(indexPages, other.indexPages),
       versions: operation(versions, other.versions), filtered: operation(filtered, other.filtered),
-      pairs: operation(pairs, other.pairs),
+      sieved: operation(sieved, other.sieved), pairs: operation(pairs, other.pairs),
       filteredPairs: operation(filteredPairs, other.filteredPairs),
       heapFetches: operation(heapFetches, other.heapFetches),
       written: operation(written, other.written))

@@ -19,8 +19,8 @@ enum NumericVectors {
         return ColumnVector(.decimals(result, scale: x + y), nulls: nulls)
       }
       let scale = max(x, y)
-      guard let left = scaled(a, by: Int(scale - x)), let right = scaled(b, by: Int(scale - y)),
-        let result = sums(left, right, nulls, isDifference: operation == .subtract)
+      guard let left = power(Int(scale - x)), let right = power(Int(scale - y)),
+        let result = sums(a, times: left, b, times: operation == .subtract ? -right : right, nulls)
       else { return nil }
       return ColumnVector(.decimals(result, scale: scale), nulls: nulls)
     }
@@ -33,14 +33,20 @@ enum NumericVectors {
     }
   }
 
-  private static func sums(_ a: [Int64], _ b: [Int64], _ nulls: [Bool], isDifference: Bool)
-    -> [Int64]?
-  {
-    // Both are below 10^18, so the sum fits.
-    if isDifference {
-      return computed(a, b, nulls) { ($0 &- $1, ($0 &- $1).magnitude > limit) }
+  private static func sums(
+    _ a: [Int64], times left: Int64, _ b: [Int64], times right: Int64, _ nulls: [Bool]
+  ) -> [Int64]? {
+    let (limit, leftLimit, rightLimit) = (limit, limit / left.magnitude, limit / right.magnitude)
+    return computed(a, b, nulls) { x, y in
+      // Of two numbers below 10^18 the sum fits.
+      let sum = x &* left &+ y &* right
+      return (sum, x.magnitude > leftLimit || y.magnitude > rightLimit || sum.magnitude > limit)
     }
-    return computed(a, b, nulls) { ($0 &+ $1, ($0 &+ $1).magnitude > limit) }
+  }
+
+  /// Ten to the power of some digits; nil if no coefficient but 0 can have so many more.
+  private static func power(_ digits: Int) -> Int64? {
+    digits <= Numeric.smallScaleMax ? (0..<digits).reduce(1) { power, _ in power * 10 } : nil
   }
 
   private static let limit = UInt64(Numeric.smallMagnitudeMax)
@@ -76,9 +82,7 @@ enum NumericVectors {
   /// Coefficients of a scale that is larger by some digits; nil if one does not fit.
   static func scaled(_ values: [Int64], by digits: Int) -> [Int64]? {
     guard digits > 0 else { return values }
-    guard digits <= Numeric.smallScaleMax else { return nil }
-    var power: Int64 = 1
-    for _ in 0..<digits { power *= 10 }
+    guard let power = power(digits) else { return nil }
     let limit = UInt64(Numeric.smallMagnitudeMax / power)
     return computed(values, values, []) { value, _ in (value &* power, value.magnitude > limit) }
   }

@@ -123,6 +123,9 @@ struct PlanSnapshot: Snapshot {
     }
     var facts = ["\(run.rowCount) \(run.rowCount == 1 ? "row" : "rows")"]
     facts.append("\(run.work.units) units of work")
+    if run.work.sieved > 0 {
+      facts.append("\(run.work.sieved) rows without a partner left out early")
+    }
     if run.nanoseconds > 0 {
       facts.append("\(Math.format(Double(run.nanoseconds) / 1e6, decimals: 2)) ms")
     }
@@ -219,7 +222,7 @@ extension PlanTree {
     else { return nil }
     let came = max(1, Double(actual.rows) / Double(actual.loops))
     let factor = came / max(1, estimate.rows)
-    if factor < 1, mayStopEarly { return nil }
+    if factor < 1, mayStopEarly || actual.work.sieved > 0 { return nil }
     return factor >= PlanSnapshot.factorMax || factor <= 1 / PlanSnapshot.factorMax ? factor : nil
   }
 }

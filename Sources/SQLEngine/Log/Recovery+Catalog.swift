@@ -7,10 +7,11 @@ extension Recovery {
     let session = SQLSession(name: "recovery", number: 0, engine: engine)
     try read(objects, session) { _ = database.catalog.put($0) }
     report.objectCount = objects.count
+    let isUsed = objects.keys.contains { $0 != Catalog.publicSchema }
     if objects[Catalog.publicSchema] == nil { _ = database.catalog.remove(Catalog.publicSchema) }
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
-    if report.objectCount > 0 { session.discardOrphans() }
+    if isUsed { session.discardOrphans() }
     session.completePolicies()
     try takeUpPrepared()
     try rebuild(session)
@@ -47,13 +48,13 @@ extension Recovery {
 
   /// Drops heaps that belong to no table any more, and fills the indexes.
   private func rebuild(_ session: SQLSession) throws(StorageError) {
-    let relations = database.catalog.relations
+    let relations = database.catalog.userRelations
     let used = Set(relations.map(\.heap)).union(preparedHeaps)
     for id in database.heaps.keys.sorted() where !used.contains(id) {
       database.heaps[id] = nil
       database.statistics.forget(id)
     }
-    for relation in relations where relation.id >= Catalog.firstUserID {
+    for relation in relations {
       if relation.kind == .table || relation.kind == .materializedView { _ = heap(relation.heap) }
       for id in relation.indexes {
         guard let index = database.catalog.index(id) else { continue }

@@ -36,16 +36,19 @@ extension TransactionLog {
     by writer: LogRecord.Writer
   ) {
     begin(.update, writer)
-    appendPlace(heap, old)
-    scratch.append(count: new)
-    scratch.append(count: after.count)
-    // The count is known when the columns are written; it needs two bytes at most.
-    let place = scratch.count
-    scratch.append(contentsOf: [0, 0])
+    scratch.append(atMost: 5 * Varint.sizeBytesMax) { head in
+      head.put(varint: UInt64(heap))
+      head.put(varint: UInt64(old))
+      head.put(varint: UInt64(new))
+      head.put(varint: UInt64(after.count))
+      // The count is known when the columns are written; it needs two bytes at most.
+      head.put(littleEndian: UInt16(0))
+    }
+    let place = scratch.count - 2
     var changedCount = 0
-    for (attribute, value) in after.enumerated() {
+    for attribute in after.indices {
       let earlier = attribute < before.count ? before[attribute] : .null
-      if appendChange(attribute, earlier, value) { changedCount += 1 }
+      if appendChange(attribute, earlier, after[attribute]) { changedCount += 1 }
     }
     scratch[place] = UInt8(changedCount & 0x7F) | 0x80
     scratch[place + 1] = UInt8(changedCount >> 7)
@@ -54,6 +57,11 @@ extension TransactionLog {
 
   /// - Returns: false if nothing was written, as the two are equal and nobody follows the log.
   private func appendChange(_ attribute: Int, _ before: SQLValue, _ after: SQLValue) -> Bool {
+    switch (before, after) {
+    case (.int(let a), .int(let b)) where a == b && !hasFollowers: return false
+    case (.text(let a), .text(let b)) where a == b && !hasFollowers: return false
+    default: break
+    }
     let start = scratch.count
     scratch.append(count: attribute)
     let first = scratch.count
@@ -126,8 +134,10 @@ extension TransactionLog {
 
   @inline(__always)
   private func appendPlace(_ heap: ObjectID, _ index: Int) {
-    Varint.append(UInt64(heap), to: &scratch)
-    Varint.append(UInt64(index), to: &scratch)
+    scratch.append(atMost: 2 * Varint.sizeBytesMax) { place in
+      place.put(varint: UInt64(heap))
+      place.put(varint: UInt64(index))
+    }
   }
 
   private func appendRow(_ row: [SQLValue]) {

@@ -79,19 +79,17 @@ final class TransactionLog {
       stretchStart = log?.endLSN ?? 0
       writing.insert(writer.transaction)
     }
-    start(kind)
-    Varint.append(UInt64(writer.transaction), to: &scratch)
-    Varint.append(UInt64(writer.part - writer.transaction), to: &scratch)
+    scratch.removeAll(keepingCapacity: true)
+    scratch.append(atMost: 1 + 2 * Varint.sizeBytesMax) { head in
+      head.put(kind.head)
+      head.put(varint: UInt64(writer.transaction))
+      head.put(varint: UInt64(writer.part - writer.transaction))
+    }
   }
 
   /// Begins a record that is no transaction's.
   func begin(_ kind: LogRecord.Kind) {
     lastWriting = TransactionManager.none
-    start(kind)
-  }
-
-  @inline(__always)
-  private func start(_ kind: LogRecord.Kind) {
     scratch.removeAll(keepingCapacity: true)
     scratch.append(kind.head)
   }

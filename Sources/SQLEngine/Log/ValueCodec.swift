@@ -26,14 +26,14 @@ import Core
 enum ValueCodec {
   /// Values in values beyond this are taken for damage. JSON may be nested a thousand deep.
   static let depthMax = 1_200
+  /// What an int or a numeric of 18 digits takes at most, and a text beside its bytes.
+  static let numberSizeMax = 14
 
   static func append(_ value: SQLValue, to bytes: inout [UInt8]) {
     switch value {
     case .null: bytes.append(0)
     case .bool(let value): bytes.append(value ? 2 : 1)
-    case .int(let value):
-      bytes.append(3)
-      Varint.append(signed: value, to: &bytes)
+    case .int(let value): bytes.append(atMost: numberSizeMax) { $0.put(integer: value) }
     case .double(let value):
       bytes.append(4)
       bytes.append(littleEndian: value.bitPattern)
@@ -72,42 +72,10 @@ enum ValueCodec {
     }
   }
 
-  /// Rows that lie in columns, cell by cell. Of the usual ones no value is made on the way.
-  static func append(rows: Range<Int>, of columns: [ColumnVector], to bytes: inout [UInt8]) {
-    let columns = columns.span
-    for row in rows {
-      for index in columns.indices {
-        if !columns[index].nulls.isEmpty, columns[index].nulls[row] {
-          bytes.append(0)
-          continue
-        }
-        switch columns[index].storage {
-        case .ints(let values):
-          bytes.append(3)
-          Varint.append(signed: values[row], to: &bytes)
-        case .decimals(let values, let scale):
-          bytes.append(5)
-          Varint.append(signed: values[row], to: &bytes)
-          Varint.append(signed: Int64(scale), to: &bytes)
-        case .texts(let arena):
-          let range = arena.range(at: row)
-          bytes.append(10)
-          Varint.append(UInt64(range.count), to: &bytes)
-          arena.bytes.withUnsafeBufferPointer {
-            bytes.append(contentsOf: UnsafeBufferPointer(rebasing: $0[range]))
-          }
-        default: append(columns[index][row], to: &bytes)
-        }
-      }
-    }
-  }
-
   private static func append(_ value: Numeric, to bytes: inout [UInt8]) {
     switch value {
     case .small(let coefficient, let scale):
-      bytes.append(5)
-      bytes.append(number: coefficient)
-      bytes.append(number: scale)
+      bytes.append(atMost: numberSizeMax) { $0.put(coefficient: coefficient, scale: scale) }
     case .big(let value):
       bytes.append(6)
       bytes.append(flag: value.isNegative)

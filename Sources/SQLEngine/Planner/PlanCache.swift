@@ -27,37 +27,27 @@ final class PlanCache {
   }
 
   private final class Entry {
+    let key: [UInt8]
     let plan: StatementPlan
     let slots: [LiteralSlots.Slot]
     /// Literals that are a part of the plan, by number.
     let fixed: [(number: Int, text: [UInt8])]
 
     init(
-      _ plan: StatementPlan, _ slots: [LiteralSlots.Slot],
+      _ key: [UInt8], _ plan: StatementPlan, _ slots: [LiteralSlots.Slot],
       fixed: [(number: Int, text: [UInt8])]
     ) {
+      self.key = key
       self.plan = plan
       self.slots = slots
       self.fixed = fixed
     }
   }
 
-  /// The key of a shape, with a hash that is cheaper to make than Swift's.
-  private struct Key: Hashable {
-    let hash: UInt64
-    let bytes: [UInt8]
-
-    init(_ bytes: [UInt8]) {
-      self.bytes = bytes
-      hash = bytes.withUnsafeBytes { StableHash.hash($0, seed: 0) }
-    }
-
-    func hash(into hasher: inout Hasher) { hasher.combine(hash) }
-
-    static func == (a: Key, b: Key) -> Bool { a.hash == b.hash && a.bytes == b.bytes }
-  }
-
-  private var shapes: [Key: Known] = [:]
+  /// By a hash of their keys, which is cheaper to make than Swift's. A plan has its key, too.
+  private var shapes: [UInt64: Known] = [:]
+  /// The last few texts that begin or end a transaction: they come as often as all others.
+  private var controls: [(text: [UInt8], statement: Statement)] = []
   private var shape = StatementShape()
   /// For tests: how often a plan was found.
   private(set) var hitCount = 0
@@ -68,10 +58,12 @@ final class PlanCache {
     -> (plan: StatementPlan, values: [SQLValue])?
   {
     guard !isOff, shape.read(text) else { return nil }
-    let key = Key(shape.key)
+    let key = shape.key.withUnsafeBytes { StableHash.hash($0, seed: 0) }
     switch shapes[key] {
     case .planned(let entry)?:
-      guard entry.plan.isCurrent(for: session) else { return make(text, key, session) }
+      guard entry.key == shape.key, entry.plan.isCurrent(for: session) else {
+        return make(text, key, session)
+      }
       guard entry.fixed.allSatisfy({ self.text(of: $0.number, text).elementsEqual($0.text) }),
         let values = values(entry, text, session)
       else { return nil }
@@ -86,9 +78,23 @@ final class PlanCache {
     }
   }
 
+  /// What a text says that has been kept by ``keep(control:_:)``.
+  func control(_ text: UnsafeBufferPointer<UInt8>) -> Statement? {
+    for index in controls.indices
+    where controls[index].text.count == text.count && controls[index].text.elementsEqual(text) {
+      return controls[index].statement
+    }
+    return nil
+  }
+
+  func keep(control statement: Statement, _ text: UnsafeBufferPointer<UInt8>) {
+    guard statement.isPlainControl, text.count < 100 else { return }
+    controls = controls.suffix(3) + [(Array(text), statement)]
+  }
+
   /// Plans the statement with parameters for its literals. What goes wrong is found out again, and
   /// told, on the way of all statements.
-  private func make(_ text: UnsafeBufferPointer<UInt8>, _ key: Key, _ session: SQLSession)
+  private func make(_ text: UnsafeBufferPointer<UInt8>, _ key: UInt64, _ session: SQLSession)
     -> (plan: StatementPlan, values: [SQLValue])?
   {
     shapes[key] = .unsuitable
@@ -97,13 +103,13 @@ final class PlanCache {
       let plan = try? StatementPlan(
         parsed.statement, session, parameterTypes: slots.parameterTypes, literals: slots),
       !slots.isContradictory,
-      plan.node.facts.cost <= Self.guessedCostMax || !slots.slots.contains(where: \.isParameter)
+      plan.cost <= Self.guessedCostMax || !slots.slots.contains(where: \.isParameter)
     else { return nil }
     var fixed: [(number: Int, text: [UInt8])] = []
     for (number, slot) in slots.slots.enumerated() where !slot.isParameter {
       fixed.append((number, Array(self.text(of: number, text))))
     }
-    let entry = Entry(plan, slots.slots, fixed: fixed)
+    let entry = Entry(shape.key, plan, slots.slots, fixed: fixed)
     guard let values = values(entry, text, session) else { return nil }
     shapes[key] = .planned(entry)
     return (plan, values)

@@ -39,6 +39,13 @@ final class PlanNode {
   /// As EXPLAIN shows it: `Seq Scan on t`.
   var label: String { detail.label }
 
+  func source(ofColumnAt place: Int) -> KeySieve.Source? { operation.source(ofColumnAt: place) }
+
+  /// The same for an expression over its rows, if that is a column.
+  func source(of expression: any Evaluator) -> KeySieve.Source? {
+    (expression as? ColumnEvaluator).flatMap { source(ofColumnAt: $0.index) }
+  }
+
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let meter = context.meter else { return try operation.open(context) }
     return try meter.measuring(self, context) { () throws(EngineError) in

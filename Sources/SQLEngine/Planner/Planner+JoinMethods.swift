@@ -287,7 +287,10 @@ extension Planner {
       kind: kind, matching: matching, left: left, right: right,
       types: task.leftKeys.map(\.type.id), leftKeys: leftKeys, rightKeys: rightKeys,
       residual: residual, shape: shape)
-    if matching == .hash { narrow(&operation, task) }
+    if matching == .hash {
+      narrow(&operation, task)
+      operation.sources = onlyReads ? Self.sources(of: operation) : []
+    }
     let node = PlanNode(name, shape.outputs, inputs: [left, right], running: operation)
     node.detail.join = kind
     if matching == .loop, [.inner, .semi, .anti].contains(kind) {
@@ -310,6 +313,13 @@ extension Planner {
       join.readsLeftFirst = true
       join.groups = task.right.source.flatMap { GroupKeys(task.rightKeys, of: $0.plan) }
     }
+  }
+
+  /// Where the keys come from of the side whose rows count only with a partner.
+  private static func sources(of join: BatchJoin) -> [KeySieve.Source?] {
+    if join.readsLeftFirst { return join.rightKeys.map(join.right.source(of:)) }
+    guard [.inner, .semi, .right].contains(join.kind) else { return [] }
+    return join.leftKeys.map(join.left.source(of:))
   }
 
   private static func named(in conditions: [BoundExpression]) -> Set<ColumnID> {

@@ -146,7 +146,7 @@ extension Planner {
     let filter = try RowFilter(reading, reading.conditions, self)
     let node = PlanNode(
       "Seq Scan", reading.columns, scanned: reading.relationID,
-      running: SequentialScan(reading: reading, filter: filter))
+      running: SequentialScan(reading: reading, filter: filter, mayReadAhead: onlyReads))
     node.detail.filter = reading.conditions
     return node
   }

@@ -34,6 +34,8 @@ final class Planner {
   var workTable: Int?
   /// Of WITH, by their numbers.
   var commonTableNames: [Int: String] = [:]
+  /// The statement has no effects, so nothing can tell how many rows it looks at, or when.
+  private(set) var onlyReads = false
   private var nextColumn: ColumnID
 
   init(
@@ -59,6 +61,7 @@ final class Planner {
     self.init(
       session: binder.session, needed: needed, columnTypes: binder.columnTypes,
       nextColumn: max(binder.columnCount, 1) + 1)
+    onlyReads = plan.canBePulled
     for (id, column) in binder.columnNames {
       columnOrigins[id] = .table(alias: column.table, name: column.name)
     }

@@ -73,7 +73,7 @@ final class StatementPlan {
       places.append(place)
     }
     self.places = places
-    canBePulled = statement.isQuery && bound.plan.canBePulled
+    canBePulled = statement.isQuery && planner.onlyReads
     let sources = planner.origins
     shown = bound.columns.map { column in
       session.column(
@@ -81,6 +81,9 @@ final class StatementPlan {
         of: sources[column.id].map { ($0.relation, $0.attribute) })
     }
   }
+
+  /// With the queries in its expressions, each run once.
+  var cost: Double { subplans.reduce(node.facts.cost) { $0 + $1.node.facts.cost } }
 
   /// Whether it is still a plan for the statement: nothing that it was made from has changed, and
   /// no table has grown out of all proportion.

@@ -79,8 +79,11 @@ struct Routine {
 
   /// What it is known by within its schema.
   var identity: String {
-    let types = parameters.filter(\.isInput).map { String($0.type.id.rawValue) }
-    return "\(name)(\(types.joined(separator: ",")))"
+    var types = ""
+    for parameter in parameters where parameter.isInput {
+      types += (types.isEmpty ? "" : ",") + String(parameter.type.id.rawValue)
+    }
+    return "\(name)(\(types))"
   }
 
   /// Whether a call must be told the actual types of its arguments.

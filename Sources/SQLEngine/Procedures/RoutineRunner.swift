@@ -252,7 +252,7 @@ extension RoutineRunner {
 
   /// A statement of the client begins.
   func reset() {
-    errorContext = []
+    if !errorContext.isEmpty { errorContext = [] }
     raised = nil
   }
 }

@@ -209,11 +209,12 @@ struct CopyColumn {
       Calendar.julianDay(year: numbers.0, month: numbers.1, day: numbers.2) - Calendar.epochDay)
   }
 
-  /// The cells so far, which are forgotten.
+  /// The cells so far, which are forgotten. A table keeps them, so they get arrays of their size.
   mutating func taken() -> ColumnVector {
     defer {
       integers.removeAll(keepingCapacity: true)
-      texts = ColumnVector.TextArena()
+      texts.bytes.removeAll(keepingCapacity: true)
+      texts.ends.removeAll(keepingCapacity: true)
       nulls.removeAll(keepingCapacity: true)
       hasNulls = false
       others = nil
@@ -221,11 +222,17 @@ struct CopyColumn {
     if let others { return others }
     let marks = hasNulls ? nulls : []
     switch form {
-    case .integer, .date: return ColumnVector(.ints(integers), nulls: marks)
+    case .integer, .date: return ColumnVector(.ints(integers.copied), nulls: marks)
     case .decimal(_, let scale):
-      return ColumnVector(.decimals(integers, scale: Int16(scale)), nulls: marks)
-    case .text, .character: return ColumnVector(.texts(texts), nulls: marks)
+      return ColumnVector(.decimals(integers.copied, scale: Int16(scale)), nulls: marks)
+    case .text, .character:
+      let arena = ColumnVector.TextArena(bytes: texts.bytes.copied, ends: texts.ends.copied)
+      return ColumnVector(.texts(arena), nulls: marks)
     case .other: return ColumnVector(emptyFor: type.id)
     }
   }
+}
+
+extension Array {
+  fileprivate var copied: [Element] { withUnsafeBufferPointer { Array($0) } }
 }

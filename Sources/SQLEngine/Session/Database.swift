@@ -32,7 +32,6 @@ final class Database {
   init(environment: Environment, lastVersion: Int = 0) {
     self.environment = environment
     catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
-    for change in SystemTables.definitions { _ = catalog.put(change) }
   }
 
   /// What the next objects and transactions are numbered.

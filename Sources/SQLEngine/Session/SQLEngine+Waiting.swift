@@ -89,21 +89,22 @@ extension SQLEngine {
   /// When a session's wait ends at the latest, and with what.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, run.wait != nil else { return nil }
-    var ends: [(milliseconds: Int64, error: EngineError)] = []
-    let lockTimeout = session.milliseconds(of: "lock_timeout")
-    if lockTimeout > 0 { ends.append((run.waitStartMilliseconds + lockTimeout, .lockTimeout)) }
-    let timeout = session.milliseconds(of: "statement_timeout")
-    if timeout > 0 { ends.append((run.startMilliseconds + timeout, .statementTimeout)) }
-    return ends.min { $0.milliseconds < $1.milliseconds }
+    let (lockTimeout, timeout) = (session.lockTimeoutMilliseconds, session.timeoutMilliseconds)
+    let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
+    if timeout > 0, run.startMilliseconds + timeout < lockEnd {
+      return (run.startMilliseconds + timeout, .statementTimeout)
+    }
+    return lockTimeout > 0 ? (lockEnd, .lockTimeout) : nil
   }
 
   /// When the first wait ends by itself; nil if none does.
   var nextWaitDeadline: Int64? {
-    waiting.flatMap { session -> [Int64] in
-      var ends = deadline(of: session).map { [$0.milliseconds] } ?? []
-      if case .time(let end)? = session.run?.wait { ends.append(end) }
-      return ends
-    }.min()
+    var first = Int64.max
+    for session in waiting {
+      first = min(first, deadline(of: session)?.milliseconds ?? .max)
+      if case .time(let end)? = session.run?.wait { first = min(first, end) }
+    }
+    return first == .max ? nil : first
   }
 
   /// Ends the waits whose time has come, in the order of their times.

@@ -101,6 +101,7 @@ final class SQLEngine: Engine {
       try database.log.log?.rollBackToDurable()
       database = Database(
         environment: environment, lastVersion: database.catalog.numbers.lastVersion)
+      for session in sessions { session.database = database }
       try recover()
     } catch {
       let broken = EngineError.logBroken(error)

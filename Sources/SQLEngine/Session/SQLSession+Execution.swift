@@ -18,6 +18,8 @@ extension SQLSession {
   private func executeDecoded(_ statement: Span<UInt8>, _ parameters: Parameters)
     throws(EngineError) -> Outcome
   {
+    // Each use of the unowned reference would be checked and counted.
+    let engine = engine
     if let failure = engine.failure { throw failure }
     engine.stepCount += 1
     if run != nil {
@@ -44,9 +46,10 @@ extension SQLSession {
   /// Begins a statement.
   /// - Returns: its answer, which may be that it waits.
   func start(_ statement: Span<UInt8>, _ parameters: Parameters) -> Result<Outcome, EngineError> {
+    let engine = engine
     evaluation.statementTime = engine.environment.time.nowMicroseconds - Self.epochMicroseconds
-    evaluation.notices = []
-    notices = []
+    if !evaluation.notices.isEmpty { evaluation.notices = [] }
+    if !notices.isEmpty { notices = [] }
     measuresRun = true
     engine.pace.note(atMicroseconds: evaluation.statementTime)
     isAttended = engine.isAttended && !engine.pace.isRelentless
@@ -74,10 +77,8 @@ extension SQLSession {
         run = begun
         return proceed()
       }
-      guard let parsed = try parse(statement) else {
-        return .success(.tag("", notices: []))
-      }
-      run = StatementRun(parsed.statement, try SQLText.values(parameters), of: self)
+      guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
+      run = StatementRun(parsed, try SQLText.values(parameters), of: self)
     } catch {
       failTransaction()
       return .failure(error)
@@ -106,17 +107,21 @@ extension SQLSession {
   }
 
   /// The statement of a text; what follows COPY … FROM STDIN is kept beside.
-  private func parse(_ text: Span<UInt8>) throws(EngineError) -> ParsedStatement? {
-    guard let (end, data) = CopyExtent.split(text) else {
-      return try SQLText.parse(text, for: self)
+  private func parse(_ text: Span<UInt8>) throws(EngineError) -> Statement? {
+    if let known = text.withUnsafeBufferPointer({ plans.control($0) }) { return known }
+    if let (end, data) = CopyExtent.split(text) {
+      copyData = data
+      return try SQLText.parse(text.extracting(0..<end), for: self)?.statement
     }
-    copyData = data
-    return try SQLText.parse(text.extracting(0..<end), for: self)
+    guard let statement = try SQLText.parse(text, for: self)?.statement else { return nil }
+    text.withUnsafeBufferPointer { plans.keep(control: statement, $0) }
+    return statement
   }
 
   /// Runs the session's statement from its beginning, for the first time or after a wait.
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
+    let engine = engine
     engine.pulledRows?.finish()
     if run.isRepeated { rewind(run) }
     run.isRepeated = true
@@ -302,6 +307,6 @@ extension SQLSession {
   }
 
   func tag(_ text: String) -> Outcome {
-    .tag(text, notices: notices + evaluation.notices)
+    .tag(text, notices: evaluation.notices.isEmpty ? notices : notices + evaluation.notices)
   }
 }

@@ -8,6 +8,8 @@ final class SQLSession: Session, Prompting, Exchanging {
   var number: Int
   /// The engine keeps its sessions, and lets go of them when they are closed.
   unowned let engine: SQLEngine
+  /// The engine's.
+  var database: Database
   var evaluation: EvaluationContext
   private(set) lazy var access = SessionAccess(session: self)
   /// Runs the functions and procedures that users made.
@@ -18,6 +20,7 @@ final class SQLSession: Session, Prompting, Exchanging {
       guard settings != oldValue else { return }
       slowLimits = SlowLimits(setting)
       timeoutMilliseconds = milliseconds(of: "statement_timeout")
+      lockTimeoutMilliseconds = milliseconds(of: "lock_timeout")
       usualModes = TransactionModes(self)
       clientEncoding = settings.values["client_encoding"].flatMap {
         (try? ClientEncoding(named: $0)).flatMap { $0 }
@@ -43,7 +46,9 @@ final class SQLSession: Session, Prompting, Exchanging {
   var lastSequence: ObjectID?
   var prepared: [String: PreparedStatement] = [:]
   var plans = PlanCache()
-  var writePlans: [ObjectID: WritePlan] = [:]
+  var writePlans: [ObjectID: WritePlan] = [:] { didSet { lastWritePlan = nil } }
+  /// The one of them that was found last.
+  var lastWritePlan: WritePlan?
   var partitionIndexes: [ObjectID: PartitionIndex] = [:]
   /// A temporary table of the session says ON COMMIT.
   var hasCommitActions = false
@@ -75,6 +80,8 @@ final class SQLSession: Session, Prompting, Exchanging {
   var stack: StackMeter
   /// `statement_timeout`; 0 for none.
   private(set) var timeoutMilliseconds: Int64 = 0
+  /// `lock_timeout`; 0 for none.
+  private(set) var lockTimeoutMilliseconds: Int64 = 0
   /// How a transaction begins that does not say otherwise.
   private(set) var usualModes = TransactionModes()
   /// The statement that runs may leave rows to be made when they are read.
@@ -98,6 +105,7 @@ final class SQLSession: Session, Prompting, Exchanging {
     self.name = name
     self.number = number
     self.engine = engine
+    database = engine.database
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     evaluation = EvaluationContext(
       random: engine.random(for: name),
@@ -117,8 +125,6 @@ final class SQLSession: Session, Prompting, Exchanging {
     /// From the first EXECUTE on.
     var plan: StatementPlan?
   }
-
-  var database: Database { engine.database }
 
   /// Asked at each level of what a user has nested.
   /// - Throws: 54001.
@@ -231,7 +237,7 @@ final class SQLSession: Session, Prompting, Exchanging {
   /// What COMMIT promises: as `durability` says, or as PostgreSQL's `synchronous_commit` does.
   var durability: Durability {
     if let level = settings.values["durability"].flatMap(Durability.init) { return level }
-    return setting("synchronous_commit") == "off" ? .group : .fsync
+    return settings.values["synchronous_commit"] == "off" ? .group : .fsync
   }
 
   /// The transaction is gone, and the database that it was of; a block waits for its ROLLBACK.

@@ -4,15 +4,21 @@ struct StatementPace {
   private static let pauseMicrosecondsMin: Int64 = 10_000
   private static let hurriedCountMax = 1_000
 
-  private var lastMicroseconds: Int64 = 0
-  /// Statements since the last pause. None counts while the clock stands still.
+  private var lastMicroseconds: Int64?
+  /// Statements since the last pause.
   private var hurriedCount = 0
+  /// Under a clock that stands still nothing is a hurry.
+  private var hasTimePassed = false
 
-  var isRelentless: Bool { hurriedCount > Self.hurriedCountMax }
+  var isRelentless: Bool { hasTimePassed && hurriedCount > Self.hurriedCountMax }
 
   mutating func note(atMicroseconds now: Int64) {
-    guard now != lastMicroseconds else { return }
-    hurriedCount = now - lastMicroseconds < Self.pauseMicrosecondsMin ? hurriedCount + 1 : 0
+    if let lastMicroseconds, (0..<Self.pauseMicrosecondsMin).contains(now - lastMicroseconds) {
+      hurriedCount += 1
+      if now != lastMicroseconds { hasTimePassed = true }
+    } else {
+      (hurriedCount, hasTimePassed) = (0, false)
+    }
     lastMicroseconds = now
   }
 }

@@ -11,6 +11,7 @@ extension BTreeIndex {
     // No key is the beginning of another, so the words decide on one that fits in them.
     if key.rest.isEmpty {
       var found: [Int] = []
+      found.reserveCapacity(3)
       var first = key
       first.version = -1
       lastTouch = Touch(kind: .search, key: first)
@@ -93,27 +94,23 @@ extension BTreeIndex {
   private func collect(
     from lower: TreeKey, to upper: TreeKey, below node: Node, into found: inout [Int]
   ) {
-    // An inner node that has given back all children but one has no entry.
-    if node.entries.isEmpty, let only = node.children.first {
-      return collect(from: lower, to: upper, below: only, into: &found)
+    let range = node.entries.withUnsafeBufferPointer { entries -> Range<Int> in
+      // An inner node that has given back all children but one has no entry.
+      guard let base = entries.baseAddress else { return 0..<0 }
+      let first = Self.firstPlace(in: entries, near: lower) {
+        !TreeKey.wordsAreBelow(base + $0, lower)
+      }
+      var end = first
+      while end < entries.count, !TreeKey.wordsAreAbove(base + end, upper) { end &+= 1 }
+      return first..<end
     }
-    node.entries.withUnsafeBufferPointer { entries in
-      guard let base = entries.baseAddress else { return }
-      var (place, end) = (0, entries.count)
-      while place < end {
-        let middle = (place + end) >> 1
-        if TreeKey.wordsAreBelow(base + middle, lower) { place = middle + 1 } else { end = middle }
-      }
-      // An inner node's entry is the first of the child behind it.
-      if !node.isLeaf { collect(from: lower, to: upper, below: node.children[place], into: &found) }
-      while place < entries.count, !TreeKey.wordsAreAbove(base + place, upper) {
-        if node.isLeaf {
-          found.append(base[place].version)
-        } else {
-          collect(from: lower, to: upper, below: node.children[place + 1], into: &found)
-        }
-        place += 1
-      }
+    guard !node.isLeaf else {
+      for place in range { found.append(node.entries[place].version) }
+      return
+    }
+    // An inner node's entry is the first of the child behind it.
+    for child in range.lowerBound...range.upperBound {
+      collect(from: lower, to: upper, below: node.children[child], into: &found)
     }
   }
 

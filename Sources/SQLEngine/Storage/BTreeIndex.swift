@@ -91,14 +91,12 @@ final class BTreeIndex {
   private func insert(_ key: TreeKey, into node: Node, isRightmost: Bool) -> Node? {
     let place = Self.lowerBound(node.entries, key)
     if node.isLeaf {
-      node.entries.insert(key, at: place)
-      guard node.entries.count > Self.fanOut else { return nil }
+      guard node.entries.count >= Self.fanOut else {
+        node.entries.insert(key, at: place)
+        return nil
+      }
       splitCount += 1
-      let isAtEnd = isRightmost && place == Self.fanOut
-      let middle = isAtEnd ? Self.fanOut : Self.fanOut / 2
-      let right = Node(Array(node.entries[middle...]))
-      node.entries.removeSubrange(middle...)
-      return right
+      return Self.split(node, for: key, at: place, isAtEnd: isRightmost && place == Self.fanOut)
     }
     // Equal entries don't exist, so what equals a separator is below its right child.
     let child = place < node.entries.count && node.entries[place] == key ? place + 1 : place
@@ -118,6 +116,23 @@ final class BTreeIndex {
     return neighbour
   }
 
+  /// Splits a full leaf before the key is put in: with one entry more it would take twice the room.
+  /// - Returns: its new right neighbour.
+  private static func split(_ leaf: Node, for key: TreeKey, at place: Int, isAtEnd: Bool) -> Node {
+    let middle = isAtEnd ? fanOut : fanOut / 2
+    let cut = place < middle ? middle - 1 : middle
+    let right = Node([])
+    right.entries.reserveCapacity(fanOut)
+    right.entries += leaf.entries[cut...]
+    leaf.entries.removeSubrange(cut...)
+    if place < middle {
+      leaf.entries.insert(key, at: place)
+    } else {
+      right.entries.insert(key, at: place - cut)
+    }
+    return right
+  }
+
   private static func first(of node: Node) -> TreeKey {
     var node = node
     while let child = node.children.first { node = child }
@@ -132,10 +147,7 @@ final class BTreeIndex {
     guard remove(key, from: root) else { return false }
     lastTouch = Touch(kind: .removal, key: key)
     entryCount -= 1
-    while root.children.count == 1 {
-      root = root.children[0]
-      height -= 1
-    }
+    lowerRoot()
     return true
   }
 
@@ -148,19 +160,43 @@ final class BTreeIndex {
     }
     let child = isHere ? place + 1 : place
     guard remove(key, from: node.children[child]) else { return false }
-    let below = node.children[child]
-    if below.isLeaf ? below.entries.isEmpty : below.children.isEmpty {
-      node.children.remove(at: child)
-      if !node.entries.isEmpty { node.entries.remove(at: max(child - 1, 0)) }
-    }
+    Self.giveBack(child, of: node)
     return true
   }
 
   /// Takes out the entries of versions that are gone, whatever their keys are.
   /// - Complexity: O(entries).
   func removeEntries(where isGone: (_ version: Int) -> Bool) {
-    let kept = entries.filter { !isGone($0.version) }
-    if kept.count < entryCount { build(sorted: kept) }
+    removeEntries(below: root, isGone)
+    if entryCount == 0 { return removeAll() }
+    lowerRoot()
+  }
+
+  private func removeEntries(below node: Node, _ isGone: (Int) -> Bool) {
+    guard !node.isLeaf else {
+      let before = node.entries.count
+      node.entries.removeAll { isGone($0.version) }
+      entryCount -= before - node.entries.count
+      return
+    }
+    for child in node.children.indices.reversed() {
+      removeEntries(below: node.children[child], isGone)
+      Self.giveBack(child, of: node)
+    }
+  }
+
+  /// Takes a child out if nothing is left in it.
+  private static func giveBack(_ child: Int, of node: Node) {
+    guard node.children[child].isLeaf, node.children[child].entries.isEmpty else { return }
+    node.children.remove(at: child)
+    if !node.entries.isEmpty { node.entries.remove(at: max(child - 1, 0)) }
+  }
+
+  private func lowerRoot() {
+    while root.children.count == 1 {
+      root = root.children[0]
+      height -= 1
+    }
   }
 
   /// All entries, ascending.
@@ -211,121 +247,37 @@ final class BTreeIndex {
   @inline(__always)
   static func lowerBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
     entries.withUnsafeBufferPointer { buffer in
-      var low = 0
-      var high = buffer.count
-      while low < high {
-        let middle = (low + high) >> 1
-        if buffer[middle] < key { low = middle + 1 } else { high = middle }
-      }
-      return low
+      firstPlace(in: buffer, near: key) { !(buffer[$0] < key) }
     }
   }
-}
 
-/// An encoded key and the version that has it, or a bound to look from.
-///
-/// The first bytes lie in three words, so that most keys need no memory of their own and most
-/// comparisons look no further.
-struct TreeKey: Comparable {
-  /// As many bytes as the words have.
-  static let wordsLength = 24
-
-  private(set) var high: UInt64
-  private(set) var middle: UInt64
-  private(set) var low: UInt64
-  /// What does not fit in the words.
-  var rest: [UInt8]
-  var version: Int
-
-  init(_ bytes: [UInt8], version: Int, padding: UInt8 = 0) {
-    let blank = UInt64(padding) * 0x0101_0101_0101_0101
-    var words = (blank, blank, blank)
-    withUnsafeMutableBytes(of: &words) { words in
-      bytes.withUnsafeBytes { bytes in
-        words.copyMemory(from: UnsafeRawBufferPointer(rebasing: bytes.prefix(Self.wordsLength)))
+  /// The first of some entries for which something holds that holds for all later ones, too.
+  ///
+  /// Keys of a node mostly lie evenly, so the search begins where a key would then be: each step of
+  /// a plain binary search waits for memory.
+  ///
+  /// **Source:** Graefe, "B-tree indexes, interpolation search, and skew", 2006.
+  @inline(__always)
+  static func firstPlace(
+    in entries: UnsafeBufferPointer<TreeKey>, near key: TreeKey, where holds: (Int) -> Bool
+  ) -> Int {
+    var (low, high) = (0, entries.count)
+    if high > 8, let base = entries.baseAddress {
+      let guess = key.place(from: base, to: base + (high &- 1), count: high)
+      if holds(guess) {
+        high = guess
+        if guess >= 2 { if holds(guess &- 2) { high = guess &- 2 } else { low = guess &- 1 } }
+      } else {
+        low = guess &+ 1
+        if guess &+ 2 < high {
+          if holds(guess &+ 2) { high = guess &+ 2 } else { low = guess &+ 3 }
+        }
       }
     }
-    high = UInt64(bigEndian: words.0)
-    middle = UInt64(bigEndian: words.1)
-    low = UInt64(bigEndian: words.2)
-    rest = bytes.count > Self.wordsLength ? Array(bytes[Self.wordsLength...]) : []
-    if padding == 0xFF { rest = rest.isEmpty ? Self.top : rest + Self.top }
-    self.version = version
-  }
-
-  /// The encoded key, and perhaps zeros behind it.
-  var bytes: [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(Self.wordsLength + rest.count)
-    for word in [high, middle, low] {
-      for shift in stride(from: 56, through: 0, by: -8) {
-        result.append(UInt8(truncatingIfNeeded: word >> UInt64(shift)))
-      }
+    while low < high {
+      let middle = (low &+ high) >> 1
+      if holds(middle) { high = middle } else { low = middle &+ 1 }
     }
-    return result + rest
-  }
-
-  /// An integer as ``KeyEncoding`` has it: a 1, and the number with its sign turned.
-  init(_ number: Int64, version: Int) {
-    let word = UInt64(bitPattern: number) ^ (1 << 63)
-    high = 1 << 56 | word >> 8
-    middle = word << 56
-    low = 0
-    rest = []
-    self.version = version
-  }
-
-  /// More ff than a key has behind any of its parts: a NULL is one, and 32 parts are the most.
-  private static let top = [UInt8](repeating: 0xFF, count: 40)
-
-  /// Below all entries whose keys begin with some bytes.
-  static func below(_ prefix: [UInt8]) -> TreeKey { TreeKey(prefix, version: -1) }
-
-  /// Above all entries whose keys begin with some bytes.
-  static func above(_ prefix: [UInt8]) -> TreeKey {
-    TreeKey(prefix, version: Int.max, padding: 0xFF)
-  }
-
-  /// The key alone, with the version of another.
-  func sameVersion(as other: TreeKey) -> TreeKey {
-    var key = self
-    key.version = other.version
-    return key
-  }
-
-  @inline(__always)
-  static func == (a: TreeKey, b: TreeKey) -> Bool {
-    a.version == b.version && a.hasKey(of: b)
-  }
-
-  /// Whether two entries have one key, each for a version of its own.
-  @inline(__always)
-  func hasKey(of other: TreeKey) -> Bool {
-    high == other.high && middle == other.middle && low == other.low && rest == other.rest
-  }
-
-  /// Compares the words alone.
-  @inline(__always)
-  static func wordsAreBelow(_ a: UnsafePointer<TreeKey>, _ b: TreeKey) -> Bool {
-    if a.pointee.high != b.high { return a.pointee.high < b.high }
-    if a.pointee.middle != b.middle { return a.pointee.middle < b.middle }
-    return a.pointee.low < b.low
-  }
-
-  @inline(__always)
-  static func wordsAreAbove(_ a: UnsafePointer<TreeKey>, _ b: TreeKey) -> Bool {
-    if a.pointee.high != b.high { return a.pointee.high > b.high }
-    if a.pointee.middle != b.middle { return a.pointee.middle > b.middle }
-    return a.pointee.low > b.low
-  }
-
-  @inline(__always)
-  static func < (a: TreeKey, b: TreeKey) -> Bool {
-    if a.high != b.high { return a.high < b.high }
-    if a.middle != b.middle { return a.middle < b.middle }
-    if a.low != b.low { return a.low < b.low }
-    if a.rest.isEmpty, b.rest.isEmpty { return a.version < b.version }
-    let order = ValueOrder.compareBytes(a.rest, b.rest)
-    return order != 0 ? order < 0 : a.version < b.version
+    return low
   }
 }

@@ -92,6 +92,14 @@ final class Heap {
     page(of: index).versions[index % HeapPage.rowCountMax]
   }
 
+  /// Whether a version that an index has found is there for a statement.
+  func shows(_ index: Int, to visibility: Visibility) -> Bool {
+    guard index < versionCount else { return false }
+    let page = page(of: index)
+    return page.isKnownWhole(to: visibility)
+      || visibility.sees(page.versions[index % HeapPage.rowCountMax])
+  }
+
   /// What a version says; columns that were added after it may be missing at the end.
   func row(_ index: Int) -> [SQLValue] { page(of: index).row(index % HeapPage.rowCountMax) }
 

@@ -10,6 +10,8 @@ final class HeapPage {
   static let rowCountMax = ColumnVector.batchRowCountMax
 
   private(set) var versions: [RowVersion] = []
+  /// Of ``versions``. A scan asks for it, and the array lies elsewhere in memory.
+  private(set) var count = 0
   private var columns: [ColumnVector?] = []
   /// All versions are there for every view that includes all transactions below this number; 0 if
   /// that is not known, or not so. Worked out by a scan, forgotten with the next change.
@@ -26,8 +28,6 @@ final class HeapPage {
     return page
   }
 
-  var count: Int { versions.count }
-
   /// How many columns it keeps.
   var width: Int { columns.count }
 
@@ -35,6 +35,7 @@ final class HeapPage {
     let place = versions.count
     while columns.count < row.count { columns.append(nil) }
     versions.append(version)
+    count += 1
     for index in columns.indices {
       let value = index < row.count ? row[index] : .null
       if columns[index] != nil {
@@ -50,6 +51,7 @@ final class HeapPage {
   func appendRemoved(next: Int) {
     for index in columns.indices where columns[index] != nil { columns[index]?.append(.null) }
     versions.append(RowVersion(xmin: TransactionManager.none, cmin: 0, next: next))
+    count += 1
     removedCount += 1
     settledBelow = 0
   }
@@ -60,6 +62,7 @@ final class HeapPage {
     let place = versions.count
     while columns.count < batch.count { columns.append(nil) }
     for index in rows { versions.append(make(index)) }
+    count = versions.count
     for (index, source) in batch.enumerated() {
       let part = source.slice(rows)
       if place == 0, !part.isMixed {
@@ -102,12 +105,11 @@ final class HeapPage {
   }
 
   func value(_ place: Int, _ attribute: Int) -> SQLValue {
-    guard attribute < columns.count, let column = columns[attribute] else { return .null }
-    return column[place]
+    attribute < columns.count ? columns[attribute]?[place] ?? .null : .null
   }
 
   func row(_ place: Int) -> [SQLValue] {
-    columns.map { $0.map { $0[place] } ?? .null }
+    columns.indices.map { columns[$0]?[place] ?? .null }
   }
 
   /// A column as a whole; nil if all of it is NULL.
@@ -174,11 +176,16 @@ final class HeapPage {
   func visiblePlaces(_ visibility: Visibility) -> [Int]? {
     if removedCount == count { return [] }
     if settledBelow == 0 { settle(visibility.manager) }
-    if settledBelow != 0, settledBelow <= visibility.oldestUnsettled { return nil }
+    if isKnownWhole(to: visibility) { return nil }
     var found: [Int] = []
     found.reserveCapacity(count)
     visibility.collect(versions, into: &found)
     return found.count == count ? nil : found
+  }
+
+  /// Whether a scan has found that all versions are there, and that holds for a statement, too.
+  func isKnownWhole(to visibility: Visibility) -> Bool {
+    settledBelow != 0 && settledBelow <= visibility.oldestUnsettled
   }
 
   /// Whether all versions were made by transactions that have committed, and nobody has ended one.

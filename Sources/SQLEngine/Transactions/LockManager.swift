@@ -63,32 +63,36 @@ final class LockManager {
   /// - Parameter part: the transaction's part; 0 for a lock of the session.
   /// - Returns: whether it is held now.
   func take(_ target: LockTarget, _ mode: LockMode, owner: Int, part: TransactionID) -> Bool {
-    var state = states[target] ?? State()
+    let answer = Self.take(mode, owner: owner, part: part, in: &states[target, default: State()])
+    if answer == .granted { note(target, of: owner) }
+    return answer != .refused
+  }
+
+  private enum Answer { case granted, held, refused }
+
+  private static func take(_ mode: LockMode, owner: Int, part: TransactionID, in state: inout State)
+    -> Answer
+  {
     if let index = state.holders.firstIndex(where: {
       $0.owner == owner && $0.mode == mode
         && $0.isOfSession == (part == TransactionManager.none)
     }) {
-      if state.holders[index].isUnclaimed {
-        states[target]?.holders[index].isUnclaimed = false
-      } else {
-        states[target]?.holders[index].count += 1
-      }
-      return true
+      if !state.holders[index].isUnclaimed { state.holders[index].count += 1 }
+      state.holders[index].isUnclaimed = false
+      return .held
     }
-    guard state.blockers(of: mode, owner: owner).isEmpty else { return false }
-    let place = place(in: state, owner)
-    guard !state.line[..<place].contains(where: { $0.mode.conflicts(with: mode) }) else {
-      return false
-    }
+    guard state.blockers(of: mode, owner: owner).isEmpty,
+      state.line.isEmpty
+        || !state.line[..<place(in: state, owner)].contains(where: { $0.mode.conflicts(with: mode) }
+        )
+    else { return .refused }
     state.holders.append(Holder(owner: owner, mode: mode, part: part))
-    states[target] = state
-    note(target, of: owner)
-    return true
+    return .granted
   }
 
   /// Where in line a request of an owner belongs: ahead of those that wait for what it holds, so
   /// that a session can strengthen a lock in spite of them.
-  private func place(in state: State, _ owner: Int) -> Int {
+  private static func place(in state: State, _ owner: Int) -> Int {
     let held = state.holders.filter { $0.owner == owner }.map(\.mode)
     guard !held.isEmpty else { return state.line.count }
     return state.line.firstIndex { request in
@@ -101,7 +105,7 @@ final class LockManager {
     precondition(waiting[owner] == nil, "a session stands in one line at most")
     var state = states[target] ?? State()
     state.line.insert(
-      Request(owner: owner, mode: mode, part: part), at: place(in: state, owner))
+      Request(owner: owner, mode: mode, part: part), at: Self.place(in: state, owner))
     states[target] = state
     waiting[owner] = target
   }
@@ -150,22 +154,21 @@ final class LockManager {
 
   /// Lets go of an owner's locks that fulfil a condition.
   func releaseAll(owner: Int, where isReleased: (LockTarget, Holder) -> Bool) {
-    guard let held = targets[owner] else { return }
+    guard let held = targets.removeValue(forKey: owner) else { return }
     var kept: [LockTarget] = []
     for target in held {
-      guard var state = states[target] else { continue }
-      let count = state.holders.count
-      state.holders.removeAll { $0.owner == owner && isReleased(target, $0) }
-      if state.holders.contains(where: { $0.owner == owner }) { kept.append(target) }
-      guard state.holders.count != count else { continue }
-      if state.holders.isEmpty, state.line.isEmpty {
-        states[target] = nil
-      } else {
-        states[target] = state
-        grant(target)
+      guard let index = states.index(forKey: target) else { continue }
+      let count = states.values[index].holders.count
+      states.values[index].holders.removeAll { $0.owner == owner && isReleased(target, $0) }
+      let (holders, line) = (states.values[index].holders, states.values[index].line)
+      if holders.contains(where: { $0.owner == owner }) { kept.append(target) }
+      if !line.isEmpty {
+        if holders.count != count { grant(target) }
+      } else if holders.isEmpty {
+        states.remove(at: index)
       }
     }
-    targets[owner] = kept.isEmpty ? nil : kept
+    if !kept.isEmpty { targets[owner] = kept }
   }
 
   /// Lets go of what a transaction of an owner holds, not of what its session does.
@@ -218,9 +221,12 @@ final class LockManager {
   }
 
   private func note(_ target: LockTarget, of owner: Int) {
-    if targets[owner]?.contains(target) != true || (targets[owner]?.count ?? 0) > 16 {
-      targets[owner, default: []].append(target)
-    }
+    Self.add(target, to: &targets[owner, default: []])
+  }
+
+  /// A long list is not searched, and may have a target twice.
+  private static func add(_ target: LockTarget, to list: inout [LockTarget]) {
+    if list.count > 16 || !list.contains(target) { list.append(target) }
   }
 
   private func forget(_ target: LockTarget, of owner: Int) {

@@ -21,9 +21,9 @@ import Core
 /// locks of its catalogs meet; which a value that is copied gives here.
 extension SQLSession {
   /// What the session's statements see.
-  var catalog: Catalog { transaction?.catalog ?? engine.database.catalog }
+  var catalog: Catalog { transaction?.catalog ?? database.catalog }
 
-  var catalogVersion: Int { transaction?.catalog?.version ?? engine.database.catalog.version }
+  var catalogVersion: Int { transaction?.catalog?.version ?? database.catalog.version }
 
   /// Adds or replaces an object so that a rollback undoes it. A new one belongs to the role as
   /// which the session acts.

@@ -69,9 +69,8 @@ struct SessionMemory {
   private let settings: Settings
   private let sequenceValues: [ObjectID: Int64]
   private let lastSequence: ObjectID?
-  private let cursors: [String: Cursor]
-  /// Where the cursors stood.
-  private let positions: [String: Int]
+  /// Each with where it stood; nil if there was none.
+  private let cursors: [String: (cursor: Cursor, position: Int)]?
 
   init(of session: SQLSession) {
     random = session.evaluation.random
@@ -79,8 +78,7 @@ struct SessionMemory {
     settings = session.settings
     sequenceValues = session.sequenceValues
     lastSequence = session.lastSequence
-    cursors = session.cursors
-    positions = session.cursors.isEmpty ? [:] : session.cursors.mapValues(\.position)
+    cursors = session.cursors.isEmpty ? nil : session.cursors.mapValues { ($0, $0.position) }
   }
 
   func restore(to session: SQLSession) {
@@ -89,8 +87,8 @@ struct SessionMemory {
     session.settings = settings
     session.sequenceValues = sequenceValues
     session.lastSequence = lastSequence
-    session.cursors = cursors
-    for (name, position) in positions { cursors[name]?.position = position }
+    session.cursors = cursors?.mapValues(\.cursor) ?? [:]
+    for (cursor, position) in (cursors ?? [:]).values { cursor.position = position }
     session.evaluation.notices = []
     session.notices = []
   }

@@ -6,7 +6,7 @@ import Core
 ///     after    ·                v2               v3
 ///
 /// It computes nothing: an entry under columns is found by the values that the version still has,
-/// and an index over expressions is gone through for entries whose version is gone. So it needs no
+/// or its index is gone through for entries whose version is gone. So it needs no
 /// session, and a function that fails, or gives something else by now, is not in its way.
 ///
 /// Invariants:
@@ -30,6 +30,8 @@ struct Vacuum {
   /// Of the catalog that names ``indexes``: under another one it has to begin anew.
   private let catalogVersion: Int
   private var nextPage = 0
+  /// So many versions go that all indexes are gone through, and none is searched for each.
+  private var sweeps = false
   /// What has been removed and is not logged yet, ascending.
   private var removed: [Range<Int>] = []
   private(set) var report: Report
@@ -53,6 +55,8 @@ struct Vacuum {
   /// Goes over all that is left.
   mutating func run(_ engine: SQLEngine) {
     let limits = engine.vacuumLimits
+    let endedCount = heap.endedCount - heap.vacuumMark.endedCount
+    sweeps = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
     while !isDone { goOver(engine.database, limits) }
     settle(engine.database)
   }
@@ -88,12 +92,11 @@ struct Vacuum {
   }
 
   private mutating func remove(_ version: Int, _ database: Database) {
-    let row = heap.row(version)
-    for index in indexes {
+    for index in sweeps ? [] : indexes {
       guard let attributes = index.attributes else { continue }
       // A partial index may not have it, which does no harm.
       database.indexes[index.storage]?.remove(
-        attributes.map { $0 < row.count ? row[$0] : .null }, version: version)
+        attributes.map { heap.value(version, $0) }, version: version)
     }
     heap.remove(version)
     report.removedCount += 1
@@ -107,7 +110,7 @@ struct Vacuum {
   /// Takes the removed versions out of indexes over expressions, and logs them.
   private mutating func settle(_ database: Database) {
     if !removed.isEmpty {
-      for index in indexes where index.attributes == nil {
+      for index in indexes where sweeps || index.attributes == nil {
         database.indexes[index.storage]?.removeEntries { heap.version($0).isRemoved }
       }
     }

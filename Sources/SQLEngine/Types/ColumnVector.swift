@@ -88,13 +88,17 @@ struct ColumnVector: Sendable {
 
   /// The value at a place, made as needed; for what has no typed path.
   subscript(index: Int) -> SQLValue {
-    if isNull(at: index) { return .null }
+    if !nulls.isEmpty, nulls[index] { return .null }
     switch storage {
     case .bools(let values): return .bool(values[index])
     case .ints(let values): return .int(values[index])
     case .doubles(let values): return .double(values[index])
     case .decimals(let values, let scale): return .numeric(.small(values[index], scale: scale))
-    case .texts(let arena): return .text(Array(arena.bytes[arena.range(at: index)]))
+    case .texts(let arena):
+      let range = arena.range(at: index)
+      precondition(range.upperBound <= arena.bytes.count)
+      return .text(
+        arena.bytes.withUnsafeBufferPointer { Array(UnsafeBufferPointer(rebasing: $0[range])) })
     case .values(let values): return values[index]
     }
   }

@@ -51,11 +51,15 @@ public enum SQLStatementScanner {
     var place = 0
     while place < text.count, StatementShape.isBlank(text[place]) { place += 1 }
     // CREATE may begin a function.
-    guard place < text.count, text[place] | 0x20 != UInt8(ascii: "c") else { return nil }
+    guard place + 1 < text.count,
+      (text[place] | 0x20, text[place + 1] | 0x20) != (UInt8(ascii: "c"), UInt8(ascii: "r"))
+    else { return nil }
     var depth = 0
-    var before: UInt8 = 0
-    while place < text.count {
-      let byte = text[place]
+    let marks = plainMarks
+    while true {
+      place = marks.next(in: text, from: place)
+      guard place < text.count else { return nil }
+      let (byte, before) = (text[place], place > 0 ? text[place - 1] : 0)
       place += 1
       switch byte {
       case UInt8(ascii: ";"): if depth <= 0 { return place }
@@ -72,10 +76,10 @@ public enum SQLStatementScanner {
       case UInt8(ascii: "$"), UInt8(ascii: "\\"), 0: return nil
       default: break
       }
-      before = byte
     }
-    return nil
   }
+
+  private static let plainMarks = MarkSet(";()'\"-*$\0")
 
   private static func end(isBlank: Bool, count: Int, isAtEnd: Bool) -> StatementExtent {
     if isBlank { return .blank }

@@ -38,6 +38,9 @@ public struct StatementShape {
   public static let lengthMax = 2000
   public static let literalCountMax = 64
 
+  /// What may begin a literal, a comment or a name in quotes, or leave a statement no shape.
+  private static let marks = MarkSet("0123456789'\"-/$&", hasControls: true)
+
   public init() {}
 
   /// Finds the shape of a statement.
@@ -49,22 +52,23 @@ public struct StatementShape {
     var place = 0
     while place < text.count, Self.isBlank(text[place]) { place += 1 }
     guard Self.isPlanned(text, at: place) else { return false }
-    while place < text.count {
-      let byte = text[place]
-      if Lexer.startsName(byte) {
-        guard let end = word(text, from: place) else { return false }
-        place = end
-      } else if Lexer.isDigit(byte) {
-        guard let end = number(text, from: place) else { return false }
-        place = end
-      } else if Self.isBlank(byte) {
-        while place < text.count, Self.isBlank(text[place]) { place += 1 }
-        key.append(0x20)
-      } else {
-        guard let end = mark(byte, text, from: place) else { return false }
-        place = end
+    // What stands between literals is copied in one piece, blanks and all.
+    var copied = place
+    let marks = Self.marks
+    while true {
+      place = marks.next(in: text, from: place)
+      guard place < text.count else { break }
+      let literalCount = literals.count
+      guard let end = mark(text, at: place) else { return false }
+      if literals.count > literalCount {
+        key.append(contentsOf: UnsafeBufferPointer(rebasing: text[copied..<place]))
+        key.append(literals[literalCount].kind.rawValue)
+        copied = end
       }
+      place = end
     }
+    while place > copied, Self.isBlank(text[place - 1]) { place -= 1 }
+    key.append(contentsOf: UnsafeBufferPointer(rebasing: text[copied..<place]))
     return literals.count <= Self.literalCountMax
   }
 
@@ -78,17 +82,6 @@ public struct StatementShape {
       return !Lexer.continuesName(text[place + 6])
     }
     return isWord("select") || isWord("insert") || isWord("update") || isWord("delete")
-  }
-
-  private mutating func word(_ text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {
-    var end = start
-    while end < text.count, Lexer.continuesName(text[end]) { end += 1 }
-    // A string with a prefix: E'…', U&'…'.
-    if end < text.count, text[end] == UInt8(ascii: "'") || text[end] == UInt8(ascii: "&") {
-      return nil
-    }
-    key.append(contentsOf: text[start..<end])
-    return end
   }
 
   private mutating func number(_ text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int? {
@@ -110,34 +103,31 @@ public struct StatementShape {
     // 2147483648 is a bigint, but −2147483648 is an integer.
     if kind == .bigInteger, value <= Int64(Int32.max) + 1 { return nil }
     if end < text.count, Lexer.startsName(text[end]) { return nil }
-    add(Literal(kind: kind, start: start, end: end, integer: value))
+    literals.append(Literal(kind: kind, start: start, end: end, integer: value))
     return end
   }
 
-  private mutating func add(_ literal: Literal) {
-    key.append(literal.kind.rawValue)
-    literals.append(literal)
-  }
-
-  private mutating func mark(
-    _ byte: UInt8, _ text: UnsafeBufferPointer<UInt8>, from start: Int
-  ) -> Int? {
+  /// - Returns: where what begins with a mark ends; nil if the statement has no shape.
+  private mutating func mark(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
+    let (byte, before) = (text[start], text[start - 1])
     let next = start + 1 < text.count ? text[start + 1] : 0
+    let isInName = Lexer.continuesName(before) && literals.last?.end != start
     switch byte {
+    case UInt8(ascii: "0")...UInt8(ascii: "9"):
+      if isInName { return start + 1 }
+      return before == UInt8(ascii: ".") ? nil : number(text, from: start)
+    // A string with a prefix: E'…', U&'…'.
+    case UInt8(ascii: "'") where isInName, UInt8(ascii: "&") where isInName: return nil
     case UInt8(ascii: "'"): return string(text, from: start)
     case UInt8(ascii: "\""):
       var end = start + 1
       while end < text.count, text[end] != byte { end += 1 }
       guard end < text.count else { return nil }
-      key.append(contentsOf: text[start...end])
       return end + 1
     case UInt8(ascii: "-") where next == byte, UInt8(ascii: "/") where next == UInt8(ascii: "*"):
       return nil
-    case UInt8(ascii: ".") where Lexer.isDigit(next): return nil
-    case 0..<0x20, UInt8(ascii: "$"): return nil
-    default:
-      key.append(byte)
-      return start + 1
+    case 0..<0x20 where !Self.isBlank(byte), UInt8(ascii: "$") where !isInName: return nil
+    default: return start + 1
     }
   }
 
@@ -160,7 +150,7 @@ public struct StatementShape {
     var after = end + 1
     while after < text.count, Self.isBlank(text[after]) { after += 1 }
     if after < text.count, text[after] == quote { return nil }
-    add(
+    literals.append(
       Literal(kind: .string, start: start, end: end + 1, integer: 0, hasQuotes: hasQuotes))
     return end + 1
   }

@@ -87,7 +87,14 @@ struct ConsoleExtent {
         continue
       }
       switch text[index] {
-      case UInt8(ascii: "\""): isInText.toggle()
+      case UInt8(ascii: "\""):
+        isInText.toggle()
+        // Most of a body is texts, in which nothing else counts.
+        while isInText, index + 1 < range.upperBound, text[index + 1] != quote,
+          text[index + 1] != UInt8(ascii: "\\")
+        {
+          index += 1
+        }
       case UInt8(ascii: "\\"): if isInText { index += 1 }
       case UInt8(ascii: "{"), UInt8(ascii: "["):
         if !isInText {

@@ -1,3 +1,5 @@
+import Core
+
 /// Documents that have something, and where it stands in each of them.
 ///
 ///     documents    3          7     12
@@ -73,8 +75,8 @@ struct PositionRun {
             their = Self.leap(others, from: their, to: a, end: other.range.upperBound)
           } else {
             // Which of both is less can't be foretold, so nothing hangs on it but a sum.
-            own += a < b ? 1 : 0
-            their += b < a ? 1 : 0
+            own += Int(counting: a < b)
+            their += Int(counting: b < a)
           }
         }
       }
@@ -114,8 +116,8 @@ struct PositionRun {
     while place < end, other < otherEnd {
       let (x, y) = (Int(a.positions[place]) + distance, Int(b.positions[other]))
       if x == y { positions.append(a.positions[place]) }
-      place += x <= y ? 1 : 0
-      other += y <= x ? 1 : 0
+      place += Int(counting: x <= y)
+      other += Int(counting: y <= x)
     }
     guard positions.count > start else { return }
     documents.append(document)

@@ -10,7 +10,7 @@ struct SegmentBuilder {
     var field: Field
     let analyzer: Analyzer?
     var terms = TermTable()
-    var tokens: [TermToken] = []
+    var tokens = TermTokens()
     var lengths: [(document: UInt32, count: Int)] = []
     var numbers: [(document: UInt32, value: Int64)] = []
     var vectors: [UInt32: [Float]] = [:]

@@ -45,7 +45,7 @@ struct TermIndex: Sendable {
 
   /// - Parameter tokens: in the order of documents and positions, terms by their numbers in
   ///   `terms`.
-  init(_ terms: TermTable, _ tokens: [TermToken], hasPositions: Bool) {
+  init(_ terms: TermTable, _ tokens: TermTokens, hasPositions: Bool) {
     let order = terms.sorted()
     var ranks = [UInt32](repeating: 0, count: terms.count)
     bytes.reserveCapacity(terms.bytes.count)
@@ -57,36 +57,39 @@ struct TermIndex: Sendable {
     }
     // Counting sort by term: tokens of a term stay in their order.
     var places = [UInt32](repeating: 0, count: terms.count + 1)
-    for token in tokens { places[Int(ranks[Int(token.term)]) + 1] += 1 }
+    for token in tokens.parts.joined() { places[Int(ranks[Int(token.term)]) + 1] += 1 }
     for rank in 0..<terms.count { places[rank + 1] += places[rank] }
     let ends = places
-    let sorted = [TermToken](unsafeUninitializedCapacity: tokens.count) { sorted, count in
-      for token in tokens {
+    documents = [UInt32](repeating: 0, count: tokens.count)
+    positions = [UInt32](repeating: 0, count: hasPositions ? tokens.count : 0)
+    for part in tokens.parts {
+      for token in part {
         let rank = Int(ranks[Int(token.term)])
-        sorted[Int(places[rank])] = token
+        documents[Int(places[rank])] = token.document
+        if hasPositions { positions[Int(places[rank])] = token.position }
         places[rank] += 1
       }
-      count = tokens.count
     }
-    fill(sorted, ends, hasPositions)
+    makePostings(ends, hasPositions)
   }
 
-  private mutating func fill(_ sorted: [TermToken], _ ends: [UInt32], _ hasPositions: Bool) {
+  /// Leaves of a term's tokens in one document the first.
+  /// - Parameter ends: of the terms' tokens in ``documents``.
+  private mutating func makePostings(_ ends: [UInt32], _ hasPositions: Bool) {
     postingStarts.reserveCapacity(ends.count)
-    documents.reserveCapacity(sorted.count)
-    if hasPositions {
-      positionStarts.reserveCapacity(sorted.count + 1)
-      positions = sorted.map(\.position)
-    }
+    if hasPositions { positionStarts.reserveCapacity(documents.count + 1) }
+    var count = 0
     for rank in 0..<(ends.count - 1) {
       var last = UInt32.max
-      for place in Int(ends[rank])..<Int(ends[rank + 1]) where sorted[place].document != last {
-        last = sorted[place].document
-        documents.append(last)
+      for place in Int(ends[rank])..<Int(ends[rank + 1]) where documents[place] != last {
+        last = documents[place]
+        documents[count] = last
+        count += 1
         if hasPositions { positionStarts.append(UInt32(place)) }
       }
-      postingStarts.append(UInt32(documents.count))
+      postingStarts.append(UInt32(count))
     }
+    documents.removeLast(documents.count - count)
     if hasPositions { positionStarts.append(UInt32(positions.count)) }
   }
 
@@ -293,17 +296,5 @@ struct TermIndex: Sendable {
       }
     }
     return ValueColumn(pairs, documentCount: documentCount)
-  }
-}
-
-/// A word of a document, by the number of its term.
-struct TermToken {
-  var term: UInt32
-  var document: UInt32
-  var position: UInt32
-
-  init(_ term: UInt32, _ document: UInt32, _ position: Int) {
-    (self.term, self.document) = (term, document)
-    self.position = UInt32(truncatingIfNeeded: position)
   }
 }

@@ -27,6 +27,8 @@ final class PostgreSQLDialogue: Dialogue {
   /// Under which a request to stop may come.
   var key: [UInt8] = []
   private var reported: [String: String] = [:]
+  /// What the session had been given when the client was last told.
+  private var givenSettings: [String: String]?
   /// What the client has not been told as it was busy.
   private var notifications: [Record] = []
 
@@ -202,7 +204,8 @@ final class PostgreSQLDialogue: Dialogue {
   ].map { (name: $0, key: $0.lowercased()) }
 
   func reportSettings() {
-    guard let preparing else { return }
+    guard let preparing, preparing.givenSettings != givenSettings else { return }
+    givenSettings = preparing.givenSettings
     for (name, key) in Self.reportedSettings {
       guard let value = preparing.setting(key), reported[name] != value else { continue }
       reported[name] = value

@@ -12,6 +12,8 @@ final class RESPDialogue: Dialogue {
   private var session: ClientSession?
   private var request = RESPRequest()
   private var isQuitting = false
+  /// Bytes of the input that the session has heard of ahead of their time.
+  private var foreseenCount = 0
   /// Made once: a closure for each request would cost an allocation.
   private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
 
@@ -21,6 +23,8 @@ final class RESPDialogue: Dialogue {
     do throws(EngineError) {
       let session = try openSession()
       guard let count = try extent(of: input, in: session) else { return 0 }
+      if foreseenCount <= 0, count < input.count { foreseenCount = session.session.foresee(input) }
+      foreseenCount = max(0, foreseenCount - count)
       if !request.isEmpty { run(input.extracting(0..<count), in: session) }
       request = RESPRequest()
       return count

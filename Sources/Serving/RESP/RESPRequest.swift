@@ -45,6 +45,7 @@ struct RESPRequest {
 
   /// Reads a line that is a letter and a number.
   /// - Returns: nil if the line is not whole.
+  @inline(__always)
   private mutating func number(
     in input: Span<UInt8>, _ line: StaticString, _ name: StaticString, _ largest: Int
   ) throws(EngineError) -> Int? {

@@ -23,31 +23,29 @@ enum RESPWriter {
   }
 
   private static func line(_ type: Unicode.Scalar, _ text: String, _ output: inout [UInt8]) {
-    output.append(UInt8(ascii: type))
-    // A line end within would begin another reply.
-    for byte in text.utf8 { output.append(byte == 0x0A || byte == 0x0D ? 0x20 : byte) }
-    output.append(0x0D)
-    output.append(0x0A)
+    var text = text
+    text.withUTF8 { text in
+      output.append(atMost: text.count + 3) { line in
+        line.put(UInt8(ascii: type))
+        // A line end within would begin another reply.
+        for byte in text { line.put(byte == 0x0A || byte == 0x0D ? 0x20 : byte) }
+        line.putLineEnd()
+      }
+    }
   }
 
   private static func line(_ type: Unicode.Scalar, number: Int, _ output: inout [UInt8]) {
-    output.append(UInt8(ascii: type))
-    if number < 0 { output.append(UInt8(ascii: "-")) }
-    var power: UInt = 1
-    while number.magnitude / power >= 10 { power *= 10 }
-    while power > 0 {
-      output.append(UInt8(ascii: "0") + UInt8(number.magnitude / power % 10))
-      power /= 10
+    output.append(atMost: 23) { line in
+      line.put(UInt8(ascii: type))
+      line.put(decimal: Int64(number))
+      line.putLineEnd()
     }
-    output.append(0x0D)
-    output.append(0x0A)
   }
 
   private static func bulk(_ type: Unicode.Scalar, _ bytes: [UInt8], _ output: inout [UInt8]) {
     line(type, number: bytes.count, &output)
     output.append(contentsOf: bytes)
-    output.append(0x0D)
-    output.append(0x0A)
+    output.append(atMost: 2) { $0.putLineEnd() }
   }
 
   private static func aggregate(
@@ -55,5 +53,12 @@ enum RESPWriter {
   ) {
     line(type, number: count, &output)
     for element in elements { write(element, to: &output) }
+  }
+}
+
+extension ByteWriter {
+  fileprivate mutating func putLineEnd() {
+    put(0x0D)
+    put(0x0A)
   }
 }

@@ -24,6 +24,8 @@ public final class ClientSession {
     listen()
   }
 
+  deinit { conversation.listener = nil }
+
   /// A statement of it waits.
   public var isWaiting: Bool { takeAnswer != nil }
 
@@ -144,8 +146,7 @@ public final class ClientSession {
       client.isLost = true
       throw EngineError("connection", .device, "the server was started anew")
     }
-    conversation = other
-    listen()
+    move(to: other)
     return other
   }
 
@@ -158,10 +159,7 @@ public final class ClientSession {
     guard !conversation.isOpen else { return }
     guard let take = takeAnswer else {
       // If there is none, the next statement tells.
-      if let other = host.openConversation(named: name) {
-        conversation = other
-        listen()
-      }
+      if let other = host.openConversation(named: name) { move(to: other) }
       return
     }
     do throws(EngineError) {
@@ -174,8 +172,15 @@ public final class ClientSession {
     }
   }
 
+  private func move(to other: Conversation) {
+    conversation.listener = nil
+    conversation = other
+    listen()
+  }
+
   private func listen() {
-    conversation.listener = { [weak self] event in self?.receive(event) }
+    // A weak reference would make every other one to this session dearer.
+    conversation.listener = { [unowned self] event in receive(event) }
     if client.sessions.first.map({ $0 === self }) ?? true { client.noteInterrupt(interrupt) }
   }
 

@@ -124,9 +124,7 @@ public final class Console {
     if presentation.hasPrompt, runDepth == 0 {
       lastStatement = (statement.withUnsafeBufferPointer { Array($0) }, conversation)
     }
-    if let place {
-      tellOfEncoding(statement, of: conversation.host.family.name, at: place)
-    }
+    if let place { tellOfEncoding(statement, in: conversation, at: place) }
     if let runMeter {
       output.flush()
       runMeter.begin()
@@ -281,13 +279,14 @@ public final class Console {
 
   /// Says once that a file is not in UTF-8: what its bytes mean is the families' business, and a
   /// name may come out wrong.
-  private func tellOfEncoding(_ statement: Span<UInt8>, of family: String, at place: Place) {
-    // sql has `client_encoding`, and says itself what does not fit.
-    guard !hasToldOfEncoding, family != "sql" else { return }
-    let isUTF8 = statement.withUnsafeBufferPointer { bytes in
-      bytes.reduce(0, |) < 0x80 || String(validating: bytes, as: UTF8.self) != nil
+  private func tellOfEncoding(_ text: Span<UInt8>, in conversation: Conversation, at place: Place) {
+    guard !hasToldOfEncoding else { return }
+    let isWrong = text.withUnsafeBufferPointer { bytes in
+      // sql has `client_encoding`, and says itself what does not fit.
+      bytes.reduce(0, |) >= 0x80 && conversation.host.family.name != "sql"
+        && String(validating: bytes, as: UTF8.self) == nil
     }
-    guard !isUTF8 else { return }
+    guard isWrong else { return }
     hasToldOfEncoding = true
     output.flush()
     errors.write(

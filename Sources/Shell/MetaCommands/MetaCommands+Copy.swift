@@ -13,22 +13,23 @@ extension MetaCommand {
       .init("\\copy stock from stock.csv with (format csv, header)", "and back"),
     ], argument: .transfer(["from", "to"])
   ) { (call) throws(EngineError) in
-    let console = try call.needConsole()
     let conversation = try call.workbench.currentConversation()
     guard let transfer = try conversation.session.exchanging?.fileTransfer(call.rest) else {
       throw .usage("'\\copy' needs a family with COPY, as sql is")
     }
     switch transfer.direction {
     case .intoSession:
-      var text = Array(transfer.statement.utf8) + [0x0A]
-      text += try console.files.open(transfer.path).readAll()
+      var text = try call.files.open(transfer.path)
+        .readAll(behind: Array(transfer.statement.utf8) + [0x0A])
       if text.last != 0x0A { text.append(0x0A) }
-      return try call.workbench.execute(text.span, in: conversation)
+      return try conversation.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
+        () throws(EngineError) in try call.workbench.execute(text.span, in: conversation)
+      }
     case .intoFile:
       let text = Array(transfer.statement.utf8)
       let outcome = try call.workbench.execute(text.span, in: conversation)
       guard case .rows(let source) = outcome else { return outcome }
-      let file = try console.files.create(transfer.path)
+      let file = try call.files.create(transfer.path)
       let interrupt = call.workbench.interrupt
       while !file.isClosed, !interrupt.isSet, let batch = try source.nextBatch() {
         for row in 0..<batch.rowCount where !interrupt.isSet {

@@ -44,7 +44,7 @@ public final class PipeServer {
   /// Flushes and lets time act if no request is there yet.
   private func waitForRequest() {
     // To ask whether more is there already would cost as much as writing.
-    guard !reader.hasBufferedLine else { return }
+    guard reader.bufferedLineEnd == nil else { return }
     // A failure here and below is told when the engine is next asked for something.
     try? workbench.settle()
     output.flush()

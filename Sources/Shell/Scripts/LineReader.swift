@@ -28,7 +28,7 @@ public struct LineReader {
 
   /// The end of the line that starts at `start`, with its line feed; nil at the end of the input.
   mutating func nextLineEnd() -> Int? {
-    if let found = lineFeed(from: start) { return found + 1 }
+    if let bufferedLineEnd { return bufferedLineEnd }
     var searched = end - start
     while fill() {
       if let found = lineFeed(from: start + searched) { return found + 1 }
@@ -56,8 +56,8 @@ public struct LineReader {
     return !isAtEnd && (source.sizeBytes != nil || source.waitForInput(milliseconds: 0))
   }
 
-  /// A line is in the buffer already: reading one needs no waiting.
-  var hasBufferedLine: Bool { lineFeed(from: start) != nil }
+  /// The end of the next line if that is in the buffer already, so that no waiting is needed.
+  var bufferedLineEnd: Int? { lineFeed(from: start).map { $0 + 1 } }
 
   /// Goes on at an offset of the buffer.
   mutating func consume(to offset: Int) { start = offset }

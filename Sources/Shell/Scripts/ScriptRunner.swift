@@ -33,8 +33,9 @@ public struct ScriptRunner {
   /// Runs to the end, or to the first error if the console stops there.
   public mutating func run() -> ExitStatus {
     while !console.isQuitting {
-      if !reader.hasBufferedLine { console.flushBeforeWaiting() }
-      let lineEnd = reader.nextLineEnd()
+      let buffered = reader.bufferedLineEnd
+      if buffered == nil { console.flushBeforeWaiting() }
+      let lineEnd = buffered ?? reader.nextLineEnd()
       // What was read of a line when the input was cut short is no line.
       if console.workbench.interrupt.isSet {
         if status == .ok { status = console.report(.interrupted(), in: "", at: place) }

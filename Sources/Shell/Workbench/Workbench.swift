@@ -225,7 +225,7 @@ public final class Workbench {
     _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: Conversation
   ) throws(EngineError) -> Outcome {
     lastConversation = conversation
-    if lastFailure != nil { lastFailure = nil }
+    if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
     do throws(EngineError) {
       return try conversation.host.execute(statement, parameters: parameters, in: conversation)
@@ -240,7 +240,7 @@ public final class Workbench {
     -> Outcome
   {
     lastConversation = conversation
-    if lastFailure != nil { lastFailure = nil }
+    if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
     return try conversation.host.execute(words: words, in: conversation)
   }

@@ -102,6 +102,14 @@ enum LogFormat {
     CRC32C.checksum(body, after: checksum(lsn: lsn))
   }
 
+  /// The same for a record that is not put together yet.
+  static func checksum(
+    lsn: UInt64, size: UInt32, undurable: UInt32, payload: UnsafeRawBufferPointer
+  ) -> UInt32 {
+    let head = (lsn.littleEndian, (UInt64(size) | UInt64(undurable) << 32).littleEndian)
+    return CRC32C.checksum(payload, after: withUnsafeBytes(of: head) { CRC32C.checksum($0) })
+  }
+
   /// The part of a record's checksum that is its place.
   static func checksum(lsn: UInt64) -> UInt32 {
     withUnsafeBytes(of: lsn.littleEndian) { CRC32C.checksum($0) }

@@ -86,7 +86,11 @@ public final class WriteAheadLog {
   /// Adds a record to the buffer.
   /// - Returns: its LSN.
   @discardableResult
-  public func append(_ payload: [UInt8]) -> LSN {
+  public func append(_ payload: [UInt8]) -> LSN { payload.withUnsafeBufferPointer { append($0) } }
+
+  /// The same for bytes that lie anywhere.
+  @discardableResult
+  public func append(_ payload: UnsafeBufferPointer<UInt8>) -> LSN {
     precondition(payload.count <= LogFormat.payloadSizeMax, "a record has at most 1 GiB")
     unsyncedRecordCount += 1
     appendedRecordCount += 1
@@ -95,19 +99,17 @@ public final class WriteAheadLog {
     return lsn
   }
 
-  private func append(_ payload: [UInt8], size: UInt32) -> LSN {
+  private func append(_ payload: UnsafeBufferPointer<UInt8>, size: UInt32) -> LSN {
     let lsn = endLSN
-    let start = buffer.count
     let undurable = UInt32(min(lsn - durableLSN, LSN(UInt32.max)))
-    appendNumber(0)
-    appendNumber(size)
-    appendNumber(undurable)
-    buffer.append(contentsOf: payload)
-    buffer.withUnsafeMutableBytes { bytes in
-      let body = UnsafeRawBufferPointer(rebasing: bytes[(start + 4)...])
-      let checksum = LogFormat.checksum(lsn: lsn, body: body)
-      bytes.storeBytes(of: checksum.littleEndian, toByteOffset: start, as: UInt32.self)
+    let checksum = LogFormat.checksum(
+      lsn: lsn, size: size, undurable: undurable, payload: UnsafeRawBufferPointer(payload))
+    buffer.append(atMost: LogFormat.recordHeaderSize) { header in
+      header.put(littleEndian: checksum)
+      header.put(littleEndian: size)
+      header.put(littleEndian: undurable)
     }
+    buffer.append(contentsOf: payload)
     return lsn
   }
 
@@ -154,7 +156,7 @@ public final class WriteAheadLog {
   public func mark() throws(StorageError) {
     try sync()
     guard endLSN > segmentBase else { return }
-    _ = append([], size: LogFormat.markSize)
+    _ = append(UnsafeBufferPointer(start: nil, count: 0), size: LogFormat.markSize)
     try write()
   }
 
@@ -256,9 +258,5 @@ public final class WriteAheadLog {
     try onDisk { () throws(DiskError) in
       try disk.names().compactMap { LogFormat.base(ofFile: $0, prefix: prefix) }.sorted()
     }
-  }
-
-  private func appendNumber(_ number: UInt32) {
-    withUnsafeBytes(of: number.littleEndian) { buffer.append(contentsOf: $0) }
   }
 }

@@ -87,6 +87,12 @@ struct RecordCursor {
       place += 1
       return Int64(first >> 1) ^ -Int64(first & 1)
     }
+    // Most sizes, and most offsets within a batch, have two bytes.
+    if place + 1 < bytes.count, bytes[place + 1] < 0x80 {
+      let number = Int64(first & 0x7F) | Int64(bytes[place + 1]) << 7
+      place += 2
+      return number >> 1 ^ -(number & 1)
+    }
     return Varint.readSigned(bytes, at: &place)
   }
 

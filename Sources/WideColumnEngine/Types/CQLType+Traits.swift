@@ -19,7 +19,15 @@ extension CQLType {
     isFrozen ? "frozen<\(text)>" : text
   }
 
-  private var nativeName: String { "\(self)" }
+  private var nativeName: String { Self.nativeNames[self] ?? "\(self)" }
+
+  /// Each result has the names of its types, and to ask a case for its name is dear.
+  private static let nativeNames: [CQLType: String] = Dictionary(
+    uniqueKeysWithValues: [
+      CQLType.ascii, .bigint, .blob, .boolean, .counter, .date, .decimal, .double, .duration,
+      .float,
+      .inet, .int, .smallint, .text, .time, .timestamp, .timeuuid, .tinyint, .uuid, .varint,
+    ].map { ($0, "\($0)") })
 
   /// A name as CQL needs it written: in quotes unless it is lower case and no reserved word.
   static func quotedIfNeeded(_ name: String) -> String {

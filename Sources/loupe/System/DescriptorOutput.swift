@@ -45,7 +45,8 @@ final class DescriptorOutput: TextOutput {
   }
 
   func write(_ text: String) {
-    buffer.append(contentsOf: text.utf8)
+    var text = text
+    text.withUTF8 { buffer.append(contentsOf: $0) }
     if buffer.count >= Self.bufferSizeBytes { flush() }
   }
 

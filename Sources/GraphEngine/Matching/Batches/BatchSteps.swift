@@ -185,7 +185,7 @@ final class BatchFilter: BatchTarget {
     var count = 0
     @inline(__always) func keep(_ row: Int, _ isKept: Bool) {
       kept[count] = UInt16(truncatingIfNeeded: row)
-      count += isKept ? 1 : 0
+      count += Int(counting: isKept)
     }
     switch test {
     case .fixed(let part, let operation, let right):

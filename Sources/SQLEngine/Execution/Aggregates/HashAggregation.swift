@@ -9,10 +9,14 @@ struct HashAggregation: PlanOperator {
   /// Under which a join above may have said which groups it wants; nil for several sets.
   let name: ColumnID?
 
+  func source(ofColumnAt place: Int) -> KeySieve.Source? {
+    name != nil && place < grouping.keys.count ? input.source(of: grouping.keys[place]) : nil
+  }
+
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var runs: [AggregateRun] = []
     for set in sets { runs.append(try AggregateRun(grouping, set: set, context)) }
-    let wanted = name.flatMap { context.wantedGroups[$0] }
+    let wanted = name.flatMap { context.notes.wantedGroups[$0] }
     let rows = try input.open(context)
     while var batch = try rows.next() {
       try context.checkInterrupt()

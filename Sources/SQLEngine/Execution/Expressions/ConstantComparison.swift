@@ -78,9 +78,9 @@ final class ConstantComparison: Evaluator {
     -> SQLValue
   {
     let key = ObjectIdentifier(self)
-    if let known = context.constants[key] { return known[0] }
+    if let known = context.notes.constants[key] { return known[0] }
     let value = try constant.value([], context)
-    context.constants[key] = ColumnVector(.values([value]))
+    context.notes.constants[key] = ColumnVector(.values([value]))
     return value
   }
 

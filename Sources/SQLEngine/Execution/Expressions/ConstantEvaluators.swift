@@ -10,7 +10,7 @@ final class OnceEvaluator: Evaluator {
     -> ColumnVector
   {
     let key = ObjectIdentifier(self)
-    if let known = context.constants[key], known.count >= batch.count {
+    if let known = context.notes.constants[key], known.count >= batch.count {
       return known.slice(0..<batch.count)
     }
     guard batch.count > 0 else { return try inner.evaluate(batch, context) }
@@ -18,7 +18,7 @@ final class OnceEvaluator: Evaluator {
     let count = max(batch.count, batch.count > 1 ? ColumnVector.batchRowCountMax : 1)
     var column = ColumnVector(after: 0, nullsThen: value)
     if count > 1 { column = column.gathering(Array(repeating: 0, count: count)) }
-    context.constants[key] = column
+    context.notes.constants[key] = column
     return column.slice(0..<batch.count)
   }
 
@@ -85,7 +85,7 @@ final class InListEvaluator: Evaluator {
 
   private func list(_ context: ExecutionContext) throws(EngineError) -> List {
     let key = ObjectIdentifier(self)
-    if let known = context.lists[key] { return known }
+    if let known = context.notes.lists[key] { return known }
     var values = ColumnVector(emptyFor: type)
     var hasNull = false
     for element in elements {
@@ -95,7 +95,7 @@ final class InListEvaluator: Evaluator {
     var table = KeyTable(types: [type])
     _ = table.insert([values], count: values.count)
     let list = List(table, values, hasNull: hasNull, type: type)
-    context.lists[key] = list
+    context.notes.lists[key] = list
     return list
   }
 

@@ -81,7 +81,7 @@ final class LogicEvaluator: Evaluator {
         // Written in any case, and overwritten by the next unless it counts: no jumps.
         left[count] = row
         let isOpen = flags[place] == isAnd
-        count += RowPicking.number(isOpen)
+        count += Int(counting: isOpen)
         if !isOpen {
           values[row] = !isAnd
           nulls[row] = false

@@ -31,6 +31,13 @@ extension Evaluator {
   }
 }
 
+extension [any Evaluator] {
+  /// The value of each for one row.
+  func values(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue] {
+    try map { (evaluator) throws(EngineError) in try evaluator.value(row, context) }
+  }
+}
+
 final class ConstantEvaluator: Evaluator {
   let value: SQLValue
   let type: SQLType
@@ -146,17 +153,9 @@ final class CallEvaluator: Evaluator {
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
-    var values: [SQLValue] = []
-    values.reserveCapacity(arguments.count)
-    for argument in arguments {
-      let value = try argument.value(row, context)
-      if value.isNull, call.isStrict {
-        // The others are computed all the same: one of them may fail.
-        for argument in arguments[(values.count + 1)...] { _ = try argument.value(row, context) }
-        return .null
-      }
-      values.append(value)
-    }
+    // All are computed, also beside a NULL: one of them may fail.
+    let values = try arguments.values(row, context)
+    if call.isStrict, values.contains(where: \.isNull) { return .null }
     return try call.value(values, context)
   }
 }

@@ -1,17 +1,15 @@
+import Core
+
 /// The rows for which something holds, in loops without jumps: every row is written, and the next
 /// one takes its place unless it counts.
 enum RowPicking {
-  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which is often guessed wrong.
-  @inline(__always)
-  static func number(_ flag: Bool) -> Int { Int(unsafeBitCast(flag, to: UInt8.self) & 1) }
-
   @inline(__always)
   static func rows(below count: Int, where holds: (Int) -> Bool) -> [Int] {
     [Int](unsafeUninitializedCapacity: count) { target, size in
       var found = 0
       for row in 0..<count {
         target[found] = row
-        found &+= number(holds(row))
+        found &+= Int(counting: holds(row))
       }
       size = found
     }
@@ -25,7 +23,7 @@ enum RowPicking {
         for place in 0..<rows.count {
           let row = rows[place]
           target[found] = row
-          found &+= number(holds(row))
+          found &+= Int(counting: holds(row))
         }
         size = found
       }

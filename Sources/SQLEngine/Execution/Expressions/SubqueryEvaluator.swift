@@ -70,9 +70,9 @@ final class SubqueryEvaluator: Evaluator {
 
   private func answer(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
     guard isClosed else { return try run(context) }
-    if case .value(let value)? = context.answers[ObjectIdentifier(self)] { return value }
+    if case .value(let value)? = context.notes.answers[ObjectIdentifier(self)] { return value }
     let value = try run(context)
-    context.answers[ObjectIdentifier(self)] = .value(value)
+    context.notes.answers[ObjectIdentifier(self)] = .value(value)
     return value
   }
 
@@ -158,7 +158,7 @@ final class HashedSubqueryEvaluator: Evaluator {
 
   private func set(_ context: ExecutionContext) throws(EngineError) -> (KeyTable, Bool) {
     let key = ObjectIdentifier(self)
-    if case .set(let table, let hasNull)? = context.answers[key] { return (table, hasNull) }
+    if case .set(let table, let hasNull)? = context.notes.answers[key] { return (table, hasNull) }
     var table = KeyTable(types: [type])
     var hasNull = false
     let stream = try plan.open(context)
@@ -169,7 +169,7 @@ final class HashedSubqueryEvaluator: Evaluator {
       hasNull = hasNull || present.count < batch.count
       _ = table.insert([column.gathering(present)], count: present.count)
     }
-    context.answers[key] = .set(table, hasNull: hasNull)
+    context.notes.answers[key] = .set(table, hasNull: hasNull)
     return (table, hasNull)
   }
 

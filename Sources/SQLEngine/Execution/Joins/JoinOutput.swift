@@ -33,6 +33,14 @@ struct JoinShape {
     }
   }
 
+  /// The side that a column of the result comes from, and its place there.
+  func origin(ofOutput output: Int) -> (isLeft: Bool, place: Int) {
+    let place = outputPlaces[output]
+    if isHalf { return (true, place) }
+    return place < leftPlaces.count
+      ? (true, leftPlaces[place]) : (false, rightPlaces[place - leftPlaces.count])
+  }
+
   var putsOutAll: Bool { outputPlaces.count == pairs.count }
 }
 

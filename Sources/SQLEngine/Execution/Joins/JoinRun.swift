@@ -73,7 +73,7 @@ final class JoinRun {
       return .empty
     }
     let left: BatchStream
-    if let early { left = early } else { left = try openLeft() }
+    if let early { left = early } else { left = try open(join.left, wanting: table) }
     var isLeftDone = false
     var isDone = false
     return BatchStream { () throws(EngineError) in
@@ -92,12 +92,14 @@ final class JoinRun {
     }
   }
 
-  /// The left side, which may leave out groups that the right side has no key of.
-  private func openLeft() throws(EngineError) -> BatchStream {
-    guard let groups = join.groups else { return try join.left.open(context) }
-    context.wantedGroups[groups.aggregate] = WantedGroups(table: table, places: groups.places)
-    defer { context.wantedGroups[groups.aggregate] = nil }
-    return try join.left.open(context)
+  /// The side that is read second, which may leave out what the other has no key of.
+  private func open(_ side: PlanNode, wanting keys: KeyTable) throws(EngineError) -> BatchStream {
+    if let groups = join.groups {
+      context.notes.wantedGroups[groups.aggregate] = WantedGroups(
+        table: keys, places: groups.places)
+    }
+    defer { if let groups = join.groups { context.notes.wantedGroups[groups.aggregate] = nil } }
+    return try context.open(side, join.sources, wanting: keys.columns)
   }
 
   /// Reads the left side, and of the right one what has a key of it.
@@ -110,11 +112,7 @@ final class JoinRun {
     var wanted = KeyTable(types: join.types)
     _ = try wanted.insert(columns, count: left.count, context.budget)
     wanted.prepareForSearches()
-    if let groups = join.groups {
-      context.wantedGroups[groups.aggregate] = WantedGroups(table: wanted, places: groups.places)
-    }
-    defer { if let groups = join.groups { context.wantedGroups[groups.aggregate] = nil } }
-    let rows = try join.right.open(context)
+    let rows = try open(join.right, wanting: wanted)
     var parts: [Batch] = []
     while let batch = try rows.next() {
       try context.budget.check()

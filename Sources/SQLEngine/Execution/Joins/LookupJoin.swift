@@ -13,6 +13,11 @@ struct LookupJoin: PlanOperator {
   /// The node that the lookups stand for, in what EXPLAIN ANALYZE counts.
   let inner: PlanNode
 
+  func source(ofColumnAt place: Int) -> KeySieve.Source? {
+    let origin = shape.origin(ofOutput: place)
+    return origin.isLeft ? outer.source(ofColumnAt: origin.place) : nil
+  }
+
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     try LookupJoinRun(self, context).open()
   }

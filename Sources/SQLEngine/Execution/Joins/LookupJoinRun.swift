@@ -63,6 +63,7 @@ final class LookupJoinRun {
       context.meter?.add(join.inner, work: lookups)
     }
     let pairCountMax = JoinOutput.pairCountMax(ofBytes: batch.sizeBytes / max(1, batch.count))
+    let (visibility, needsOne) = (context.visibility, output.isHalf && join.residual == nil)
     var found: [Int] = []
     var key: [UInt8] = []
     while progress.row < batch.count {
@@ -75,10 +76,10 @@ final class LookupJoinRun {
       index.collectAll(beginningWith: key, into: &found)
       lookups.noteLookup(in: index, of: heap, found: found)
       if let reads { try note(progress.keys.map { $0[row] }, found, heap, index, reads) }
-      for version in found
-      where version < heap.versionCount && context.visibility.sees(heap.version(version)) {
+      for version in found where heap.shows(version, to: visibility) {
         progress.pairs.lefts.append(row)
         progress.pairs.rights.append(version)
+        if needsOne { break }
       }
       guard progress.pairs.lefts.count >= pairCountMax else { continue }
       progress.foundCount += progress.pairs.lefts.count
@@ -101,7 +102,7 @@ final class LookupJoinRun {
   {
     let places = output.shape.rightPlaces
     try output.flush(batch, &pairs) { versions in
-      places.map { reader.column(at: $0, of: versions) }
+      reader.columns(at: places, of: versions)
     } found: { _ in
     }
   }

@@ -83,6 +83,36 @@ struct ByteKeys {
 }
 
 extension ColumnVector {
+  /// Those of some rows whose values are, as keys, those of another column.
+  /// - Parameter places: for each row of this column, its row in the other.
+  func agreeing(_ rows: [Int], with other: ColumnVector, at places: [Int], _ type: TypeID) -> [Int]
+  {
+    var (mine, theirs): ([UInt8], [UInt8]) = ([], [])
+    func agrees(_ row: Int) -> Bool {
+      mine.removeAll(keepingCapacity: true)
+      theirs.removeAll(keepingCapacity: true)
+      appendKey(row, type, to: &mine)
+      other.appendKey(places[row], type, to: &theirs)
+      return mine == theirs
+    }
+    guard !hasNulls, !other.hasNulls else { return rows.filter(agrees) }
+    switch (storage, other.storage) {
+    case (.ints(let a), .ints(let b)): return rows.filter { a[$0] == b[places[$0]] }
+    case (.decimals(let a, let x), .decimals(let b, let y)) where x == y:
+      return rows.filter { a[$0] == b[places[$0]] }
+    case (.texts(let a), .texts(let b)):
+      return a.bytes.withUnsafeBufferPointer { bytes in
+        b.bytes.withUnsafeBufferPointer { others in
+          rows.filter { row in
+            let text = UnsafeBufferPointer(rebasing: others[b.range(at: places[row])])
+            return TextBytes.areEqual(bytes, a.range(at: row), text) || agrees(row)
+          }
+        }
+      }
+    default: return rows.filter(agrees)
+    }
+  }
+
   /// Adds bytes that are equal for equal values of one type, whichever storage they lie in.
   func appendKey(_ row: Int, _ type: TypeID, to key: inout [UInt8]) {
     if isNull(at: row) {

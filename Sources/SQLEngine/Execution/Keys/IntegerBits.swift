@@ -8,26 +8,38 @@ struct IntegerBits {
 
   private let first: Int64
   /// The last one is empty: it stands for all that lies outside of the range.
-  private var words: [UInt64]
+  private let words: [UInt64]
 
+  /// The share of the range that is there, about.
+  let density: Double
+
+  /// - Parameter searchCount: how many will be looked for, about: each pays for some bits more.
   /// - Returns: nil if they lie too far apart.
-  init?(_ values: [Int64]) {
+  init?(_ values: [Int64], searchCount: Int = 0) {
     guard let first = values.min(), let last = values.max() else { return nil }
     let span = UInt64(bitPattern: last &- first)
-    guard span < UInt64(values.count * Self.bitsPerKeyMax + 8_192) else { return nil }
+    guard span < UInt64(values.count * Self.bitsPerKeyMax + 8 * searchCount + 8_192) else {
+      return nil
+    }
     self.first = first
-    words = Array(repeating: 0, count: Int(span >> 6) + 2)
+    density = Double(values.count) / Double(span + 1)
+    var words = [UInt64](repeating: 0, count: Int(span >> 6) + 2)
     for value in values { words[Int(value - first) >> 6] |= 1 &<< UInt64(value - first) }
+    self.words = words
   }
 
   /// The places of those among some integers that are there.
-  func rows(in values: [Int64]) -> [Int] {
-    values.withUnsafeBufferPointer { values in
+  /// - Parameter rows: which are looked at; nil for all.
+  func rows(in values: [Int64], among rows: [Int]? = nil) -> [Int] {
+    values.withUnsafeBufferPointer { [first] values in
       words.withUnsafeBufferPointer { words in
-        RowPicking.rows(below: values.count) { row in
+        @inline(__always)
+        func isThere(_ row: Int) -> Bool {
           let bit = UInt64(bitPattern: values[row] &- first)
           return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
         }
+        if let rows { return RowPicking.rows(among: rows, where: isThere) }
+        return RowPicking.rows(below: values.count, where: isThere)
       }
     }
   }

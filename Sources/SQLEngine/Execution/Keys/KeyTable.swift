@@ -3,13 +3,17 @@ import Core
 /// Numbers for different keys, in the order of their first appearance: for grouping, DISTINCT and
 /// hash joins. Two NULLs count as the same key.
 ///
-/// The first keys decide on the form that all are kept in. Where a later one does not fit, all
-/// become bytes.
+/// The first keys decide on the form that all are kept in. Where a later one does not fit, all take
+/// a more general one, bytes in the end.
 struct KeyTable {
   private enum Keys {
     case undecided
     /// One column of integers.
     case integers(FixedKeys<Int64>)
+    /// The same where they are many, lie close together, and none is NULL.
+    case dense(DenseKeys)
+    /// Long keys of which one integer tells all the rest, as a table's key does its other columns.
+    case led(FixedKeys<Int64>, column: Int)
     /// A few columns of numbers and short texts.
     case words(FixedKeys<KeyLayout.Key>, KeyLayout)
     case bytes(ByteKeys)
@@ -21,6 +25,8 @@ struct KeyTable {
   private(set) var count = 0
   private var keys = Keys.undecided
   private var bits: IntegerBits?
+  /// From so many integers on it is asked again whether they are dense.
+  private var reviewCount = ColumnVector.batchRowCountMax
 
   init(types: [TypeID]) {
     self.types = types
@@ -31,7 +37,8 @@ struct KeyTable {
   var bucketCount: Int {
     switch keys {
     case .undecided: 0
-    case .integers(let table): table.bucketCount
+    case .integers(let table), .led(let table, _): table.bucketCount
+    case .dense(let table): table.bucketCount
     case .words(let table, _): table.bucketCount
     case .bytes(let table): table.bucketCount
     }
@@ -41,7 +48,8 @@ struct KeyTable {
   var sizeBytes: Int {
     switch keys {
     case .undecided: 0
-    case .integers(let table): table.sizeBytes
+    case .integers(let table), .led(let table, _): table.sizeBytes
+    case .dense(let table): table.sizeBytes
     case .words(let table, _): table.sizeBytes
     case .bytes(let table): table.sizeBytes
     }
@@ -52,7 +60,8 @@ struct KeyTable {
     let growth =
       switch keys {
       case .undecided: 0
-      case .integers(let table): table.growthBytes(for: rowCount)
+      case .integers(let table), .led(let table, _): table.growthBytes(for: rowCount)
+      case .dense(let table): table.growthBytes(for: rowCount)
       case .words(let table, _): table.growthBytes(for: rowCount)
       case .bytes(let table): table.growthBytes(for: rowCount)
       }
@@ -78,20 +87,65 @@ struct KeyTable {
     }
     var fresh: [Int] = []
     if case .undecided = keys { keys = Self.form(for: new, types) }
-    if !insertFixed(new, rowCount, &numbers, &fresh) {
-      insertBytes(new, rowCount, &numbers, &fresh)
+    if count + rowCount >= reviewCount { review(before: new[0]) }
+    if insertFixed(new, rowCount, &numbers, &fresh) {
+      let before = count
+      keep(new, fresh)
+      guard case .led = keys, !has(new, as: numbers, from: before) else { return numbers }
+      columns = columns.map { $0.slice(0..<before) }
+      (count, fresh) = (before, [])
     }
-    if !fresh.isEmpty {
-      count += fresh.count
-      bits = nil
-      for index in columns.indices { columns[index].append(new[index].gathering(fresh)) }
-    }
+    insertBytes(new, rowCount, &numbers, &fresh)
+    keep(new, fresh)
     return numbers
+  }
+
+  private mutating func keep(_ new: [ColumnVector], _ fresh: [Int]) {
+    guard !fresh.isEmpty else { return }
+    count += fresh.count
+    bits = nil
+    for index in columns.indices { columns[index].append(new[index], at: fresh) }
   }
 
   private static func form(for columns: [ColumnVector], _ types: [TypeID]) -> Keys {
     if types.count == 1, case .ints = columns[0].storage { return .integers(FixedKeys()) }
-    return KeyLayout(for: columns, types).map { .words(FixedKeys(), $0) } ?? .bytes(ByteKeys())
+    if let layout = KeyLayout(for: columns, types) { return .words(FixedKeys(), layout) }
+    return columns.firstIndex { $0.integers != nil }.map { .led(FixedKeys(), column: $0) }
+      ?? .bytes(ByteKeys())
+  }
+
+  /// Lets integers become dense if those that are there and those that come are.
+  private mutating func review(before new: ColumnVector) {
+    reviewCount = 2 * (count + new.count)
+    guard case .integers = keys, let coming = new.integers,
+      let known = count == 0 ? [] : columns[0].integers,
+      let low = [known.min(), coming.min()].compactMap({ $0 }).min(),
+      let high = [known.max(), coming.max()].compactMap({ $0 }).max(),
+      DenseKeys.fits(low, high, count: count + coming.count)
+    else { return }
+    var (table, numbers, fresh) = (DenseKeys(), [Int](repeating: 0, count: count), [Int]())
+    if table.insert(known, &numbers, &fresh) { keys = .dense(table) }
+  }
+
+  /// The hash table of dense keys that are so no longer.
+  private func hashed() -> FixedKeys<Int64> {
+    var (table, numbers, fresh) = (FixedKeys<Int64>(), [Int](repeating: 0, count: count), [Int]())
+    table.insert(count == 0 ? [] : columns[0].integers ?? [], &numbers, &fresh)
+    return table
+  }
+
+  /// Whether rows have in all columns the keys that their numbers stand for.
+  /// - Parameter firstFresh: the first row with a number from here on gave it its key.
+  private func has(_ new: [ColumnVector], as numbers: [Int], from firstFresh: Int) -> Bool {
+    var next = firstFresh
+    let rows = numbers.indices.filter { row in
+      guard numbers[row] == next else { return true }
+      next += 1
+      return false
+    }
+    return columns.indices.allSatisfy {
+      new[$0].agreeing(rows, with: columns[$0], at: numbers, types[$0]).count == rows.count
+    }
   }
 
   /// - Returns: false if the keys are bytes, or have to become bytes; then nothing has happened.
@@ -105,6 +159,18 @@ struct KeyTable {
       keys = .undecided
       table.insert(values, nulls: new[0].nulls, &numbers, &fresh)
       keys = .integers(table)
+    case .dense(var table):
+      keys = .undecided
+      guard let values = new[0].integers, table.insert(values, &numbers, &fresh) else {
+        keys = .integers(hashed())
+        return insertFixed(new, rowCount, &numbers, &fresh)
+      }
+      keys = .dense(table)
+    case .led(var table, let column):
+      guard let values = new[column].integers else { return false }
+      keys = .undecided
+      table.insert(values, &numbers, &fresh)
+      keys = .led(table, column: column)
     case .words(var table, let layout):
       var unfit: [Int] = []
       let words = layout.keys(of: new, count: rowCount, unfit: &unfit)
@@ -205,15 +271,18 @@ struct KeyTable {
     switch keys {
     case .undecided: return [Int](repeating: -1, count: rowCount)
     case .integers(let table):
-      guard case .ints(let values) = wanted[0].storage else {
-        return (0..<rowCount).map { row in
-          if case .int(let value) = wanted[0][row] { table.find([value])[0] } else { -1 }
-        }
+      return Self.numbers(of: wanted[0]) { table.find($0, among: bits?.rows(in: $0)) }
+    case .dense(let table): return Self.numbers(of: wanted[0], table.find)
+    case .led(let table, let column):
+      let led = Self.numbers(of: wanted[column]) { table.find($0) }
+      var rows = led.indices.filter { row in
+        led[row] >= 0 && !wanted.contains { $0.isNull(at: row) }
       }
-      var numbers = table.find(values, among: bits?.rows(in: values))
-      if wanted[0].hasNulls {
-        for row in 0..<rowCount where wanted[0].nulls[row] { numbers[row] = -1 }
+      for index in columns.indices {
+        rows = wanted[index].agreeing(rows, with: columns[index], at: led, types[index])
       }
+      var numbers = [Int](repeating: -1, count: rowCount)
+      for row in rows { numbers[row] = led[row] }
       return numbers
     case .words(let table, let layout):
       var unfit: [Int] = []
@@ -236,6 +305,18 @@ struct KeyTable {
     }
   }
 
+  /// What a search among integers gives for a column; −1 for NULL.
+  private static func numbers(of column: ColumnVector, _ find: ([Int64]) -> [Int]) -> [Int] {
+    guard case .ints(let values) = column.storage else {
+      return (0..<column.count).map { row in
+        if case .int(let value) = column[row] { find([value])[0] } else { -1 }
+      }
+    }
+    var numbers = find(values)
+    for row in column.nulls.indices where column.nulls[row] { numbers[row] = -1 }
+    return numbers
+  }
+
   /// The number of a key with NULLs as values; nil if it is not there.
   func find(_ key: [SQLValue]) -> Int? {
     if types.isEmpty { return count > 0 ? 0 : nil }
@@ -246,6 +327,12 @@ struct KeyTable {
       if key[0].isNull { return table.nullNumber }
       guard case .int(let value) = key[0] else { return nil }
       return table.number(of: value)
+    case .dense: return find(columns, count: 1).first { $0 >= 0 }
+    case .led(let table, let column):
+      guard case .int(let value) = key[column], let number = table.number(of: value) else {
+        return nil
+      }
+      return has(columns, as: [number], from: count) ? number : nil
     case .words(let table, let layout):
       var unfit: [Int] = []
       let words = layout.keys(of: columns, count: 1, unfit: &unfit)

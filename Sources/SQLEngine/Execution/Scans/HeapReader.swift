@@ -37,9 +37,23 @@ struct HeapReader {
     Batch(columns: outputs.map { column($0.attribute, versions) }, count: versions.count)
   }
 
-  /// One of the columns that are read, of versions from anywhere.
-  func column(at place: Int, of versions: [Int]) -> ColumnVector {
-    column(outputs[place].attribute, versions)
+  /// Some of the columns that are read, of versions from anywhere.
+  func columns(at places: [Int], of versions: [Int]) -> [ColumnVector] {
+    // Of a large table, several versions of each page are read faster page by page.
+    guard heap.pages.count >= 256, versions.count >= heap.pages.count, !places.isEmpty else {
+      return places.map { column(outputs[$0].attribute, versions) }
+    }
+    var starts = [Int](repeating: 0, count: heap.pages.count + 1)
+    for version in versions { starts[version / HeapPage.rowCountMax + 1] += 1 }
+    for page in heap.pages.indices { starts[page + 1] += starts[page] }
+    var byPage = versions
+    let moved = versions.map { version in
+      let page = version / HeapPage.rowCountMax
+      byPage[starts[page]] = version
+      starts[page] += 1
+      return starts[page] - 1
+    }
+    return places.map { column(outputs[$0].attribute, byPage).gathering(moved) }
   }
 
   private func column(_ attribute: Int, _ versions: [Int]) -> ColumnVector {
@@ -67,21 +81,23 @@ struct HeapReader {
   private func typedColumn(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     guard versions.count > 4 else { return nil }
     var result: ColumnVector?
+    var places: [Int] = []
     var start = 0
     // Neighbours are mostly of one page: what is of one page is gathered at once.
     while start < versions.count {
       let number = versions[start] / HeapPage.rowCountMax
-      var end = start + 1
-      while end < versions.count, versions[end] / HeapPage.rowCountMax == number { end += 1 }
-      let places = versions[start..<end].map { $0 % HeapPage.rowCountMax }
-      let part = heap.pages[number].column(attribute).gathering(places)
-      if result == nil {
-        guard end > 1 || versions.count < 16 else { return scattered(attribute, versions) }
-        result = part
-      } else {
-        result?.append(part)
+      places.removeAll(keepingCapacity: true)
+      while start < versions.count, versions[start] / HeapPage.rowCountMax == number {
+        places.append(versions[start] % HeapPage.rowCountMax)
+        start += 1
       }
-      start = end
+      if result != nil {
+        result?.append(heap.pages[number].column(attribute), at: places)
+      } else if start == 1, versions.count >= 16 {
+        return scattered(attribute, versions)
+      } else {
+        result = heap.pages[number].column(attribute).gathering(places)
+      }
     }
     return result
   }

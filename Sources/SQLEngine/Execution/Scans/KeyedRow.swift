@@ -5,7 +5,7 @@ import Core
 ///
 ///     UPDATE t SET n = n + 1 WHERE id = 7
 ///     key 7 ─► index ─► version that is seen ─► (id, n) ─► other conditions ─► (version, n + 1)
-struct KeyedRow {
+final class KeyedRow {
   private let index: ObjectID
   private let relation: ObjectID
   private let key: [any Evaluator]
@@ -84,38 +84,45 @@ struct KeyedRow {
   func versions(_ tree: BTreeIndex, _ heap: Heap, _ context: ExecutionContext)
     throws(EngineError) -> [Int]
   {
+    guard let key = try key(in: tree, context) else { return [] }
+    var found = tree.versions(of: key)
+    context.work.noteLookup(in: tree, of: heap, found: found)
+    found.removeAll { !heap.shows($0, to: context.visibility) }
+    return found
+  }
+
+  /// - Returns: nil if a part of it is NULL.
+  private func key(in tree: BTreeIndex, _ context: ExecutionContext) throws(EngineError) -> TreeKey?
+  {
+    if key.count == 1 {
+      let value = try key[0].value([], context)
+      return value.isNull ? nil : tree.key(value)
+    }
     var values: [SQLValue] = []
     for evaluator in key {
       let value = try evaluator.value([], context)
-      if value.isNull { return [] }
+      if value.isNull { return nil }
       values.append(value)
     }
-    let found = tree.versions(of: tree.key(values))
-    context.work.noteLookup(in: tree, of: heap, found: found)
-    return found.filter { version in
-      version < heap.versionCount && context.visibility.sees(heap.version(version))
-    }
+    return tree.key(values)
   }
 
   /// What the plan puts out for a version; nil if a condition does not hold.
-  func outputs(_ version: Int, _ heap: Heap, _ context: ExecutionContext) throws(EngineError)
+  /// - Parameter stored: what the version says, if that has been read.
+  func outputs(_ version: Int, _ heap: Heap, stored: [SQLValue]? = nil, _ context: ExecutionContext)
+    throws(EngineError)
     -> [SQLValue]?
   {
-    var row: [SQLValue] = []
-    row.reserveCapacity(attributes.count)
-    for attribute in attributes {
+    let row = attributes.map { attribute -> SQLValue in
       switch attribute {
-      case TableScan.System.version: row.append(.int(version))
-      case TableScan.System.address: row.append(.int(RowAddress.encoded(relation, version)))
-      default: row.append(heap.value(version, attribute))
+      case TableScan.System.version: .int(version)
+      case TableScan.System.address: .int(RowAddress.encoded(relation, version))
+      default: stored?[attribute] ?? heap.value(version, attribute)
       }
     }
     if let condition {
       guard case .bool(true) = try condition.value(row, context) else { return nil }
     }
-    var values: [SQLValue] = []
-    values.reserveCapacity(items.count)
-    for item in items { values.append(try item.value(row, context)) }
-    return values
+    return try items.values(row, context)
   }
 }

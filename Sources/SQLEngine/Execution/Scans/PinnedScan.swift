@@ -10,7 +10,7 @@ struct PinnedScan: PlanOperator {
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard !context.pins.isEmpty, let pin = context.pins[column] else {
+    guard !context.notes.pins.isEmpty, let pin = context.notes.pins[column] else {
       return try scan.open(context)
     }
     guard let version = pin.flatMap({ RowAddress.version($0, in: reading.relationID) }),

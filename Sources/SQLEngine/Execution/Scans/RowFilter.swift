@@ -2,27 +2,50 @@ import Core
 
 /// Conditions on the rows of a table, and which of its columns are wanted behind them.
 struct RowFilter {
-  private let condition: (any Evaluator)?
+  private let condition: NarrowEvaluator?
   private let keptCount: Int
 
   init(_ reading: TableReading, _ conditions: [BoundExpression], _ planner: Planner)
     throws(EngineError)
   {
     let compiler = ExpressionCompiler(reading.outputs.map(\.id), planner)
+    var named: Set<ColumnID> = []
+    for condition in conditions { condition.collectDeep(into: &named) }
+    let places = reading.outputs.indices.filter { named.contains(reading.outputs[$0].id) }
     condition = try compiler.compile(
-      ifAny: BoundExpression.conjunction(planner.inCheapestOrder(conditions)))
+      ifAny: BoundExpression.conjunction(planner.inCheapestOrder(conditions))
+    ).map { NarrowEvaluator($0, columns: places) }
     keptCount = reading.keptCount
   }
 
   /// - Returns: nil if no row is left.
   func apply(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> Batch? {
-    guard let condition else { return batch.count > 0 ? batch : nil }
-    let passing = try condition.trueRows(batch, context)
-    context.work.filtered += batch.count - passing.count
-    if passing.isEmpty { return nil }
-    let isWhole = passing.count == batch.count
-    return Batch(
-      columns: batch.columns[..<keptCount].map { isWhole ? $0 : $0.gathering(passing) },
-      count: passing.count)
+    let rows = try rows(of: batch, among: nil, context)
+    return rows?.count ?? batch.count > 0 ? kept(batch, rows) : nil
+  }
+
+  /// Those of some rows that fulfil the conditions. Nil stands for all, here and there.
+  func rows(of batch: Batch, among rows: [Int]?, _ context: ExecutionContext) throws(EngineError)
+    -> [Int]?
+  {
+    guard let condition, rows?.isEmpty != true else { return rows }
+    let passing =
+      if let rows {
+        try condition.trueRows(batch, among: rows, context)
+      } else {
+        try condition.evaluator.trueRows(batch, context)
+      }
+    context.work.filtered += (rows?.count ?? batch.count) - passing.count
+    return passing.count == batch.count ? nil : passing
+  }
+
+  /// Some rows, or all, with the columns that are wanted.
+  func kept(_ batch: Batch, _ rows: [Int]?) -> Batch {
+    if let rows {
+      return Batch(
+        columns: batch.columns[..<keptCount].map { $0.gathering(rows) }, count: rows.count)
+    }
+    guard keptCount < batch.columns.count else { return batch }
+    return Batch(columns: Array(batch.columns[..<keptCount]), count: batch.count)
   }
 }

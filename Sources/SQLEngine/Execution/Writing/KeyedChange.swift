@@ -1,7 +1,7 @@
 import Core
 
 /// UPDATE or DELETE of the row that a unique key finds.
-struct KeyedChange: PlanOperator {
+final class KeyedChange: PlanOperator {
   private let row: KeyedRow
   private let node: ModifyNode
   private let input: PlanNode
@@ -32,24 +32,33 @@ struct KeyedChange: PlanOperator {
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)
     for version in try row.versions(tree, plan.heap, context) {
-      guard let values = try row.outputs(version, plan.heap, context) else { continue }
-      if try change(version, values, writer), node.isCounted { context.affectedCount += 1 }
+      let stored = changes == nil ? nil : writer.stored(version)
+      guard let values = try row.outputs(version, plan.heap, stored: stored, context) else {
+        continue
+      }
+      if try change(version, stored, values, writer), node.isCounted { context.affectedCount += 1 }
     }
     try writer.finish()
     return .empty
   }
 
   /// - Returns: whether something was done.
-  private func change(_ version: Int, _ values: [SQLValue], _ writer: RowWriter)
+  private func change(
+    _ version: Int, _ stored: [SQLValue]?, _ values: [SQLValue], _ writer: RowWriter
+  )
     throws(EngineError) -> Bool
   {
-    let source = { ModifiedRow(Batch(row: values), 0, RowRecheck(input, writer.context, [])) }
+    let source = { [input] in
+      ModifiedRow(Batch(row: values), 0, RowRecheck(input, writer.context, []))
+    }
     guard let changes else {
       return try writer.delete(version) { (newest) throws(EngineError) in
         try source().changes(node, movedTo: newest) != nil
       } != nil
     }
-    return try writer.update(version, changes.map { ($0.attribute, values[$0.place]) }) {
+    return try writer.update(
+      version, stored: stored, changes.map { ($0.attribute, values[$0.place]) }
+    ) {
       (newest) throws(EngineError) in
       try source().changes(node, movedTo: newest)
     } != nil

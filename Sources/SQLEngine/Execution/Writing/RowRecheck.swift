@@ -29,16 +29,16 @@ struct RowRecheck {
       session: context.session, visibility: context.visibility, parameters: context.parameters,
       columnCount: 0)
     again.outer = context.outer
-    again.commonTables = context.commonTables
+    again.notes.commonTables = context.notes.commonTables
     for column in versions {
       guard let place = input.outputs.firstIndex(of: column) else { continue }
       if case .int(let version) = batch.columns[place][row] {
-        again.pins[column] = .some(Int(version))
+        again.notes.pins[column] = .some(Int(version))
       } else {
-        again.pins[column] = .some(nil)
+        again.notes.pins[column] = .some(nil)
       }
     }
-    for (column, version) in changed { again.pins[column] = .some(version) }
+    for (column, version) in changed { again.notes.pins[column] = .some(version) }
     let stream = try input.open(again)
     while let result = try stream.next() {
       if result.count > 0 { return result.slice(0..<1) }

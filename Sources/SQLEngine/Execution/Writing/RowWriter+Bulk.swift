@@ -92,8 +92,11 @@ extension RowWriter {
       keys.append(bytes)
     }
     guard index.isUnique else { return keys }
-    guard isAscending else { return nil }
-    guard let first = keys.first, !index.tree.isBelow(first) else { return keys }
+    let sorted = isAscending ? keys : keys.sorted()
+    if !isAscending, zip(sorted, sorted.dropFirst()).contains(where: { $0.hasKey(of: $1) }) {
+      return nil
+    }
+    guard let first = sorted.first, !index.tree.isBelow(first) else { return keys }
     for key in keys where !index.tree.versions(of: key).isEmpty { return nil }
     return keys
   }

@@ -3,14 +3,17 @@ import Core
 /// Rows that a statement saw, and that others may have changed since.
 extension RowWriter {
   /// Changes a row that the statement saw.
-  /// - Parameter recheck: what the changes are if others have made the row another version; nil
-  ///   if the row is no longer one to change.
+  /// - Parameters:
+  ///   - known: what the version says, if that has been read.
+  ///   - recheck: what the changes are if others have made the row another version; nil if the row
+  ///     is no longer one to change.
   /// - Returns: the row as it is now; nil if nothing was changed.
   func update(
-    _ version: Int, _ changes: [(Int, SQLValue)], moves: Mover? = nil,
+    _ version: Int, stored known: [SQLValue]? = nil, _ changes: [(Int, SQLValue)],
+    moves: Mover? = nil,
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
   ) throws(EngineError) -> [SQLValue]? {
-    let before = stored(version)
+    let before = known ?? stored(version)
     if let triggers, triggers.has(.before, .update) {
       return try updateWithTriggers(version, before, changes, moves, recheck)
     }

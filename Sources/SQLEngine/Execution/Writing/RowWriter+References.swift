@@ -32,7 +32,8 @@ extension RowWriter {
 
   /// Checks the references, now that all rows are written.
   func finish() throws(EngineError) {
-    database.noteEnds(in: heap, of: plan.relation.id)
+    database.noteEnds(in: heap, of: plan.relationID)
+    if references.isEmpty, pending.isEmpty, plan.isPlain { return }
     if context.session.trustsReferences(of: plan.relation) {
       references = []
       pending.removeAll(where: \.isOfReference)

@@ -17,6 +17,14 @@ extension RowWriter {
     return false
   }
 
+  /// Whether a row has had a key before it was changed: then no other row has it, or is about to.
+  func keeps(_ key: WritePlan.Key, of old: Seen?, in index: WritePlan.Index) throws(EngineError)
+    -> Bool
+  {
+    guard let old, index.hasEveryRow else { return false }
+    return try index.treeKey(old.row, context)?.bytes.hasKey(of: key.bytes) == true
+  }
+
   /// A version with the same key that is not gone; NULLs differ from each other.
   /// - Parameter old: a version that makes room.
   /// - Throws: `mustWait` while another transaction has not decided about one.

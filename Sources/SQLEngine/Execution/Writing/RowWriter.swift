@@ -66,8 +66,8 @@ final class RowWriter {
       row[item.attribute] = try item.value.value(row, context)
     }
     try policies?.check(row, event, context)
-    for column in plan.required where row[column.attribute].isNull {
-      throw .notNull(column.name, of: relation.name, row: try describe(row))
+    for index in plan.required.indices where row[plan.required[index].attribute].isNull {
+      throw .notNull(plan.required[index].name, of: relation.name, row: try describe(row))
     }
     for check in plan.checks {
       if case .bool(false) = try check.condition.value(row, context) {
@@ -113,7 +113,7 @@ final class RowWriter {
       for index in plan.indexes {
         guard let key = try index.treeKey(row, context) else { continue }
         var isTaken = false
-        if index.isUnique, index.deferrable == nil {
+        if index.isUniqueAtOnce, try !keeps(key, of: old, in: index) {
           isTaken = try duplicate(of: key, index, except: old?.index) != nil
         }
         if isTaken || entersIndexes {
@@ -122,7 +122,7 @@ final class RowWriter {
           if entersIndexes { try tracker?.insert(values, into: index.storage) }
           if isTaken { throw try taken(values, index.definition) }
         }
-        if index.exclusion != nil, index.deferrable == nil {
+        if index.excludesAtOnce {
           try requireAlone(row, index, except: old?.index)
         }
         entries.append((index.tree, key.bytes))
@@ -148,7 +148,7 @@ final class RowWriter {
     transaction.hasWritten = true
     guard case .version(let written) = entry else { return }
     lastVersion = written
-    try noteChecks(of: row, written, old)
+    if plan.hasLateChecks { try noteChecks(of: row, written, old) }
   }
 
   /// Notes what is checked when all rows are written.

@@ -34,13 +34,7 @@ struct SingleRow {
   }
 
   func values(_ context: ExecutionContext) throws(EngineError) -> [SQLValue] {
-    var values: [SQLValue] = []
-    values.reserveCapacity(cells.count)
-    for cell in cells { values.append(try cell.value([], context)) }
-    guard let items else { return values }
-    var computed: [SQLValue] = []
-    computed.reserveCapacity(items.count)
-    for item in items { computed.append(try item.value(values, context)) }
-    return computed
+    let values = try cells.values([], context)
+    return try items?.values(values, context) ?? values
   }
 }

@@ -1,7 +1,7 @@
 import Core
 
 /// `INSERT … VALUES (…)` of one row: no batch is made for it.
-struct SingleRowInsert: PlanOperator {
+final class SingleRowInsert: PlanOperator {
   private let node: ModifyNode
   private let row: SingleRow
   /// Where the values of attributes are in the row.

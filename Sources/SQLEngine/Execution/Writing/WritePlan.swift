@@ -17,6 +17,10 @@ final class WritePlan {
     let isUnique: Bool
     /// The constraint that it carries, if that is checked when a statement or transaction ends.
     let deferrable: Constraint?
+    /// It is unique, and that is checked with each row.
+    let isUniqueAtOnce: Bool
+    /// Its constraint excludes, and that is checked with each row.
+    let excludesAtOnce: Bool
     let isNullsDistinct: Bool
     /// Of an EXCLUDE constraint.
     let exclusion: Exclusion?
@@ -36,12 +40,17 @@ final class WritePlan {
       storage = definition.storage
       isUnique = definition.isUnique
       deferrable = relation.constraints.first { $0.isDeferrable && $0.index == definition.id }
+      isUniqueAtOnce = isUnique && deferrable == nil
+      excludesAtOnce = exclusion != nil && deferrable == nil
       isNullsDistinct = definition.isNullsDistinct
       attributes = definition.attributes
       singleAttribute = attributes?.count == 1 ? attributes?.first : nil
       self.keys = keys
       self.predicate = predicate
     }
+
+    /// It has an entry for each row, and nothing is computed for that.
+    var hasEveryRow: Bool { predicate == nil && attributes != nil }
 
     /// The row's key; nil if a partial index does not hold it.
     func key(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue]? {
@@ -91,6 +100,8 @@ final class WritePlan {
   }
 
   let relation: Relation
+  /// To ask ``relation`` for it would copy all of that.
+  let relationID: ObjectID
   let columnCount: Int
   let heap: Heap
   let catalogVersion: Int
@@ -105,12 +116,15 @@ final class WritePlan {
   let claimed: RowClaims.Table
   /// No triggers, no partitions: a row is written where it is sent.
   let isPlain: Bool
+  /// Some constraints are checked when all rows are written.
+  let hasLateChecks: Bool
 
   init(_ relation: Relation, _ session: SQLSession) throws(EngineError) {
     guard let heap = session.database.heaps[relation.heap] else {
       throw .internalError("a table without rows")
     }
     self.relation = relation
+    relationID = relation.id
     columnCount = relation.columns.count
     self.heap = heap
     catalogVersion = session.catalogVersion
@@ -152,6 +166,7 @@ final class WritePlan {
     self.required = required
     references = Self.references(to: relation, session.catalog)
     claimed = RowClaims.Table(relation, session)
+    hasLateChecks = !foreignKeys.isEmpty || indexes.contains { $0.deferrable != nil }
     isPlain = relation.triggers.isEmpty && !relation.isPartitioned && !relation.isPartition
   }
 
@@ -180,7 +195,14 @@ final class WritePlan {
 extension SQLSession {
   func writePlan(_ id: ObjectID) throws(EngineError) -> WritePlan? {
     // No two catalogs have one version, not even those of a database that was read anew.
-    if let known = writePlans[id], known.catalogVersion == catalogVersion { return known }
+    let version = catalogVersion
+    if let last = lastWritePlan, last.relationID == id, last.catalogVersion == version {
+      return last
+    }
+    if let known = writePlans[id], known.catalogVersion == version {
+      lastWritePlan = known
+      return known
+    }
     guard let relation = catalog.relation(id), database.heaps[relation.heap] != nil else {
       return nil
     }

@@ -18,7 +18,7 @@ extension PlanReasons {
       let column = relation.columns.indices.first(where: {
         usesIndex(node.detail.filter[0], on: $0)
       }),
-      let found = last.meter?.reading(of: node).rows
+      let reading = last.meter?.reading(of: node), reading.work.sieved == 0
     else { return nil }
     let price = planner.settings.indexScan(
       planner.tableSize(relation), share: planner.selectivity(node.detail.filter),
@@ -28,6 +28,6 @@ extension PlanReasons {
     let name = relation.columns[column].name
     return WhySnapshot.Missing(
       keys: "\(ProofTable(relation, session.engine).name) (\(Deparser.quoted(name)))", column: name,
-      versionCount: found)
+      versionCount: reading.rows)
   }
 }

@@ -118,7 +118,7 @@ final class PlanTreeBuilder {
     if detail.hasInitialInputs { children = children.map { initial($0) } }
     let isDistinctUnion = detail.name == "Append" && !detail.groupKeys.isEmpty
     if isDistinctUnion { children = [appended(node, children)] }
-    let actual = self.actual(of: node, folded)
+    let actual = self.actual(of: node, folded, beside: subplans.initial + subplans.others)
     let text = expressionText(of: node)
     let scribe = NodeScribe(node, detail, folded.filter, text, actual)
     let target = detail.target
@@ -195,11 +195,16 @@ final class PlanTreeBuilder {
     return below
   }
 
-  private func actual(of node: PlanNode, _ folded: Folded) -> PlanTree.Actual? {
+  /// - Parameter subplans: they run within its expressions, and their work is their own.
+  private func actual(of node: PlanNode, _ folded: Folded, beside subplans: [PlanTree])
+    -> PlanTree.Actual?
+  {
     guard let meter else { return nil }
     let top = meter.reading(of: folded.top ?? node)
     let own = meter.reading(of: node)
-    let below = node.inputs.reduce(WorkCounts()) { $0 + meter.reading(of: $1).work }
+    let below =
+      (node.inputs.map { meter.reading(of: $0).work } + subplans.compactMap(\.actual?.work))
+      .reduce(WorkCounts(), +)
     return PlanTree.Actual(
       loops: top.loops, rows: top.rows, startNanoseconds: top.startNanoseconds,
       nanoseconds: top.nanoseconds, work: top.work, ownWork: (top.work - below).clamped,

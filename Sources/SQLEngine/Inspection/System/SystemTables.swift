@@ -7,8 +7,9 @@ struct SystemTable: Sendable {
   let name: String
   /// It is a view in PostgreSQL.
   let isView: Bool
-  let columns: [(name: String, type: SQLType)]
-  let rows: @Sendable (CatalogReader) -> [[SQLValue]]
+  /// As they were given. They are read when they are wanted, as most runs want none.
+  private let columnsText: String
+  private let varyingRows: @Sendable (CatalogReader) -> [[SQLValue]]
 
   /// - Parameters:
   ///   - columns: names with types, as in `oid oid, relname name`. One that says the same in all
@@ -23,40 +24,35 @@ struct SystemTable: Sendable {
     self.schema = schema
     self.name = name
     self.isView = isView
-    var constants: [(place: Int, value: SQLValue)] = []
-    self.columns = Self.words(columns).enumerated().map { place, words in
-      let type = SQLType(BuiltinTypes.byName[words[1]] ?? .text)
-      if words.count > 2 { constants.append((place, Self.constant(words[2], type))) }
-      return (words[0], type)
+    columnsText = columns
+    varyingRows = rows
+  }
+
+  var definition: Relation {
+    var relation = Relation(id: id, schema: schema, name: name, kind: .table)
+    relation.columns = columns.map { RelationColumn(name: $0.name, type: $0.type) }
+    return relation
+  }
+
+  func rows(_ reader: CatalogReader) -> [[SQLValue]] {
+    let constants = columns.enumerated().compactMap { place, column in
+      column.constant.map { (place, $0) }
     }
-    guard !constants.isEmpty else {
-      self.rows = rows
-      return
-    }
-    self.rows = { [constants] reader in
-      rows(reader).map { row in
-        var whole = row
-        // In the order of their places, so each finds those before it in theirs.
-        for (place, value) in constants { whole.insert(value, at: min(place, whole.count)) }
-        return whole
-      }
+    return varyingRows(reader).map { row in
+      var whole = row
+      // In the order of their places, so each finds those before it in theirs.
+      for (place, value) in constants { whole.insert(value, at: min(place, whole.count)) }
+      return whole
     }
   }
 
-  /// Name, type and constant of each column. Every start pays for this, so it goes by bytes.
-  private static func words(_ columns: String) -> [[String]] {
-    var found: [[String]] = [[]]
-    var word: [UInt8] = []
-    for byte in Array(columns.utf8) + [0x20] {
-      guard byte == 0x20 || byte == UInt8(ascii: ",") || byte == UInt8(ascii: "=") else {
-        word.append(byte)
-        continue
-      }
-      if !word.isEmpty { found[found.count - 1].append(String(decoding: word, as: UTF8.self)) }
-      word.removeAll(keepingCapacity: true)
-      if byte == UInt8(ascii: ",") { found.append([]) }
+  private var columns: [(name: String, type: SQLType, constant: SQLValue?)] {
+    columnsText.utf8.split(separator: UInt8(ascii: ",")).map { column in
+      let words = column.split { $0 == 0x20 || $0 == UInt8(ascii: "=") }
+        .map { String(decoding: $0, as: UTF8.self) }
+      let type = SQLType(BuiltinTypes.byName[words[1]] ?? .text)
+      return (words[0], type, words.count > 2 ? Self.constant(words[2], type) : nil)
     }
-    return found
   }
 
   private static func constant(_ text: String, _ type: SQLType) -> SQLValue {
@@ -81,11 +77,20 @@ enum SystemTables {
 
   static func table(_ id: ObjectID) -> SystemTable? { byID[id] }
 
-  static let definitions: [CatalogObject] = all.map { table in
-    var relation = Relation(id: table.id, schema: table.schema, name: table.name, kind: .table)
-    relation.columns = table.columns.map { RelationColumn(name: $0.name, type: $0.type) }
-    return .relation(relation)
+  /// Every catalog has them, without holding them.
+  static let definitions: [ObjectID: Relation] = byID.mapValues(\.definition)
+
+  static func id(of name: String, in schema: ObjectID) -> ObjectID? {
+    guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return nil }
+    // Most names are asked for in pg_catalog first, and all of its tables begin alike.
+    guard schema != Catalog.systemSchema || name.hasPrefix("pg_") else { return nil }
+    return ids[ScopedName(space: .relation, schema: schema, name: name)]
   }
+
+  private static let ids: [ScopedName: ObjectID] = Dictionary(
+    uniqueKeysWithValues: all.map {
+      (ScopedName(space: .relation, schema: $0.schema, name: $0.name), $0.id)
+    })
 
   static func isSystem(_ relation: Relation) -> Bool {
     relation.schema == Catalog.systemSchema || relation.schema == Catalog.informationSchema

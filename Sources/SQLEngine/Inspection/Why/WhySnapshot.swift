@@ -99,6 +99,9 @@ struct WhySnapshot: Snapshot {
     }
     guard let node = found.last, let actual = node.actual else { return nil }
     let condition = node.conditionText
+    if actual.ownWork.sieved > 0, actual.ownWork.filtered == 0 {
+      return "no row of '\(node.label())' has a partner in the joins above"
+    }
     if actual.ownWork.filtered > 0 {
       return "'\(node.label())' took the last rows away: none of \(actual.ownWork.filtered) "
         + "fulfilled \(condition)"

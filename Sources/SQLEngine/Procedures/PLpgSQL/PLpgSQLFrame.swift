@@ -114,8 +114,8 @@ final class PLpgSQLFrame {
   /// longer, as variables have changed.
   func changedContext() -> ExecutionContext {
     let context = currentContext()
-    if !context.constants.isEmpty { context.constants = [:] }
-    if !context.lists.isEmpty { context.lists = [:] }
+    if !context.notes.constants.isEmpty { context.notes.constants = [:] }
+    if !context.notes.lists.isEmpty { context.notes.lists = [:] }
     return context
   }
 

@@ -1,0 +1,129 @@
+/// Picking texts out of an arena, and parts of texts.
+extension ColumnVector.TextArena {
+  func slice(_ rows: Range<Int>) -> ColumnVector.TextArena {
+    guard !rows.isEmpty else { return ColumnVector.TextArena() }
+    let start = range(at: rows.lowerBound).lowerBound
+    let end = range(at: rows.upperBound - 1).upperBound
+    var result = ColumnVector.TextArena()
+    result.bytes = Array(bytes[start..<end])
+    result.ends = ends[rows].map { $0 - Int32(start) }
+    return result
+  }
+
+  mutating func append(_ other: ColumnVector.TextArena) {
+    let start = Int32(bytes.count)
+    bytes.append(contentsOf: other.bytes)
+    for end in other.ends { ends.append(start + end) }
+  }
+
+  /// The texts at some places, empty ones at negative places. What grows beyond an arena, as a text
+  /// that is repeated often enough can, is put into values.
+  func gathering(_ rows: [Int]) -> ColumnVector.Storage {
+    if rows.count <= count, rows.count * 16 > count * 15, let result = gatheringRuns(rows) {
+      return .texts(result)
+    }
+    var total = 0
+    let newEnds = ends.withUnsafeBufferPointer { ends in
+      [Int32](unsafeUninitializedCapacity: rows.count) { target, count in
+        for row in rows {
+          if row >= 0 { total &+= Int(ends[row]) &- (row == 0 ? 0 : Int(ends[row &- 1])) }
+          target[count] = Int32(truncatingIfNeeded: total)
+          count &+= 1
+        }
+      }
+    }
+    guard total < Int(Int32.max) else {
+      return .values(rows.map { $0 < 0 ? .null : .text(Array(bytes[range(at: $0)])) })
+    }
+    var result = ColumnVector.TextArena()
+    result.ends = newEnds
+    // Room behind the end, as short texts are copied as sixteen bytes.
+    result.bytes = [UInt8](unsafeUninitializedCapacity: total + Self.shortLength) { target, count in
+      bytes.withUnsafeBytes { source in
+        ends.withUnsafeBufferPointer { ends in
+          guard let source = source.baseAddress, let target = target.baseAddress else { return }
+          for row in rows where row >= 0 {
+            let start = row == 0 ? 0 : Int(ends[row &- 1])
+            let length = Int(ends[row]) &- start
+            let place = UnsafeMutableRawPointer(target + count)
+            if length <= Self.shortLength, start &+ Self.shortLength <= bytes.count {
+              let short = source.loadUnaligned(fromByteOffset: start, as: SIMD2<UInt64>.self)
+              place.storeBytes(of: short, as: SIMD2<UInt64>.self)
+            } else {
+              place.copyMemory(from: source + start, byteCount: length)
+            }
+            count &+= length
+          }
+        }
+      }
+    }
+    return .texts(result)
+  }
+
+  private static let shortLength = 16
+
+  /// The same where few rows are left out: what lies between them is copied in one piece.
+  /// - Returns: nil if the rows do not ascend.
+  private func gatheringRuns(_ rows: [Int]) -> ColumnVector.TextArena? {
+    var result = ColumnVector.TextArena()
+    result.bytes.reserveCapacity(bytes.count)
+    var isAscending = true
+    let newEnds = [Int32](unsafeUninitializedCapacity: rows.count) { target, count in
+      var place = 0
+      while place < rows.count {
+        let first = rows[place]
+        isAscending = first > (place == 0 ? -1 : rows[place - 1])
+        guard isAscending else { return }
+        let (start, firstPlace) = (range(at: first).lowerBound, place)
+        let shift = Int32(result.bytes.count - start)
+        while place < rows.count, rows[place] &- first == place &- firstPlace {
+          target[place] = ends[rows[place]] &+ shift
+          place &+= 1
+        }
+        bytes.withUnsafeBufferPointer {
+          result.bytes += UnsafeBufferPointer(rebasing: $0[start..<Int(ends[rows[place - 1]])])
+        }
+      }
+      count = rows.count
+    }
+    result.ends = newEnds
+    return isAscending ? result : nil
+  }
+
+  /// The texts without the blanks at their ends.
+  var unpadded: ColumnVector.TextArena {
+    cut { bytes, range in TextBytes.withoutPadding(bytes, range) }
+  }
+
+  /// The same part of each text, by characters from 1.
+  /// - Returns: nil if a character may have more than one byte.
+  func substrings(from first: Int, count: Int) -> ColumnVector.TextArena? {
+    guard first >= 1, count >= 0, bytes.allSatisfy({ $0 < 0x80 }) else { return nil }
+    return cut { _, range in
+      let start = min(range.lowerBound + min(first - 1, range.count), range.upperBound)
+      return start..<(start + min(count, range.upperBound - start))
+    }
+  }
+
+  /// A part of each text.
+  private func cut(_ part: (UnsafeBufferPointer<UInt8>, Range<Int>) -> Range<Int>)
+    -> ColumnVector.TextArena
+  {
+    var result = ColumnVector.TextArena()
+    result.ends.reserveCapacity(count)
+    result.bytes = [UInt8](unsafeUninitializedCapacity: bytes.count) { target, size in
+      bytes.withUnsafeBufferPointer { source in
+        var start = 0
+        for end in ends {
+          for index in part(source, start..<Int(end)) {
+            target[size] = source[index]
+            size &+= 1
+          }
+          result.ends.append(Int32(truncatingIfNeeded: size))
+          start = Int(end)
+        }
+      }
+    }
+    return result
+  }
+}
