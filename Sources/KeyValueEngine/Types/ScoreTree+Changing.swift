@@ -13,8 +13,8 @@ extension ScoreTree {
     count += 1
   }
 
-  /// Begins to fetch the leaf where a score belongs, all of it: a search in it, and the room that is
-  /// made, would wait for one line of the cache after the other.
+  /// Begins to fetch the leaf where a score belongs, all of it: a search in it, and the room
+  /// that is made, would wait for one line of the cache after the other.
   func prefetchLeaf(for score: Double) {
     var node = root
     for _ in 0..<root.level {
