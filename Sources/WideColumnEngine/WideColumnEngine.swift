@@ -35,6 +35,7 @@ final class WideColumnEngine: Engine {
   var traces = EventLog<QueryTrace>(countMax: QueryTrace.countMax)
   /// Statements that drivers have sent, parsed.
   var parsed = ParsedStatements()
+  var plans = PlanCache()
   /// Nil until somebody asks for it.
   private var knownSchemaVersion: [UInt8]?
 
@@ -121,6 +122,7 @@ final class WideColumnEngine: Engine {
     store.note(lastTimestamp: clock.last)
     writeCount += 1
     knownSchemaVersion = nil
+    plans.removeAll()
   }
 
   /// Another one for every schema: drivers compare it.

@@ -93,8 +93,11 @@ extension WideColumnSession {
     guard consistency != .any else {
       throw .invalidRequest("ANY ConsistencyLevel is only supported for writes")
     }
-    let table = try engine.table(statement.table, context)
-    let plan = try SelectPlan(statement, table: table, context: context)
+    let parser = CQLParser(context.text)
+    let plan =
+      if case .select(let kept) = try engine.keptPlan(parser, context) { kept } else {
+        try engine.plan(statement, parser, context)
+      }
     let isPaged = request.pageSize.map { $0 < plan.limit } ?? false
     guard !isPaged || plan.sorting.isEmpty else {
       throw .invalidRequest(
@@ -108,7 +111,7 @@ extension WideColumnSession {
     let rows = try open(plan, context, after: state)
     let page = try ResultPage(rows, size: request.pageSize, engine.environment.budget)
     let columns = ColumnSpecifications(
-      plan.selection.outputs, of: table, version: request.version)
+      plan.selection.outputs, of: plan.table, version: request.version)
     return Self.answer(page.body(columns, for: request), warnings: plan.warnings)
   }
 
@@ -129,9 +132,12 @@ extension WideColumnSession {
     _ modification: Modification, _ context: StatementContext, _ request: DriverRequest
   ) throws(EngineError) -> Outcome {
     try checkWriting()
-    let rows = try noting { () throws(EngineError) in
-      try engine.execute(modification, context: context)
-    }
+    let parser = CQLParser(context.text)
+    let plan =
+      if case .modification(let kept) = try engine.keptPlan(parser, context) { kept } else {
+        try engine.plan(modification, parser, context)
+      }
+    let rows = try noting { () throws(EngineError) in try engine.execute(plan) }
     return answer(rows, modification, context, request)
   }
 

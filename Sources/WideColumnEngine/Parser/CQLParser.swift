@@ -36,7 +36,12 @@ struct CQLParser {
 
   /// As ``parse(_:)-(Span<UInt8>)``.
   static func parse(_ text: [UInt8]) throws(EngineError) -> ParsedStatement {
-    var parser = CQLParser(text)
+    try CQLParser(text).parsed()
+  }
+
+  /// The statement of the whole text.
+  func parsed() throws(EngineError) -> ParsedStatement {
+    var parser = self
     if let broken = parser.tokens.first(where: { $0.kind == .unclosed || $0.kind == .unknown }),
       !parser.isShellCommand
     {

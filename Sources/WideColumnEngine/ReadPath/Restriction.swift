@@ -110,39 +110,45 @@ struct Restriction {
 
 /// Restrictions by the columns they are on, in the order of the columns.
 struct RestrictionSet {
-  private var bySlot: [Int: Restriction] = [:]
+  /// In the order of their first columns; no two have a column in common.
+  private(set) var all: [Restriction] = []
 
-  var isEmpty: Bool { bySlot.isEmpty }
+  var isEmpty: Bool { all.isEmpty }
 
   /// How many columns are restricted.
-  var columnCount: Int { bySlot.count }
+  var columnCount: Int { all.reduce(0) { $0 + $1.slots.count } }
 
   /// Slots of the restricted columns.
-  var slots: [Int] { bySlot.keys.sorted() }
+  var slots: [Int] { all.flatMap(\.slots) }
 
-  /// Each once, in the order of their first columns.
-  var all: [Restriction] {
-    var result: [Restriction] = []
-    for slot in slots {
-      guard let restriction = bySlot[slot], restriction.firstSlot == slot else { continue }
-      result.append(restriction)
-    }
-    return result
-  }
-
-  subscript(slot: Int) -> Restriction? { bySlot[slot] }
+  subscript(slot: Int) -> Restriction? { all.first { $0.slots.contains(slot) } }
 
   /// The restriction of the last restricted column.
-  var last: Restriction? { slots.last.flatMap { bySlot[$0] } }
+  var last: Restriction? { all.last }
 
   mutating func add(_ restriction: Restriction, in table: TableSchema) throws(EngineError) {
     var merged = restriction
-    var seen: [Int] = []
-    for slot in restriction.slots {
-      guard let existing = bySlot[slot], !seen.contains(existing.firstSlot) else { continue }
-      seen.append(existing.firstSlot)
+    for existing in all where existing.slots.contains(where: restriction.slots.contains) {
       merged = try existing.merged(with: merged, in: table)
     }
-    for slot in merged.slots { bySlot[slot] = merged }
+    all.removeAll { $0.firstSlot == merged.firstSlot }
+    all.insert(merged, at: all.firstIndex { $0.firstSlot > merged.firstSlot } ?? all.count)
+  }
+
+  /// Compares a column with another value than before.
+  mutating func put(_ value: [UInt8]?, for slot: Int, _ comparison: RelationOperator) {
+    guard let place = all.firstIndex(where: { $0.firstSlot == slot }) else {
+      preconditionFailure("only a restricted column gets another value")
+    }
+    guard case .slice(var start, var end) = all[place].kind else {
+      all[place].kind = .equal([value])
+      return
+    }
+    if comparison == .greater || comparison == .greaterOrEqual {
+      start?.values = [value]
+    } else {
+      end?.values = [value]
+    }
+    all[place].kind = .slice(start: start, end: end)
   }
 }

@@ -110,6 +110,20 @@ struct Restrictions {
     }
   }
 
+  /// Compares a column with another term than before; see ``KeptPlan``.
+  mutating func put(
+    _ term: Term, for slot: Int, _ comparison: RelationOperator, _ context: StatementContext
+  ) throws(EngineError) {
+    let value = try term.value(for: table.columns[slot].receiver, in: context.evaluation)
+    if slot < table.partitionCount {
+      partition.put(value, for: slot, comparison)
+    } else if slot < table.firstValueSlot {
+      clustering.put(value, for: slot, comparison)
+    } else {
+      values.put(value, for: slot, comparison)
+    }
+  }
+
   func name(_ slot: Int) -> String { table.columns[slot].name }
 
   private func names(_ slots: some Sequence<Int>) -> String {

@@ -11,12 +11,12 @@ struct SelectPlan {
 
   let table: TableSchema
   let selection: SelectionPlan
-  let restrictions: Restrictions
-  let filter: RowFilter
+  var restrictions: Restrictions
+  var filter: RowFilter
   let isDistinct: Bool
   /// Slots of the columns that rows of the result are made of.
   let fetchedSlots: [Int]
-  let limit: Int
+  var limit: Int
   let limitPerPartition: Int
   let isReversed: Bool
   /// Set if rows of several partitions are to be sorted.
@@ -58,7 +58,7 @@ struct SelectPlan {
     isReversed = try Self.isReversed(orderings, restrictions, table)
     sorting = restrictions.partitionIsOneOf ? orderings : []
     try restrictions.checkFiltering()
-    limit = try Self.limit(statement.limit, "[limit]", "LIMIT", context)
+    limit = try Self.limit(statement.limit, context)
     limitPerPartition = try Self.limit(
       statement.perPartitionLimit, "[per_partition_limit]", "PER PARTITION LIMIT", context)
     filter = try restrictions.filter()
@@ -189,6 +189,10 @@ struct SelectPlan {
   }
 
   // MARK: - Limits
+
+  static func limit(_ term: Term?, _ context: StatementContext) throws(EngineError) -> Int {
+    try limit(term, "[limit]", "LIMIT", context)
+  }
 
   private static func limit(
     _ term: Term?, _ name: String, _ clause: String, _ context: StatementContext

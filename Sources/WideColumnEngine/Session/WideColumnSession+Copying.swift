@@ -120,7 +120,7 @@ extension WideColumnSession {
         }
         let modification = Self.modification(
           kept.map { names[$0] }, terms, table, copy)
-        _ = try engine.execute(modification, context: context)
+        _ = try engine.execute(try engine.plan(modification, context: context))
       } catch {
         var located = error
         located.span = nil

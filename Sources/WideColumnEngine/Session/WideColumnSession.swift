@@ -35,20 +35,23 @@ final class WideColumnSession: Session, Prompting, Exchanging {
       last = .other(context.summary)
       return try execute(copy, context)
     }
-    let parsed = try CQLParser.parse(statement)
-    let text = statement.withUnsafeBytes { Array($0) }
-    let context = engine.context(for: self, text: text, .parameters(parameters))
-    return try execute(parsed.statement, context)
+    let parser = CQLParser(statement.withUnsafeBytes { Array($0) })
+    let context = engine.context(for: self, text: parser.text, .parameters(parameters))
+    switch try engine.keptPlan(parser, context) {
+    case .select(let plan): return try read(plan, context)
+    case .modification(let plan): return try modify(plan)
+    case nil: return try execute(try parser.parsed().statement, parser, context)
+    }
   }
 
   private func execute(
-    _ statement: Statement, _ context: StatementContext
+    _ statement: Statement, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
     switch statement {
-    case .select(let select): return try execute(select, context)
-    case .insert(let insert): return try modify(.insert(insert), context)
-    case .update(let update): return try modify(.update(update), context)
-    case .delete(let delete): return try modify(.delete(delete), context)
+    case .select(let select): return try read(try engine.plan(select, parser, context), context)
+    case .insert(let insert): return try modify(try engine.plan(.insert(insert), parser, context))
+    case .update(let update): return try modify(try engine.plan(.update(update), parser, context))
+    case .delete(let delete): return try modify(try engine.plan(.delete(delete), parser, context))
     case .batch(let batch):
       return outcome(
         ofWrite: try noting { () throws(EngineError) in
@@ -75,20 +78,12 @@ final class WideColumnSession: Session, Prompting, Exchanging {
     }
   }
 
-  private func modify(
-    _ modification: Modification, _ context: StatementContext
-  ) throws(EngineError) -> Outcome {
-    outcome(
-      ofWrite: try noting { () throws(EngineError) in
-        try engine.execute(modification, context: context)
-      })
+  private func modify(_ plan: ModificationPlan) throws(EngineError) -> Outcome {
+    outcome(ofWrite: try noting { () throws(EngineError) in try engine.execute(plan) })
   }
 
-  private func execute(
-    _ statement: SelectStatement, _ context: StatementContext
-  ) throws(EngineError) -> Outcome {
-    let table = try engine.table(statement.table, context)
-    let plan = try SelectPlan(statement, table: table, context: context)
+  private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
+  {
     let rows = try open(plan, context)
     if isTracing {
       let (engine, trace) = (engine, rows.trace)

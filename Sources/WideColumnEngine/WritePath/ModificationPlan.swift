@@ -7,13 +7,13 @@ import Core
 struct ModificationPlan {
   let table: TableSchema
   let kind: StatementKind
-  let restrictions: Restrictions
-  let changes: [SlotChange]
+  var restrictions: Restrictions
+  var changes: [SlotChange]
   let condition: ConditionPlan
-  let attributes: Attributes
+  var attributes: Attributes
   /// The row is there even if all its columns are null.
   let writesMarker: Bool
-  let context: StatementContext
+  var context: StatementContext
 
   /// Nothing but static columns is changed.
   var changesOnlyStatic: Bool {

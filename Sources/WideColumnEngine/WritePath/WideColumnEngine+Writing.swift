@@ -21,10 +21,8 @@ extension WideColumnEngine {
 
   /// Runs one modification.
   /// - Returns: what a lightweight transaction says of itself; nil for all others.
-  func execute(
-    _ modification: Modification, context: StatementContext
-  ) throws(EngineError) -> TypedRows? {
-    let plan = try plan(modification, context: context)
+  func execute(_ plan: ModificationPlan) throws(EngineError) -> TypedRows? {
+    let context = plan.context
     if try changeSetting(plan) { return nil }
     try checkWritable(plan.table)
     guard !plan.condition.isPresent else {

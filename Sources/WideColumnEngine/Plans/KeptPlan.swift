@@ -1,0 +1,176 @@
+import Core
+
+/// A plan with a gap for each term of its statement, which the next statement of its shape fills.
+///
+///     UPDATE t USING TTL ▢ SET n = n + ▢ WHERE k = ▢ AND c > ▢
+///                        ttl           change 0    slot 0    start of slot 1
+///
+/// Invariants:
+/// 1. Every term of the statement is a gap, so no value of the first statement is left in a plan.
+/// 2. Gaps are filled in the order in which planning computes their values: errors and random
+///    draws are the same either way.
+struct KeptPlan {
+  private typealias Assignment = UpdateStatement.Assignment
+
+  private enum Place {
+    case change(Int, column: Identifier, (Term) -> Assignment.Change)
+    case restriction(slot: Int, RelationOperator)
+    case limit, timeToLive, timestamp
+  }
+
+  private struct Gap {
+    /// The term's first token.
+    let token: Int
+    let place: Place
+  }
+
+  private let plan: Plan
+  /// In the order of the text.
+  private let gaps: [Gap]
+
+  /// - Returns: nil if the statement has a term that can't be a gap.
+  init?(_ plan: SelectPlan, of statement: SelectStatement, _ parser: CQLParser) {
+    guard let relations = Self.terms(of: statement.relations, plan.table),
+      statement.perPartitionLimit == nil
+    else { return nil }
+    self.init(.select(plan), relations + (statement.limit.map { [($0, .limit)] } ?? []), parser)
+  }
+
+  /// - Returns: nil if the statement has a condition, or a term that can't be a gap.
+  init?(_ plan: ModificationPlan, of modification: Modification, _ parser: CQLParser) {
+    guard !plan.condition.isPresent, var terms = Self.terms(of: modification, plan.table) else {
+      return nil
+    }
+    if let term = plan.attributes.timeToLive { terms.append((term, .timeToLive)) }
+    if let term = plan.attributes.timestamp { terms.append((term, .timestamp)) }
+    var bare = plan
+    // The context holds the engine, and the engine holds the plan.
+    bare.context.evaluation.userType = { _, _ in nil }
+    bare.context.evaluation.markers = .none
+    bare.context.text = []
+    for case (_, .change(let index, _, _)) in terms { bare.changes[index].change = .none }
+    self.init(.modification(bare), terms, parser)
+  }
+
+  private init?(_ plan: Plan, _ terms: [(Term, Place)], _ start: CQLParser) {
+    var (parser, gaps, next) = (start, [Gap](), 0)
+    for (term, place) in terms.sorted(by: { $0.0.span.start < $1.0.span.start }) {
+      guard let token = parser.tokens.firstIndex(where: { $0.start == term.span.start }),
+        !parser.hasValue(in: next..<token)
+      else { return nil }
+      parser.position = token
+      guard (try? parser.term()) == term else { return nil }
+      gaps.append(Gap(token: token, place: place))
+      next = parser.position
+    }
+    guard !parser.hasValue(in: next..<parser.tokens.count) else { return nil }
+    (self.plan, self.gaps) = (plan, gaps)
+  }
+
+  private static func terms(of modification: Modification, _ table: TableSchema)
+    -> [(Term, Place)]?
+  {
+    var terms: [(Term, Place)] = []
+    switch modification {
+    case .insert(let insert):
+      guard case .values(let columns, let values) = insert.source else { return nil }
+      var changeCount = 0
+      for (name, term) in zip(columns, values) {
+        if let slot = table.slot(of: name.text), table.columns[slot].isPrimaryKey {
+          terms.append((term, .restriction(slot: slot, .equal)))
+        } else {
+          terms.append((term, .change(changeCount, column: name, Assignment.Change.set)))
+          changeCount += 1
+        }
+      }
+      return terms
+    case .update(let update):
+      for (index, assignment) in update.assignments.enumerated() {
+        guard let (term, make) = assignment.change.parts else { return nil }
+        terms.append((term, .change(index, column: assignment.column, make)))
+      }
+      return self.terms(of: update.relations, table).map { terms + $0 }
+    case .delete(let delete):
+      for case .element in delete.targets { return nil }
+      return self.terms(of: delete.relations, table)
+    }
+  }
+
+  private static func terms(of relations: [Relation], _ table: TableSchema) -> [(Term, Place)]? {
+    var terms: [(Term, Place)] = []
+    for relation in relations {
+      guard case .column(let name) = relation.left, case .term(let term) = relation.value,
+        relation.comparison == .equal || relation.comparison.isSlice,
+        let slot = table.slot(of: name.text)
+      else { return nil }
+      terms.append((term, .restriction(slot: slot, relation.comparison)))
+    }
+    return terms
+  }
+
+  /// The plan of another statement of the shape.
+  /// - Throws: what planning throws for its values.
+  func filled(from start: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan {
+    var parser = start
+    switch plan {
+    case .select(var plan):
+      for gap in gaps { try Self.put(try parser.term(at: gap.token), gap.place, &plan, context) }
+      plan.filter = try plan.restrictions.filter()
+      return .select(plan)
+    case .modification(var plan):
+      plan.context = context
+      for gap in gaps { try Self.put(try parser.term(at: gap.token), gap.place, &plan) }
+      return .modification(plan)
+    }
+  }
+
+  private static func put(
+    _ term: Term, _ place: Place, _ plan: inout SelectPlan, _ context: StatementContext
+  ) throws(EngineError) {
+    if case .restriction(let slot, let comparison) = place {
+      try plan.restrictions.put(term, for: slot, comparison, context)
+    } else {
+      plan.limit = try SelectPlan.limit(term, context)
+    }
+  }
+
+  private static func put(_ term: Term, _ place: Place, _ plan: inout ModificationPlan)
+    throws(EngineError)
+  {
+    switch place {
+    case .change(let index, let column, let make):
+      plan.changes[index] = try AssignmentReader(table: plan.table, context: plan.context)
+        .change(Assignment(column: column, change: make(term)))
+    case .restriction(let slot, let comparison):
+      try plan.restrictions.put(term, for: slot, comparison, plan.context)
+    case .timeToLive: plan.attributes.timeToLive = term
+    case .timestamp: plan.attributes.timestamp = term
+    case .limit: preconditionFailure("only a SELECT has a limit")
+    }
+  }
+}
+
+extension UpdateStatement.Assignment.Change {
+  /// Its term, and how it is made of one; nil if it names a part of a column.
+  fileprivate var parts: (Term, (Term) -> Self)? {
+    switch self {
+    case .set(let term): (term, Self.set)
+    case .add(let term): (term, Self.add)
+    case .subtract(let term): (term, Self.subtract)
+    case .prepend(let term): (term, Self.prepend)
+    case .setElement, .setField: nil
+    }
+  }
+}
+
+extension CQLParser {
+  fileprivate mutating func term(at token: Int) throws(EngineError) -> Term {
+    position = token
+    return try term()
+  }
+
+  /// Whether a constant or a marker is among some tokens; a named one begins with a colon.
+  fileprivate func hasValue(in range: Range<Int>) -> Bool {
+    tokens[range].contains { $0.isValue || $0.kind == .sign && text[$0.start] == UInt8(ascii: ":") }
+  }
+}
