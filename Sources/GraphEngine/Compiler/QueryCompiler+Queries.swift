@@ -333,15 +333,13 @@ extension QueryCompiler {
     let stage = rowStage { (frame, next) throws(EngineError) in
       let file = try frame.context.files.content(of: try address.evaluate(frame))
       var reader = CSVReader(file, separator: load.separator)
-      let names = load.hasHeaders ? reader.next() ?? [] : []
-      while let row = reader.next() {
+      let names = load.hasHeaders ? reader.names() : []
+      while let cells = reader.next({ $0.isEmpty ? GraphValue.null : .text($0) }) {
         try frame.context.step()
-        let cells = row.map { $0.isEmpty ? GraphValue.null : .text($0) }
         if load.hasHeaders {
           var map = GraphMap()
           for (index, name) in names.enumerated() {
-            map.set(
-              String(decoding: name, as: UTF8.self), index < cells.count ? cells[index] : .null)
+            map.set(name, index < cells.count ? cells[index] : .null)
           }
           frame.slots[slot] = .map(map)
         } else {

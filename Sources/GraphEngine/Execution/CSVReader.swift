@@ -12,14 +12,17 @@ struct CSVReader {
     if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { offset = 3 }
   }
 
-  /// The fields of the next line that has any; nil at the end.
-  mutating func next() -> [[UInt8]]? {
+  /// The names in the next line.
+  mutating func names() -> [String] { next { String(decoding: $0, as: UTF8.self) } ?? [] }
+
+  /// What is made of the fields of the next line that has any; nil at the end.
+  mutating func next<Field>(_ make: ([UInt8]) -> Field) -> [Field]? {
     while offset < bytes.count, bytes[offset] == 0x0A || bytes[offset] == 0x0D { offset += 1 }
     guard offset < bytes.count else { return nil }
-    var fields: [[UInt8]] = []
+    var fields: [Field] = []
     fields.reserveCapacity(fieldCount)
     while true {
-      fields.append(field())
+      fields.append(make(field()))
       guard offset < bytes.count, bytes[offset] == separator else { break }
       offset += 1
     }
@@ -35,7 +38,9 @@ struct CSVReader {
       {
         offset += 1
       }
-      return Array(bytes[start..<offset])
+      return bytes.withUnsafeBufferPointer {
+        Array(UnsafeBufferPointer(rebasing: $0[start..<offset]))
+      }
     }
     return quotedField()
   }

@@ -227,11 +227,16 @@ extension GraphStore {
   func appendChange(of id: RelationshipID, to bytes: inout [UInt8]) {
     guard isThere(id) else { return GraphChange.relationshipGone(id).append(to: &bytes) }
     let relationship = relationships[Int(id.number)]
-    bytes.append(2)
-    Varint.append(UInt64(id.number), to: &bytes)
-    Self.append(types[relationship.type], to: &bytes)
-    Varint.append(UInt64(relationship.start), to: &bytes)
-    Varint.append(UInt64(relationship.end), to: &bytes)
+    var type = types[relationship.type]
+    type.withUTF8 { type in
+      bytes.append(atMost: 1 + 4 * Varint.sizeBytesMax + type.count) { change in
+        change.put(2)
+        change.put(varint: UInt64(id.number))
+        change.put(sized: UnsafeRawBufferPointer(type))
+        change.put(varint: UInt64(relationship.start))
+        change.put(varint: UInt64(relationship.end))
+      }
+    }
     append(relationshipProperties[Int(id.number)], to: &bytes)
   }
 

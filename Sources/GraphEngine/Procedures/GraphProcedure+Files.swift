@@ -108,17 +108,17 @@ extension GraphProcedure {
     let hasHeader = if case .boolean(false)? = options["header"] { false } else { true }
     var reader = CSVReader(
       try frame.context.files.content(of: arguments[0]), separator: separator)
-    let names = (hasHeader ? reader.next() ?? [] : []).map { String(decoding: $0, as: UTF8.self) }
+    let names = hasHeader ? reader.names() : []
     let (skip, limit) = (number("skip", 0), number("limit", .max))
     var line = 0
-    while line < limit, let fields = reader.next() {
+    while line < limit, let fields = reader.next(GraphValue.text) {
       try frame.context.step()
       defer { line += 1 }
       if line < skip { continue }
       let map = GraphMap(
-        entries: zip(names, fields).map { .init(name: $0, value: .text($1)) })
+        entries: zip(names, fields).map { .init(name: $0, value: $1) })
       let row: [GraphValue] = [
-        .integer(Int64(line)), .list(fields.map { .text($0) }), hasHeader ? .map(map) : .null,
+        .integer(Int64(line)), .list(fields), hasHeader ? .map(map) : .null,
       ]
       guard try emit(row) else { return }
     }

@@ -131,6 +131,7 @@ final class GraphTransaction {
     var bytes: [UInt8] = []
     let relationships = changedRelationships.map { RelationshipID(number: $0) }
     let nodes = changedNodes.map { NodeID(number: $0) }
+    bytes.reserveCapacity(24 * relationships.count + 64 * nodes.count)
     let firstNew = firstNew ?? (.max, .max)
     // Relationships go before their nodes and come after them. What came and went leaves no trace.
     for id in relationships where !store.isThere(id) && id.number < firstNew.relationship {
