@@ -18,7 +18,9 @@ extension EngineHost {
 
   /// What happened since it was asked last, in order. What concerns a session that is gone is left
   /// out, and so is what a listener gets.
-  public func takeEvents() -> [HostEvent] { engine.events.take().compactMap(hosted) }
+  public func takeEvents() -> [HostEvent] {
+    engine.events.isEmpty ? [] : engine.events.take().compactMap(hosted)
+  }
 
   /// What one session was sent.
   public func takePushes(of conversation: Conversation) -> [HostEvent] {

@@ -27,7 +27,7 @@ import Core
 /// 4. The first segment has its image.
 public struct Journal {
   /// A segment takes no more events than this before it asks for the next image.
-  public static let eventCountPerImage = 4096
+  public static let eventCountPerImage = 16_384
   static let sizeBytesPerImage = 1 << 20
   public static let imageCountMax = 32
   public static let sizeBytesMax = 16 << 20
@@ -79,6 +79,8 @@ public struct Journal {
   private var lastMilliseconds: Int64 = 0
   /// What is done now is not recorded: an image will stand behind it.
   var isPaused = false
+  /// The bytes of the segment that was forgotten last: fresh memory costs a fault for each page.
+  private var spareBytes: [UInt8] = []
 
   public init() {}
 
@@ -191,6 +193,8 @@ public struct Journal {
     var segment = Segment(
       image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
       nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step)
+    swap(&segment.bytes, &spareBytes)
+    segment.bytes.removeAll(keepingCapacity: segment.bytes.count <= 2 * Self.sizeBytesPerImage)
     if let last = segments.last {
       // It is likely to become as large, and an array that grows is copied.
       segment.bytes.reserveCapacity(min(last.bytes.count * 9 / 8, 2 * Self.sizeBytesPerImage))
@@ -231,7 +235,8 @@ public struct Journal {
   /// Forgets the oldest image, and the events up to the next one.
   private mutating func dropFirst() {
     repeat {
-      forgottenStep = segments.removeFirst().newestStep ?? forgottenStep
+      let first = segments.removeFirst()
+      (forgottenStep, spareBytes) = (first.newestStep ?? forgottenStep, first.bytes)
     } while segments[0].image == nil
   }
 
