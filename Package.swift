@@ -95,7 +95,8 @@ let package = Package(
     module("WideColumnEngine", uses: ["Core", "Storage"]),
     module("SQLSyntax", uses: ["Core"]), module("RegularExpressions", uses: ["Core"]),
     module(
-      "SQLEngine", uses: ["Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
+      "SQLEngine",
+      uses: ["CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
     module("JavaScript", uses: ["Core", "RegularExpressions"]),
     .systemLibrary(name: "CStemmer"),
     module("TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
@@ -105,7 +106,8 @@ let package = Package(
     module("StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
     module("QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
     module("GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module("SearchEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
+    module(
+      "SearchEngine", uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
     module("Rendering", uses: ["Core"]),
     module("Hosting", uses: ["Core"]),
     module("Importing", uses: ["Core"]),

@@ -70,6 +70,7 @@ final class SearchEngine {
   private func commit(_ changes: [SearchChange]) throws(EngineError) {
     guard !changes.isEmpty else { return }
     var record: [UInt8] = []
+    record.reserveCapacity(changes.reduce(0) { $0 + $1.expectedSizeBytes })
     for change in changes { change.append(to: &record) }
     do throws(StorageError) {
       try log.commit(record)

@@ -137,7 +137,7 @@ struct Program {
       clock: clock,
       budget: StatementBudget(
         interrupt: Signals.interrupt, memory: ProcessMemory(wishedBytes: options.memoryBytes),
-        timer: IntervalTimer()),
+        timer: IntervalTimer(), secondCore: SecondThread()),
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
         keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax()))

@@ -114,6 +114,42 @@ import Testing
     }
   }
 
+  /// Columns whose bounds say that all results are small, or don't, against numbers of any size.
+  @Test(arguments: [0, 1_000, 2_199_023_255_551, 2_199_023_255_552, 499_999_999_999_999_999])
+  func `sums and products of columns are those of their values`(largest: Int) throws {
+    let harness = try Harness()
+    _ = harness.run(
+      "CREATE TABLE n AS SELECT i % 3 AS g, \(largest)::numeric * (1 - i % 2 * (i % 3))"
+        + " AS a, (i % 5 - 2)::numeric AS b FROM generate_series(1, 2500) AS i")
+    // With thirty digits behind the point no number has the small form.
+    let wide = "(SELECT g, a::numeric(60, 30) AS a, b::numeric(60, 30) AS b FROM n) AS n"
+    let sums = ["a", "a + a", "b - a", "a * b", "a * a"].map { "round(sum(\($0)))" }
+    let query = "SELECT \(sums.joined(separator: ", ")), round(avg(a)) FROM "
+    let found = harness.rows(query + "n GROUP BY g ORDER BY g")
+    #expect(found.count == 3 && found == harness.rows(query + wide + " GROUP BY g ORDER BY g"))
+  }
+
+  @Test(arguments: [["a", " ", "a", "b"], ["", "ab", "a", "b"]])
+  func `texts with as many bytes as rows are keys as all others`(texts: [String]) {
+    for type in [TypeID.text, .bpchar] {
+      var table = KeyTable(types: [type])
+      let known = ["a", "b", "ab", "", "longer"]
+      _ = table.insert([ColumnVector(known.map { .text($0) }, type: SQLType(type))], count: 5)
+      let due = texts.map { known.firstIndex(of: $0) ?? (type == .bpchar ? 3 : -1) }
+      let wanted = ColumnVector(texts.map { .text($0) }, type: SQLType(type))
+      #expect(table.find([wanted], count: texts.count) == due)
+    }
+  }
+
+  @Test func `a value that COPY can't read is named with its line`() throws {
+    let harness = try Harness()
+    _ = harness.run("CREATE TABLE t (id int, day date)")
+    let error = #expect(throws: EngineError.self) {
+      try harness.session().execute("COPY t FROM STDIN;\n1\t2024-01-01\n2\tsoon\n\\.\n")
+    }
+    #expect(error?.context == "COPY t, line 2, column day: \"soon\"")
+  }
+
   /// Data of COPY, its options, and the rows that come of it.
   private static let copies: [(options: String, data: String, rows: [String])] = [
     ("", "1\ta b\n2\t\\N\n", ["1|a b", "2|-"]),

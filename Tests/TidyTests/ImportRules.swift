@@ -30,7 +30,10 @@ enum ImportRules {
       table[engine]?.append("TextAnalysis")
     }
     table["DocumentEngine"]?.append("JavaScript")
-    table["SQLEngine"] = ["Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]
+    table["SearchEngine"]?.append("CPrefetch")
+    table["SQLEngine"] = [
+      "CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis",
+    ]
     table["loupe"] =
       engines + [
         "Core", "Storage", "Cluster", "Histories", "Hosting", "Lessons", "Patterns", "Rendering",
@@ -45,6 +48,7 @@ enum ImportRules {
     "Sources/Core/Bytes/CRC32C.swift": ["CChecksum"],
     // A thread of its own draws the line while a statement runs.
     "Sources/loupe/Interactive/RunningLine.swift": ["Synchronization"],
+    "Sources/loupe/System/SecondThread.swift": ["Synchronization"],
     // Its handler of signals counts in atomics.
     "Sources/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
   ]

@@ -33,6 +33,13 @@ import Testing
     """#
 
   static let cases = [
+    // A scan of so many pages has the second thread, if the machine has a second core.
+    Case(
+      arguments: [
+        "-c", "sql CREATE TABLE t AS SELECT i, i % 7 AS j FROM generate_series(1, 140000) AS i",
+        "-c", "sql SELECT min(i) FROM (SELECT i FROM t WHERE i > 70000 LIMIT 1) AS first",
+        "-c", "sql SELECT sum(i) FROM t WHERE j = 3",
+      ], status: 0, output: "SELECT 140000\nmin\n70001\nsum\n1399990000\n"),
     Case(arguments: ["-c", "kv SET a 1", "-c", "GET a"], status: 0, output: "OK\n1\n"),
     Case(
       arguments: ["-c", "GTE a"], status: 1,

@@ -1,4 +1,4 @@
-/// What a running statement may use up: time and memory.
+/// What a running statement may use up: time, memory, and a second core.
 ///
 /// One place answers whether a statement may go on. It is polled once a batch and before anything
 /// that takes much memory at once:
@@ -23,6 +23,7 @@ public final class StatementBudget {
   public let interrupt: InterruptFlag
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
+  private let secondCore: (any SecondCore)?
   private let intervalBytes: Int
   /// Said to be taken since the gauge was read last.
   private var takenBytes = 0
@@ -30,11 +31,12 @@ public final class StatementBudget {
   /// - Parameter intervalBytes: 0 reads the gauge at every poll, for tests.
   public init(
     interrupt: InterruptFlag, memory: (any MemoryGauge)? = nil, timer: (any StatementTimer)? = nil,
-    intervalBytes: Int = readingIntervalBytes
+    secondCore: (any SecondCore)? = nil, intervalBytes: Int = readingIntervalBytes
   ) {
     self.interrupt = interrupt
     self.memory = memory
     self.timer = timer
+    self.secondCore = secondCore
     self.intervalBytes = intervalBytes
   }
 
@@ -51,6 +53,11 @@ public final class StatementBudget {
     guard let memory else { return nil }
     let free = memory.freeBytes(wanted: wantedBytes)
     return free >= wantedBytes ? nil : .memory(wantedBytes: wantedBytes, freeBytes: max(0, free))
+  }
+
+  /// Has work done ahead of its use, where there is a second core; see ``SecondCore/offer(_:)``.
+  public func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
+    secondCore?.offer(work) ?? work
   }
 
   /// Interrupts whatever runs in so many milliseconds, with

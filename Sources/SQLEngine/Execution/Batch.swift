@@ -38,6 +38,18 @@ struct Batch: Sendable {
     return result
   }
 
+  /// Some rows, or all for nil, without the columns behind so many.
+  func gathering(_ rows: [Int]?, firstColumns keptCount: Int) -> Batch {
+    if let rows {
+      return Batch(columns: columns[..<keptCount].map { $0.gathering(rows) }, count: rows.count)
+    }
+    return keptCount < columns.count
+      ? Batch(columns: Array(columns[..<keptCount]), count: count) : self
+  }
+
+  /// Whether it has so few rows that it costs a node more than its rows do.
+  var isThin: Bool { count < ColumnVector.batchRowCountMax / 2 }
+
   mutating func append(_ other: Batch) {
     for index in columns.indices { columns[index].append(other.columns[index]) }
     count += other.count

@@ -37,7 +37,7 @@ extension ColumnVector.TextArena {
     }
     var result = ColumnVector.TextArena()
     result.ends = newEnds
-    // Room behind the end, as short texts are copied as sixteen bytes.
+    // Room behind the end, as short texts are copied as 32 bytes.
     result.bytes = [UInt8](unsafeUninitializedCapacity: total + Self.shortLength) { target, count in
       bytes.withUnsafeBytes { source in
         ends.withUnsafeBufferPointer { ends in
@@ -47,8 +47,8 @@ extension ColumnVector.TextArena {
             let length = Int(ends[row]) &- start
             let place = UnsafeMutableRawPointer(target + count)
             if length <= Self.shortLength, start &+ Self.shortLength <= bytes.count {
-              let short = source.loadUnaligned(fromByteOffset: start, as: SIMD2<UInt64>.self)
-              place.storeBytes(of: short, as: SIMD2<UInt64>.self)
+              let short = source.loadUnaligned(fromByteOffset: start, as: SIMD4<UInt64>.self)
+              place.storeBytes(of: short, as: SIMD4<UInt64>.self)
             } else {
               place.copyMemory(from: source + start, byteCount: length)
             }
@@ -60,7 +60,7 @@ extension ColumnVector.TextArena {
     return .texts(result)
   }
 
-  private static let shortLength = 16
+  private static let shortLength = 32
 
   /// The same where few rows are left out: what lies between them is copied in one piece.
   /// - Returns: nil if the rows do not ascend.

@@ -48,6 +48,7 @@ struct NumericSumAccumulator: GroupedAccumulator {
       }
       return
     }
+    if addToFewGroups(values, rows: rows, groups: groups) { return }
     values.withUnsafeBufferPointer { values in
       sums.withUnsafeMutableBufferPointer { sums in
         summedCounts.withUnsafeMutableBufferPointer { counts in
@@ -58,6 +59,30 @@ struct NumericSumAccumulator: GroupedAccumulator {
           }
         }
       }
+    }
+  }
+
+  /// Where there are few groups, a batch is first added up in one word for each: the sum above the
+  /// count. A row then costs one addition in memory, and not three.
+  /// - Returns: false if groups are too many or values too large; then nothing has happened.
+  private mutating func addToFewGroups(_ values: [Int64], rows: [Int32], groups: [Int32]) -> Bool {
+    let countBits = 11
+    guard sums.count <= rows.count / 16, rows.count < 1 << countBits else { return false }
+    return withUnsafeTemporaryAllocation(of: Int64.self, capacity: 128) { words in
+      words.initialize(repeating: 0)
+      var bits: Int64 = 0
+      values.withUnsafeBufferPointer { values in
+        Self.forEach(rows, groups) { row, group in
+          bits |= values[row] ^ values[row] >> 63
+          words[group] &+= values[row] &<< countBits | 1
+        }
+      }
+      guard bits < 1 << (63 - 2 * countBits) else { return false }
+      for group in sums.indices {
+        sums[group] &+= Int128(words[group] >> countBits)
+        summedCounts[group] &+= words[group] & (1 << countBits - 1)
+      }
+      return true
     }
   }
 

@@ -27,20 +27,22 @@ enum NumericVectors {
   }
 
   private static func products(_ a: [Int64], _ b: [Int64], _ nulls: [Bool]) -> [Int64]? {
-    computed(a, b, nulls) { x, y in
+    computed(a, b, nulls, &*) { x, y in
       let (value, overflow) = x.multipliedReportingOverflow(by: y)
-      return (value, overflow || value.magnitude > UInt64(Numeric.smallMagnitudeMax))
+      return overflow || value.magnitude > limit
     }
   }
 
   private static func sums(
     _ a: [Int64], times left: Int64, _ b: [Int64], times right: Int64, _ nulls: [Bool]
   ) -> [Int64]? {
-    let (limit, leftLimit, rightLimit) = (limit, limit / left.magnitude, limit / right.magnitude)
-    return computed(a, b, nulls) { x, y in
+    let (leftLimit, rightLimit) = (limit / left.magnitude, limit / right.magnitude)
+    return computed(a, b, nulls) {
+      $0 &* left &+ $1 &* right
+    } isTooLarge: { x, y in
       // Of two numbers below 10^18 the sum fits.
-      let sum = x &* left &+ y &* right
-      return (sum, x.magnitude > leftLimit || y.magnitude > rightLimit || sum.magnitude > limit)
+      x.magnitude > leftLimit || y.magnitude > rightLimit
+        || (x * left + y * right).magnitude > limit
     }
   }
 
@@ -52,27 +54,31 @@ enum NumericVectors {
   private static let limit = UInt64(Numeric.smallMagnitudeMax)
 
   /// The results of an operation row by row; nil if one is too large that is not NULL.
+  ///
+  /// Rows are tested one by one only if the bounds of the two columns may give too much.
   @inline(__always)
   private static func computed(
-    _ a: [Int64], _ b: [Int64], _ nulls: [Bool],
-    _ operation: (Int64, Int64) -> (value: Int64, isTooLarge: Bool)
+    _ a: [Int64], _ b: [Int64], _ nulls: [Bool], _ operation: (Int64, Int64) -> Int64,
+    isTooLarge: (Int64, Int64) -> Bool
   ) -> [Int64]? {
     precondition(a.count == b.count)
-    var isAnyTooLarge = false
+    var bits: (a: Int64, b: Int64) = (0, 0)
     var result = a.withUnsafeBufferPointer { a in
       b.withUnsafeBufferPointer { b in
         [Int64](unsafeUninitializedCapacity: a.count) { target, count in
-          count = a.count
-          for row in 0..<count {
-            let (value, isTooLarge) = operation(a[row], b[row])
-            target[row] = value
-            isAnyTooLarge = isAnyTooLarge || isTooLarge
+          var (x, y): (Int64, Int64) = (0, 0)
+          for row in 0..<a.count {
+            target[row] = operation(a[row], b[row])
+            (x, y) = (x | (a[row] ^ a[row] >> 63), y | (b[row] ^ b[row] >> 63))
           }
+          (bits, count) = ((x, y), a.count)
         }
       }
     }
-    guard isAnyTooLarge else { return result }
-    for row in result.indices where operation(a[row], b[row]).isTooLarge {
+    // No magnitude is above all bits and one.
+    let (x, y) = (min(bits.a, .max - 1) + 1, min(bits.b, .max - 1) + 1)
+    guard isTooLarge(x, y) || isTooLarge(x, -y) else { return result }
+    for row in result.indices where isTooLarge(a[row], b[row]) {
       if nulls.isEmpty || !nulls[row] { return nil }
       result[row] = 0
     }
@@ -84,7 +90,11 @@ enum NumericVectors {
     guard digits > 0 else { return values }
     guard let power = power(digits) else { return nil }
     let limit = UInt64(Numeric.smallMagnitudeMax / power)
-    return computed(values, values, []) { value, _ in (value &* power, value.magnitude > limit) }
+    return computed(values, values, []) { value, _ in
+      value &* power
+    } isTooLarge: { value, _ in
+      value.magnitude > limit
+    }
   }
 
   /// double precision; what is not finite is left to the single values, for their errors.

@@ -61,7 +61,7 @@ final class PlanCache {
     let key = shape.key.withUnsafeBytes { StableHash.hash($0, seed: 0) }
     switch shapes[key] {
     case .planned(let entry)?:
-      guard entry.key == shape.key, entry.plan.isCurrent(for: session) else {
+      guard TextBytes.areEqual(entry.key, shape.key), entry.plan.isCurrent(for: session) else {
         return make(text, key, session)
       }
       guard entry.fixed.allSatisfy({ self.text(of: $0.number, text).elementsEqual($0.text) }),

@@ -11,6 +11,8 @@ final class CopySource {
   static let number = -3
   /// A name that no text can mean, as it is bound only while COPY runs.
   static let name = "\u{1}copy"
+  /// An error shows so much of a value, as in PostgreSQL.
+  private static let shownSizeBytesMax = 100
 
   private let data: [UInt8]
   private let table: String
@@ -62,9 +64,12 @@ final class CopySource {
     var count = 0
     while count < ColumnVector.batchRowCountMax, try scanner.next(text) {
       if scanner.row.count != names.count { try check(scanner) }
+      let line = scanner.line
       for index in columns.indices {
         try scanner.read(index, in: text) { (cell) throws(EngineError) in
-          try columns[index].append(cell, &evaluation)
+          do throws(EngineError) { try columns[index].append(cell, &evaluation) } catch {
+            throw placed(error, of: cell, line: line, column: index)
+          }
         }
       }
       count += 1
@@ -88,6 +93,20 @@ final class CopySource {
     }
     if names.isEmpty, scanner.isEmpty { return }
     if count > names.count { throw error("extra data after last expected column", scanner.line) }
+  }
+
+  /// An error of a value, with where the value stands.
+  private func placed(_ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int)
+    -> EngineError
+  {
+    let text = cell.map { String(decoding: $0.prefix(Self.shownSizeBytesMax), as: UTF8.self) } ?? ""
+    let shown = text + (cell?.count ?? 0 > Self.shownSizeBytesMax ? "..." : "")
+    var placed = error
+    placed.context =
+      error.context ?? "COPY \(table), line \(line), column \(names[column])"
+      // What is no text can't be shown.
+      + (error.code == "22021" ? "" : ": \"\(shown)\"")
+    return placed
   }
 
   private func error(_ message: String, _ line: Int) -> EngineError {

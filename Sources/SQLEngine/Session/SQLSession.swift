@@ -22,6 +22,9 @@ final class SQLSession: Session, Prompting, Exchanging {
       timeoutMilliseconds = milliseconds(of: "statement_timeout")
       lockTimeoutMilliseconds = milliseconds(of: "lock_timeout")
       usualModes = TransactionModes(self)
+      durability =
+        settings.values["durability"].flatMap(Durability.init)
+        ?? (settings.values["synchronous_commit"] == "off" ? .group : .fsync)
       clientEncoding = settings.values["client_encoding"].flatMap {
         (try? ClientEncoding(named: $0)).flatMap { $0 }
       }
@@ -82,6 +85,8 @@ final class SQLSession: Session, Prompting, Exchanging {
   private(set) var timeoutMilliseconds: Int64 = 0
   /// `lock_timeout`; 0 for none.
   private(set) var lockTimeoutMilliseconds: Int64 = 0
+  /// What COMMIT promises: as `durability` says, or as PostgreSQL's `synchronous_commit` does.
+  private(set) var durability = Durability.fsync
   /// How a transaction begins that does not say otherwise.
   private(set) var usualModes = TransactionModes()
   /// The statement that runs may leave rows to be made when they are read.
@@ -232,12 +237,6 @@ final class SQLSession: Session, Prompting, Exchanging {
     let view = database.transactions.readView()
     run?.readView = view
     return view
-  }
-
-  /// What COMMIT promises: as `durability` says, or as PostgreSQL's `synchronous_commit` does.
-  var durability: Durability {
-    if let level = settings.values["durability"].flatMap(Durability.init) { return level }
-    return settings.values["synchronous_commit"] == "off" ? .group : .fsync
   }
 
   /// The transaction is gone, and the database that it was of; a block waits for its ROLLBACK.

@@ -92,25 +92,30 @@ extension BTreeIndex {
 
   /// The same for bounds that the words of a key decide on.
   private func collect(
-    from lower: TreeKey, to upper: TreeKey, below node: Node, into found: inout [Int]
+    from lower: TreeKey, to upper: TreeKey, below node: Node,
+    within separators: UnsafePointer<TreeKey>? = nil, into found: inout [Int]
   ) {
-    let range = node.entries.withUnsafeBufferPointer { entries -> Range<Int> in
+    node.entries.withUnsafeBufferPointer { entries in
       // An inner node that has given back all children but one has no entry.
-      guard let base = entries.baseAddress else { return 0..<0 }
-      let first = Self.firstPlace(in: entries, near: lower) {
-        !TreeKey.wordsAreBelow(base + $0, lower)
+      var (first, end) = (0, 0)
+      if let base = entries.baseAddress {
+        first = Self.firstPlace(in: entries, near: lower, within: separators) {
+          !TreeKey.wordsAreBelow(base + $0, lower)
+        }
+        end = first
+        while end < entries.count, !TreeKey.wordsAreAbove(base + end, upper) { end &+= 1 }
       }
-      var end = first
-      while end < entries.count, !TreeKey.wordsAreAbove(base + end, upper) { end &+= 1 }
-      return first..<end
-    }
-    guard !node.isLeaf else {
-      for place in range { found.append(node.entries[place].version) }
-      return
-    }
-    // An inner node's entry is the first of the child behind it.
-    for child in range.lowerBound...range.upperBound {
-      collect(from: lower, to: upper, below: node.children[child], into: &found)
+      guard !node.isLeaf else {
+        for place in first..<end { found.append(entries[place].version) }
+        lastLeaf = node
+        return
+      }
+      // An inner node's entry is the first of the child behind it.
+      for child in first...end {
+        let around =
+          child > 0 && child < entries.count ? entries.baseAddress?.advanced(by: child - 1) : nil
+        collect(from: lower, to: upper, below: node.children[child], within: around, into: &found)
+      }
     }
   }
 

@@ -41,6 +41,8 @@ final class BTreeIndex {
   var usage = UsageCounts()
   /// For `\view sql.btree`.
   var lastTouch: Touch?
+  /// Where the last search has ended: UPDATE puts the new version beside the one that it found.
+  var lastLeaf: Node?
 
   /// What was done last.
   struct Touch {
@@ -70,12 +72,14 @@ final class BTreeIndex {
     insert(key(values, version: version))
   }
 
+  func insert(_ key: consuming TreeKey, version: Int) {
+    key.version = version
+    insert(key)
+  }
+
   func insert(_ key: TreeKey) {
     entryCount += 1
-    var edge = root
-    while let child = edge.children.last { edge = child }
-    if edge.entries.count < Self.fanOut, let last = edge.entries.last, last < key {
-      edge.entries.append(key)
+    if insertInLastLeaf(key) || appendAtEdge(key) {
       lastTouch = Touch(kind: .insert, key: key)
       return
     }
@@ -85,6 +89,26 @@ final class BTreeIndex {
       height += 1
     }
     lastTouch = Touch(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
+  }
+
+  /// - Returns: false unless the key lies between two entries of ``lastLeaf``, and that has room.
+  private func insertInLastLeaf(_ key: TreeKey) -> Bool {
+    guard let leaf = lastLeaf.take(), leaf.entries.count < Self.fanOut else { return false }
+    let place = Self.lowerBound(leaf.entries, key)
+    guard place > 0, place < leaf.entries.count else { return false }
+    leaf.entries.insert(key, at: place)
+    return true
+  }
+
+  /// - Returns: false unless the key is above all, and the last leaf of the tree has room.
+  private func appendAtEdge(_ key: TreeKey) -> Bool {
+    var edge = root
+    while let child = edge.children.last { edge = child }
+    guard edge.entries.count < Self.fanOut, let last = edge.entries.last, last < key else {
+      return false
+    }
+    edge.entries.append(key)
+    return true
   }
 
   /// - Returns: the new right neighbour if the node was split.
@@ -215,12 +239,12 @@ final class BTreeIndex {
     root = Node([])
     height = 1
     entryCount = 0
-    lastTouch = nil
+    (lastTouch, lastLeaf) = (nil, nil)
   }
 
   /// Replaces what is in the tree by entries in ascending order, at once.
   func build(sorted: [TreeKey]) {
-    entryCount = sorted.count
+    (entryCount, lastLeaf) = (sorted.count, nil)
     // Nine tenths full, so that the first insertions do not split every node.
     let fill = Self.fanOut * 9 / 10
     var level = stride(from: 0, to: sorted.count, by: fill).map { start in
@@ -247,7 +271,7 @@ final class BTreeIndex {
   @inline(__always)
   static func lowerBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
     entries.withUnsafeBufferPointer { buffer in
-      firstPlace(in: buffer, near: key) { !(buffer[$0] < key) }
+      firstPlace(in: buffer, near: key, within: nil) { !(buffer[$0] < key) }
     }
   }
 
@@ -255,15 +279,19 @@ final class BTreeIndex {
   ///
   /// Keys of a node mostly lie evenly, so the search begins where a key would then be: each step of
   /// a plain binary search waits for memory.
+  /// - Parameter separators: the two around the node in its parent, if it has both. They have just
+  ///   been read, and the node's own last entry has not.
   ///
   /// **Source:** Graefe, "B-tree indexes, interpolation search, and skew", 2006.
   @inline(__always)
   static func firstPlace(
-    in entries: UnsafeBufferPointer<TreeKey>, near key: TreeKey, where holds: (Int) -> Bool
+    in entries: UnsafeBufferPointer<TreeKey>, near key: TreeKey,
+    within separators: UnsafePointer<TreeKey>?, where holds: (Int) -> Bool
   ) -> Int {
     var (low, high) = (0, entries.count)
     if high > 8, let base = entries.baseAddress {
-      let guess = key.place(from: base, to: base + (high &- 1), count: high)
+      let (first, last) = separators.map { ($0, $0 + 1) } ?? (base, base + (high &- 1))
+      let guess = key.place(from: first, to: last, count: high)
       if holds(guess) {
         high = guess
         if guess >= 2 { if holds(guess &- 2) { high = guess &- 2 } else { low = guess &- 1 } }

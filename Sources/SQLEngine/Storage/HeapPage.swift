@@ -183,6 +183,26 @@ final class HeapPage {
     return found.count == count ? nil : found
   }
 
+  /// A page as one statement sees it. Later changes to the page leave it as it is.
+  struct Content: Sendable {
+    fileprivate let columns: [ColumnVector?]
+    fileprivate let count: Int
+    /// Nil for all.
+    let visiblePlaces: [Int]?
+
+    /// Some columns of the visible rows.
+    func batch(of attributes: [Int]) -> Batch {
+      let whole = attributes.map { attribute in
+        (attribute < columns.count ? columns[attribute] : nil) ?? ColumnVector(nullCount: count)
+      }
+      return Batch(columns: whole, count: count).gathering(visiblePlaces, firstColumns: whole.count)
+    }
+  }
+
+  func content(for visibility: Visibility) -> Content {
+    Content(columns: columns, count: count, visiblePlaces: visiblePlaces(visibility))
+  }
+
   /// Whether a scan has found that all versions are there, and that holds for a statement, too.
   func isKnownWhole(to visibility: Visibility) -> Bool {
     settledBelow != 0 && settledBelow <= visibility.oldestUnsettled

@@ -110,6 +110,12 @@ struct RowClaims {
     var index = start
     /// The version to which the lock belongs: the last one that the claim had to move on to.
     var wanted = start
+    // Most rows have neither been ended nor locked.
+    if !keeps, locks.isEmpty, case let version = heap.version(start), !version.isRemoved,
+      version.xmax == TransactionManager.none, manager.status(of: version.xmin) != .aborted
+    {
+      return .current
+    }
     var passed: [Int] = []
     while true {
       let version = heap.version(index)

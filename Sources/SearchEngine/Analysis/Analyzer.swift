@@ -46,11 +46,11 @@ final class Analyzer {
 
   /// Calls `body` with each term and its position.
   /// - Returns: the position behind the last one.
-  func forEachTerm(in text: String, _ body: ([UInt8], Int) -> Void) -> Int {
+  func forEachTerm(in text: String, _ body: (UnsafeRawBufferPointer, Int) -> Void) -> Int {
     var end = 0
     guard let wordFilters, let rule = tokenizer.rule else {
       for token in tokens(in: text) {
-        body(token.bytes, token.position)
+        token.bytes.withUnsafeBytes { body($0, token.position) }
         end = max(end, token.position + 1)
       }
       return end
@@ -62,10 +62,15 @@ final class Analyzer {
     text.withUTF8 { bytes in
       func take(_ range: Range<Int>) {
         position += 1
-        word.removeAll(keepingCapacity: true)
-        word.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[range]))
-        for filter in wordFilters where !filter(&word) { return }
-        body(word, position)
+        let written = UnsafeBufferPointer(rebasing: bytes[range])
+        if wordFilters.isEmpty {
+          body(UnsafeRawBufferPointer(written), position)
+        } else {
+          word.removeAll(keepingCapacity: true)
+          word.append(contentsOf: written)
+          for filter in wordFilters where !filter(&word) { return }
+          word.withUnsafeBytes { body($0, position) }
+        }
         end = position + 1
       }
       switch rule {

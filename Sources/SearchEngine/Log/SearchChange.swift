@@ -19,6 +19,12 @@ enum SearchChange {
   /// A value of null takes it away.
   case entry(kind: String, name: String, JSON)
 
+  /// What ``append(to:)`` adds, about.
+  var expectedSizeBytes: Int {
+    guard case .document(let index, let id, _, _, _, let source) = self else { return 64 }
+    return 24 + index.utf8.count + id.utf8.count + source.count
+  }
+
   func append(to bytes: inout [UInt8]) {
     switch self {
     case .index(let name, let description):

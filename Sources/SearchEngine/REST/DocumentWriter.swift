@@ -135,10 +135,11 @@ struct DocumentWriter {
     let version = try version(id, current, index, options)
     if index.isInDataStream { try DataStream.checkTimestamp(of: json) }
     // A document that is refused leaves no field behind.
-    let grown = try mapping(of: index, grownBy: json)
-    let parsed = try DocumentParser.parse(json, id: id, grown ?? index.mapping)
-    if !(grown ?? index.mapping).queryFields.isEmpty {
-      try StoredQuery.check(json, in: index, grown ?? index.mapping, call.context)
+    let grown = try self.mapping(of: index, grownBy: json)
+    let mapping = grown ?? index.mapping
+    let parsed = try DocumentParser.parse(json, id: id, mapping)
+    if !mapping.queryFields.isEmpty {
+      try StoredQuery.check(json, in: index, mapping, call.context)
     }
     if let grown {
       try index.change(mapping: grown)

@@ -2,8 +2,6 @@ import Core
 import TextAnalysis
 
 /// Takes documents up one by one, and makes a segment of them.
-///
-/// Words go from the text into the tables that postings are made of, with no list of them between.
 struct SegmentBuilder {
   /// A field on its way into a segment.
   private final class FieldBuilder {
@@ -18,10 +16,35 @@ struct SegmentBuilder {
     var documents: [UInt32] = []
     /// Behind the last word of the document that is added.
     var position = 0
+    /// The words of one text, back to back, between being read and being numbered.
+    private var words: [UInt8] = []
+    private var wordEnds: [(end: Int, position: Int)] = []
 
     init(_ field: Field, _ analyzer: Analyzer?) {
       self.field = field
       self.analyzer = analyzer
+    }
+
+    /// Adds the words of a text. All are read first, so their slots come from memory together.
+    /// - Returns: how many they are.
+    func add(_ text: String, of document: UInt32, _ analyzer: Analyzer) -> Int {
+      words.removeAll(keepingCapacity: true)
+      wordEnds.removeAll(keepingCapacity: true)
+      let length = analyzer.forEachTerm(in: text) { term, place in
+        terms.foresee(term)
+        words.append(contentsOf: term)
+        wordEnds.append((words.count, position + place))
+      }
+      position += length + Analyzer.valueGap
+      words.withUnsafeBytes { words in
+        var start = 0
+        for (end, position) in wordEnds {
+          let number = terms.number(of: UnsafeRawBufferPointer(rebasing: words[start..<end]))
+          tokens.append(TermToken(number, document, position))
+          start = end
+        }
+      }
+      return wordEnds.count
     }
   }
 
@@ -84,14 +107,7 @@ struct SegmentBuilder {
     switch value {
     case .text(let text):
       guard let analyzer = builder.analyzer else { return }
-      var count = 0
-      let start = builder.position
-      let length = analyzer.forEachTerm(in: text) { term, position in
-        count += 1
-        builder.tokens.append(
-          TermToken(builder.terms.number(of: term), document, start + position))
-      }
-      builder.position += length + Analyzer.valueGap
+      let count = builder.add(text, of: document, analyzer)
       builder.lengths[builder.lengths.count - 1].count += count
       if builder.field.type == .tokenCount { builder.numbers.append((document, Int64(count))) }
     case .term(let term):

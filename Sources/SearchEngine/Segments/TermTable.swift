@@ -1,3 +1,4 @@
+import CPrefetch
 import Core
 
 /// Terms as they come in, each with a number: a hash table over one run of bytes.
@@ -24,7 +25,14 @@ struct TermTable {
     term.withUnsafeBytes { number(of: $0) }
   }
 
-  private mutating func number(of term: UnsafeRawBufferPointer) -> UInt32 {
+  /// Has the slot of a term fetched from memory, while the words behind it are still being read.
+  func foresee(_ term: UnsafeRawBufferPointer) {
+    let slot =
+      Int(truncatingIfNeeded: Self.hash(term, Self.beginning(of: term))) & (slots.count - 1)
+    slots.withUnsafeBufferPointer { prefetch_memory($0.baseAddress?.advanced(by: slot)) }
+  }
+
+  mutating func number(of term: UnsafeRawBufferPointer) -> UInt32 {
     let beginning = Self.beginning(of: term)
     let hash = Self.hash(term, beginning)
     let mark = Self.mark(hash, term.count)

@@ -39,10 +39,10 @@ final class RunningLine: RunMeter, Sendable {
     else { return work() }
     state.withLock { $0 = State() }
     begin()
-    let thread = startThread(until: ends[0])
+    let thread = QuietThread { [self, end = ends[0]] in draw(until: end) }
     work()
     systemClose(ends[1])
-    if let thread { pthread_join(thread, nil) }
+    thread?.join()
     systemClose(ends[0])
     giveWay()
   }
@@ -69,41 +69,10 @@ final class RunningLine: RunMeter, Sendable {
 
   // The thread.
 
-  private struct Task {
-    var line: RunningLine
-    /// Closed at its other end when the work is over.
-    var end: Int32
-  }
-
-  private func startThread(until end: Int32) -> pthread_t? {
-    let task = UnsafeMutablePointer<Task>.allocate(capacity: 1)
-    task.initialize(to: Task(line: self, end: end))
-    // Signals are for the main thread: they end its waits.
-    var (all, before) = (sigset_t(), sigset_t())
-    sigfillset(&all)
-    pthread_sigmask(SIG_SETMASK, &all, &before)
-    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
-    #if canImport(Glibc)
-      var thread = pthread_t()
-      let status = pthread_create(&thread, nil, { RunningLine.run($0) }, task)
-      if status == 0 { return thread }
-    #else
-      var thread: pthread_t?
-      let status = pthread_create(&thread, nil, { RunningLine.run($0) }, task)
-      if status == 0 { return thread }
-    #endif
-    task.deinitialize(count: 1)
-    task.deallocate()
-    return nil
-  }
-
-  private static func run(_ argument: UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? {
-    guard let pointer = argument?.assumingMemoryBound(to: Task.self) else { return nil }
-    let task = pointer.move()
-    pointer.deallocate()
-    var end = pollfd(fd: task.end, events: Int16(POLLIN), revents: 0)
-    while poll(&end, 1, intervalMilliseconds) == 0 { task.line.draw() }
-    return nil
+  /// - Parameter end: of a pipe whose other end is closed when the work is over.
+  private func draw(until end: Int32) {
+    var end = pollfd(fd: end, events: Int16(POLLIN), revents: 0)
+    while poll(&end, 1, Self.intervalMilliseconds) == 0 { draw() }
   }
 
   private func draw() {

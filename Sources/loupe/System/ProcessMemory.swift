@@ -28,6 +28,7 @@ final class ProcessMemory: MemoryGauge {
     [wishedBytes, ContainerLimit.memoryBytes()].compactMap { $0 }.min() ?? .max
   /// What the machine had left when it was last looked at, and what was resident then.
   private var machine: (freeBytes: Int, residentBytes: Int)?
+  private var hugePages = HugePages()
 
   /// - Parameter wishedBytes: what the user allows; nil leaves it to the system.
   init(wishedBytes: Int?) { self.wishedBytes = wishedBytes }
@@ -46,6 +47,10 @@ final class ProcessMemory: MemoryGauge {
   /// - Parameter unusedBytes: mapped, and free for allocations.
   private func freeBytes(unusedBytes: Int) -> Int {
     guard let used = usage() else { return .max }
+    // Under a tight limit, memory is taken in the smallest steps.
+    if addressLimitBytes == .max, residentLimitBytes > HugePages.limitBytesMin {
+      hugePages.advise(residentBytes: used.residentBytes)
+    }
     var free = Self.rest(of: addressLimitBytes, used.mappedBytes - unusedBytes)
     free = min(free, Self.rest(of: residentLimitBytes, used.residentBytes))
     return min(free, machineRest(used.residentBytes))
@@ -81,7 +86,7 @@ final class ProcessMemory: MemoryGauge {
     digits.reduce(0) { $0 * 10 + Int($1) - 48 }
   }
 
-  private static func addressSpaceLimit() -> Int {
+  static func addressSpaceLimit() -> Int {
     #if canImport(Glibc)
       let kind = __rlimit_resource_t(RLIMIT_AS.rawValue)
     #else

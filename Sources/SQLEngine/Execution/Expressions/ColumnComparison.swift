@@ -4,21 +4,16 @@ import Core
 /// is in which rows it is true.
 final class ColumnComparison: Evaluator {
   private let general: CallEvaluator
-  private let left: Int
-  private let right: Int
-  private let test: ConstantComparison.Test
+  private let rowTest: RowTest
 
   /// - Returns: nil if the call is none of these.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
     guard call.isOperator, call.vectorBody != nil, general.arguments.count == 2,
       let test = ConstantComparison.Test(call.name),
-      let left = general.arguments[0] as? ColumnEvaluator,
-      let right = general.arguments[1] as? ColumnEvaluator
+      let left = general.arguments[0].place, let right = general.arguments[1].place
     else { return nil }
     self.general = general
-    self.left = left.index
-    self.right = right.index
-    self.test = test
+    rowTest = RowTest { Self.rows(test, $0.columns[left], $0.columns[right], among: $1) }
   }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {
@@ -30,26 +25,27 @@ final class ColumnComparison: Evaluator {
   }
 
   func trueRows(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int] {
-    if let found = picked(batch, among: nil) { return found }
+    if let found = rowTest.rows(batch, nil) { return found }
     return try general.evaluate(batch, context).trueRows
   }
 
-  func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
-    throws(EngineError) -> [Int]?
-  { picked(batch, among: rows) }
+  func test(_ context: ExecutionContext) -> RowTest? { rowTest }
 
-  private func picked(_ batch: Batch, among rows: [Int]?) -> [Int]? {
-    let (a, b) = (batch.columns[left], batch.columns[right])
-    guard !a.hasNulls, !b.hasNulls else { return nil }
+  private static func rows(
+    _ test: ConstantComparison.Test, _ a: ColumnVector, _ b: ColumnVector, among rows: [Int]?
+  ) -> [Int]? {
+    let rows = b.rowsWithValues(among: a.rowsWithValues(among: rows))
     switch (a.storage, b.storage) {
-    case (.ints(let x), .ints(let y)): return compare(x, y, among: rows)
+    case (.ints(let x), .ints(let y)): return compare(test, x, y, among: rows)
     case (.decimals(let x, let scale), .decimals(let y, let other)) where scale == other:
-      return compare(x, y, among: rows)
+      return compare(test, x, y, among: rows)
     default: return nil
     }
   }
 
-  private func compare(_ x: [Int64], _ y: [Int64], among rows: [Int]?) -> [Int] {
+  private static func compare(
+    _ test: ConstantComparison.Test, _ x: [Int64], _ y: [Int64], among rows: [Int]?
+  ) -> [Int] {
     precondition(x.count == y.count)
     return x.withUnsafeBufferPointer { x in
       y.withUnsafeBufferPointer { y in

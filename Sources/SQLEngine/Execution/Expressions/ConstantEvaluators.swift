@@ -44,7 +44,7 @@ final class InListEvaluator: Evaluator {
   }
 
   /// What is looked in: made once for a run.
-  final class List {
+  final class List: Sendable {
     let table: KeyTable
     let hasNull: Bool
     /// Few texts, which are compared one by one; nil for the table.
@@ -124,14 +124,22 @@ final class InListEvaluator: Evaluator {
     return ColumnVector(.bools(values), nulls: nulls)
   }
 
-  func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
-    throws(EngineError) -> [Int]?
-  {
-    guard !rows.isEmpty, let place = (operand as? ColumnEvaluator)?.index,
-      !batch.columns[place].hasNulls, case .texts(let arena) = batch.columns[place].storage
-    else { return nil }
-    return try list(context).rows(
-      arena, among: rows, isPadded: type == .bpchar, isNegated: isNegated)
+  func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
+    guard let place = operand.place else { return nil }
+    let list = try list(context)
+    return RowTest(ofColumnAt: place) { [type, isNegated] column, rows in
+      if case .texts(let arena) = column.storage,
+        let found = list.rows(arena, among: rows, isPadded: type == .bpchar, isNegated: isNegated)
+      {
+        return found
+      }
+      guard !column.isMixed else { return nil }
+      if isNegated, list.hasNull { return [] }
+      let wanted = rows.map(column.gathering) ?? column
+      let numbers = list.table.find([wanted], count: wanted.count)
+      let places = RowPicking.rows(below: numbers.count) { (numbers[$0] >= 0) != isNegated }
+      return rows.map { rows in places.map { rows[$0] } } ?? places
+    }
   }
 }
 

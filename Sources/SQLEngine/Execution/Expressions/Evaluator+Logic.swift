@@ -51,15 +51,18 @@ final class LogicEvaluator: Evaluator {
     throws(EngineError) -> [Int]?
   {
     if isAnd { return try Self.rows(trueForAll: parts[...], batch, among: rows, context) }
-    var isTrue = [Bool](repeating: false, count: batch.count)
-    var open = rows
-    for part in parts where !open.isEmpty {
-      let found = try part.trueRows(batch, among: open, context)
-      guard !found.isEmpty else { continue }
-      for row in found { isTrue[row] = true }
-      open = RowPicking.rows(among: open) { !isTrue[$0] }
+    return try RowTest.rows(among: rows, of: batch.count, trueForAny: parts) {
+      (part, open) throws(EngineError) in try part.trueRows(batch, among: open, context)
     }
-    return RowPicking.rows(among: rows) { isTrue[$0] }
+  }
+
+  func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
+    var tests: [RowTest] = []
+    for part in parts {
+      guard let test = try part.evaluator.test(context) else { return nil }
+      tests.append(test)
+    }
+    return isAnd ? RowTest(all: tests) : RowTest(any: tests)
   }
 
   private static func rows(
@@ -129,12 +132,12 @@ final class TestEvaluator: Evaluator {
   }
 
   let operand: any Evaluator
-  let test: Test
+  let kind: Test
   let isRecord: Bool
 
   init(_ operand: any Evaluator, _ test: Test, isRecord: Bool = false) {
     self.operand = operand
-    self.test = test
+    kind = test
     self.isRecord = isRecord
   }
 
@@ -143,7 +146,7 @@ final class TestEvaluator: Evaluator {
   {
     let column = try operand.evaluate(batch, context)
     let rows = 0..<batch.count
-    switch test {
+    switch kind {
     case .not:
       return ColumnVector(
         .bools(rows.map { !column.isTrue(at: $0) }),
@@ -163,6 +166,18 @@ final class TestEvaluator: Evaluator {
               ?? column.isNull(at: row)
             return isIt != isNegated
           }))
+    }
+  }
+
+  func test(_ context: ExecutionContext) -> RowTest? {
+    guard case .isNull(let isNegated) = kind, !isRecord, let place = operand.place else {
+      return nil
+    }
+    return RowTest { batch, rows in
+      let column = batch.columns[place]
+      return RowPicking.rows(among: rows ?? Array(0..<batch.count)) {
+        column.isNull(at: $0) != isNegated
+      }
     }
   }
 

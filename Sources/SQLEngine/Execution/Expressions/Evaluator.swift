@@ -13,6 +13,12 @@ protocol Evaluator: AnyObject {
   func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
     throws(EngineError) -> [Int]?
 
+  /// The condition as a value for the rest of a run; nil if it needs more than a batch.
+  func test(_ context: ExecutionContext) throws(EngineError) -> RowTest?
+
+  /// Where the expression's values are in a batch; nil if they have to be computed.
+  var place: Int? { get }
+
   /// The expression's value for one row: for statements that touch a row or two.
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue
 }
@@ -24,7 +30,11 @@ extension Evaluator {
 
   func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
     throws(EngineError) -> [Int]?
-  { nil }
+  { try test(context)?.rows(batch, rows) }
+
+  func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? { nil }
+
+  var place: Int? { nil }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
     try evaluate(Batch(row: row), context)[0]
@@ -63,6 +73,8 @@ final class ColumnEvaluator: Evaluator {
   let index: Int
 
   init(_ index: Int) { self.index = index }
+
+  var place: Int? { index }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) -> ColumnVector {
     batch.columns[index]
@@ -158,6 +170,20 @@ final class CallEvaluator: Evaluator {
     if call.isStrict, values.contains(where: \.isNull) { return .null }
     return try call.value(values, context)
   }
+
+  /// Of LIKE and NOT LIKE.
+  func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
+    guard call.isOperator, call.vectorBody != nil, call.name == "~~" || call.name == "!~~",
+      let place = arguments[0].place, call.arguments[1].isFixed,
+      case .text(let text) = try arguments[1].evaluate(.single, context)[0],
+      let pattern = SimplePattern(text[...])
+    else { return nil }
+    let wanted = call.name == "~~"
+    return RowTest(ofColumnAt: place) { column, rows in
+      guard case .texts(let arena) = column.storage else { return nil }
+      return arena.rows(among: rows) { pattern.matches($0, $1) == wanted }
+    }
+  }
 }
 
 extension BoundCall {
@@ -219,6 +245,8 @@ final class CastEvaluator: Evaluator {
     self.isExplicit = isExplicit
     kernel = CastKernel(from: source, to: target)
   }
+
+  var place: Int? { if case .same = kernel { operand.place } else { nil } }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
     -> ColumnVector

@@ -206,8 +206,10 @@ final class JoinRun {
     let met = RowPicking.rows(below: numbers.count) { numbers[$0] >= 0 }
     let rows = rows
     if starts.count == rows.count + 1, met.count <= countMax {
-      // Each key has one row.
-      (pairs.lefts, pairs.rights) = (met, met.map { rows[numbers[$0]] })
+      // Each key has one row. Unless rows with NULL were left out, its number is that row's.
+      let isInOrder = matching == .hash && rows.count == right.count
+      pairs.rights = met.map { isInOrder ? numbers[$0] : rows[numbers[$0]] }
+      pairs.lefts = met
       return true
     }
     return starts.withUnsafeBufferPointer { starts in

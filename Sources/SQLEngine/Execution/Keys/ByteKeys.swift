@@ -27,10 +27,8 @@ struct ByteKeys {
 
   private func isKey(_ number: Int, _ key: [UInt8]) -> Bool {
     let start = number == 0 ? 0 : ends[number - 1]
-    guard ends[number] - start == key.count else { return false }
-    return bytes.withUnsafeBufferPointer { buffer in
-      for index in key.indices where buffer[start + index] != key[index] { return false }
-      return true
+    return bytes.withUnsafeBufferPointer { bytes in
+      key.withUnsafeBufferPointer { TextBytes.areEqual(bytes, start..<ends[number], $0) }
     }
   }
 

@@ -1,5 +1,5 @@
 /// A key of a fixed size.
-protocol FixedKey: Equatable {
+protocol FixedKey: Equatable, Sendable {
   /// Where the search for it begins: the lower bits count.
   var mark: UInt64 { get }
 }
@@ -31,6 +31,11 @@ extension SIMD4<UInt64>: FixedKey {
 ///
 /// Invariant: half of the slots at least are free.
 struct FixedKeys<Key: FixedKey> {
+  /// A table with more slots does not stay in the processor's own cache.
+  private static var cachedSlotCountMax: Int { 1 << 15 }
+  /// So many keys ahead of its turn a key's slot is fetched from memory.
+  private static var lead: Int { 12 }
+
   private var keys: [Key] = []
   /// Numbers plus one; 0 is free. Their count is a power of two.
   private var slots = [Int32](repeating: 0, count: 64)
@@ -57,7 +62,7 @@ struct FixedKeys<Key: FixedKey> {
     _ new: [Key], nulls: [Bool] = [], _ numbers: inout [Int], _ fresh: inout [Int]
   ) {
     precondition(numbers.count == new.count && (nulls.isEmpty || nulls.count == new.count))
-    while (count + new.count) * 2 > slots.count { grow() }
+    reserve(new.count)
     var next = count
     // Room for all of them; what is not needed is given back.
     keys += new
@@ -69,7 +74,12 @@ struct FixedKeys<Key: FixedKey> {
       keys.withUnsafeMutableBufferPointer { keys in
         slots.withUnsafeMutableBufferPointer { slots in
           numbers.withUnsafeMutableBufferPointer { numbers in
+            let fetchedCount = slots.count > Self.cachedSlotCountMax ? new.count : 0
             for row in new.indices {
+              if row &+ Self.lead < fetchedCount {
+                UnsafeBufferPointer(slots).prefetch(
+                  Int(truncatingIfNeeded: new[row &+ Self.lead].mark) & mask)
+              }
               let key = new[row]
               if !nulls.isEmpty, nulls[row] {
                 if nullNumber == nil {
@@ -126,6 +136,11 @@ struct FixedKeys<Key: FixedKey> {
             }
           return [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in
             numbers.initialize(repeating: -1)
+            if slots.count > Self.cachedSlotCountMax {
+              for row in candidates {
+                keys.prefetch(Int(slots[Int(truncatingIfNeeded: wanted[row].mark) & mask]) &- 1)
+              }
+            }
             for row in candidates {
               let key = wanted[row]
               var place = Int(truncatingIfNeeded: key.mark) & mask
@@ -143,10 +158,19 @@ struct FixedKeys<Key: FixedKey> {
     }
   }
 
-  private mutating func grow() {
-    var grown = [Int32](repeating: 0, count: slots.count * 4)
+  /// Makes the slots for some keys more.
+  private mutating func reserve(_ newCount: Int) {
+    var slotCount = slots.count
+    while (count + newCount) * 2 > slotCount { slotCount *= 4 }
+    guard slotCount > slots.count else { return }
+    var grown = [Int32](repeating: 0, count: slotCount)
     let mask = grown.count - 1
     for number in keys.indices where number != nullNumber {
+      if number + Self.lead < keys.count {
+        grown.withUnsafeBufferPointer {
+          $0.prefetch(Int(truncatingIfNeeded: keys[number + Self.lead].mark) & mask)
+        }
+      }
       var place = Int(truncatingIfNeeded: keys[number].mark) & mask
       while grown[place] != 0 { place = (place + 1) & mask }
       grown[place] = Int32(truncatingIfNeeded: number + 1)

@@ -118,6 +118,7 @@ struct KeyLayout {
   ) {
     arena.bytes.withUnsafeBytes { bytes in
       arena.ends.withUnsafeBufferPointer { ends in
+        if bytes.count == count, writeLetters(bytes, ends, isPadded: isPadded, to: place) { return }
         var start = 0
         for row in 0..<count {
           let next = Int(ends[row])
@@ -135,6 +136,24 @@ struct KeyLayout {
         }
       }
     }
+  }
+
+  /// Texts of one byte each, as flags are kept.
+  /// - Returns: false if they turn out to have other lengths.
+  private static func writeLetters(
+    _ bytes: UnsafeRawBufferPointer, _ ends: UnsafeBufferPointer<Int32>, isPadded: Bool,
+    to place: UnsafeMutableRawPointer
+  ) -> Bool {
+    var differences: Int32 = 0
+    let padding: UInt64 = isPadded ? 0x20 : 0x100
+    for row in 0..<bytes.count {
+      differences |= ends[row] ^ Int32(truncatingIfNeeded: row &+ 1)
+      let length = UInt64(Int(counting: UInt64(bytes[row]) != padding))
+      let target = place + row &* MemoryLayout<Key>.stride
+      target.storeBytes(of: UInt64(bytes[row]) &* length, as: UInt64.self)
+      target.storeBytes(of: length &<< 56, toByteOffset: 8, as: UInt64.self)
+    }
+    return differences == 0
   }
 
   /// A short text, and its length in the last byte.

@@ -2,7 +2,7 @@ import Core
 
 /// Conditions on the rows of a table, and which of its columns are wanted behind them.
 struct RowFilter {
-  private let condition: NarrowEvaluator?
+  let condition: NarrowEvaluator?
   private let keptCount: Int
 
   init(_ reading: TableReading, _ conditions: [BoundExpression], _ planner: Planner)
@@ -41,11 +41,6 @@ struct RowFilter {
 
   /// Some rows, or all, with the columns that are wanted.
   func kept(_ batch: Batch, _ rows: [Int]?) -> Batch {
-    if let rows {
-      return Batch(
-        columns: batch.columns[..<keptCount].map { $0.gathering(rows) }, count: rows.count)
-    }
-    guard keptCount < batch.columns.count else { return batch }
-    return Batch(columns: Array(batch.columns[..<keptCount]), count: batch.count)
+    batch.gathering(rows, firstColumns: keptCount)
   }
 }

@@ -22,53 +22,72 @@ struct SequentialScan: PlanOperator {
 
 /// One execution of a sequential scan.
 private final class SequentialScanRun {
-  /// With fewer rows, a batch costs the nodes above more than its rows do.
-  private static let rowCountMin = ColumnVector.batchRowCountMax / 2
-
-  private struct Sieve {
-    /// Of its column among those that are read.
-    let place: Int
-    let bits: IntegerBits
-    /// It is not asked before this page, as it has let nearly all rows pass.
-    var restsUntil = 0
-  }
-
-  private let filter: RowFilter
-  private let mayReadAhead: Bool
+  private let scan: SequentialScan
   private let heap: Heap
   private let reader: HeapReader
   private let context: ExecutionContext
   private let pages: [HeapPage]
-  /// The finest first.
-  private var sieves: [Sieve]
+  private var sieves: ScanSieves
   private var nextPage = 0
   /// Of a page that was read ahead: it counts only if its rows are asked for.
   private var failure: EngineError?
 
+  /// Nil before ``PageRuns/firstPage``, and if pages have to be read one by one.
+  private var runs: PageRuns?
+  private var hasTriedRuns = false
+  /// What is left of the last run, the next batch last.
+  private var ready: [Batch] = []
+
+  private var filter: RowFilter { scan.filter }
+
   init(_ scan: SequentialScan, _ heap: Heap, _ context: ExecutionContext) {
-    (filter, mayReadAhead) = (scan.filter, scan.mayReadAhead)
+    self.scan = scan
     (self.heap, self.context) = (heap, context)
     reader = scan.reading.reader(heap)
     pages = heap.pages
-    sieves = context.notes.sieves.compactMap { sieve in
-      scan.reading.outputs.firstIndex { $0.id == sieve.column }
-        .map { Sieve(place: $0, bits: sieve.bits) }
-    }
-    if sieves.count > 1 { sieves.sort { $0.bits.density < $1.bits.density } }
+    sieves = ScanSieves(context.notes.sieves, for: scan.reading.outputs)
   }
 
   func next() throws(EngineError) -> Batch? {
     if let failure { throw failure }
-    var first: Batch?
-    while first == nil, nextPage < pages.count {
-      if let (page, rows) = try readPage() { first = filter.kept(page, rows) }
+    while ready.isEmpty, nextPage < pages.count {
+      if nextPage >= PageRuns.firstPage, !hasTriedRuns { beginRuns() }
+      if let batches = runs?.next(of: heap, context) {
+        (ready, nextPage) = (batches.reversed(), runs?.nextPage ?? nextPage)
+        try context.budget.check(
+          taking: batches.reduce(StatementBudget.batchSizeBytes) { $0 + $1.sizeBytes })
+        continue
+      }
+      runs = nil
+      if let (page, rows) = try readPage() { return try filled(filter.kept(page, rows)) }
     }
-    guard var result = first.take() else { return nil }
+    return ready.popLast()
+  }
+
+  /// Runs pay where rows are left out, and nothing but their columns tells which.
+  private func beginRuns() {
+    hasTriedRuns = true
+    let attributes = scan.reading.outputs.map(\.attribute)
+    guard scan.mayReadAhead, attributes.allSatisfy({ $0 >= 0 }) else { return }
+    // Of wide rows, the runs that are read ahead would hold much memory.
+    guard reader.batch(ofPage: nextPage).sizeBytes <= StatementBudget.batchSizeBytes else { return }
+    // A constant that fails is an error only if a row comes to it.
+    let test = try? filter.condition?.evaluator.test(context)
+    guard test != nil || filter.condition == nil && !sieves.isEmpty else { return }
+    let task = PageRuns.Task(
+      attributes: attributes, keptCount: scan.reading.keptCount,
+      sieves: sieves.rested, test: test)
+    runs = PageRuns(task, of: pages, from: nextPage)
+  }
+
+  /// A batch, and the rows of the next pages if it has few.
+  private func filled(_ batch: consuming Batch) throws(EngineError) -> Batch {
+    var result = batch
     // A LIMIT above pays for an eighth more at most.
-    let isAhead = mayReadAhead && nextPage >= KeySieve.pageCountMin
+    let isAhead = scan.mayReadAhead && nextPage >= KeySieve.pageCountMin
     let end = isAhead ? min(pages.count, nextPage + nextPage / 8) : nextPage
     do throws(EngineError) {
-      while result.count < Self.rowCountMin, nextPage < end {
+      while result.isThin, nextPage < end {
         guard let (page, rows) = try readPage() else { continue }
         result.append(page, at: rows ?? Array(0..<page.count))
       }
@@ -94,25 +113,7 @@ private final class SequentialScanRun {
     } else {
       page = reader.batch(ofPage: number)
     }
-    let rows = try filter.rows(of: page, among: sieved(page), context)
+    let rows = try filter.rows(of: page, among: sieves.rows(of: page, &context.work), context)
     return rows?.count ?? page.count > 0 ? (page, rows) : nil
-  }
-
-  /// The rows whose keys joins may have; nil for all.
-  private func sieved(_ page: Batch) -> [Int]? {
-    var rows: [Int]?
-    for index in sieves.indices where sieves[index].restsUntil <= nextPage {
-      guard case .ints(let values) = page.columns[sieves[index].place].storage else { continue }
-      let (before, kept) = (
-        rows?.count ?? page.count, sieves[index].bits.rows(in: values, among: rows)
-      )
-      if kept.count * 8 > before * 7, before >= 64 {
-        sieves[index].restsUntil = nextPage + 16
-      } else {
-        rows = kept
-      }
-    }
-    context.work.sieved += page.count - (rows?.count ?? page.count)
-    return rows
   }
 }

@@ -10,6 +10,7 @@ final class KeyedChange: PlanOperator {
   private let changes: [(attribute: Int, place: Int)]?
   /// For tables and transactions for which more has to be done.
   private let general: RowChanges
+  private let noRows = BatchStream.empty
 
   init(_ row: KeyedRow, _ node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges) {
     self.row = row
@@ -39,7 +40,7 @@ final class KeyedChange: PlanOperator {
       if try change(version, stored, values, writer), node.isCounted { context.affectedCount += 1 }
     }
     try writer.finish()
-    return .empty
+    return noRows
   }
 
   /// - Returns: whether something was done.

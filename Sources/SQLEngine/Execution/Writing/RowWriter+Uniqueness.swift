@@ -32,6 +32,7 @@ extension RowWriter {
     throws(EngineError) -> Int?
   {
     if key.hasNull, definition.isNullsDistinct { return nil }
+    if definition.tree.isBelow(key.bytes) { return nil }
     for index in definition.tree.versions(of: key.bytes) where index != old {
       if try isThere(index) { return index }
     }

@@ -105,8 +105,9 @@ final class RowWriter {
 
   func write(_ row: [SQLValue], replacing old: Seen?) throws(EngineError) {
     let entry = try context.session.once { () throws(EngineError) in
+      // Most tables have one index, which needs no array.
+      var first: (tree: BTreeIndex, key: TreeKey)?
       var entries: [(tree: BTreeIndex, key: TreeKey)] = []
-      entries.reserveCapacity(plan.indexes.count)
       if let old { try tracker?.change(old.index) } else { try tracker?.insert() }
       var entersIndexes = false
       if tracker != nil { entersIndexes = try changesKeys(old, row) }
@@ -125,7 +126,11 @@ final class RowWriter {
         if index.excludesAtOnce {
           try requireAlone(row, index, except: old?.index)
         }
-        entries.append((index.tree, key.bytes))
+        if first == nil {
+          first = (index.tree, key.bytes)
+        } else {
+          entries.append((index.tree, key.bytes))
+        }
       }
       let writer = transaction.writerID
       let command = transaction.commandID
@@ -133,11 +138,8 @@ final class RowWriter {
         if let old {
           heap.supersede(old.index, old.row, with: row, by: writer, command: command)
         } else { heap.insert(row, by: writer, command: command) }
-      for entry in entries {
-        var key = entry.key
-        key.version = index
-        entry.tree.insert(key)
-      }
+      if let first { first.tree.insert(first.key, version: index) }
+      for entry in entries { entry.tree.insert(entry.key, version: index) }
       if let old, !database.rowLocks.isEmpty {
         database.rowLocks.copy(
           from: RowLocks.Row(heap: heap.id, version: old.index),

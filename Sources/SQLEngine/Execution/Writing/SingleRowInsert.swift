@@ -9,6 +9,7 @@ final class SingleRowInsert: PlanOperator {
 
   /// For tables for which more has to be done.
   private let general: RowChanges
+  private let noRows = BatchStream.empty
 
   init(
     _ row: SingleRow, _ given: [(attribute: Int, value: ColumnID)], _ node: ModifyNode,
@@ -31,6 +32,6 @@ final class SingleRowInsert: PlanOperator {
     let written = try writer.insert(values, conflict: nil)
     try writer.finish()
     if written != nil, node.isCounted { context.affectedCount += 1 }
-    return .empty
+    return noRows
   }
 }

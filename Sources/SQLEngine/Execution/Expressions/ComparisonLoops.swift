@@ -1,0 +1,142 @@
+import Core
+
+/// The loops of a ``ConstantComparison``, one for each storage of a column.
+///
+/// Decimals are brought to one scale and moments to days once, and not for every row.
+struct ComparisonLoops: Sendable {
+  typealias Test = ConstantComparison.Test
+
+  let test: Test
+  let operandType: TypeID
+  let constantType: TypeID
+
+  /// The rows that pass the test, of some or of all.
+  /// - Returns: nil if there is no loop for the two.
+  func rows(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
+    if let (values, bound, test) = numbers(column, value) {
+      return values.withUnsafeBufferPointer { values in
+        RowPicking.rows(test, count: values.count, among: rows, { values[$0] }, { _ in bound })
+      }
+    }
+    guard case .texts(let arena) = column.storage, case .text(let text) = value,
+      test == .equal || test == .notEqual
+    else { return flagged(in: column, among: rows, value) }
+    let isPadded = operandType == .bpchar
+    let wanted = test == .equal
+    let plain = isPadded ? ValueOrder.withoutPadding(text) : text
+    let rows = wanted ? arena.rows(among: rows, mayBeginWith: plain) : rows
+    return plain.withUnsafeBufferPointer { text in
+      arena.rows(among: rows) { bytes, range in
+        TextBytes.areEqual(bytes, range, text, isPadded: isPadded) == wanted
+      }
+    }
+  }
+
+  private func flagged(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
+    guard let rows else {
+      return compare(column, value).map { ColumnVector(.bools($0)).trueRows }
+    }
+    return compare(column.gathering(rows), value).map { flags in
+      ColumnVector(.bools(flags)).trueRows.map { rows[$0] }
+    }
+  }
+
+  /// - Returns: nil if there is no loop for the two.
+  func compare(_ column: ColumnVector, _ value: SQLValue) -> [Bool]? {
+    if let (values, bound, test) = numbers(column, value) {
+      return Self.compare(values, bound, test)
+    }
+    switch (column.storage, value) {
+    case (.doubles(let values), .double(let number)):
+      guard !number.isNaN, !values.contains(where: \.isNaN) else { return nil }
+      return Self.compare(values, number, test)
+    case (.texts(let arena), .text(let text)): return texts(arena, text)
+    default: return nil
+    }
+  }
+
+  /// What it comes to if both are integers in the end: numbers of one scale, days, moments.
+  private func numbers(_ column: ColumnVector, _ value: SQLValue)
+    -> (values: [Int64], bound: Int64, test: Test)?
+  {
+    switch (column.storage, value) {
+    case (.ints(let values), .int(let number)):
+      if operandType == .date, constantType == .timestamp {
+        return day(number).map { (values, $0.bound, $0.test) }
+      }
+      let isPlain = operandType == .date ? constantType == .date : constantType != .date
+      return isPlain ? (values, number, test) : nil
+    case (.decimals(let values, let scale), .numeric(.small(let coefficient, let other))):
+      return Self.rescaled(coefficient, from: Int(other), to: Int(scale)).map { (values, $0, test) }
+    default: return nil
+    }
+  }
+
+  private static func compare<Element: Comparable>(
+    _ values: [Element], _ other: Element, _ test: Test
+  ) -> [Bool] {
+    values.withUnsafeBufferPointer { values in
+      [Bool](unsafeUninitializedCapacity: values.count) { target, count in
+        count = values.count
+        switch test {
+        case .equal: for i in 0..<count { target[i] = values[i] == other }
+        case .notEqual: for i in 0..<count { target[i] = values[i] != other }
+        case .below: for i in 0..<count { target[i] = values[i] < other }
+        case .notAbove: for i in 0..<count { target[i] = values[i] <= other }
+        case .above: for i in 0..<count { target[i] = values[i] > other }
+        case .notBelow: for i in 0..<count { target[i] = values[i] >= other }
+        }
+      }
+    }
+  }
+
+  /// - Returns: nil if the scale cannot hold the number, or the number not the digits.
+  private static func rescaled(_ coefficient: Int64, from scale: Int, to wanted: Int) -> Int64? {
+    var result = coefficient
+    for _ in scale..<max(scale, wanted) {
+      let (product, isOver) = result.multipliedReportingOverflow(by: 10)
+      if isOver { return nil }
+      result = product
+    }
+    for _ in wanted..<max(scale, wanted) {
+      guard result % 10 == 0 else { return nil }
+      result /= 10
+    }
+    return result
+  }
+
+  /// A moment that days are compared with as a day: each day is its midnight.
+  /// - Returns: nil if no day is the moment.
+  private func day(_ moment: Int64) -> (bound: Int64, test: Test)? {
+    guard DateTimeRange.isFinite(timestamp: moment) else { return nil }
+    let (day, rest) = Calendar.floorDivide(moment, Calendar.microsecondsPerDay)
+    if rest == 0 { return (day, test) }
+    switch test {
+    case .equal, .notEqual: return nil
+    case .below, .notAbove: return (day, .notAbove)
+    case .above, .notBelow: return (day, .above)
+    }
+  }
+
+  private func texts(_ arena: ColumnVector.TextArena, _ text: [UInt8]) -> [Bool] {
+    let isPadded = operandType == .bpchar
+    let other = isPadded ? ValueOrder.withoutPadding(text) : text
+    let test = test
+    return arena.bytes.withUnsafeBufferPointer { bytes in
+      other.withUnsafeBufferPointer { other in
+        arena.ends.indices.map { row in
+          var range = arena.range(at: row)
+          if isPadded { range = TextBytes.withoutPadding(bytes, range) }
+          switch test {
+          case .equal: return TextBytes.areEqual(bytes, range, other)
+          case .notEqual: return !TextBytes.areEqual(bytes, range, other)
+          case .below: return TextBytes.compare(bytes, range, other) < 0
+          case .notAbove: return TextBytes.compare(bytes, range, other) <= 0
+          case .above: return TextBytes.compare(bytes, range, other) > 0
+          case .notBelow: return TextBytes.compare(bytes, range, other) >= 0
+          }
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,64 @@
+/// A condition as a value: it reads columns where they lie, needs no session, and can't fail. So
+/// either core may apply it.
+struct RowTest: Sendable {
+  /// Those of some rows for which the condition is true; nil among them stands for all rows.
+  /// - Returns: nil if a column is kept in a way that the test has no loop for.
+  let rows: @Sendable (_ batch: Batch, _ among: [Int]?) -> [Int]?
+}
+
+extension RowTest {
+  /// A test of one column, which no NULL passes.
+  init(ofColumnAt place: Int, _ rows: @escaping @Sendable (ColumnVector, [Int]?) -> [Int]?) {
+    self.init { batch, among in
+      let column = batch.columns[place]
+      return rows(column, column.rowsWithValues(among: among))
+    }
+  }
+
+  /// AND.
+  init(all parts: [RowTest]) {
+    self.init { batch, among in
+      var rows = among
+      for part in parts where rows?.isEmpty != true {
+        guard let passing = part.rows(batch, rows) else { return nil }
+        rows = passing
+      }
+      return rows
+    }
+  }
+
+  /// OR.
+  init(any parts: [RowTest]) {
+    self.init { batch, among in
+      Self.rows(among: among ?? Array(0..<batch.count), of: batch.count, trueForAny: parts) {
+        $0.rows(batch, $1)
+      }
+    }
+  }
+
+  /// The rows that any of some parts finds. A part is asked only of the rows that are still open.
+  /// - Returns: nil if a part has no answer.
+  static func rows<Part, Failure>(
+    among rows: [Int], of count: Int, trueForAny parts: [Part],
+    _ find: (Part, [Int]) throws(Failure) -> [Int]?
+  ) throws(Failure) -> [Int]? {
+    var isTrue = [Bool](repeating: false, count: count)
+    var open = rows
+    for part in parts where !open.isEmpty {
+      guard let found = try find(part, open) else { return nil }
+      guard !found.isEmpty else { continue }
+      for row in found { isTrue[row] = true }
+      open = RowPicking.rows(among: open) { !isTrue[$0] }
+    }
+    return RowPicking.rows(among: rows) { isTrue[$0] }
+  }
+}
+
+extension ColumnVector {
+  /// Those of some rows that are not marked as NULL. Nil stands for all, here and there.
+  func rowsWithValues(among rows: [Int]?) -> [Int]? {
+    guard hasNulls else { return rows }
+    if let rows { return RowPicking.rows(among: rows) { !nulls[$0] } }
+    return RowPicking.rows(below: nulls.count) { !nulls[$0] }
+  }
+}

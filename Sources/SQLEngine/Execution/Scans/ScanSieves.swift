@@ -1,0 +1,50 @@
+/// The sieves that joins have handed to one scan, the finest first; see ``KeySieve``.
+struct ScanSieves: Sendable {
+  /// For so many pages a sieve is not asked that has let nearly all rows pass.
+  private static let restPageCount = 16
+
+  private struct Sieve {
+    /// Of its column among those that are read.
+    let place: Int
+    let bits: IntegerBits
+    var restsUntil = 0
+  }
+
+  private var sieves: [Sieve]
+  private var pageCount = 0
+
+  init(_ offered: [KeySieve], for outputs: [TableScan.Output]) {
+    sieves = offered.compactMap { sieve in
+      outputs.firstIndex { $0.id == sieve.column }.map { Sieve(place: $0, bits: sieve.bits) }
+    }
+    if sieves.count > 1 { sieves.sort { $0.bits.density < $1.bits.density } }
+  }
+
+  var isEmpty: Bool { sieves.isEmpty }
+
+  /// The same sieves, all of which are asked of the next page.
+  var rested: ScanSieves {
+    var result = self
+    result.pageCount += Self.restPageCount
+    return result
+  }
+
+  /// The rows whose keys joins may have; nil for all.
+  mutating func rows(of page: Batch, _ work: inout WorkCounts) -> [Int]? {
+    pageCount += 1
+    var rows: [Int]?
+    for index in sieves.indices where sieves[index].restsUntil <= pageCount {
+      guard case .ints(let values) = page.columns[sieves[index].place].storage else { continue }
+      let (before, kept) = (
+        rows?.count ?? page.count, sieves[index].bits.rows(in: values, among: rows)
+      )
+      if kept.count * 8 > before * 7, before >= 64 {
+        sieves[index].restsUntil = pageCount + Self.restPageCount
+      } else {
+        rows = kept
+      }
+    }
+    work.sieved += page.count - (rows?.count ?? page.count)
+    return rows
+  }
+}

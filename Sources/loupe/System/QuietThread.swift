@@ -1,0 +1,50 @@
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// A thread that takes no signals: they are for the main thread, whose waits they end.
+struct QuietThread {
+  private static let stackSizeBytes = 1 << 20
+
+  private final class Work {
+    let run: @Sendable () -> Void
+
+    init(_ run: @escaping @Sendable () -> Void) { self.run = run }
+  }
+
+  private let thread: pthread_t
+
+  /// - Returns: nil if the system gives no thread.
+  init?(_ run: @escaping @Sendable () -> Void) {
+    var (all, before) = (sigset_t(), sigset_t())
+    sigfillset(&all)
+    pthread_sigmask(SIG_SETMASK, &all, &before)
+    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
+    var attributes = pthread_attr_t()
+    pthread_attr_init(&attributes)
+    defer { pthread_attr_destroy(&attributes) }
+    pthread_attr_setstacksize(&attributes, Self.stackSizeBytes)
+    #if canImport(Glibc)
+      var made = pthread_t()
+    #else
+      var made: pthread_t?
+    #endif
+    let work = Unmanaged.passRetained(Work(run))
+    let status = pthread_create(&made, &attributes, { QuietThread.run($0) }, work.toOpaque())
+    guard status == 0, let thread = made as pthread_t? else {
+      work.release()
+      return nil
+    }
+    self.thread = thread
+  }
+
+  private static func run(_ work: UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? {
+    if let work { Unmanaged<Work>.fromOpaque(work).takeRetainedValue().run() }
+    return nil
+  }
+
+  /// Waits for its end.
+  func join() { pthread_join(thread, nil) }
+}

@@ -1,0 +1,128 @@
+import Core
+import Synchronization
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// Does offered work on another core, the oldest offer first.
+///
+/// The main thread waits for the other only while no offer is left: until then it takes offers
+/// itself. So a core that is busy with other programs costs one piece of work at most.
+///
+/// The thread begins with the first offer, which no short statement makes.
+final class SecondThread: SecondCore {
+  private let offers = Offers()
+  /// Under `ulimit -v` a thread's own heap would take address space that statements need.
+  private lazy var isRunning =
+    Self.hasTwoCores && ProcessMemory.addressSpaceLimit() == .max && offers.startThread()
+
+  private static var hasTwoCores: Bool {
+    let mask = SystemFile.lines(of: "/proc/self/status").first { $0.hasPrefix("Cpus_allowed_list") }
+    return mask?.contains { $0 == "," || $0 == "-" } ?? (sysconf(Int32(_SC_NPROCESSORS_ONLN)) > 1)
+  }
+
+  func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
+    guard isRunning else { return work }
+    let promise = Promise(work)
+    let ticket = Ticket(promise, offers)
+    return {
+      if ticket.withdraw() { return work() }
+      while true {
+        if let result = promise.result.withLock({ $0 }) { return result }
+        if let other = ticket.offers.takeOldest() { other.run() } else { sched_yield() }
+      }
+    }
+  }
+}
+
+private protocol Job: AnyObject, Sendable {
+  func run()
+}
+
+private final class Promise<Result: Sendable>: Job {
+  let result = Mutex<Result?>(nil)
+  private let work: @Sendable () -> Result
+
+  init(_ work: @escaping @Sendable () -> Result) { self.work = work }
+
+  func run() {
+    let made = work()
+    result.withLock { $0 = made }
+  }
+}
+
+/// Keeps a job on offer for as long as it is held.
+private final class Ticket {
+  let offers: Offers
+  private let job: any Job
+
+  init(_ job: any Job, _ offers: Offers) {
+    (self.job, self.offers) = (job, offers)
+    offers.add(job)
+  }
+
+  deinit { _ = withdraw() }
+
+  /// - Returns: false if the job has begun.
+  func withdraw() -> Bool { offers.remove(job) }
+}
+
+/// Jobs that have not begun, and the pipe by which the thread is woken for them.
+private final class Offers: Sendable {
+  /// Waking costs as much as a tenth of a job, so it is done for several.
+  private static let wakingCount = 3
+
+  private struct State {
+    var jobs: [any Job] = []
+    var isAsleep = false
+    var wakingEnd: Int32 = -1
+  }
+
+  private let state = Mutex(State())
+
+  func startThread() -> Bool {
+    var ends: [Int32] = [-1, -1]
+    guard pipe(&ends) == 0 else { return false }
+    for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+    state.withLock { $0.wakingEnd = ends[1] }
+    return QuietThread { [self, end = ends[0]] in serve(wokenBy: end) } != nil
+  }
+
+  private func serve(wokenBy end: Int32) {
+    var byte: UInt8 = 0
+    while true {
+      let job = state.withLock { state -> (any Job)? in
+        state.isAsleep = state.jobs.isEmpty
+        return state.isAsleep ? nil : state.jobs.removeFirst()
+      }
+      if let job { job.run() } else if systemRead(end, &byte, 1) <= 0 { return }
+    }
+  }
+
+  func add(_ job: any Job) {
+    let end = state.withLock { state -> Int32? in
+      state.jobs.append(job)
+      guard state.isAsleep, state.jobs.count >= Self.wakingCount else { return nil }
+      state.isAsleep = false
+      return state.wakingEnd
+    }
+    var byte: UInt8 = 0
+    if let end { _ = write(end, &byte, 1) }
+  }
+
+  func takeOldest() -> (any Job)? {
+    state.withLock { $0.jobs.isEmpty ? nil : $0.jobs.removeFirst() }
+  }
+
+  /// - Returns: whether it was there.
+  func remove(_ job: any Job) -> Bool {
+    state.withLock { state in
+      guard let place = state.jobs.firstIndex(where: { $0 === job }) else { return false }
+      state.jobs.remove(at: place)
+      return true
+    }
+  }
+}

@@ -1,0 +1,75 @@
+import Core
+import TestKit
+import Testing
+
+@testable import SQLEngine
+
+/// Pages that are read in runs give the rows that they give one by one, whenever that is done.
+@Suite struct PageRunsTests {
+  /// Does the work as soon as it is offered, the opposite of a budget without a second core.
+  private final class EagerCore: SecondCore {
+    var offerCount = 0
+
+    func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
+      offerCount += 1
+      let result = work()
+      return { result }
+    }
+  }
+
+  private static let tables = [
+    "CREATE TABLE few (k int)", "INSERT INTO few VALUES (7), (700), (NULL), (8999)",
+    "CREATE TABLE many (id int, k int, j int, v numeric(9, 2), t varchar(9), c char(4), x float8)",
+    "INSERT INTO many SELECT i, CASE WHEN i % 503 > 0 THEN i * 7 % 9000 END, i % 37, i % 100,"
+      + " CASE WHEN i % 13 > 0 THEN 't' || i % 11 END, 'c' || i % 3,"
+      + " CASE WHEN i = 75000 THEN 'NaN'::float8 ELSE i % 9 END FROM generate_series(1, 84000) i",
+    "DELETE FROM many WHERE id % 4099 = 0 OR id BETWEEN 70000 AND 72500", "ANALYZE",
+    "ALTER TABLE many ADD late int", "UPDATE many SET late = 1 WHERE id % 20000 = 0",
+  ]
+
+  /// Each with whether it is tested in runs, at least up to a page that it has no loop for.
+  private static let conditions: [(text: String, hasRuns: Bool)] = [
+    ("k < 40 AND v >= 10.5", true), ("k < j OR t = 't3' AND c <> 'c1'", true),
+    ("t NOT LIKE '%1%' AND t > 't7'", true), ("k IN (7, 14, NULL) OR t IN ('t1', 'none')", true),
+    ("j NOT IN (1, 2) AND c NOT IN ('c0') AND k IS NULL", true), ("k NOT IN (1, NULL)", true),
+    ("x > 7", true), ("late = 1", true), ("late IS NOT NULL", true),
+    ("k IN (SELECT k FROM few)", true), ("k % 10 = 1", false), ("id < 0 AND k = 1 / 0 + j", false),
+  ]
+
+  private func filled(_ core: EagerCore?) throws -> Harness {
+    let budget = StatementBudget(interrupt: InterruptFlag(), secondCore: core)
+    let harness = try Harness(budget: budget)
+    for statement in Self.tables { _ = harness.run(statement) }
+    return harness
+  }
+
+  @Test func `neither rows nor counts tell of a second core`() throws {
+    let core = EagerCore()
+    let (alone, helped) = (try filled(nil), try filled(core))
+    for (condition, hasRuns) in Self.conditions {
+      let query = "SELECT count(*), sum(id), sum(v), min(t) FROM many WHERE "
+      core.offerCount = 0
+      let found = helped.run(query + condition)
+      #expect((core.offerCount > 0) == hasRuns, "\(condition)")
+      #expect(alone.run(query + condition) == found, "\(condition)")
+      let work = [alone, helped].map { $0.engine.sessions.compactMap(\.lastPlan).last?.work }
+      #expect(work[0] == work[1], "\(condition)")
+      // IS TRUE is computed value by value.
+      #expect(alone.run(query + "(\(condition)) IS TRUE") == found, "\(condition)")
+    }
+  }
+
+  @Test func `runs that were read ahead are of the cursor's own view`() throws {
+    let harness = try filled(EagerCore())
+    let query = "SELECT id FROM many WHERE j = 5"
+    let expected = harness.rows(query)
+    _ = harness.run("probe: BEGIN")
+    _ = harness.run("probe: DECLARE c CURSOR FOR \(query)")
+    var found = harness.rows("FETCH 1800 FROM c")
+    _ = harness.run("UPDATE many SET j = 5 WHERE j = 6 AND id > 80000")
+    _ = harness.run("DELETE FROM many WHERE j = 5 AND id > 78000")
+    _ = harness.run("VACUUM many")
+    found += harness.rows("FETCH ALL FROM c")
+    #expect(found == expected && expected.count > 2000)
+  }
+}
