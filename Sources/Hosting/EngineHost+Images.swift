@@ -54,6 +54,8 @@ extension EngineHost {
       return
     }
     if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
+    // Short statements take memory without saying so; an image stands for many of them.
+    _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)
     imageCount += 1
     let seed = StableHash.hash(imageCount, seed: recipe.seed)
     do throws(EngineError) {

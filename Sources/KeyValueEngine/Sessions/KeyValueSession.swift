@@ -79,27 +79,44 @@ final class KeyValueSession: Session, Prompting, Exchanging {
     return try engine.execute(splitter.copy(parts), for: self)
   }
 
-  /// A key is found by two reads from far away, its slot and its entry. Those of a pipeline's
+  /// A key is found by two reads from far away, its slot and its entry. Those of the next
   /// commands are begun together, so that they are waited for once.
   func foresee(_ text: Span<UInt8>) -> Int {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
     guard table.count > Self.cachedKeyCountMax else { return text.count }
     return withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in
       text.withUnsafeBytes { text in
-        var (reader, count) = (ProtocolReader(text), 0)
-        while count < hashes.count, let wordCount = reader.header(UInt8(ascii: "*")) {
-          for index in 0..<max(0, wordCount) {
-            guard let word = reader.bulk() else { break }
-            guard index == 1 else { continue }
-            hashes[count] = table.hash(word)
-            table.prefetchSlot(hash: hashes[count])
-            count += 1
-          }
+        var (offset, count) = (0, 0)
+        while count < hashes.count, let (key, end) = Self.key(ofCommandAt: offset, in: text) {
+          hashes[count] = table.hash(key)
+          table.prefetchSlot(hash: hashes[count])
+          (offset, count) = (end, count + 1)
         }
         for hash in hashes[..<count] { table.prefetchEntry(hash: hash) }
-        return reader.offset
+        return offset
       }
     }
+  }
+
+  /// The second word of a command in either form, and where the command ends. Quotes are not looked
+  /// at: a wrong guess only fetches memory that nobody needs.
+  /// - Returns: nil if the command is not whole.
+  private static func key(ofCommandAt start: Int, in text: Word) -> (key: Word, end: Int)? {
+    let rest = Word(rebasing: text[start...])
+    var reader = ProtocolReader(rest)
+    if let wordCount = reader.header(UInt8(ascii: "*")) {
+      var key = Word(rebasing: rest[..<0])
+      for index in 0..<max(0, wordCount) {
+        guard let word = reader.bulk() else { return nil }
+        if index == 1 { key = word }
+      }
+      return (key, start + reader.offset)
+    }
+    guard let lineEnd = ByteSearch.firstIndex(of: 0x0A, in: rest) else { return nil }
+    let line = Word(rebasing: rest[..<lineEnd])
+    let first = ByteSearch.firstIndex(of: 0x20, in: line).map { $0 + 1 } ?? lineEnd
+    let end = ByteSearch.firstIndex(of: 0x20, in: line, from: first) ?? lineEnd
+    return (Word(rebasing: line[first..<end]), start + lineEnd + 1)
   }
 
   /// So many keys stay in the processor's nearest caches by themselves.

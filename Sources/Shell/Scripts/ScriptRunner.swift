@@ -18,6 +18,8 @@ public struct ScriptRunner {
   private let name: String?
   private let keepsGoing: Bool
   private var lineNumber = 1
+  /// Bytes of the input that a session has heard of ahead of their time.
+  private var foreseenCount = 0
   private var status = ExitStatus.ok
 
   /// - Parameter keepsGoing: goes on after a statement that failed; nil as the console says.
@@ -71,6 +73,7 @@ public struct ScriptRunner {
       } else {
         conversation = try console.workbench.currentConversation()
       }
+      foresee(in: conversation, lineEnd)
       return runStatements(of: conversation, lineEnd)
     } catch {
       let isGoingOn = fail(error)
@@ -287,6 +290,15 @@ public struct ScriptRunner {
         offset = end + 1
       }
     }
+  }
+
+  /// Tells a session of the lines that have been read ahead, some at a time.
+  private mutating func foresee(in conversation: Conversation, _ lineEnd: Int) {
+    if foreseenCount <= 0 {
+      let (bytes, ahead) = (reader.buffer, reader.start..<reader.end)
+      foreseenCount = conversation.session.foresee(bytes.span.extracting(ahead))
+    }
+    foreseenCount -= lineEnd - reader.start
   }
 
   private var place: Place? { name.map { Place(file: $0, line: lineNumber) } }
