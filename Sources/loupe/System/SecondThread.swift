@@ -72,7 +72,7 @@ private final class Ticket {
 
 /// Jobs that have not begun, and the pipe by which the thread is woken for them.
 private final class Offers: Sendable {
-  /// Waking costs as much as a tenth of a job, so it is done for several.
+  /// Waking is a call to the system, so it is done for several jobs.
   private static let wakingCount = 3
 
   private struct State {
