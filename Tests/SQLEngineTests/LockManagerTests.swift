@@ -1,3 +1,4 @@
+import Core
 import Testing
 
 @testable import SQLEngine
@@ -70,6 +71,31 @@ import Testing
     locks.releaseAll(owner: 1) { _, holder in holder.part == 4 }
     check(locks.take(.relation(2), .rowExclusive, owner: 2, part: 5), true, "released")
     check(locks.take(table, .accessExclusive, owner: 2, part: 5), false, "kept")
+  }
+
+  @Test(arguments: [1, 2, 3] as [UInt64])
+  func `the fast path grants what the table does`(seed: UInt64) {
+    var random = SeededRandom(seed: seed)
+    let (fast, plain) = (LockManager(), LockManager())
+    // While somebody holds a strong lock, no lock takes the fast path.
+    let other = LockTarget.advisory(0)
+    _ = plain.take(other, .exclusive, owner: 9, part: 0)
+    for step in 0..<3_000 {
+      let (owner, part) = (random.below(4), TransactionID(3 + random.below(2)))
+      let target = LockTarget.relation(ObjectID(random.below(12)))
+      let mode = LockMode.allCases[random.below(random.below(40) == 0 ? 8 : 3)]
+      let what: Comment = "seed \(seed), step \(step)"
+      switch random.below(step < 1_500 ? 6 : 40) {
+      case 0: for locks in [fast, plain] { locks.releaseTransaction(owner: owner) }
+      case 1: for locks in [fast, plain] { locks.releaseAll(owner: owner) { $1.part == part } }
+      default:
+        let isTaken = plain.take(target, mode, owner: owner, part: part)
+        check(fast.take(target, mode, owner: owner, part: part), isTaken, what)
+      }
+      guard step % 100 == 99 else { continue }
+      check(fast.states == plain.states.filter { $0.key != other }, true, what)
+      for owner in 0..<4 { for locks in [fast, plain] { locks.releaseTransaction(owner: owner) } }
+    }
   }
 
   @Test func `a lock on a row holds for the version that replaces it`() {
