@@ -24,9 +24,6 @@ extension Planner {
       return general.isInterleaved
         ? nil : ColumnwiseInsert(given, node, input, otherwise: general)
     }
-    guard !general.isInterleaved, let row = try KeyedRow(node.input, input.outputs, self) else {
-      return nil
-    }
-    return KeyedChange(row, node, input, otherwise: general)
+    return general.isInterleaved ? nil : try KeyedChange(node, input, otherwise: general, self)
   }
 }

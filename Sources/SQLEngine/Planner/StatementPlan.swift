@@ -112,16 +112,12 @@ final class StatementPlan {
     let start = session.runStart()
     let forms = session.resultForms
     var rows = RowBatch(columnCount: columns.count)
-    var count = 0
-    if let found = try keyed?.rows(context) {
-      for row in found {
-        for (index, value) in row.enumerated() where index < columns.count {
-          try append(value, at: index, to: &rows, session, forms)
-        }
-        if columns.isEmpty { rows.appendEmptyRow() }
-      }
-      count = found.count
-    } else {
+    let found = try keyed?.read(context) { (row) throws(EngineError) in
+      for index in columns.indices { try append(row[index], at: index, to: &rows, session, forms) }
+      if columns.isEmpty { rows.appendEmptyRow() }
+    }
+    var count = found ?? 0
+    if found == nil {
       let pulls = canBePulled && session.pullsRows
       let stream = try node.open(context)
       while let batch = try stream.next() {

@@ -107,7 +107,7 @@ extension BTreeIndex {
       }
       guard !node.isLeaf else {
         for place in first..<end { found.append(entries[place].version) }
-        lastLeaf = node
+        (lastLeaf, lastPlace) = (node, end)
         return
       }
       // An inner node's entry is the first of the child behind it.

@@ -43,6 +43,8 @@ final class BTreeIndex {
   var lastTouch: Touch?
   /// Where the last search has ended: UPDATE puts the new version beside the one that it found.
   var lastLeaf: Node?
+  /// The place in ``lastLeaf`` behind the entries that were found.
+  var lastPlace = 0
 
   /// What was done last.
   struct Touch {
@@ -91,12 +93,17 @@ final class BTreeIndex {
     lastTouch = Touch(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
   }
 
-  /// - Returns: false unless the key lies between two entries of ``lastLeaf``, and that has room.
+  /// Has the entries fetched from memory that an entry at ``lastPlace`` would move.
+  func prefetchForInsert() { lastLeaf?.entries.prefetch(from: lastPlace) }
+
+  /// - Returns: false unless the key belongs at ``lastPlace``, between two entries of a leaf that
+  ///   has room.
   private func insertInLastLeaf(_ key: TreeKey) -> Bool {
-    guard let leaf = lastLeaf.take(), leaf.entries.count < Self.fanOut else { return false }
-    let place = Self.lowerBound(leaf.entries, key)
-    guard place > 0, place < leaf.entries.count else { return false }
-    leaf.entries.insert(key, at: place)
+    guard let leaf = lastLeaf.take(), leaf.entries.count < Self.fanOut, lastPlace > 0,
+      lastPlace < leaf.entries.count, leaf.entries[lastPlace - 1] < key,
+      key < leaf.entries[lastPlace]
+    else { return false }
+    leaf.entries.insert(key, at: lastPlace)
     return true
   }
 

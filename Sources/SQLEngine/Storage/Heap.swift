@@ -108,6 +108,11 @@ final class Heap {
     page(of: index).value(index % HeapPage.rowCountMax, attribute)
   }
 
+  /// Has a version and some of its values fetched from memory side by side: each lies elsewhere.
+  func prefetch(_ index: Int, _ attributes: [Int]) {
+    if index < versionCount { page(of: index).prefetch(index % HeapPage.rowCountMax, attributes) }
+  }
+
   /// Marks a version as ended.
   /// - Parameter next: what replaces it, for recovery; nil for a deletion.
   func end(_ index: Int, by writer: TransactionID, command: UInt32, next: Int? = nil) {

@@ -112,6 +112,13 @@ final class HeapPage {
     columns.indices.map { columns[$0]?[place] ?? .null }
   }
 
+  func prefetch(_ place: Int, _ attributes: [Int]) {
+    versions.prefetch(place)
+    for attribute in attributes where attribute < columns.count {
+      columns[attribute]?.prefetch(place)
+    }
+  }
+
   /// A column as a whole; nil if all of it is NULL.
   func columnIfAny(_ attribute: Int) -> ColumnVector? {
     attribute < columns.count ? columns[attribute] : nil

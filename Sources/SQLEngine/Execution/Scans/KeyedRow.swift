@@ -4,21 +4,28 @@ import Core
 /// what is asked of them is computed, without batches.
 ///
 ///     UPDATE t SET n = n + 1 WHERE id = 7
-///     key 7 ─► index ─► version that is seen ─► (id, n) ─► other conditions ─► (version, n + 1)
+///     key 7 ─► index ─► version that is seen ─► (id, n) ─► other conditions ─► n + 1
 final class KeyedRow {
+  /// Stands for a column that no expression names.
+  private static let unnamed: ColumnID = -1
+
   private let index: ObjectID
   private let relation: ObjectID
   private let key: [any Evaluator]
   /// What the index has not seen to.
   private let condition: (any Evaluator)?
-  /// Which attributes the expressions are about.
+  /// The attributes that make the row which the expressions are given.
   private let attributes: [Int]
   /// What the plan puts out.
   private let items: [any Evaluator]
 
-  /// - Parameter outputs: the columns that the plan puts out.
+  /// - Parameters:
+  ///   - outputs: the columns that the plan puts out.
+  ///   - readsWholeRow: the expressions are given all attributes, not only those that they name.
   /// - Returns: nil if the plan is of another form.
-  init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
+  init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner, readsWholeRow: Bool = false)
+    throws(EngineError)
+  {
     var input = plan
     var computed: [LogicalPlan.Computed] = []
     if case .project(let below, let items) = plan {
@@ -39,8 +46,13 @@ final class KeyedRow {
     var named = Set(outputs)
     filter.collectDeep(into: &named)
     for item in computed { item.expression.collectDeep(into: &named) }
-    let layout = scan.outputs.filter { named.contains($0.id) }
-    guard layout.allSatisfy({ Self.isKnown($0.attribute) }) else { return nil }
+    var layout = scan.outputs.filter { named.contains($0.id) }
+    guard layout.allSatisfy({ $0.attribute >= 0 }) else { return nil }
+    if readsWholeRow {
+      var whole = table.columns.indices.map { TableScan.Output(id: Self.unnamed, attribute: $0) }
+      for output in layout { whole[output.attribute] = output }
+      layout = whole
+    }
     let compiler = ExpressionCompiler(layout.map(\.id), planner)
     let rest = conditions.indices.filter { !path.covered.contains($0) }.map { conditions[$0] }
     condition = try compiler.compile(ifAny: BoundExpression.conjunction(rest))
@@ -57,72 +69,71 @@ final class KeyedRow {
     relation = table.id
   }
 
-  private static func isKnown(_ attribute: Int) -> Bool {
-    attribute >= 0 || attribute == TableScan.System.version
-      || attribute == TableScan.System.address
-  }
-
-  /// What the plan puts out.
-  /// - Returns: nil if more has to be done than look: the plan itself must be run.
-  func rows(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]]? {
+  /// Hands over each row that the plan puts out.
+  /// - Returns: how many there were; nil if more has to be done than look: the plan itself must be
+  ///   run.
+  func read(_ context: ExecutionContext, _ take: ([SQLValue]) throws(EngineError) -> Void)
+    throws(EngineError) -> Int?
+  {
     guard context.meter == nil, context.session.transaction?.serializable == nil,
       let plan = try context.session.writePlan(relation), let tree = tree(in: plan)
     else { return nil }
-    var rows: [[SQLValue]] = []
-    for version in try versions(tree, plan.heap, context) {
-      if let row = try outputs(version, plan.heap, context) { rows.append(row) }
+    let heap = plan.heap
+    var count = 0
+    for version in try versions(tree, heap, context)
+    where heap.shows(version, to: context.visibility) {
+      let row = row(version, heap)
+      guard try accepts(row, context) else { continue }
+      try take(try items.values(row, context))
+      count += 1
     }
-    return rows
+    return count
   }
 
   func tree(in plan: WritePlan) -> BTreeIndex? {
     plan.indexes.first { $0.storage == index }?.tree
   }
 
-  /// The versions with the key that the statement sees: more than one only while a constraint
+  /// The versions with the key. The statement sees more than one of them only while a constraint
   /// that is checked later is broken.
   func versions(_ tree: BTreeIndex, _ heap: Heap, _ context: ExecutionContext)
     throws(EngineError) -> [Int]
   {
-    guard let key = try key(in: tree, context) else { return [] }
-    var found = tree.versions(of: key)
+    let found: [Int]
+    if key.count == 1 {
+      let value = try key[0].value([], context)
+      if value.isNull { return [] }
+      found = tree.versions(of: tree.key(value))
+    } else {
+      var values: [SQLValue] = []
+      for evaluator in key {
+        let value = try evaluator.value([], context)
+        if value.isNull { return [] }
+        values.append(value)
+      }
+      found = tree.versions(of: tree.key(values))
+    }
+    if let newest = found.last { heap.prefetch(newest, attributes) }
     context.work.noteLookup(in: tree, of: heap, found: found)
-    found.removeAll { !heap.shows($0, to: context.visibility) }
     return found
   }
 
-  /// - Returns: nil if a part of it is NULL.
-  private func key(in tree: BTreeIndex, _ context: ExecutionContext) throws(EngineError) -> TreeKey?
-  {
-    if key.count == 1 {
-      let value = try key[0].value([], context)
-      return value.isNull ? nil : tree.key(value)
-    }
-    var values: [SQLValue] = []
-    for evaluator in key {
-      let value = try evaluator.value([], context)
-      if value.isNull { return nil }
-      values.append(value)
-    }
-    return tree.key(values)
+  /// What the expressions are given of a version.
+  func row(_ version: Int, _ heap: Heap) -> [SQLValue] {
+    attributes.map { heap.value(version, $0) }
   }
 
-  /// What the plan puts out for a version; nil if a condition does not hold.
-  /// - Parameter stored: what the version says, if that has been read.
-  func outputs(_ version: Int, _ heap: Heap, stored: [SQLValue]? = nil, _ context: ExecutionContext)
-    throws(EngineError)
-    -> [SQLValue]?
+  /// Whether the conditions hold that the index has not seen to.
+  func accepts(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
+    guard let condition else { return true }
+    if case .bool(true) = try condition.value(row, context) { return true }
+    return false
+  }
+
+  /// One of the columns that the plan puts out.
+  func output(_ place: Int, of row: [SQLValue], _ context: ExecutionContext) throws(EngineError)
+    -> SQLValue
   {
-    let row = attributes.map { attribute -> SQLValue in
-      switch attribute {
-      case TableScan.System.version: .int(version)
-      case TableScan.System.address: .int(RowAddress.encoded(relation, version))
-      default: stored?[attribute] ?? heap.value(version, attribute)
-      }
-    }
-    if let condition {
-      guard case .bool(true) = try condition.value(row, context) else { return nil }
-    }
-    return try items.values(row, context)
+    try items[place].value(row, context)
   }
 }

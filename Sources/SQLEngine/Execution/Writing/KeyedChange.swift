@@ -5,25 +5,28 @@ final class KeyedChange: PlanOperator {
   private let row: KeyedRow
   private let node: ModifyNode
   private let input: PlanNode
-  /// The attributes that get other values, and where these are in what ``row`` gives; nil for
-  /// DELETE.
-  private let changes: [(attribute: Int, place: Int)]?
+  /// The attributes that get what ``row`` puts out; nil for DELETE.
+  private let changed: [Int]?
   /// For tables and transactions for which more has to be done.
   private let general: RowChanges
   private let noRows = BatchStream.empty
 
-  init(_ row: KeyedRow, _ node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges) {
+  /// - Returns: nil if no unique key finds the row.
+  init?(_ node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges, _ planner: Planner)
+    throws(EngineError)
+  {
+    var outputs: [ColumnID] = []
+    switch node.action {
+    case .update(_, let values): (changed, outputs) = (values.map(\.attribute), values.map(\.value))
+    case .delete: changed = nil
+    case .insert, .merge: return nil
+    }
+    guard let row = try KeyedRow(node.input, outputs, planner, readsWholeRow: changed != nil)
+    else { return nil }
     self.row = row
     self.node = node
     self.input = input
     self.general = general
-    if case .update(_, let values) = node.action {
-      changes = values.compactMap { value in
-        input.outputs.firstIndex(of: value.value).map { (value.attribute, $0) }
-      }
-    } else {
-      changes = nil
-    }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -32,36 +35,40 @@ final class KeyedChange: PlanOperator {
       let tree = row.tree(in: plan)
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)
-    for version in try row.versions(tree, plan.heap, context) {
-      let stored = changes == nil ? nil : writer.stored(version)
-      guard let values = try row.outputs(version, plan.heap, stored: stored, context) else {
-        continue
-      }
-      if try change(version, stored, values, writer), node.isCounted { context.affectedCount += 1 }
+    let versions = try row.versions(tree, plan.heap, context)
+    if changed != nil { tree.prefetchForInsert() }
+    for version in versions where plan.heap.shows(version, to: context.visibility) {
+      if try change(version, writer), node.isCounted { context.affectedCount += 1 }
     }
     try writer.finish()
     return noRows
   }
 
   /// - Returns: whether something was done.
-  private func change(
-    _ version: Int, _ stored: [SQLValue]?, _ values: [SQLValue], _ writer: RowWriter
-  )
-    throws(EngineError) -> Bool
-  {
-    let source = { [input] in
-      ModifiedRow(Batch(row: values), 0, RowRecheck(input, writer.context, []))
-    }
-    guard let changes else {
+  private func change(_ version: Int, _ writer: RowWriter) throws(EngineError) -> Bool {
+    let context = writer.context
+    let before = changed == nil ? row.row(version, writer.heap) : writer.stored(version)
+    guard try row.accepts(before, context) else { return false }
+    guard let changed else {
       return try writer.delete(version) { (newest) throws(EngineError) in
-        try source().changes(node, movedTo: newest) != nil
+        try changes(movedTo: newest, context) != nil
       } != nil
     }
-    return try writer.update(
-      version, stored: stored, changes.map { ($0.attribute, values[$0.place]) }
-    ) {
-      (newest) throws(EngineError) in
-      try source().changes(node, movedTo: newest)
+    var after = before
+    for place in changed.indices {
+      after[changed[place]] = try row.output(place, of: before, context)
+    }
+    return try writer.update(version, from: before, to: after) { (newest) throws(EngineError) in
+      try changes(movedTo: newest, context)
     } != nil
+  }
+
+  /// What is to be done to a version that others have made meanwhile, as the whole plan finds it.
+  private func changes(movedTo newest: Int, _ context: ExecutionContext) throws(EngineError)
+    -> [(Int, SQLValue)]?
+  {
+    let unknown = Batch(row: input.outputs.map { _ in .null })
+    return try ModifiedRow(unknown, 0, RowRecheck(input, context, []))
+      .changes(node, movedTo: newest)
   }
 }

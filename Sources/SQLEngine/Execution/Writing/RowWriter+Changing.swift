@@ -3,21 +3,27 @@ import Core
 /// Rows that a statement saw, and that others may have changed since.
 extension RowWriter {
   /// Changes a row that the statement saw.
-  /// - Parameters:
-  ///   - known: what the version says, if that has been read.
-  ///   - recheck: what the changes are if others have made the row another version; nil if the row
-  ///     is no longer one to change.
+  /// - Parameter recheck: what the changes are if others have made the row another version; nil if
+  ///   the row is no longer one to change.
   /// - Returns: the row as it is now; nil if nothing was changed.
   func update(
-    _ version: Int, stored known: [SQLValue]? = nil, _ changes: [(Int, SQLValue)],
-    moves: Mover? = nil,
+    _ version: Int, _ changes: [(Int, SQLValue)], moves: Mover? = nil,
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
   ) throws(EngineError) -> [SQLValue]? {
-    let before = known ?? stored(version)
+    let before = stored(version)
     if let triggers, triggers.has(.before, .update) {
       return try updateWithTriggers(version, before, changes, moves, recheck)
     }
-    let row = try complete(Self.merged(before, changes))
+    let after = Self.merged(before, changes)
+    return try update(version, from: before, to: after, moves: moves, recheck: recheck)
+  }
+
+  /// As ``update(_:_:moves:recheck:)``, where no trigger sees the row before it is changed.
+  func update(
+    _ version: Int, from before: [SQLValue], to after: [SQLValue], moves: Mover? = nil,
+    recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
+  ) throws(EngineError) -> [SQLValue]? {
+    let (row, claims) = (try complete(after), claims)
     switch try claims.claim(version, claims.strength(of: before, row), keeps: false) {
     case .gone: return nil
     case .current:
@@ -29,8 +35,8 @@ extension RowWriter {
     }
   }
 
-  /// As ``update(_:_:recheck:)``, where triggers see the row before it is changed: so it is locked
-  /// first.
+  /// As ``update(_:_:moves:recheck:)``, where triggers see the row before it is changed: so it is
+  /// locked first.
   private func updateWithTriggers(
     _ version: Int, _ before: [SQLValue], _ changes: [(Int, SQLValue)], _ moves: Mover?,
     _ recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?

@@ -1,0 +1,56 @@
+import Core
+import TestKit
+import Testing
+
+@testable import SQLEngine
+
+/// A statement that is repeated finds its row by a shorter way than its plan.
+@Suite struct KeyedRowTests {
+  private static let statements: [@Sendable (inout SeededRandom) -> String] = [
+    { "UPDATE t SET x = x + \($0.below(9)).25 WHERE id = \($0.below(8))" },
+    { "UPDATE t SET a = b, b = a WHERE id = \($0.below(8)) AND x < \($0.below(60))" },
+    { "UPDATE t SET b = nextval('s'), a = nextval('s') WHERE id = \($0.below(8))" },
+    { "UPDATE t SET id = \($0.below(8)) WHERE id = \($0.below(8))" },
+    { "UPDATE t SET late = coalesce(late, 0) + 1 WHERE id = \($0.below(8))" },
+    { "UPDATE t SET n = n || 'x' WHERE n = 'n\($0.below(8))' AND a = \($0.below(3))" },
+    { "DELETE FROM t WHERE id = \($0.below(8)) AND x > \($0.below(20))" },
+    { "INSERT INTO t (id, n, a, x) VALUES (\($0.below(8)), 'n\($0.below(8))', \($0.below(3)), 1)" },
+    { "SELECT x, n, -x / 100 FROM t WHERE id = \($0.below(8))" },
+    { "SELECT * FROM t WHERE id = \($0.below(8)) AND b IS NULL" },
+    { _ in "BEGIN" }, { _ in "COMMIT" }, { _ in "COMMIT" }, { _ in "ROLLBACK" },
+  ]
+
+  private static let upheavals = [
+    "ALTER TABLE t ADD COLUMN late int", "ALTER TABLE t DROP COLUMN late", "VACUUM t", "crash",
+    "ALTER TABLE t DROP COLUMN spare",
+  ]
+
+  @Test(arguments: [1, 2, 3] as [UInt64])
+  func `the shorter way answers as the plan does, also after a wait`(seed: UInt64) throws {
+    var random = SeededRandom(seed: seed)
+    let (keyed, planned) = (try Harness(seed: seed), try Harness(seed: seed))
+    let names = ["main", "B", "C"]
+    var waitCount = 0
+    func compare(_ line: String) {
+      for name in names { (planned.session(name) as? SQLSession)?.plans.isOff = true }
+      for name in names { _ = keyed.session(name) }
+      let answer = keyed.run(line)
+      if answer.contains("(blocked)") { waitCount += 1 }
+      #expect(answer == planned.run(line), "seed \(seed): \(line)")
+    }
+    compare("CREATE SEQUENCE s")
+    compare(
+      "CREATE TABLE t (spare text, id int PRIMARY KEY, n text, a int, b int, x numeric(8,2), "
+        + "twice numeric GENERATED ALWAYS AS (2 * x) STORED, UNIQUE (n, a))")
+    for step in 1...2_000 {
+      let prefix = ["", "B: ", "C: "][random.below(3)]
+      compare(prefix + Self.statements[random.below(Self.statements.count)](&random))
+      guard step % 200 == 0 else { continue }
+      for prefix in ["", "B: ", "C: "] { compare(prefix + "COMMIT") }
+      compare(Self.upheavals[(step / 200 - 1) % Self.upheavals.count])
+      compare("SELECT * FROM t ORDER BY id")
+    }
+    #expect(waitCount > 20, "seed \(seed)")
+    #expect((keyed.session() as? SQLSession)?.plans.hitCount ?? 0 > 10, "seed \(seed)")
+  }
+}
