@@ -24,6 +24,9 @@ let typeRows = #"""
   numeric|-12345678901234567890.123456789 → -12345678901234567890.123456789
   numeric|NaN → NaN
   numeric|1e-5 → 0.00001
+  numeric|-0.050 → -0.050
+  numeric|-99999999999999999.9 → -99999999999999999.9
+  numeric|-1e-18 → -0.000000000000000001
   numeric(5,2)|123.456 → 123.46
   numeric(5,2)|1234.5 → !22003 numeric field overflow
   varchar(3)|ab   → ab 

@@ -22,6 +22,8 @@ extension RowWriter {
     _ source: any RowSource, to sink: LineSink
   ) throws(EngineError) -> Int {
     var sink = sink
+    // A short answer fits without growing.
+    sink.append { $0.reserveCapacity(256) }
     defer { sink.finish() }
     var batch = try source.nextBatch()
     begin(source.columns, sample: batch, to: &sink)

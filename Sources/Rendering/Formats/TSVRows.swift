@@ -7,14 +7,13 @@ import Core
 ///
 /// **Source:** PostgreSQL, COPY, text format.
 struct TSVRows: RowWriter {
-  let nullText: [UInt8]
-
-  init(nullText: String) { self.nullText = Array(nullText.utf8) }
+  let nullText: String
 
   func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink) {
     for (index, column) in columns.enumerated() {
       if index > 0 { sink.append(0x09) }
-      write(ArraySlice(column.name.utf8), to: &sink)
+      var name = column.name
+      name.withUTF8 { write($0, to: &sink) }
     }
     sink.endLine()
   }
@@ -23,16 +22,18 @@ struct TSVRows: RowWriter {
     for column in 0..<batch.columnCount {
       if column > 0 { sink.append(0x09) }
       if let cell = batch.cell(row: row, column: column) {
-        write(cell, to: &sink)
+        cell.withUnsafeBufferPointer { write($0, to: &sink) }
       } else {
-        sink.append(nullText[...])
+        sink.append(nullText)
       }
     }
     sink.endLine()
   }
 
-  private func write(_ cell: ArraySlice<UInt8>, to sink: inout LineSink) {
-    guard cell.contains(where: { Self.letter(of: $0) != nil }) else { return sink.append(cell) }
+  private func write(_ cell: UnsafeBufferPointer<UInt8>, to sink: inout LineSink) {
+    guard cell.contains(where: { Self.letter(of: $0) != nil }) else {
+      return sink.append { $0.append(contentsOf: cell) }
+    }
     for byte in cell {
       if let letter = Self.letter(of: byte) {
         sink.append(UInt8(ascii: "\\"))

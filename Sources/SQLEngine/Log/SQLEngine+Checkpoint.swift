@@ -62,7 +62,7 @@ extension SQLEngine {
       }
     }
     let running = holders.compactMap(\.transaction).filter {
-      database.log.writing.contains($0.id)
+      database.log.isWriting($0.id)
     }
     let places = storagesInUse(running)
     for id in places {

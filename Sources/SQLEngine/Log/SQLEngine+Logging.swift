@@ -11,7 +11,7 @@ extension SQLEngine {
   /// - Throws: if the disk refuses. The transaction has then been taken back.
   func makeDurable(_ transaction: Transaction, of session: SQLSession) throws(EngineError) {
     let log = database.log
-    guard log.writing.contains(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
+    guard log.isWriting(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
       return
     }
     try append(.commit, transaction, of: session, session.durability)
@@ -41,7 +41,7 @@ extension SQLEngine {
     _ durability: Durability, _ state: PreparedTransaction.State? = nil
   ) throws(EngineError) {
     let log = database.log
-    let isWriting = log.writing.contains(transaction.id)
+    let isWriting = log.isWriting(transaction.id)
     log.hasStatistics = false
     let moved = log.movedSequences
     let start = log.ownRecords(of: transaction.id) ?? log.log?.endLSN ?? 0
@@ -66,7 +66,7 @@ extension SQLEngine {
   /// Logs that a transaction, or its newest parts, are rolled back.
   func log(end ids: [TransactionID], of transaction: Transaction) {
     let log = database.log
-    guard !ids.isEmpty, log.writing.contains(transaction.id) else { return }
+    guard !ids.isEmpty, log.isWriting(transaction.id) else { return }
     log.append(.abort, transaction.id, ids, time: microseconds, database.counters)
     if ids.first == transaction.id { log.forget(transaction.id) }
   }

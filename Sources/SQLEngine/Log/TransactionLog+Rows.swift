@@ -47,6 +47,10 @@ extension TransactionLog {
     let place = scratch.count - 2
     var changedCount = 0
     for attribute in after.indices {
+      if !hasFollowers, attribute < before.count, Self.areSame(before[attribute], after[attribute])
+      {
+        continue
+      }
       let earlier = attribute < before.count ? before[attribute] : .null
       if appendChange(attribute, earlier, after[attribute]) { changedCount += 1 }
     }
@@ -55,13 +59,16 @@ extension TransactionLog {
     end()
   }
 
+  /// Whether two values are equal, as far as that is quickly told.
+  @inline(__always)
+  private static func areSame(_ before: SQLValue, _ after: SQLValue) -> Bool {
+    if case .int(let old) = before, case .int(let new) = after { return old == new }
+    if case .text(let old) = before, case .text(let new) = after { return old == new }
+    return false
+  }
+
   /// - Returns: false if nothing was written, as the two are equal and nobody follows the log.
   private func appendChange(_ attribute: Int, _ before: SQLValue, _ after: SQLValue) -> Bool {
-    switch (before, after) {
-    case (.int(let a), .int(let b)) where a == b && !hasFollowers: return false
-    case (.text(let a), .text(let b)) where a == b && !hasFollowers: return false
-    default: break
-    }
     let start = scratch.count
     scratch.append(count: attribute)
     let first = scratch.count

@@ -69,6 +69,9 @@ final class TransactionLog {
     movedSequences = []
   }
 
+  /// Whether a transaction is among ``writing``.
+  func isWriting(_ id: TransactionID) -> Bool { id == lastWriting || writing.contains(id) }
+
   // MARK: - Appending
 
   /// Begins a record of a transaction.
@@ -187,8 +190,10 @@ final class TransactionLog {
       lostCommitCount += 1
     }
     begin(kind)
-    scratch.append(number: transaction)
-    scratch.append(number: time)
+    scratch.append(atMost: 2 * Varint.sizeBytesMax) { head in
+      head.put(varint: UInt64(transaction))
+      head.put(signed: time)
+    }
     append(stretches: LogRecord.TransactionEnd.stretches(ids))
     appendCounters(counters)
     state?.append(to: &scratch)

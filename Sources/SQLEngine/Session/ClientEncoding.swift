@@ -65,8 +65,9 @@ struct ClientEncoding {
   static func requireUTF8(_ text: Span<UInt8>) throws(EngineError) {
     var index = 0
     while index < text.count {
-      if index + 8 <= text.count,
-        text.bytes.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
+      // The last eight bytes may overlap those before them.
+      if text.count >= 8,
+        text.bytes.unsafeLoadUnaligned(fromByteOffset: min(index, text.count - 8), as: UInt64.self)
           & 0x8080_8080_8080_8080 == 0
       {
         index += 8

@@ -33,7 +33,7 @@ struct Deed {
     init(_ transaction: Transaction, _ log: TransactionLog) {
       id = transaction.id
       isOpen = transaction.isExplicit
-      isLogged = log.writing.contains(transaction.id)
+      isLogged = log.isWriting(transaction.id)
       hasWritten = transaction.hasWritten || isLogged
       isFailed = transaction.isFailed
     }

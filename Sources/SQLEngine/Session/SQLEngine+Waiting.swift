@@ -25,6 +25,7 @@ extension SQLEngine {
         continue
       }
       let eventCount = events.count
+      pulledRows?.finish()
       let result = session.proceed()
       if case .success(.blocked) = result {
         index = events.count == eventCount ? index + 1 : 0
@@ -44,6 +45,7 @@ extension SQLEngine {
     while session.run == nil, !session.queue.isEmpty {
       let next = session.queue.removeFirst()
       session.last = LastStatement()
+      pulledRows?.finish()
       let answer = session.start(next.text.span, next.parameters)
       session.remember(answer)
       if case .success(.blocked) = answer { return }

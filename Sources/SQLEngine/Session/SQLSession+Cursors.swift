@@ -124,6 +124,7 @@ extension SQLSession {
   /// At the end of a transaction: held cursors read what is left of their rows, the others go.
   /// - Parameter isCommitted: cursors that were declared in it go if it is rolled back.
   func endCursors(isCommitted: Bool, of id: TransactionID) throws(EngineError) {
+    guard !cursors.isEmpty else { return }
     for (name, cursor) in cursors.sorted(by: { $0.key < $1.key })
     where cursor.transaction == id {
       guard isCommitted, cursor.isHeld else {

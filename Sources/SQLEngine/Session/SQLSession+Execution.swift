@@ -119,15 +119,13 @@ extension SQLSession {
   }
 
   /// Runs the session's statement from its beginning, for the first time or after a wait.
+  /// - Precondition: ``SQLEngine/pulledRows`` have been finished.
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
-    let engine = engine
-    engine.pulledRows?.finish()
     if run.isRepeated { rewind(run) }
     run.isRepeated = true
     routines.reset()
-    let now = engine.environment.time.nowMilliseconds
-    startTimer(after: (now - run.startMilliseconds) * 1_000_000)
+    startTimer(after: (engine.environment.time.nowMilliseconds - run.startMilliseconds) * 1_000_000)
     defer {
       stopTimer()
       if !run.revivedParts.isEmpty {

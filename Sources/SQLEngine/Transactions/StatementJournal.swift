@@ -50,6 +50,7 @@ final class StatementJournal {
 
   /// Forgets everything: the effects have been rolled back, or another statement begins.
   func clear() {
+    guard hasEntries else { return }
     entries.removeAll(keepingCapacity: entries.capacity <= Self.keptCapacityMax)
     next = 0
   }

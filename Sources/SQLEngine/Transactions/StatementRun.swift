@@ -30,8 +30,6 @@ final class StatementRun {
   var waitStartMilliseconds: Int64 = 0
   /// The lock that it waits for is its session's, not its transaction's.
   var isSessionLock = false
-  /// When it came, by the environment's clock.
-  let startMilliseconds: Int64
   /// What its transaction was before it; nil until it has begun.
   var start: Start?
   /// The session's state when it began, in which each run begins.
@@ -57,15 +55,17 @@ final class StatementRun {
     self.driven = driven
     journal = session.journal
     journal.clear()
-    startMilliseconds = session.engine.environment.time.nowMilliseconds
     memory = SessionMemory(of: session)
   }
+
+  /// When it came, by the environment's clock.
+  var startMilliseconds: Int64 { (memory.statementTime + SQLSession.epochMicroseconds) / 1000 }
 }
 
 /// What a session remembers that a statement may change on its way.
 struct SessionMemory {
   private let random: SeededRandom
-  private let statementTime: Int64
+  fileprivate let statementTime: Int64
   private let settings: Settings
   private let sequenceValues: [ObjectID: Int64]
   private let lastSequence: ObjectID?
@@ -96,10 +96,10 @@ struct SessionMemory {
 
 extension SQLSession {
   /// Has the statement interrupted when `statement_timeout` is over.
-  /// - Parameter nanoseconds: that it has had already.
-  func startTimer(after nanoseconds: Int64) {
+  /// - Parameter passed: the nanoseconds that it has had already.
+  func startTimer(after passed: @autoclosure () -> Int64) {
     guard timeoutMilliseconds > 0 else { return }
-    evaluation.budget.startTimer(milliseconds: timeoutMilliseconds - nanoseconds / 1_000_000)
+    evaluation.budget.startTimer(milliseconds: timeoutMilliseconds - passed() / 1_000_000)
   }
 
   func stopTimer() {

@@ -1,3 +1,5 @@
+import Core
+
 /// What a statement says apart from its literals, so that statements that differ in them alone can
 /// share one plan.
 ///
@@ -44,32 +46,38 @@ public struct StatementShape {
   public init() {}
 
   /// Finds the shape of a statement.
-  /// - Returns: whether it has one.
+  /// - Returns: whether it has one; if not, ``key`` and ``literals`` mean nothing.
   public mutating func read(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-    key.removeAll(keepingCapacity: true)
-    literals.removeAll(keepingCapacity: true)
     guard text.count <= Self.lengthMax else { return false }
-    var place = 0
-    while place < text.count, Self.isBlank(text[place]) { place += 1 }
-    guard Self.isPlanned(text, at: place) else { return false }
-    // What stands between literals is copied in one piece, blanks and all.
-    var copied = place
+    var start = 0
+    while start < text.count, Self.isBlank(text[start]) { start += 1 }
+    guard Self.isPlanned(text, at: start) else { return false }
+    literals.removeAll(keepingCapacity: true)
     let marks = Self.marks
-    while true {
-      place = marks.next(in: text, from: place)
-      guard place < text.count else { break }
-      let literalCount = literals.count
+    var place = marks.next(in: text, from: start)
+    while place < text.count {
       guard let end = mark(text, at: place) else { return false }
-      if literals.count > literalCount {
-        key.append(contentsOf: UnsafeBufferPointer(rebasing: text[copied..<place]))
-        key.append(literals[literalCount].kind.rawValue)
-        copied = end
-      }
-      place = end
+      place = marks.next(in: text, from: end)
     }
-    while place > copied, Self.isBlank(text[place - 1]) { place -= 1 }
-    key.append(contentsOf: UnsafeBufferPointer(rebasing: text[copied..<place]))
-    return literals.count <= Self.literalCountMax
+    guard literals.count <= Self.literalCountMax else { return false }
+    while Self.isBlank(text[place - 1]) { place -= 1 }
+    makeKey(UnsafeRawBufferPointer(text), start..<place)
+    return true
+  }
+
+  /// What stands between literals is copied in one piece, blanks and all.
+  private mutating func makeKey(_ text: UnsafeRawBufferPointer, _ range: Range<Int>) {
+    let literals = literals
+    key.removeAll(keepingCapacity: true)
+    key.append(atMost: range.count) { key in
+      var copied = range.lowerBound
+      for literal in literals {
+        key.put(UnsafeRawBufferPointer(rebasing: text[copied..<literal.start]))
+        key.put(literal.kind.rawValue)
+        copied = literal.end
+      }
+      key.put(UnsafeRawBufferPointer(rebasing: text[copied..<range.upperBound]))
+    }
   }
 
   @inline(__always)

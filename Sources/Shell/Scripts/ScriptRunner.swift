@@ -232,9 +232,10 @@ public struct ScriptRunner {
         }
         let failure = console.run(text.extracting(0..<count), in: conversation, at: place)
         reader.consume(to: start + count)
-        countLines(bytes, start..<start + count)
+        let endsLine = bytes[start + count - 1] == 0x0A
+        if endsLine || extensionCount > 0 { countLines(bytes, start..<start + count) }
         if let failure, !note(failure) { return false }
-        if bytes[start + count - 1] == 0x0A { return true }
+        if endsLine { return true }
         guard extensionCount > 0 else {
           // Most lines have one statement, and nobody need be asked about their end.
           if passBlanks(to: windowEnd) { return true }

@@ -78,16 +78,21 @@ extension Numeric {
   }
 
   private static func text(_ coefficient: Int64, scale: Int) -> [UInt8] {
-    var digits = Array(String(coefficient.magnitude).utf8)
-    if scale > 0 {
-      if digits.count <= scale {
-        digits.insert(
-          contentsOf: repeatElement(UInt8(ascii: "0"), count: scale + 1 - digits.count), at: 0)
+    var digitCount = 1
+    var rest = coefficient.magnitude
+    while rest >= 10 { (rest, digitCount) = (rest / 10, digitCount + 1) }
+    let signCount = coefficient < 0 ? 1 : 0
+    let length = signCount + (scale > 0 ? max(digitCount, scale + 1) + 1 : digitCount)
+    return Array(unsafeUninitializedCapacity: length) { text, count in
+      let point = scale > 0 ? length - scale - 1 : length
+      var rest = coefficient.magnitude
+      for place in (signCount..<length).reversed() {
+        text[place] = place == point ? UInt8(ascii: ".") : UInt8(ascii: "0") + UInt8(rest % 10)
+        if place != point { rest /= 10 }
       }
-      digits.insert(UInt8(ascii: "."), at: digits.count - scale)
+      if coefficient < 0 { text[0] = UInt8(ascii: "-") }
+      count = length
     }
-    if coefficient < 0 { digits.insert(UInt8(ascii: "-"), at: 0) }
-    return digits
   }
 
   /// PostgreSQL's order: NaN is equal to itself and above everything.
