@@ -45,7 +45,7 @@ public final class SocketServer: Sendable {
   ) {
     table = Mutex(SocketTable(poller: descriptor, tls: tls, glance: glance))
     self.wake = wake
-    startDeputy()
+    _ = QuietThread { [self] in deputize() }
   }
 
   /// Listens on a port.
@@ -132,27 +132,5 @@ public final class SocketServer: Sendable {
         if attend(waitingMilliseconds: 1000) { wake() }
       }
     }
-  }
-
-  private func startDeputy() {
-    // Signals are for the owner, whose waits they are to end.
-    var (all, before) = (sigset_t(), sigset_t())
-    sigfillset(&all)
-    pthread_sigmask(SIG_SETMASK, &all, &before)
-    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
-    #if canImport(Glibc)
-      var thread = pthread_t()
-    #else
-      var thread: pthread_t?
-    #endif
-    pthread_create(
-      &thread, nil,
-      { pointer in
-        let address: UnsafeMutableRawPointer? = pointer
-        if let address {
-          Unmanaged<SocketServer>.fromOpaque(address).takeRetainedValue().deputize()
-        }
-        return nil
-      }, Unmanaged.passRetained(self).toOpaque())
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import Sockets
 import Synchronization
 
 #if canImport(Glibc)

@@ -1,3 +1,4 @@
+import CSockets
 #if canImport(Glibc)
   import Glibc
 #else
@@ -5,7 +6,7 @@
 #endif
 
 /// A thread that takes no signals: they are for the main thread, whose waits they end.
-struct QuietThread {
+public struct QuietThread {
   private static let stackSizeBytes = 1 << 20
 
   private final class Work {
@@ -17,7 +18,7 @@ struct QuietThread {
   private let thread: pthread_t
 
   /// - Returns: nil if the system gives no thread.
-  init?(_ run: @escaping @Sendable () -> Void) {
+  public init?(_ run: @escaping @Sendable () -> Void) {
     var (all, before) = (sigset_t(), sigset_t())
     sigfillset(&all)
     pthread_sigmask(SIG_SETMASK, &all, &before)
@@ -46,5 +47,5 @@ struct QuietThread {
   }
 
   /// Waits for its end.
-  func join() { pthread_join(thread, nil) }
+  public func join() { pthread_join(thread, nil) }
 }
