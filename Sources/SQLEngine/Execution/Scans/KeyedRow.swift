@@ -6,26 +6,19 @@ import Core
 ///     UPDATE t SET n = n + 1 WHERE id = 7
 ///     key 7 ─► index ─► version that is seen ─► (id, n) ─► other conditions ─► n + 1
 final class KeyedRow {
-  /// Stands for a column that no expression names.
-  private static let unnamed: ColumnID = -1
-
   private let index: ObjectID
   private let relation: ObjectID
   private let key: [any Evaluator]
   /// What the index has not seen to.
   private let condition: (any Evaluator)?
-  /// The attributes that make the row which the expressions are given.
-  private let attributes: [Int]
+  /// Which attributes the expressions are about.
+  let attributes: [Int]
   /// What the plan puts out.
   private let items: [any Evaluator]
 
-  /// - Parameters:
-  ///   - outputs: the columns that the plan puts out.
-  ///   - readsWholeRow: the expressions are given all attributes, not only those that they name.
+  /// - Parameter outputs: the columns that the plan puts out.
   /// - Returns: nil if the plan is of another form.
-  init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner, readsWholeRow: Bool = false)
-    throws(EngineError)
-  {
+  init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
     var input = plan
     var computed: [LogicalPlan.Computed] = []
     if case .project(let below, let items) = plan {
@@ -46,13 +39,8 @@ final class KeyedRow {
     var named = Set(outputs)
     filter.collectDeep(into: &named)
     for item in computed { item.expression.collectDeep(into: &named) }
-    var layout = scan.outputs.filter { named.contains($0.id) }
+    let layout = scan.outputs.filter { named.contains($0.id) }
     guard layout.allSatisfy({ $0.attribute >= 0 }) else { return nil }
-    if readsWholeRow {
-      var whole = table.columns.indices.map { TableScan.Output(id: Self.unnamed, attribute: $0) }
-      for output in layout { whole[output.attribute] = output }
-      layout = whole
-    }
     let compiler = ExpressionCompiler(layout.map(\.id), planner)
     let rest = conditions.indices.filter { !path.covered.contains($0) }.map { conditions[$0] }
     condition = try compiler.compile(ifAny: BoundExpression.conjunction(rest))
@@ -80,9 +68,9 @@ final class KeyedRow {
     else { return nil }
     let heap = plan.heap
     var count = 0
-    for version in try versions(tree, heap, context)
+    for version in try versions(tree, heap, fetching: attributes, context)
     where heap.shows(version, to: context.visibility) {
-      let row = row(version, heap)
+      let row = attributes.map { heap.value(version, $0) }
       guard try accepts(row, context) else { continue }
       try take(try items.values(row, context))
       count += 1
@@ -96,7 +84,10 @@ final class KeyedRow {
 
   /// The versions with the key. The statement sees more than one of them only while a constraint
   /// that is checked later is broken.
-  func versions(_ tree: BTreeIndex, _ heap: Heap, _ context: ExecutionContext)
+  /// - Parameter wanted: the attributes that will be read.
+  func versions(
+    _ tree: BTreeIndex, _ heap: Heap, fetching wanted: [Int], _ context: ExecutionContext
+  )
     throws(EngineError) -> [Int]
   {
     let found: [Int]
@@ -113,17 +104,13 @@ final class KeyedRow {
       }
       found = tree.versions(of: tree.key(values))
     }
-    if let newest = found.last { heap.prefetch(newest, attributes) }
+    if let newest = found.last { heap.prefetch(newest, wanted) }
     context.work.noteLookup(in: tree, of: heap, found: found)
     return found
   }
 
-  /// What the expressions are given of a version.
-  func row(_ version: Int, _ heap: Heap) -> [SQLValue] {
-    attributes.map { heap.value(version, $0) }
-  }
-
   /// Whether the conditions hold that the index has not seen to.
+  /// - Parameter row: the values of ``attributes``.
   func accepts(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
     guard let condition else { return true }
     if case .bool(true) = try condition.value(row, context) { return true }

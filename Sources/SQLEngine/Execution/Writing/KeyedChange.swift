@@ -7,6 +7,8 @@ final class KeyedChange: PlanOperator {
   private let input: PlanNode
   /// The attributes that get what ``row`` puts out; nil for DELETE.
   private let changed: [Int]?
+  /// A change reads the whole row.
+  private let allAttributes: [Int]
   /// For tables and transactions for which more has to be done.
   private let general: RowChanges
   private let noRows = BatchStream.empty
@@ -21,8 +23,9 @@ final class KeyedChange: PlanOperator {
     case .delete: changed = nil
     case .insert, .merge: return nil
     }
-    guard let row = try KeyedRow(node.input, outputs, planner, readsWholeRow: changed != nil)
-    else { return nil }
+    guard let row = try KeyedRow(node.input, outputs, planner) else { return nil }
+    allAttributes =
+      planner.session.catalog.relation(node.relation).map { Array($0.columns.indices) } ?? []
     self.row = row
     self.node = node
     self.input = input
@@ -35,7 +38,7 @@ final class KeyedChange: PlanOperator {
       let tree = row.tree(in: plan)
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)
-    let versions = try row.versions(tree, plan.heap, context)
+    let versions = try row.versions(tree, plan.heap, fetching: allAttributes, context)
     if changed != nil { tree.prefetchForInsert() }
     for version in versions where plan.heap.shows(version, to: context.visibility) {
       if try change(version, writer), node.isCounted { context.affectedCount += 1 }
@@ -47,16 +50,19 @@ final class KeyedChange: PlanOperator {
   /// - Returns: whether something was done.
   private func change(_ version: Int, _ writer: RowWriter) throws(EngineError) -> Bool {
     let context = writer.context
-    let before = changed == nil ? row.row(version, writer.heap) : writer.stored(version)
-    guard try row.accepts(before, context) else { return false }
     guard let changed else {
+      let named = row.attributes.map { writer.heap.value(version, $0) }
+      guard try row.accepts(named, context) else { return false }
       return try writer.delete(version) { (newest) throws(EngineError) in
         try changes(movedTo: newest, context) != nil
       } != nil
     }
+    let before = writer.stored(version)
+    let named = row.attributes.map { before[$0] }
+    guard try row.accepts(named, context) else { return false }
     var after = before
     for place in changed.indices {
-      after[changed[place]] = try row.output(place, of: before, context)
+      after[changed[place]] = try row.output(place, of: named, context)
     }
     return try writer.update(version, from: before, to: after) { (newest) throws(EngineError) in
       try changes(movedTo: newest, context)
