@@ -1,3 +1,5 @@
+import TextAnalysis
+
 /// A word of a text on its way through an analyzer.
 struct AnalyzedToken: Equatable {
   /// UTF-8.
@@ -67,6 +69,16 @@ struct Tokenizer {
     /// By Unicode's boundaries of words.
     case words
     case blanks
+
+    @inline(__always)
+    func forEachWord(
+      in text: UnsafeBufferPointer<UInt8>, _ body: (UnsafeBufferPointer<UInt8>) -> Void
+    ) {
+      switch self {
+      case .words: Words.forEach(in: text.span) { body(UnsafeBufferPointer(rebasing: text[$0])) }
+      case .blanks: Blanks.forEachWord(in: text) { body(UnsafeBufferPointer(rebasing: text[$0])) }
+      }
+    }
   }
 
   var name: String

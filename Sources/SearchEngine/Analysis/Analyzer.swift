@@ -46,6 +46,7 @@ final class Analyzer {
 
   /// Calls `body` with each term and its position.
   /// - Returns: the position behind the last one.
+  @inline(__always)
   func forEachTerm(in text: String, _ body: (UnsafeRawBufferPointer, Int) -> Void) -> Int {
     var end = 0
     guard let wordFilters, let rule = tokenizer.rule else {
@@ -60,22 +61,19 @@ final class Analyzer {
     var word: [UInt8] = []
     var text = text
     text.withUTF8 { bytes in
-      func take(_ range: Range<Int>) {
-        position += 1
-        let written = UnsafeBufferPointer(rebasing: bytes[range])
-        if wordFilters.isEmpty {
-          body(UnsafeRawBufferPointer(written), position)
-        } else {
-          word.removeAll(keepingCapacity: true)
-          word.append(contentsOf: written)
-          for filter in wordFilters where !filter(&word) { return }
-          word.withUnsafeBytes { body($0, position) }
+      guard !wordFilters.isEmpty else {
+        return rule.forEachWord(in: bytes) { written in
+          body(UnsafeRawBufferPointer(written), end)
+          end += 1
         }
-        end = position + 1
       }
-      switch rule {
-      case .words: Words.forEach(in: bytes.span, take)
-      case .blanks: Blanks.forEachWord(in: bytes, take)
+      rule.forEachWord(in: bytes) { written in
+        position += 1
+        word.removeAll(keepingCapacity: true)
+        word.append(contentsOf: written)
+        for filter in wordFilters where !filter(&word) { return }
+        word.withUnsafeBytes { body($0, position) }
+        end = position + 1
       }
     }
     return end
@@ -84,6 +82,7 @@ final class Analyzer {
 
 /// Words between blanks.
 enum Blanks {
+  @inline(__always)
   static func forEachWord(in text: UnsafeBufferPointer<UInt8>, _ body: (Range<Int>) -> Void) {
     var start = 0
     var place = 0

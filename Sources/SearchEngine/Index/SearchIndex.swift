@@ -26,7 +26,7 @@ final class SearchIndex {
   private(set) var analysis: FieldAnalysis
 
   /// The newest version of each document.
-  private(set) var documents: [String: StoredDocument] = [:]
+  private(set) var documents = DocumentTable()
   /// Versions that were deleted a short while ago.
   private var deletions: [String: (version: Int64, milliseconds: Int64)] = [:]
   private(set) var nextSequenceNumber: Int64 = 0
@@ -155,7 +155,7 @@ final class SearchIndex {
   /// - Throws: if a field can't be indexed; nothing has changed then.
   func put(_ document: StoredDocument, _ parts: [ParsedDocument], now: Int64) throws(SearchFault) {
     try index(document, parts, analysis)
-    retire(documents.updateValue(document, forKey: document.id))
+    retire(documents.put(document))
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
     noteChange(now)
@@ -171,7 +171,7 @@ final class SearchIndex {
 
   /// Takes up a document that is on the disk. Whoever does so makes it found, too.
   func adopt(_ document: StoredDocument) {
-    documents[document.id] = document
+    documents.put(document)
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
   }
@@ -197,7 +197,7 @@ final class SearchIndex {
   }
 
   func remove(_ id: String, version: Int64, sequenceNumber: Int64, now: Int64) {
-    retire(documents.removeValue(forKey: id))
+    retire(documents.remove(id))
     deletions[id] = (version, now)
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber + 1)
     noteChange(now)

@@ -20,9 +20,9 @@ struct DocumentParser {
   /// The document has been accepted before, maybe by other rules. What does not fit those of now is
   /// ignored, and nothing is refused.
   private let isKept: Bool
-  private(set) var documents: [ParsedDocument] = []
+  private var documents: [ParsedDocument] = []
   /// Fields whose values could not be indexed.
-  private(set) var ignored: [String] = []
+  private var ignored: [String] = []
   private var open: [ParsedDocument] = [ParsedDocument()]
   private var offsets: [String: Int] = [:]
 
@@ -35,11 +35,11 @@ struct DocumentParser {
   /// - Parameter isKept: for documents that are there already; these are never refused.
   static func parse(
     _ source: JSON, id: String, _ mapping: Mapping, isKept: Bool = false
-  ) throws(SearchFault) -> DocumentParser {
+  ) throws(SearchFault) -> (documents: [ParsedDocument], ignored: [String]) {
     var parser = DocumentParser(mapping, id: id, isKept: isKept)
     if mapping.objects[""]?.isEnabled != false { try parser.read(source, path: "") }
     parser.documents.append(parser.open[0])
-    return parser
+    return (parser.documents, parser.ignored)
   }
 
   private mutating func read(_ object: JSON, path: String) throws(SearchFault) {
@@ -137,7 +137,7 @@ struct DocumentParser {
           + "id '\(id)'. Preview of field's value: '\(preview)'", cause: error)
     }
     for value in values {
-      if case .term(let term) = value, field.type.isKeyword,
+      if case .term(let term) = value, field.type.isKeyword, term.count > field.ignoreAbove,
         String(decoding: term, as: UTF8.self).utf16.count > field.ignoreAbove
       {
         ignore(field.name)

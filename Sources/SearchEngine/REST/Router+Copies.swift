@@ -23,7 +23,7 @@ extension Router {
         "aliases": body["aliases"] ?? .object([]),
       ])
     guard let target = call.catalog.indices[name] else { return }
-    for (number, id) in source.documents.keys.sorted().enumerated() {
+    for (number, id) in source.documents.ids.enumerated() {
       if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
       guard let document = source.documents[id] else { continue }
       try call.change(SearchChange(document, in: name))

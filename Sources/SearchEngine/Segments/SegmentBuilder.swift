@@ -3,6 +3,23 @@ import TextAnalysis
 
 /// Takes documents up one by one, and makes a segment of them.
 struct SegmentBuilder {
+  /// The words of one text, back to back.
+  private struct WordRun {
+    var bytes: [UInt8] = []
+    var ends: [(end: Int, position: Int)] = []
+
+    @inline(__always)
+    func visit(_ body: (UnsafeRawBufferPointer, _ position: Int) -> Void) {
+      bytes.withUnsafeBytes { bytes in
+        var start = 0
+        for (end, position) in ends {
+          body(UnsafeRawBufferPointer(rebasing: bytes[start..<end]), position)
+          start = end
+        }
+      }
+    }
+  }
+
   /// A field on its way into a segment.
   private final class FieldBuilder {
     var field: Field
@@ -16,9 +33,8 @@ struct SegmentBuilder {
     var documents: [UInt32] = []
     /// Behind the last word of the document that is added.
     var position = 0
-    /// The words of one text, back to back, between being read and being numbered.
-    private var words: [UInt8] = []
-    private var wordEnds: [(end: Int, position: Int)] = []
+    /// Of the text that was added last; their room serves the next one.
+    private var words = WordRun()
 
     init(_ field: Field, _ analyzer: Analyzer?) {
       self.field = field
@@ -28,23 +44,27 @@ struct SegmentBuilder {
     /// Adds the words of a text. All are read first, so their slots come from memory together.
     /// - Returns: how many they are.
     func add(_ text: String, of document: UInt32, _ analyzer: Analyzer) -> Int {
-      words.removeAll(keepingCapacity: true)
-      wordEnds.removeAll(keepingCapacity: true)
+      // A property would be counted with each word.
+      var read = WordRun()
+      swap(&read, &words)
+      defer { swap(&read, &words) }
+      read.bytes.removeAll(keepingCapacity: true)
+      read.ends.removeAll(keepingCapacity: true)
+      let first = position
       let length = analyzer.forEachTerm(in: text) { term, place in
-        terms.foresee(term)
-        words.append(contentsOf: term)
-        wordEnds.append((words.count, position + place))
+        read.bytes.append(contentsOf: term)
+        read.ends.append((read.bytes.count, first + place))
       }
       position += length + Analyzer.valueGap
-      words.withUnsafeBytes { words in
-        var start = 0
-        for (end, position) in wordEnds {
-          let number = terms.number(of: UnsafeRawBufferPointer(rebasing: words[start..<end]))
-          tokens.append(TermToken(number, document, position))
-          start = end
-        }
-      }
-      return wordEnds.count
+      Self.number(read, of: document, &terms, &tokens)
+      return read.ends.count
+    }
+
+    private static func number(
+      _ words: WordRun, of document: UInt32, _ terms: inout TermTable, _ tokens: inout TermTokens
+    ) {
+      words.visit { word, _ in terms.foresee(word) }
+      words.visit { tokens.append(TermToken(terms.number(of: $0), document, $1)) }
     }
   }
 

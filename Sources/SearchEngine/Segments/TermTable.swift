@@ -25,7 +25,7 @@ struct TermTable {
     term.withUnsafeBytes { number(of: $0) }
   }
 
-  /// Has the slot of a term fetched from memory, while the words behind it are still being read.
+  /// Has the slot of a term fetched from memory, without waiting for it.
   func foresee(_ term: UnsafeRawBufferPointer) {
     let slot =
       Int(truncatingIfNeeded: Self.hash(term, Self.beginning(of: term))) & (slots.count - 1)

@@ -1,0 +1,26 @@
+import Core
+import Testing
+
+@testable import SearchEngine
+
+@Suite struct DocumentTableTests {
+  @Test(arguments: [1, 2, 3] as [UInt64])
+  func `it has what a dictionary has`(seed: UInt64) {
+    var random = SeededRandom(seed: seed)
+    var table = DocumentTable()
+    var model: [String: StoredDocument] = [:]
+    for step in 0..<6_000 {
+      // The last two are one letter, composed in two ways.
+      let id = ["", "e", "\u{E9}", "e\u{301}"][random.below(4)] + "\(random.below(step / 20 + 3))"
+      let what: Comment = "seed \(seed), step \(step)"
+      #expect(table[id] === model[id] && table.count == model.count, what)
+      guard random.below(3) > 0 else {
+        #expect(table.remove(id) === model.removeValue(forKey: id), what)
+        continue
+      }
+      let document = StoredDocument(
+        id: id, source: [], routing: nil, version: 1, sequenceNumber: 0, ignored: [])
+      #expect(table.put(document) === model.updateValue(document, forKey: id), what)
+    }
+  }
+}
