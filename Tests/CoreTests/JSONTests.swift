@@ -42,6 +42,15 @@ import Testing
     checkEqual(
       JSON.string("\u{0}\u{1B}\u{7F}\u{8}\u{C}\r\t").serialized(),
       #""\u0000\u001b\u007f\b\f\r\t""#, "controls")
+    for (raw, escape) in [
+      ("\"", #"\""#), ("\\", #"\\"#), ("\u{1F}", #"\u001f"#), ("\u{7F}", #"\u007f"#),
+    ] {
+      for count in 0..<20 {
+        let (before, after) = (String(repeating: "x", count: count), "é and so on")
+        checkEqual(
+          JSON.string(before + raw + after).serialized(), "\"\(before)\(escape)\(after)\"", escape)
+      }
+    }
   }
 
   @Test func `any bytes are read or refused, and nesting has a bound`() throws {

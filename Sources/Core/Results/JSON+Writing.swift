@@ -16,16 +16,16 @@ extension JSON {
     case .array(let elements):
       output.append(UInt8(ascii: "["))
       for (index, element) in elements.enumerated() {
-        if index > 0 { output.append(contentsOf: (spaced ? ", " : ",").utf8) }
+        if index > 0 { Self.write(mark: UInt8(ascii: ","), spaced: spaced, to: &output) }
         element.write(to: &output, spaced: spaced)
       }
       output.append(UInt8(ascii: "]"))
     case .object(let members):
       output.append(UInt8(ascii: "{"))
       for (index, member) in members.enumerated() {
-        if index > 0 { output.append(contentsOf: (spaced ? ", " : ",").utf8) }
+        if index > 0 { Self.write(mark: UInt8(ascii: ","), spaced: spaced, to: &output) }
         Self.write(member.name, to: &output)
-        output.append(contentsOf: (spaced ? ": " : ":").utf8)
+        Self.write(mark: UInt8(ascii: ":"), spaced: spaced, to: &output)
         member.value.write(to: &output, spaced: spaced)
       }
       output.append(UInt8(ascii: "}"))
@@ -34,21 +34,47 @@ extension JSON {
 
   /// Appends a text in quotes, escaping what JSON requires and DEL.
   public static func write(_ text: String, to output: inout [UInt8]) {
-    output.append(UInt8(ascii: "\""))
     var text = text
     text.withUTF8 { bytes in
+      output.append(UInt8(ascii: "\""))
       // What needs no escape is copied in one piece.
       var start = 0
-      for place in bytes.indices {
-        let byte = bytes[place]
-        guard byte < 0x20 || byte == 0x22 || byte == 0x5C || byte == 0x7F else { continue }
-        output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<place]))
-        write(escaped: byte, to: &output)
-        start = place + 1
+      while true {
+        let end = plainEnd(of: bytes, from: start)
+        output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<end]))
+        guard end < bytes.count else { break }
+        write(escaped: bytes[end], to: &output)
+        start = end + 1
       }
-      output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start...]))
+      output.append(UInt8(ascii: "\""))
     }
-    output.append(UInt8(ascii: "\""))
+  }
+
+  /// Where the next byte is that needs an escape, or the end of the text.
+  ///
+  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  @inline(__always)
+  private static func plainEnd(of bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
+    func isEscaped(_ byte: UInt8) -> Bool {
+      byte < 0x20 || byte == 0x22 || byte == 0x5C || byte == 0x7F
+    }
+    let ones: UInt64 = 0x0101_0101_0101_0101
+    var place = start
+    while place &+ 8 <= bytes.count {
+      let word = UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: place, as: UInt64.self)
+      func borrows(_ byte: UInt64) -> UInt64 { (word ^ (ones &* byte)) &- ones }
+      let all = borrows(0x22) | borrows(0x5C) | borrows(0x7F) | (word &- ones &* 0x20)
+      if all & ~word & (ones &* 0x80) != 0 { break }
+      place &+= 8
+    }
+    while place < bytes.count, !isEscaped(bytes[place]) { place &+= 1 }
+    return place
+  }
+
+  @inline(__always)
+  private static func write(mark: UInt8, spaced: Bool, to output: inout [UInt8]) {
+    output.append(mark)
+    if spaced { output.append(UInt8(ascii: " ")) }
   }
 
   private static func write(escaped byte: UInt8, to output: inout [UInt8]) {

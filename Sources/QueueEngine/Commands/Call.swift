@@ -55,14 +55,18 @@ struct Call {
   /// The option that a word is; nil if it is none of the command's.
   private static func option(_ part: [UInt8], of command: Command) -> (String, [UInt8]?)? {
     // No name is as long as a body may be.
-    let equals = part.prefix(optionNameLengthMax + 1).firstIndex(of: UInt8(ascii: "="))
-    guard equals != nil || part.count <= optionNameLengthMax else { return nil }
-    let name = String(decoding: part[..<(equals ?? part.count)], as: UTF8.self)
-    let value = equals.map { Array(part[($0 + 1)...]) }
-    if let option = command.option(name) {
-      return value != nil || option.kind == .flag ? (name, value) : nil
+    let equals = part.withUnsafeBytes { part in
+      let start = UnsafeRawBufferPointer(rebasing: part.prefix(optionNameLengthMax + 1))
+      return ByteSearch.firstIndex(of: UInt8(ascii: "="), in: start)
     }
-    guard value != nil else { return nil }
+    guard let equals else { return command.flag(spelled: part).map { ($0, nil) } }
+    let (name, value) = part.withUnsafeBufferPointer { part in
+      (
+        String(decoding: UnsafeBufferPointer(rebasing: part[..<equals]), as: UTF8.self),
+        Array(UnsafeBufferPointer(rebasing: part[(equals + 1)...]))
+      )
+    }
+    if command.hasOption(name) { return (name, value) }
     if command.takesArguments, name.hasPrefix("x-") || name == "alternate-exchange" {
       return (name, value)
     }

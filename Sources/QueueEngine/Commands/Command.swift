@@ -55,6 +55,16 @@ struct Command: Sendable {
   var run: @Sendable (Call) throws(EngineError) -> Outcome
 
   func option(_ name: String) -> Option? { options.first { $0.name == name } }
+
+  func hasOption(_ name: String) -> Bool { options.indices.contains { options[$0].name == name } }
+
+  /// The name of the flag that a word is.
+  func flag(spelled word: [UInt8]) -> String? {
+    options.indices.first { index in
+      options[index].kind == .flag && options[index].name.utf8.count == word.count
+        && options[index].name.utf8.elementsEqual(word)
+    }.map { options[$0].name }
+  }
 }
 
 /// All commands but the lines for RabbitMQ's own tools.

@@ -60,18 +60,19 @@ final class QueueSession: Session {
 
   /// The words of a command, and the file that stands behind it.
   static func split(_ statement: Span<UInt8>) throws(EngineError) -> ([[UInt8]], [UInt8]) {
-    var text = statement.withUnsafeBufferPointer { Array($0) }
-    // Comments may stand before a command.
-    while let start = text.firstIndex(where: { !ASCII.isSpace($0) }),
-      text[start] == UInt8(ascii: "#")
-    {
-      text = Array(text[start...].drop { $0 != 0x0A })
+    let (typed, attachment) = statement.withUnsafeBufferPointer { text in
+      var start = text.firstIndex { !ASCII.isSpace($0) } ?? text.count
+      // Comments may stand before a command.
+      while start < text.count, text[start] == UInt8(ascii: "#") {
+        start = text[start...].drop { $0 != 0x0A }.firstIndex { !ASCII.isSpace($0) } ?? text.count
+      }
+      let end = Self.end(of: text, from: start)
+      return (
+        Array(UnsafeBufferPointer(rebasing: text[start..<end])), Array(text[end...].dropFirst())
+      )
     }
-    let start = text.firstIndex { !ASCII.isSpace($0) } ?? text.count
-    let end = text.withUnsafeBufferPointer { Self.end(of: $0, from: start) }
-    var line = Array(text[start..<end])
-    if line.contains(0x0A) { line = ToolLine.joined(line) }
-    return (try WordSplitter.split(line), Array(text[end...].dropFirst()))
+    let isOneLine = typed.withUnsafeBytes { ByteSearch.firstIndex(of: 0x0A, in: $0) == nil }
+    return (try WordSplitter.split(isOneLine ? typed : ToolLine.joined(typed)), attachment)
   }
 
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {

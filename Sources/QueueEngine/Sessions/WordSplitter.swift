@@ -56,8 +56,10 @@ struct WordSplitter {
         }
       default:
         takeRun(into: &bytes) {
-          !ASCII.isSpace($0) && $0 != UInt8(ascii: "'") && $0 != UInt8(ascii: "\"")
-            && $0 != UInt8(ascii: "{") && $0 != UInt8(ascii: "[")
+          // Most letters lie above all that ends a run but the brackets.
+          $0 > UInt8(ascii: "'")
+            ? $0 | 0x20 != UInt8(ascii: "{")
+            : !ASCII.isSpace($0) && $0 != UInt8(ascii: "'") && $0 != UInt8(ascii: "\"")
         }
       }
     }

@@ -122,11 +122,20 @@ extension ExtendedJSON {
 extension Record {
   /// The record as one object: its fields, then what it carries, as text if it is one.
   public var json: JSON {
-    var members = fields.map {
-      JSON.Member($0.name, ExtendedJSON.relaxed(ExtendedJSON.canonical($0.value)))
-    }
+    var members: [JSON.Member] = []
+    members.reserveCapacity(fields.count + 1)
+    for field in fields { members.append(JSON.Member(field.name, Self.json(of: field.value))) }
     if let payload { members.append(JSON.Member("payload", Self.json(of: payload))) }
     return .object(members)
+  }
+
+  private static func json(of value: Value) -> JSON {
+    switch value {
+    case .int32(let number): .int(number)
+    case .int64(let number): .int(number)
+    case .text(let text): .string(text)
+    default: ExtendedJSON.relaxed(ExtendedJSON.canonical(value))
+    }
   }
 
   private static func json(of payload: [UInt8]) -> JSON {

@@ -22,8 +22,7 @@ extension RowWriter {
     _ source: any RowSource, to sink: LineSink
   ) throws(EngineError) -> Int {
     var sink = sink
-    // A short answer fits without growing.
-    sink.append { $0.reserveCapacity(256) }
+    sink.reserve()
     defer { sink.finish() }
     var batch = try source.nextBatch()
     begin(source.columns, sample: batch, to: &sink)

@@ -10,6 +10,7 @@ extension Renderer {
       output.write("[\(lines.joined(separator: ",\n"))]\n")
     case .jsonl, .tsv:
       var sink = LineSink(output, interrupt: interrupt)
+      sink.reserve()
       for record in records where !sink.isClosed {
         sink.append { record.write(to: &$0, spaced: true) }
         sink.endLine()

@@ -17,6 +17,9 @@ struct LineSink {
   /// The reader has gone, or wants no more of it: stop producing.
   var isClosed: Bool { interrupt.isSet || output.isClosed }
 
+  /// Makes room for a short answer, so that it need not grow.
+  mutating func reserve() { bytes.reserveCapacity(512) }
+
   mutating func append(_ byte: UInt8) { bytes.append(byte) }
 
   mutating func append(_ text: String) { bytes.append(contentsOf: text.utf8) }
