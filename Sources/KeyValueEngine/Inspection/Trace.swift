@@ -10,8 +10,9 @@ struct Trace {
   /// In the ``CommandTable``; negative before the first command.
   var commandIndex = -1
   var databaseIndex = 0
-  /// The first key that the command named; empty if it named none.
-  var key: [UInt8] = []
+  /// Has ``key`` at its beginning.
+  private var keyRoom = [UInt8](repeating: 0, count: keySizeMax)
+  private var keySize = 0
   /// The key was longer than ``keySizeMax``.
   var isKeyCut = false
   var changeCount = 0
@@ -24,6 +25,9 @@ struct Trace {
   /// What a script has called and said, as far as it is kept.
   var scriptSteps: [ScriptStep] = []
   var scriptedCommandCount = 0
+
+  /// The first key that the command named; empty if it named none.
+  var key: [UInt8] { Array(keyRoom[..<keySize]) }
 
   enum ScriptStep: Equatable {
     /// In the ``CommandTable``.
@@ -63,12 +67,13 @@ struct Trace {
     self.databaseIndex = databaseIndex
     self.changeCount = changeCount
     self.nanoseconds = nanoseconds
-    key.removeAll(keepingCapacity: true)
+    keySize = 0
     isKeyCut = false
     let place = CommandTable.shared.commands[index].keys.first
     if place > 0, place < words.count {
       let kept = Word(rebasing: words[place].prefix(Self.keySizeMax))
-      key.append(contentsOf: kept.assumingMemoryBound(to: UInt8.self))
+      keyRoom.withUnsafeMutableBytes { $0.copyMemory(from: kept) }
+      keySize = kept.count
       isKeyCut = words[place].count > Self.keySizeMax
     }
   }

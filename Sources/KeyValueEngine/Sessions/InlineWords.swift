@@ -33,7 +33,7 @@ struct WordSplitter {
       guard index < line.count else { break }
       if count == wordCapacity { growWords(count) }
       let start = index
-      while index < line.count, Self.isPlain(line[index]) { index += 1 }
+      index = Self.plainEnd(of: line, from: index)
       if index == line.count || Self.isBlank(line[index]) {
         words[count] = Word(rebasing: line[start..<index])
       } else {
@@ -151,6 +151,24 @@ struct WordSplitter {
     scratch.deallocate()
     scratch = .allocate(byteCount: size * 2, alignment: 1)
     scratchCapacity = size * 2
+  }
+
+  /// Where the next blank or quote is, or the end of the line.
+  ///
+  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  @inline(__always)
+  private static func plainEnd(of line: Word, from start: Int) -> Int {
+    let ones: UInt64 = 0x0101_0101_0101_0101
+    var index = start
+    while index &+ 8 <= line.count {
+      let word = UInt64(littleEndian: line.loadUnaligned(fromByteOffset: index, as: UInt64.self))
+      // Blanks and quotes are all below `(`.
+      let low = (word &- ones &* 0x28) & ~word & (ones &* 0x80)
+      index &+= low.trailingZeroBitCount >> 3
+      if low != 0 { break }
+    }
+    while index < line.count, isPlain(line[index]) { index &+= 1 }
+    return index
   }
 
   /// Neither a blank nor a quote, as most bytes are by the first test.

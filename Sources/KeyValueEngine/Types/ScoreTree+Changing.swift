@@ -18,7 +18,11 @@ extension ScoreTree {
   func prefetchLeaf(for score: Double) {
     var node = root
     for _ in 0..<root.level {
-      node = node.children[max(0, node.partition { other, _ in other <= score } - 1)]
+      let index = max(0, node.count(below: score) - 1)
+      // An insertion writes to these on its way back.
+      prefetch_memory(node.entries + index)
+      prefetch_memory(node.counts + index)
+      node = node.children[index]
     }
     for offset in stride(from: 0, to: Node.leafSize, by: 64) { prefetch_memory(node.base + offset) }
   }
@@ -39,7 +43,7 @@ extension ScoreTree {
     var node = root
     let member = entry.key
     while node.level > 0 { node = node.children[Self.childIndex(in: node, score, member)] }
-    let index = node.partition { Self.precedes($0, $1, score, member) }
+    let index = node.count(before: score) { Self.compare($0, member) < 0 }
     if index > 0, index + 1 < node.count,
       Self.precedes(node.scores[index - 1], node.entries[index - 1], newScore, member),
       !Self.precedes(node.scores[index + 1], node.entries[index + 1], newScore, member)
@@ -54,10 +58,7 @@ extension ScoreTree {
   /// Which child (score, member) lies in: the last whose smallest element is not behind it.
   @inline(__always)
   private static func childIndex(in node: Node, _ score: Double, _ member: Word) -> Int {
-    let count = node.partition { otherScore, other in
-      otherScore != score ? otherScore < score : compare(other.key, member) <= 0
-    }
-    return max(0, count - 1)
+    max(0, node.count(before: score) { compare($0, member) <= 0 } - 1)
   }
 
   // MARK: - Inserting
@@ -66,7 +67,7 @@ extension ScoreTree {
   private func insert(_ score: Double, _ entry: Entry, into node: Node) -> Node? {
     let member = entry.key
     guard node.level > 0 else {
-      let index = node.partition { Self.precedes($0, $1, score, member) }
+      let index = node.count(before: score) { Self.compare($0, member) < 0 }
       return insert(score, entry, intoLeaf: node, at: index)
     }
     let index = Self.childIndex(in: node, score, member)
@@ -129,7 +130,7 @@ extension ScoreTree {
   private func remove(_ score: Double, _ entry: Entry, from node: Node) {
     let member = entry.key
     guard node.level > 0 else {
-      let index = node.partition { Self.precedes($0, $1, score, member) }
+      let index = node.count(before: score) { Self.compare($0, member) < 0 }
       precondition(
         index < node.count && node.entries[index] == entry, "what is removed is in the tree")
       node.close(at: index)

@@ -71,10 +71,31 @@ extension ScoreTree {
 }
 
 extension ScoreTree.Node {
+  /// How many of the node's own elements have a lower score: first among every eighth, then within
+  /// eight. A binary search would guess half of its jumps wrong, and wait for one read at a time.
+  @inline(__always)
+  func count(below score: Double) -> Int {
+    let (count, scores) = (count, scores)
+    var first = 0
+    for group in 0..<count >> 3 { first &+= Int(counting: scores[group << 3 | 7] < score) << 3 }
+    var lower = first
+    for index in first..<min(first &+ 7, count) { lower &+= Int(counting: scores[index] < score) }
+    return lower
+  }
+
+  /// How many of the node's own elements have a lower score, or the same and a member for which the
+  /// predicate holds.
+  @inline(__always)
+  func count(before score: Double, amongEqual isBefore: (Word) -> Bool) -> Int {
+    let lower = count(below: score)
+    guard lower < count, scores[lower] == score else { return lower }
+    return partition(from: lower) { $0 == score && isBefore($1.key) }
+  }
+
   /// How many of the node's own elements the predicate holds for: those, and none behind them.
   @inline(__always)
-  func partition(_ isBefore: (Double, Entry) -> Bool) -> Int {
-    var low = 0
+  func partition(from first: Int = 0, _ isBefore: (Double, Entry) -> Bool) -> Int {
+    var low = first
     var high = count
     let scores = scores
     let entries = entries

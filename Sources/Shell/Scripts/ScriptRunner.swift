@@ -232,10 +232,9 @@ public struct ScriptRunner {
         }
         let failure = console.run(text.extracting(0..<count), in: conversation, at: place)
         reader.consume(to: start + count)
-        let endsLine = bytes[start + count - 1] == 0x0A
-        if endsLine || extensionCount > 0 { countLines(bytes, start..<start + count) }
+        countLines(bytes, start..<start + count, isOfOneLine: extensionCount == 0)
         if let failure, !note(failure) { return false }
-        if endsLine { return true }
+        if bytes[start + count - 1] == 0x0A { return true }
         guard extensionCount > 0 else {
           // Most lines have one statement, and nobody need be asked about their end.
           if passBlanks(to: windowEnd) { return true }
@@ -281,8 +280,11 @@ public struct ScriptRunner {
   }
 
   /// Counts the lines that have been passed, if errors are to be placed in one.
-  private mutating func countLines(_ bytes: [UInt8], _ range: Range<Int>) {
+  /// - Parameter isOfOneLine: only its last byte can end a line.
+  private mutating func countLines(_ bytes: [UInt8], _ range: Range<Int>, isOfOneLine: Bool = false)
+  {
     guard name != nil else { return }
+    if isOfOneLine { return lineNumber += Int(counting: bytes[range.upperBound - 1] == 0x0A) }
     bytes.withUnsafeBytes { bytes in
       let passed = UnsafeRawBufferPointer(rebasing: bytes[range])
       var offset = 0

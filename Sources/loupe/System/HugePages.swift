@@ -10,7 +10,7 @@ import CAllocator
 struct HugePages {
   /// A process that may hold less keeps its small pages.
   static let limitBytesMin = 2 << 30
-  private static let residentBytesMin = 48 << 20
+  private static let residentBytesMin = 24 << 20
   /// Between these, a step is a sixteenth of what the process holds.
   private static let stepBytes = (min: 64 << 20, max: 256 << 20)
 
