@@ -30,12 +30,18 @@ import Testing
     var random = SeededRandom(seed: seed)
     let (keyed, planned) = (try Harness(seed: seed), try Harness(seed: seed))
     let names = ["main", "B", "C"]
-    var waitCount = 0
+    var (waitCount, unmeasuredCount) = (0, 0)
     func compare(_ line: String) {
       for name in names { (planned.session(name) as? SQLSession)?.plans.isOff = true }
       for name in names { _ = keyed.session(name) }
       let answer = keyed.run(line)
       if answer.contains("(blocked)") { waitCount += 1 }
+      // A run whose nodes are counted takes the plan's way.
+      if let last = (keyed.session() as? SQLSession)?.lastPlan, last.meter == nil,
+        line.hasPrefix("UPDATE"), answer == "UPDATE 1"
+      {
+        unmeasuredCount += 1
+      }
       #expect(answer == planned.run(line), "seed \(seed): \(line)")
     }
     compare("CREATE SEQUENCE s")
@@ -51,6 +57,6 @@ import Testing
       compare("SELECT * FROM t ORDER BY id")
     }
     #expect(waitCount > 20, "seed \(seed)")
-    #expect((keyed.session() as? SQLSession)?.plans.hitCount ?? 0 > 10, "seed \(seed)")
+    #expect(unmeasuredCount > 5, "seed \(seed)")
   }
 }
