@@ -2,7 +2,8 @@ import Core
 
 /// A change of one row or document, as it travels through the stream:
 ///
-///     {"number": 7, "operation": "update", "key": {"id": 1}, "row": {"id": 1, "name": "Ada"}}
+///     {"number": 7, "operation": "update", "key": {"id": 1}, "row": {"id": 1, "name": "Ada"},
+///      "source": "sql users", "schema": "3f0c…"}
 struct Change: Equatable {
   enum Operation: String {
     /// It was there when the flow began.
@@ -22,23 +23,29 @@ struct Change: Equatable {
   /// Where its source stands behind it, in the source's own words. It does not travel.
   var place = ""
 
-  /// The key as one text: `7`, or `7,x` of two columns.
-  var name: String { key.map { Self.text($0.value) }.joined(separator: ",") }
+  /// See ``RowName``. It travels as the key of the record.
+  var name = ""
+  /// The family and the table; nil in records of earlier releases.
+  var source: String?
+  /// The ``FlowShape/version`` under which it was captured; nil in records of earlier releases.
+  var schema: String?
 
   var json: JSON {
     [
       "number": .int(number), "operation": .string(operation.rawValue), "key": .object(key),
-      "row": row.map { .object($0) } ?? .null,
+      "row": row.map { .object($0) } ?? .null, "source": .string(source ?? ""),
+      "schema": .string(schema ?? ""),
     ]
   }
 
   /// - Returns: nil for what is no change: somebody else writes to the stream, too.
-  init?(_ json: JSON) {
+  init?(_ json: JSON, name: String) {
     guard case .number(let digits)? = json["number"], let number = Int(digits),
       let operation = json["operation"]?.stringValue.flatMap({ Operation(rawValue: $0) }),
       case .object(let key)? = json["key"], !key.isEmpty || operation == .truncate
     else { return nil }
     (self.number, self.operation, self.key) = (number, operation, key)
+    (self.name, source, schema) = (name, json["source"]?.stringValue, json["schema"]?.stringValue)
     if case .object(let row)? = json["row"] { self.row = row }
     if row == nil, operation != .delete, operation != .truncate { return nil }
   }

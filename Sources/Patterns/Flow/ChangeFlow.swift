@@ -8,6 +8,10 @@ import Core
 ///
 /// Each station keeps its place in its own database, so the flow itself holds nothing that a crash
 /// could take. What has arrived but is not yet marked so comes again: at least once, never not.
+///
+/// ALTER TABLE changes rows without a record of each. When the table's ``FlowShape/version``
+/// changes, the flow therefore sends a truncation and a new snapshot, and targets skip the rows of
+/// older versions that they have not applied yet.
 public struct ChangeFlow: Sendable {
   /// A family on the way, with what has passed it since the flow was made.
   struct Station: Equatable, Sendable {
@@ -21,14 +25,12 @@ public struct ChangeFlow: Sendable {
     var fault: String?
   }
 
-  /// How many changes are moved in one go.
-  private static let batchCount = 100
-
   /// How changes of a table of sql are noticed.
   public enum Capture: String, Sendable { case log, trigger }
 
   private var source: any ChangeSource
   private let capture: Capture?
+  private let topic: ChangeTopic
   private let targets: [any ChangeTarget]
   private(set) var shape: FlowShape
   private(set) var sourceStation: Station
@@ -38,6 +40,8 @@ public struct ChangeFlow: Sendable {
   private var sent: Set<String> = []
   /// By target: the place up to which it has had everything once.
   private var reached: [Int]
+  /// By target: the shape that it was last opened for.
+  private var opened: [FlowShape?]
 
   /// The family that it begins in.
   public var sourceFamily: String { source.family }
@@ -69,23 +73,30 @@ public struct ChangeFlow: Sendable {
       return target
     }
     shape = FlowShape(table: table)
+    topic = ChangeTopic(name: shape.plainName, source: "\(family) \(table)")
+    opened = targets.map { _ in nil }
     sourceStation = Station(family: family)
     targetStations = targets.map { Station(family: $0.family) }
     reached = targets.map { _ in 0 }
   }
 
-  /// Makes what it needs in each database, and notes all rows that are there.
+  /// Whether two flows of different tables would write under the same names.
+  public func collides(with other: ChangeFlow) -> Bool {
+    func folded(_ name: String) -> String { name.lowercased().replacing("-", with: "_") }
+    return topic.source != other.topic.source && folded(topic.name) == folded(other.topic.name)
+  }
+
+  /// Creates what it needs in each database, and starts the snapshot of all rows.
+  /// - Throws: `conflict` where other data has the names that it would write to.
   public mutating func begin(_ databases: any Databases) throws(EngineError) {
     if source.family == "sql" { try takeUp(databases) }
-    shape = try source.begin(databases)
-    do throws(EngineError) {
-      _ = try databases.run(
-        words: ["topic", "create", shape.plainName, "partitions=1", "flush.messages=1"],
-        in: "stream")
-    } catch {
-      guard error.code.hasPrefix("TopicExists") else { throw error }
-    }
-    for target in targets { try open(target, databases) }
+    shape = try source.shape(databases)
+    for target in targets { try target.expectFree(shape, databases) }
+    let newest = try topic.open(databases)
+    for index in targets.indices { try open(index, databases) }
+    try source.begin(shape, isAgain: newest != nil, databases)
+    // The table may have been altered while no flow ran.
+    if let schema = newest?.schema { shape.version = schema }
   }
 
   /// Goes on with what notes the table's changes already.
@@ -103,22 +114,40 @@ public struct ChangeFlow: Sendable {
     }
   }
 
-  private func open(_ target: any ChangeTarget, _ databases: any Databases) throws(EngineError) {
-    for statement in target.opening(shape) {
-      try Self.check(try databases.run(statement, in: target.family), isOpening: true)
-    }
+  private mutating func open(_ index: Int, _ databases: any Databases) throws(EngineError) {
+    try targets[index].open(shape, databases)
+    opened[index] = shape
   }
 
-  /// Lets the changes that wait go on, all the way.
+  /// Moves all waiting changes to the targets.
   /// - Returns: whether any has moved.
   @discardableResult
   public mutating func advance(_ databases: any Databases) -> Bool {
     var hasMoved = false
     while relay(databases) { hasMoved = true }
+    if followAlteration(databases) {
+      while relay(databases) { hasMoved = true }
+    }
     for place in targets.indices {
       while deliver(to: place, databases) { hasMoved = true }
     }
     return hasMoved
+  }
+
+  /// Starts a new snapshot if the table has been altered.
+  /// - Returns: whether it did.
+  private mutating func followAlteration(_ databases: any Databases) -> Bool {
+    do throws(EngineError) {
+      let current = try source.shape(databases)
+      guard current != shape else { return false }
+      try source.end(databases)
+      try source.begin(current, isAgain: true, databases)
+      shape = current
+      return true
+    } catch {
+      sourceStation.fault = error.message
+      return false
+    }
   }
 
   /// Ends it. What has arrived stays.
@@ -127,14 +156,13 @@ public struct ChangeFlow: Sendable {
   /// From the source into the stream.
   private mutating func relay(_ databases: any Databases) -> Bool {
     do throws(EngineError) {
-      let changes = try source.waiting(Self.batchCount, databases)
+      let changes = try source.waiting(ChangeTopic.batchCount, databases)
       sourceStation.fault = nil
       if changes.isEmpty { return false }
-      for change in changes {
-        _ = try databases.run(
-          words: [
-            "produce", shape.plainName, "key=\(change.name)", change.json.serialized(spaced: true),
-          ], in: "stream")
+      for var change in changes {
+        (change.key, change.schema) = (shape.ordered(change.key), shape.version)
+        if change.name.isEmpty { change.name = RowName.of(change.key, in: shape) }
+        try topic.append(change, databases)
         streamStation.changeCount += 1
         if !sent.insert("\(change.number) \(change.name)").inserted {
           streamStation.repeatedCount += 1
@@ -153,25 +181,24 @@ public struct ChangeFlow: Sendable {
   private mutating func deliver(to index: Int, _ databases: any Databases) -> Bool {
     let target = targets[index]
     do throws(EngineError) {
-      // A crash may have taken what was made for it.
-      if targetStations[index].fault != nil { try open(target, databases) }
-      let place = try target.place(shape, databases)
-      let records = try records(from: place, databases)
+      let stored = try target.place(shape, databases)
+      // A crash may have taken what was created for it.
+      if stored == nil || targetStations[index].fault != nil || opened[index] != shape {
+        try open(index, databases)
+      }
+      // An offset marks the destination as the flow's own, so it is written before any row.
+      if stored == nil { try target.run(target.saving(place: 0, shape), databases) }
+      let records = try topic.records(from: stored ?? 0, databases)
       targetStations[index].fault = nil
       guard let last = records.last else { return false }
       for record in records {
         guard let change = record.change else { continue }
-        let statements =
-          change.operation == .truncate
-          ? target.emptying(shape) : target.statements(for: change, shape)
-        for statement in statements {
-          try Self.check(try databases.run(statement, in: target.family))
-        }
+        try apply(change, at: record.offset, to: target, databases)
         targetStations[index].changeCount += 1
         if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
         reached[index] = max(reached[index], record.offset + 1)
       }
-      _ = try databases.run(target.saving(place: last.offset + 1, shape), in: target.family)
+      try target.run(target.saving(place: last.offset + 1, shape), databases)
       return true
     } catch {
       targetStations[index].fault = error.message
@@ -179,29 +206,18 @@ public struct ChangeFlow: Sendable {
     }
   }
 
-  private func records(from place: Int, _ databases: any Databases) throws(EngineError)
-    -> [(offset: Int, change: Change?)]
-  {
-    let rows = try databases.rows(
-      .words(
-        ["consume", shape.plainName, "partition=0", "from=\(place)", "max=\(Self.batchCount)"].map {
-          Array($0.utf8)
-        }), in: "stream")
-    return rows.compactMap { row in
-      guard row.count > 4, let offset = Int(row[1] ?? "") else { return nil }
-      return (offset, (try? JSON(parsing: row[4] ?? "")).flatMap { Change($0) })
+  private func apply(
+    _ change: Change, at offset: Int, to target: any ChangeTarget, _ databases: any Databases
+  ) throws(EngineError) {
+    if change.row != nil, let schema = change.schema, schema != shape.version { return }
+    let changes =
+      try change.operation == .truncate
+      ? topic.deletions(for: change, at: offset, databases) : [change]
+    for change in changes {
+      for statement in target.statements(for: change, shape) {
+        try target.run(statement, databases)
+      }
     }
-  }
-
-  /// Search answers with a status where others throw.
-  private static func check(_ outcome: Outcome, isOpening: Bool = false) throws(EngineError) {
-    guard case .response(let response) = outcome, response.status >= 400 else { return }
-    // A newer version is there, or there is nothing to delete.
-    if response.status == 409 || response.status == 404 { return }
-    let error = (try? JSON(parsing: response.body))?["error"]
-    let type = error?["type"]?.stringValue ?? "\(response.status)"
-    if isOpening, type == "resource_already_exists_exception" { return }
-    throw EngineError(type, .constraint, error?["reason"]?.stringValue ?? type)
   }
 
   /// Where everything stands.
@@ -209,9 +225,10 @@ public struct ChangeFlow: Sendable {
     var stations = [sourceStation, streamStation] + targetStations
     do throws(EngineError) {
       stations[0].waitingCount = try source.waitingCount(databases)
+      if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
       for (index, target) in targets.enumerated() {
-        let place = try target.place(shape, databases)
-        stations[index + 2].waitingCount = try records(from: place, databases).count
+        let place = try target.place(shape, databases) ?? 0
+        stations[index + 2].waitingCount = try topic.records(from: place, databases).count
       }
     } catch { stations[0].fault = stations[0].fault ?? error.message }
     return FlowSnapshot(table: shape.table, way: source.way, stations: stations)

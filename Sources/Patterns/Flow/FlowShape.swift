@@ -13,6 +13,15 @@ struct FlowShape: Equatable {
   var table: String
   /// Empty for documents, which have no columns.
   var columns: [Column] = []
+  /// Changes whenever rows may have changed without a record of each: ALTER TABLE, a partition that
+  /// is attached or dropped, a new table under the same name.
+  var version = ""
+
+  /// The members of a key in the order of the columns, whatever order their source gave them.
+  func ordered(_ key: [JSON.Member]) -> [JSON.Member] {
+    let known = columns.compactMap { column in key.first { $0.name == column.name } }
+    return known.count == key.count ? known : key
+  }
 
   /// Letters, digits, `_` and `-` only: what every family takes for a name.
   var plainName: String {

@@ -16,6 +16,8 @@ extension MetaCommand {
         + "transaction. `\\demo capture` shows what each way costs.",
       "Each family keeps its place beside what it has. After a crash some changes come twice, and "
         + "none is lost; `\\flow` counts them.",
+      "A flow is refused where a target already has other data under the table's name. TRUNCATE "
+        + "deletes only the rows that the flow wrote. After ALTER TABLE, all rows are sent again.",
       "`pause` lets changes wait. `off` ends all flows; what has arrived stays. A flow "
         + "ends with the program: the same command takes it up where it was.",
     ],

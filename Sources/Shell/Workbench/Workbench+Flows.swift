@@ -24,6 +24,12 @@ extension Workbench {
   func begin(_ flow: ChangeFlow) throws(EngineError) {
     var flow = flow
     try expectOwnEngine(try familyIndex(named: flow.sourceFamily))
+    if let other = flows.first(where: { $0.flow.collides(with: flow) })?.flow {
+      throw EngineError(
+        "flow", .conflict,
+        "\(flow.table) would be written under the same names as \(other.table) of "
+          + other.sourceFamily, hint: "Rename one of the two.")
+    }
     let name = "\\flow \(flow.sourceFamily) \(flow.table)"
     steps.hold(as: name)
     defer { steps.release() }

@@ -7,8 +7,12 @@ protocol ChangeSource: Sendable {
   var way: String { get }
   /// Whether it has begun, perhaps in another process.
   func isNoting(_ databases: any Databases) throws(EngineError) -> Bool
-  /// Begins to note changes, and notes all rows that are there. Does nothing if that has been done.
-  func begin(_ databases: any Databases) throws(EngineError) -> FlowShape
+  /// The table as it is now.
+  func shape(_ databases: any Databases) throws(EngineError) -> FlowShape
+  /// Starts to capture changes, beginning with a snapshot of all rows. Does nothing if it has
+  /// started already.
+  /// - Parameter isAgain: targets have an earlier snapshot, so a truncation goes first.
+  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError)
   /// The oldest changes that have not been taken.
   func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
   /// They have arrived.

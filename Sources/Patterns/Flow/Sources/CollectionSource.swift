@@ -3,6 +3,7 @@ import Core
 /// A collection of doc, whose changes are in the log of operations already: a change stream reads
 /// them, from the token that stands in `flow_positions`.
 ///
+///     emptying:   {_id: "users", token: …, isEmptying}   a truncation, before a second snapshot
 ///     reading:    {_id: "users", token: …, last: …}      all documents, in the order of their _id
 ///     following:  {_id: "users", token: …}               what changed since reading began
 ///
@@ -27,69 +28,78 @@ struct CollectionSource: ChangeSource {
       == "yes"
   }
 
-  func begin(_ databases: any Databases) throws(EngineError) -> FlowShape {
+  func shape(_ databases: any Databases) -> FlowShape { FlowShape(table: table) }
+
+  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
     _ = try text(
       """
       if (\(places).findOne({_id: \(name)}) === null) {
         const token = db.getCollection(\(name)).watch().getResumeToken();
-        \(places).insertOne({_id: \(name), token, isReading: true});
+        \(places).insertOne({_id: \(name), token, isReading: true, isEmptying: \(isAgain)});
       }
       return "";
       """, databases)
-    return FlowShape(table: table)
   }
 
   func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
-    let found = try text(
-      """
-      const place = \(places).findOne({_id: \(name)});
-      if (place === null) return "[]";
-      const source = db.getCollection(\(name)), changes = [];
-      if (place.isReading) {
-        const filter = place.last === undefined
-          ? {} : {$expr: {$gt: ["$_id", {$literal: place.last}]}};
-        source.find(filter).sort({_id: 1}).limit(\(countMax)).forEach(row => {
-          changes.push({token: place.token._data, operation: "read", id: row._id, row,
-            place: EJSON.stringify({last: row._id}, {relaxed: false})});
-        });
-        if (changes.length > 0) return EJSON.stringify(changes);
-        \(places).updateOne({_id: \(name)}, {$unset: {isReading: 1, last: 1}});
-      }
-      const follow = resumeAfter => source.watch([], {resumeAfter, fullDocument: "updateLookup"});
-      let log = follow(place.token);
-      for (let event = log.tryNext(); event !== null; event = log.tryNext()) {
-        const token = event._id._data, last = EJSON.stringify({token: event._id});
-        if (event.documentKey === undefined) {
-          // The collection was dropped, which ends a stream: another one goes on behind that.
-          if (changes.length > 0) break;
-          \(places).updateOne({_id: \(name)}, {$set: {token: event._id}});
-          log = follow(event._id);
-          continue;
-        }
-        const operation = event.operationType === "replace" ? "update" : event.operationType;
-        // A document that has gone since is told by the deletion behind it.
-        if (operation !== "delete" && !event.fullDocument) continue;
-        changes.push({token, operation, id: event.documentKey._id, row: event.fullDocument ?? null,
-          place: last});
-        if (changes.length === \(countMax)) break;
-      }
-      return EJSON.stringify(changes);
-      """, databases)
-    guard case .array(let changes)? = try? JSON(parsing: found ?? "") else { return [] }
-    return changes.compactMap { change in
-      guard let token = change["token"]?.stringValue, let number = Int(token, radix: 16),
-        let operation = change["operation"]?.stringValue.flatMap({ Change.Operation(rawValue: $0) }
-        ),
-        let id = change["id"]
+    let found = try text(script(reading: countMax), databases)
+    guard case .array(let changes)? = try? JSON(parsing: found ?? "") else {
+      throw EngineError("flow", .corruption, "the changes of \(table) cannot be read as JSON")
+    }
+    return changes.compactMap { entry in
+      guard let token = entry["token"]?.stringValue, let time = Int(token, radix: 16),
+        let operation = entry["operation"]?.stringValue.flatMap({ Change.Operation(rawValue: $0) })
       else { return nil }
       var row: [JSON.Member]?
-      if case .object(let members)? = change["row"] {
+      if case .object(let members)? = entry["row"] {
         row = members.map { JSON.Member($0.name, Self.plain($0.value)) }
       }
-      return Change(
-        number: number, operation, key: [JSON.Member("_id", Self.plain(id))], row: row,
-        place: change["place"]?.stringValue ?? "")
+      // A snapshot is newer than the truncation before it, which has the same token.
+      var change = Change(
+        number: operation == .read ? time + 1 : time, operation,
+        key: entry["id"].map { [JSON.Member("_id", Self.plain($0))] } ?? [], row: row,
+        place: entry["place"]?.stringValue ?? "")
+      change.name = entry["id"].map { RowName.of(id: $0) } ?? ""
+      return change
     }
+  }
+
+  /// The body of a function that returns the next changes as JSON.
+  private func script(reading countMax: Int) -> String {
+    """
+    const place = \(places).findOne({_id: \(name)});
+    if (place === null) return "[]";
+    const source = db.getCollection(\(name)), changes = [];
+    const truncation = token => EJSON.stringify([{token: token._data, operation: "truncate",
+      place: EJSON.stringify({token, isReading: true, isEmptying: false})}]);
+    if (place.isEmptying) return truncation(place.token);
+    if (place.isReading) {
+      const filter = place.last === undefined
+        ? {} : {$expr: {$gt: ["$_id", {$literal: place.last}]}};
+      source.find(filter).sort({_id: 1}).limit(\(countMax)).forEach(row => {
+        changes.push({token: place.token._data, operation: "read", id: row._id, row,
+          place: EJSON.stringify({last: row._id}, {relaxed: false})});
+      });
+      if (changes.length > 0) return EJSON.stringify(changes);
+      \(places).updateOne({_id: \(name)}, {$unset: {isReading: 1, isEmptying: 1, last: 1}});
+    }
+    const log = source.watch([], {resumeAfter: place.token, fullDocument: "updateLookup"});
+    for (let event = log.tryNext(); event !== null; event = log.tryNext()) {
+      const token = event._id._data, last = EJSON.stringify({token: event._id});
+      if (event.documentKey === undefined) {
+        // The collection was dropped or renamed: whatever has its name now is read anew.
+        if (changes.length > 0) break;
+        return truncation(event._id);
+      }
+      const operation = event.operationType === "replace" ? "update" : event.operationType;
+      // A document that has been deleted since has its deletion further on.
+      if (operation !== "delete" && !event.fullDocument) continue;
+      changes.push({token, operation, id: event.documentKey._id, row: event.fullDocument ?? null,
+        place: last});
+      if (changes.length === \(countMax)) break;
+    }
+    return EJSON.stringify(changes);
+    """
   }
 
   /// `{"$oid": "65a…"}` becomes its text: other families have no such types.

@@ -8,6 +8,7 @@ import Core
 ///
 /// A row of `flow_positions` says how far it is:
 ///
+///     emptying:   last = []              a truncation, where targets have an earlier snapshot
 ///     reading:    last = {"id": 70}      all rows, in the order of their keys
 ///     following:  last is null           what has been committed since reading began
 ///
@@ -57,8 +58,11 @@ struct LogSource: ChangeSource {
     ).isEmpty
   }
 
-  func begin(_ databases: any Databases) throws(EngineError) -> FlowShape {
-    let shape = try SQLTable(name: table).shape(databases)
+  func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
+    try SQLTable(name: table).shape(databases)
+  }
+
+  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
     let relation = "\(entity)::regclass::oid"
     for statement in [
       """
@@ -69,27 +73,30 @@ struct LogSource: ChangeSource {
       "INSERT INTO \(Self.positions) (entity, relation, number) VALUES (\(entity), \(relation), 0)"
         + " ON CONFLICT DO NOTHING",
     ] { _ = try databases.run(statement, in: family) }
-    guard let position = try position(databases) else { return shape }
+    guard let position = try position(databases) else { return }
     let isSame = try !databases.rows(
       "SELECT 1 WHERE \(relation) = \(position.relation)", in: family
     ).isEmpty
     if try hasSlot(position, databases) {
-      if isSame { return shape }
+      if isSame { return }
       // The table was dropped, and another one has its name.
       try drop(position, databases)
     }
     // Said first: if the power fails before there is a slot, all of this is done again.
     let number = max(position.number, try SQLTable.lastNumber(databases))
     _ = try databases.run(
-      "UPDATE \(Self.positions) SET relation = \(relation), number = \(number), last = '{}'"
-        + " WHERE entity = \(entity)", in: family)
+      "UPDATE \(Self.positions) SET relation = \(relation), number = \(number),"
+        + " last = '\(isAgain ? "[]" : "{}")' WHERE entity = \(entity)", in: family)
     _ = try databases.run(
       "SELECT pg_create_logical_replication_slot('\(position.slot)', 'json_decoding')", in: family)
-    return shape
   }
 
   func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
     guard let position = try position(databases) else { return [] }
+    if position.last == "[]" {
+      let number = position.number + 1
+      return [Change(number: number, .truncate, key: [], row: nil, place: "last = '{}'")]
+    }
     if let last = position.last {
       let changes = try rows(behind: last, countMax, position, databases)
       if !changes.isEmpty { return changes }
@@ -177,7 +184,7 @@ struct LogSource: ChangeSource {
     guard let position = try position(databases) else { return 0 }
     var count = 0
     if let last = position.last {
-      count = try rows(behind: last, 1000, position, databases).count
+      count = try last == "[]" ? 1 : rows(behind: last, 1000, position, databases).count
     }
     let rows = try databases.rows(
       "SELECT count(*) FROM " + changes("peek", nil, position), in: family)

@@ -28,7 +28,8 @@ struct SQLTable {
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
     let rows = try databases.rows(
       """
-      SELECT a.attname, format_type(a.atttypid, NULL), coalesce(a.attnum = ANY (i.indkey), false)
+      SELECT a.attname, format_type(a.atttypid, NULL), coalesce(a.attnum = ANY (i.indkey), false),
+        a.attnum, a.atttypmod
       FROM pg_attribute a LEFT JOIN pg_index i ON i.indrelid = a.attrelid AND i.indisprimary
       WHERE a.attrelid = \(Self.literal(name))::regclass AND a.attnum > 0 AND NOT a.attisdropped
       ORDER BY a.attnum
@@ -41,7 +42,17 @@ struct SQLTable {
         "flow", .usage, "\(name) has no primary key, so nobody can tell which row has changed",
         hint: "ALTER TABLE \(name) ADD PRIMARY KEY (…) gives it one")
     }
-    return FlowShape(table: name, columns: columns)
+    // Rewriting a table gives it a new file.
+    let files = try databases.rows(
+      """
+      WITH RECURSIVE tree (id) AS (
+        SELECT \(Self.literal(name))::regclass::oid
+        UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = id)
+      SELECT id, relfilenode FROM tree JOIN pg_class ON oid = id ORDER BY id
+      """, in: "sql")
+    let definition = JSON.array((rows + files).joined().map { .string($0 ?? "") }).serialized()
+    let version = String(StableHash.hash(definition, seed: 0), radix: 16)
+    return FlowShape(table: name, columns: columns, version: version)
   }
 
   /// The highest number that a change of a table has had, however it was captured: who comes next

@@ -25,13 +25,16 @@ struct TriggerSource: ChangeSource {
     ).isEmpty
   }
 
-  func begin(_ databases: any Databases) throws(EngineError) -> FlowShape {
-    let shape = try SQLTable(name: table).shape(databases)
-    if try isNoting(databases) { return shape }
+  func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
+    try SQLTable(name: table).shape(databases)
+  }
+
+  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
+    if try isNoting(databases) { return }
     let number = try SQLTable.lastNumber(databases)
     _ = try databases.run("BEGIN", in: family)
     do throws(EngineError) {
-      for statement in opening(shape, behind: number) {
+      for statement in opening(shape, behind: number, isAgain: isAgain) {
         _ = try databases.run(statement, in: family)
       }
       _ = try databases.run("COMMIT", in: family)
@@ -39,11 +42,10 @@ struct TriggerSource: ChangeSource {
       _ = try? databases.run("ROLLBACK", in: family)
       throw error
     }
-    return shape
   }
 
   /// The statements that begin it, all in one transaction.
-  private func opening(_ shape: FlowShape, behind number: Int) -> [String] {
+  private func opening(_ shape: FlowShape, behind number: Int, isAgain: Bool) -> [String] {
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
     let into = "INSERT INTO \(Self.outbox) (entity, operation, key, row)"
@@ -86,6 +88,7 @@ struct TriggerSource: ChangeSource {
       CREATE TRIGGER flow_truncate BEFORE TRUNCATE ON \(table)
       FOR EACH STATEMENT EXECUTE FUNCTION \(trigger)()
       """,
+      "\(into) SELECT \(entity), 'truncate', '{}', NULL WHERE \(isAgain)",
       "\(into) SELECT \(entity), 'read', \(key(of: "t")), to_jsonb(t) FROM \(table) t",
     ]
   }

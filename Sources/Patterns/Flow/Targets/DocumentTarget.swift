@@ -37,16 +37,26 @@ struct DocumentTarget: ChangeTarget {
     ]
   }
 
-  func emptying(_ shape: FlowShape) -> [IntakeStatement] {
-    [.text("\(collection(shape)).deleteMany({})")]
+  func destination(_ shape: FlowShape) -> String { "the collection \(shape.table)" }
+
+  func isReserved(_ shape: FlowShape) -> Bool { shape.table == "flow_positions" }
+
+  func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
+    let answer = try databases.run("String(\(collection(shape)).findOne() !== null)", in: family)
+    if case .value(.text("true")) = answer { return true }
+    return false
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int {
+  func open(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) {
+    try expectNoOtherID(in: shape)
+  }
+
+  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
     let name = JSON.string("to " + shape.table).serialized()
     let answer = try databases.run(
-      "String(db.flow_positions.findOne({_id: \(name)})?.place ?? 0)", in: family)
-    guard case .value(.text(let digits)) = answer else { return 0 }
-    return Int(digits) ?? 0
+      "String(db.flow_positions.findOne({_id: \(name)})?.place)", in: family)
+    guard case .value(.text(let digits)) = answer else { return nil }
+    return Int(digits)
   }
 
   func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {

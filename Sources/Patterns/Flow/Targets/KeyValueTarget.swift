@@ -17,15 +17,28 @@ struct KeyValueTarget: ChangeTarget {
     ]
   }
 
-  func emptying(_ shape: FlowShape) -> [IntakeStatement] {
-    let script = "for _, key in ipairs(redis.call('KEYS', ARGV[1])) do redis.call('DEL', key) end"
-    return [words(["EVAL", script, "0", shape.plainName + ":*"])]
+  func destination(_ shape: FlowShape) -> String { "the keys \(shape.plainName):*" }
+
+  func isReserved(_ shape: FlowShape) -> Bool { shape.plainName == "flow" }
+
+  func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
+    let answer = try databases.run(words(["KEYS", shape.plainName + ":*"]), in: family)
+    guard case .reply(.array(let keys)) = answer else { return false }
+    return !keys.isEmpty
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int {
-    let answer = try databases.run(words(["GET", "flow:\(shape.plainName)"]), in: family)
-    guard case .reply(.bulk(let digits)) = answer else { return 0 }
-    return Int(String(decoding: digits, as: UTF8.self)) ?? 0
+  func open(_ shape: FlowShape, _ databases: any Databases) {}
+
+  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
+    let key = "flow:\(shape.plainName)"
+    let answer = try databases.run(words(["GET", key]), in: family)
+    guard case .reply(.bulk(let digits)) = answer else { return nil }
+    guard let place = Int(String(decoding: digits, as: UTF8.self)), place >= 0 else {
+      throw EngineError(
+        "flow", .conflict, "the flow stores its offset in the key \(key), which holds other data",
+        hint: "RENAME that key.")
+    }
+    return place
   }
 
   func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {

@@ -13,13 +13,25 @@ struct SearchTarget: ChangeTarget {
     "timestamp without time zone": "date", "timestamp with time zone": "date",
   ]
 
-  func opening(_ shape: FlowShape) -> [IntakeStatement] {
+  func destination(_ shape: FlowShape) -> String { "the index \(index(shape))" }
+
+  func isReserved(_ shape: FlowShape) -> Bool { index(shape) == "flow-positions" }
+
+  func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
+    _ = try databases.run("POST /\(index(shape))/_refresh", in: family)
+    let answer = try databases.run("GET /\(index(shape))/_count", in: family)
+    guard case .response(let response) = answer, response.status == 200 else { return false }
+    return (try? JSON(parsing: response.body))?["count"] != .number("0")
+  }
+
+  func open(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) {
+    try expectNoOtherID(in: shape)
     let properties = shape.columns.compactMap { column in
       Self.types[column.type].map { JSON.Member(column.name, ["type": .string($0)]) }
     }
     let mappings: JSON = ["date_detection": false, "properties": .object(properties)]
     let body: JSON = ["mappings": mappings]
-    return [.text("PUT /\(index(shape))\n\(body.serialized())")]
+    try run(.text("PUT /\(index(shape))\n\(body.serialized())"), databases)
   }
 
   func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
@@ -31,11 +43,6 @@ struct SearchTarget: ChangeTarget {
     return [.text("PUT \(path)\(version)\n\(JSON.object(fields).serialized())")]
   }
 
-  /// The index goes with the versions of its documents: they may come again, and be older.
-  func emptying(_ shape: FlowShape) -> [IntakeStatement] {
-    [.text("DELETE /\(index(shape))")] + opening(shape)
-  }
-
   /// For a path: all but letters and digits as `%2F`.
   private static func escaped(_ text: String) -> String {
     text.utf8.map { byte in
@@ -44,12 +51,12 @@ struct SearchTarget: ChangeTarget {
     }.joined()
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int {
+  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
     let answer = try databases.run("GET /flow-positions/_doc/\(index(shape))", in: family)
     guard case .response(let response) = answer, response.status == 200,
       case .number(let digits)? = (try? JSON(parsing: response.body))?["_source"]?["place"]
-    else { return 0 }
-    return Int(digits) ?? 0
+    else { return nil }
+    return Int(digits)
   }
 
   func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {

@@ -1,0 +1,171 @@
+import Core
+import DocumentEngine
+import KeyValueEngine
+import SQLEngine
+import SearchEngine
+import StreamEngine
+import Testing
+import WideColumnEngine
+
+@testable import Patterns
+
+/// A flow keeps rows apart, follows ALTER TABLE, and touches only its own data.
+@Suite struct FlowSafetyTests {
+  private let databases = MemoryDatabases(
+    families: [
+      sqlFamily, documentFamily, keyValueFamily, searchFamily, streamFamily, wideColumnFamily,
+    ], seed: 1)
+  private static let captures: [ChangeFlow.Capture] = [.log, .trigger]
+
+  /// - Parameter lines: each begins with its family.
+  private func run(_ lines: String...) throws {
+    for line in lines {
+      let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
+      _ = try databases.run(parts[1], in: parts[0])
+    }
+  }
+
+  private func start(_ family: String = "sql", by capture: ChangeFlow.Capture? = nil) throws
+    -> ChangeFlow
+  {
+    let targets = ["kv", "search", "cql", "doc"].filter { $0 != family }
+    var flow = try ChangeFlow(from: family, "t", to: targets, by: capture)
+    try flow.begin(databases)
+    advance(&flow)
+    return flow
+  }
+
+  private func advance(_ flow: inout ChangeFlow) {
+    flow.advance(databases)
+    let claim = flow.snapshot(databases).claim?.words ?? ""
+    #expect(claim.hasSuffix("have every change of t"), "\(claim)")
+  }
+
+  private func keys() throws -> [String] {
+    guard case .reply(.array(let keys)) = try databases.run("KEYS t:*", in: "kv") else { return [] }
+    return keys.map {
+      if case .bulk(let key) = $0 { String(decoding: key, as: UTF8.self) } else { "" }
+    }
+    .sorted()
+  }
+
+  private func text(_ script: String) throws -> String {
+    if case .value(.text(let text)) = try databases.run(script, in: "doc") { text } else { "" }
+  }
+
+  /// How many rows kv, search, cql and doc have.
+  private func counts() throws -> [Int?] {
+    try run("search POST /t/_refresh")
+    guard case .response(let response) = try databases.run("GET /t/_count", in: "search")
+    else { return [] }
+    return [
+      try keys().count, Int(try JSON(parsing: response.body)["count"]?.serialized() ?? ""),
+      try databases.rows("SELECT * FROM flow.t", in: "cql").count,
+      Int(try text("String(db.t.countDocuments())")),
+    ]
+  }
+
+  @Test(arguments: captures)
+  func `different keys stay different, and one key stays one`(capture: ChangeFlow.Capture) throws {
+    try run(
+      "sql CREATE TABLE t (tenant text, id text, v int, PRIMARY KEY (tenant, id))",
+      #"sql INSERT INTO t VALUES ('a,b', 'c'), ('a', 'b,c'), ('"a,b"', 'c'), ('a', 'b'), ('a', '')"#
+    )
+    var flow = try start(by: capture)
+    try run("sql UPDATE t SET v = 1")
+    advance(&flow)
+    #expect(try counts() == [5, 5, 5, 5])
+    #expect(
+      try keys() == [#"t:"\"a,b\"",c"#, #"t:"a,b",c"#, #"t:a,"""#, #"t:a,"b,c""#, "t:a,b"])
+    try run("sql DELETE FROM t")
+    advance(&flow)
+    #expect(try counts() == [0, 0, 0, 0])
+  }
+
+  @Test func `ids of different types stay different`() throws {
+    try run(
+      """
+      doc const hex = "65a000000000000000000001", day = new Date(1.7e12);
+      db.t.insertMany([1, "1", '"1"', true, "true", null, "null", "", ObjectId(hex), hex, day,
+        EJSON.serialize(day).$date, {a: 1}, '{"a": 1}', {a: hex}, {a: ObjectId(hex)}]
+        .map(_id => ({_id})))
+      """)
+    var flow = try start("doc")
+    #expect(try counts() == [16, 16, 16, 16])
+    try run("doc db.t.deleteMany({_id: {$type: 'string'}})")
+    advance(&flow)
+    #expect(try counts() == [7, 7, 7, 7])
+    try run("doc db.t.drop(); db.t.insertOne({_id: 1})")
+    advance(&flow)
+    #expect(try counts() == [1, 1, 1, 1])
+  }
+
+  @Test(arguments: captures)
+  func `TRUNCATE deletes only the rows that the flow wrote`(capture: ChangeFlow.Capture) throws {
+    try run("sql CREATE TABLE t AS SELECT generate_series(1, 130) id")
+    try run("sql ALTER TABLE t ADD PRIMARY KEY (id)")
+    var flow = try start(by: capture)
+    try run(
+      "kv SET t:next 7", "search PUT /t/_doc/mine {}", "cql INSERT INTO flow.t (id) VALUES (-1)",
+      "doc db.t.insertOne({_id: 'mine'})", "sql TRUNCATE t", "sql INSERT INTO t VALUES (2)")
+    advance(&flow)
+    #expect(try counts() == [2, 2, 2, 2])
+    #expect(try keys() == ["t:2", "t:next"])
+  }
+
+  @Test(arguments: [
+    "kv SET t:1 mine", "kv SET flow:t mine", "search PUT /t/_doc/1 {}",
+    "doc db.t.insertOne({_id: 1})", "stream topic create t partitions=3", "stream produce t mine",
+  ])
+  func `a flow is refused where its names are taken`(line: String) throws {
+    try run("sql CREATE TABLE t (id int PRIMARY KEY)")
+    if line.hasPrefix("stream produce") { try run("stream topic create t partitions=1") }
+    try run(line)
+    #expect(#expect(throws: EngineError.self) { try start() }?.category == .conflict)
+    #expect(try databases.rows("SELECT * FROM pg_replication_slots", in: "sql").isEmpty)
+  }
+
+  @Test(arguments: captures)
+  func `targets follow ALTER TABLE, also while no flow runs`(capture: ChangeFlow.Capture) throws {
+    try run("sql CREATE TABLE t (id int PRIMARY KEY, a int)", "sql INSERT INTO t VALUES (1, 2)")
+    var flow = try start(by: capture)
+    func expect(_ json: String, _ column: String, _ value: String) throws {
+      #expect(try text("JSON.stringify(db.t.find({}, {_id: 0, id: 0}).toArray())") == json)
+      #expect(try databases.rows("SELECT \(column) FROM flow.t", in: "cql") == [[value]])
+      #expect(try counts() == [1, 1, 1, 1])
+    }
+    try run("sql ALTER TABLE t ADD b int DEFAULT 5")
+    #expect(flow.snapshot(databases).claim?.words == "1 change waits in sql")
+    advance(&flow)
+    try expect(#"[{"a":2,"b":5}]"#, "b", "5")
+    try run("sql ALTER TABLE t ALTER a TYPE int USING a * 10")
+    advance(&flow)
+    try expect(#"[{"a":20,"b":5}]"#, "a", "20")
+    try run("sql ALTER TABLE t DROP b", "sql ALTER TABLE t RENAME a TO c")
+    flow = try start(by: capture)
+    try expect(#"[{"c":20}]"#, "c", "20")
+    try run("sql DROP TABLE t")
+    flow.advance(databases)
+    #expect(flow.snapshot(databases).claim?.words.contains("does not exist") == true)
+    try run("sql CREATE TABLE t (id int PRIMARY KEY, c int)", "sql INSERT INTO t VALUES (9, 3)")
+    advance(&flow)
+    try expect(#"[{"c":3}]"#, "c", "3")
+    try run("sql ALTER TABLE t ALTER c TYPE bigint")
+    flow.advance(databases)
+    #expect(flow.snapshot(databases).claim?.words.contains("DROP TABLE flow") == true)
+    try run("cql DROP TABLE flow.t")
+    advance(&flow)
+    try expect(#"[{"c":3}]"#, "c", "3")
+  }
+
+  @Test(arguments: captures)
+  func `rows that were deleted while a flow was off go when it is on`(capture: ChangeFlow.Capture)
+    throws
+  {
+    try run("sql CREATE TABLE t (id int PRIMARY KEY)", "sql INSERT INTO t VALUES (1), (2)")
+    try start(by: capture).end(databases)
+    try run("sql DELETE FROM t WHERE id = 1")
+    _ = try start(by: capture)
+    #expect(try counts() == [1, 1, 1, 1])
+  }
+}
