@@ -42,6 +42,24 @@ struct DiskStep: Equatable, Sendable {
   }
 }
 
+extension DiskStep {
+  /// Applies the step and syncs all that it wrote, whether or not its engine asked for that.
+  func applyDurably(to disk: any Disk) throws(DiskError) {
+    try apply(to: disk)
+    var written: [String] = []
+    for operation in operations {
+      switch operation {
+      case .write(let name, _, _), .truncate(let name, _), .rename(_, let name):
+        if !written.contains(name) { written.append(name) }
+      case .create, .sync, .remove, .syncNames: break
+      }
+    }
+    // A file that is missing was renamed or removed later in the step.
+    for name in written { try (try? disk.open(name, create: false))?.sync() }
+    try disk.syncNames()
+  }
+}
+
 /// A disk that remembers what is done to it.
 final class RecordingDisk: Disk {
   private let disk: any Disk

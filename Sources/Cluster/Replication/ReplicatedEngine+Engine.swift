@@ -23,8 +23,6 @@ extension ReplicatedEngine {
 
   var recovery: any Snapshot { nodes }
 
-  var exposure: Exposure { presentEngine?.exposure ?? .none }
-
   /// No list of statements tells who is cut off from whom: the journal begins where the cluster
   /// does.
   var preamble: [String]? { nil }

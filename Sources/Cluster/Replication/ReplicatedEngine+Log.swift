@@ -80,7 +80,7 @@ extension ReplicatedEngine {
       if kept.tail.isEmpty {
         if let number = entry.step {
           guard let step = steps[number] else { return copyKept() }
-          try? step.apply(to: environment.disk)
+          try? step.applyDurably(to: environment.disk)
         }
       } else if kept.tail.removeFirst() != entry.term {
         // Others have taken the place of what was only on some nodes.
@@ -105,7 +105,9 @@ extension ReplicatedEngine {
     while kept.index + kept.tail.count < index {
       let next = kept.index + kept.tail.count + 1
       guard let term = committed[next]?.term ?? log.term(at: next) else { return }
-      if let number = step(at: next, in: log) { try? steps[number]?.apply(to: environment.disk) }
+      if let number = step(at: next, in: log) {
+        try? steps[number]?.applyDurably(to: environment.disk)
+      }
       kept.tail.append(term)
     }
   }

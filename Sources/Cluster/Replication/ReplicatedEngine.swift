@@ -13,7 +13,7 @@ import Core
 /// 1. A node's disk holds what was committed, in the order of the log.
 /// 2. The leader's engine stands at the end of its log. If it is deposed, the engine is dropped.
 /// 3. The environment's disk holds what the cluster has committed, and what clients were told
-///    besides: that is left when all lose power.
+///    besides. It is synced, as a Raft log is before a node answers, so it survives `\crash`.
 /// 4. A client's session is at one node at a time.
 final class ReplicatedEngine: ClusterEngine {
   /// How long a client waits, in simulated time.

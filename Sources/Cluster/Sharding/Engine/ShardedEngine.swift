@@ -89,6 +89,11 @@ final class ShardedEngine: ClusterEngine {
     try router.prepare(self)
     for node in serving { try router.removeForeignRows(at: node, of: self) }
     for node in serving { try settle(node) }
+    // Otherwise a crash would bring back the rows that belong to other shards.
+    do throws(DiskError) {
+      let disk = environment.disk
+      for name in try disk.names() { try disk.open(name, create: false).sync() }
+    } catch { throw .device(error) }
   }
 
   private func open(_ numbers: [Int]) throws(EngineError) {

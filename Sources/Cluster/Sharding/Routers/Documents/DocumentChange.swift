@@ -4,19 +4,35 @@ import Core
 struct DocumentChange {
   let collection: String
   let isSingle: Bool
-  private let filter: JSON
+  let filter: JSON
   /// What documents become; nil if they are deleted.
   private let update: JSON?
   private let isUpsert: Bool
+  /// Strings that differ may be equal for it.
+  private let hasCollation: Bool
   /// The sharding key.
   let key: String
 
   init(_ call: DocumentCall, _ arguments: [JSON], by key: String, isSingle: Bool) {
-    (collection, self.key, self.isSingle) = (call.collection, key, isSingle)
+    (collection, self.key) = (call.collection, key)
     filter = arguments.first ?? .object([])
     let isDeletion = call.method.lowercased().contains("delete") || call.method == "remove"
     update = isDeletion ? nil : arguments.dropFirst().first
-    isUpsert = arguments.dropFirst(2).first?["upsert"] == .bool(true)
+    let options = arguments.dropFirst(isDeletion ? 1 : 2).first ?? .null
+    isUpsert = options["upsert"].map(Self.isTrue) ?? false
+    hasCollation = options["collation"] != nil
+    let isJustOne =
+      if case .object(let members) = options, members.first?.name.first != "$" {
+        options["justOne"].map(Self.isTrue) ?? false
+      } else {
+        Self.isTrue(options)
+      }
+    self.isSingle = isSingle || call.method == "remove" && isJustOne
+  }
+
+  /// Options may be given as numbers, too.
+  private static func isTrue(_ value: JSON) -> Bool {
+    ![.null, .bool(false), ["$numberInt": "0"]].contains(value)
   }
 
   /// The one key that it is for.
@@ -29,11 +45,12 @@ struct DocumentChange {
         "Failed to target upsert by query :: could not extract exact shard key",
         hint: "Where nothing is found, '\(key)' says which shard gets the new document.")
     }
-    guard isSingle, nodeCount > 1, filter["_id"] == nil else { return }
+    let namesID = DocumentFilter.exactKey(in: filter, at: "_id") != nil && !hasCollation
+    guard isSingle, nodeCount > 1, !namesID else { return }
     throw EngineError(
       "ShardKeyNotFound", .unsupported,
       "a single change on a sharded collection must name _id or the sharding key '\(key)'",
-      hint: "updateMany and deleteMany ask all shards.")
+      hint: "It needs one exact value of either. updateMany and deleteMany ask all shards.")
   }
 
   /// A document may have another sharding key afterwards.
@@ -65,6 +82,7 @@ extension DocumentRouter {
     _ change: DocumentChange, _ statement: ClientStatement, at nodes: [Int],
     _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
+    let nodes = withOneMatch(of: change, among: nodes, client, cluster)
     guard change.mayMove else {
       return try summed(try runEverywhere(statement, client, cluster, at: nodes))
     }
@@ -86,6 +104,20 @@ extension DocumentRouter {
       }
       throw error
     }
+  }
+
+  /// An `_id` is unique only within a shard: of several shards that have it, one gets the change.
+  private func withOneMatch(
+    of change: DocumentChange, among nodes: [Int], _ client: ShardClient, _ cluster: ShardedEngine
+  ) -> [Int] {
+    guard change.isSingle, nodes.count > 1 else { return nodes }
+    let others = nodes.filter { node in
+      // A shard that is down reports that when it gets the change.
+      let session = try? cluster.session(of: client, at: node)
+      return (try? session?.documents(of: change.collection, change.filter))?.elements.isEmpty
+        == false
+    }.dropFirst()
+    return nodes.filter { !others.contains($0) }
   }
 
   private func documents(

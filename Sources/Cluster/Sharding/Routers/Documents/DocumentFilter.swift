@@ -3,6 +3,8 @@ import Core
 /// What canonical Extended JSON says of a sharding key.
 enum DocumentFilter {
   private static let numbers = ["$numberInt", "$numberLong", "$numberDouble", "$numberDecimal"]
+  /// Names that begin a value, not an operator.
+  private static let values = numbers + ["$oid", "$date", "$binary", "$timestamp"]
 
   /// The key of a document. One that has none has null.
   static func key(of document: JSON, at path: String) -> ShardKey {
@@ -48,10 +50,10 @@ enum DocumentFilter {
   static func keys(in filter: JSON, at path: String) -> [ShardKey]? {
     guard let condition = condition(on: path, in: filter) else { return nil }
     if let key = exactKey(condition) { return [key] }
-    guard case .array(let values)? = condition["$in"],
-      values.allSatisfy({ $0["$regularExpression"] == nil })
+    guard case .array(let choices)? = condition["$in"],
+      choices.allSatisfy({ $0["$regularExpression"] == nil })
     else { return nil }
-    return values.map(shardKey)
+    return choices.map(shardKey)
   }
 
   /// The one key that a filter names; nil if it names several, or none.
@@ -67,8 +69,7 @@ enum DocumentFilter {
 
   private static func exactKey(_ condition: JSON) -> ShardKey? {
     guard case .object(let members) = condition, let first = members.first,
-      first.name.hasPrefix("$"), !numbers.contains(first.name), first.name != "$oid",
-      first.name != "$date"
+      first.name.hasPrefix("$"), !values.contains(first.name)
     else { return shardKey(condition) }
     return condition["$eq"].map(shardKey)
   }
