@@ -9,6 +9,8 @@ final class MessageIntake: RowIntake {
   let target: String
   let assumptions = [Assumption("each row is a message, a JSON object with the columns' names")]
   private let queue: [UInt8]
+  /// A queue that exists keeps its settings and bindings, whatever happens.
+  private let isNew: Bool
 
   /// - Throws: `conflict` where a queue of the name has messages: rows would get among them.
   init(_ table: TableShape, in host: VirtualHost) throws(EngineError) {
@@ -17,6 +19,7 @@ final class MessageIntake: RowIntake {
         "conflict", .conflict, "the queue '\(table.name)' is there and has messages",
         hint: "`into NAME` takes another one")
     }
+    isNew = host.queues[table.name] == nil
     columns = table.columns
     queue = Array(table.name.utf8)
     target = "queue \(table.name)"
@@ -25,7 +28,7 @@ final class MessageIntake: RowIntake {
   private static func words(_ words: String...) -> [[UInt8]] { words.map { Array($0.utf8) } }
 
   var opening: [IntakeStatement] {
-    [.words([Array("queue.declare".utf8), queue, Array("durable".utf8)])]
+    isNew ? [.words([Array("queue.declare".utf8), queue, Array("durable".utf8)])] : []
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
@@ -53,7 +56,9 @@ final class MessageIntake: RowIntake {
 
   var closing: [IntakeStatement] { [] }
 
-  var abandoning: [IntakeStatement] { [.words([Array("queue.delete".utf8), queue])] }
+  var abandoning: [IntakeStatement] {
+    [.words([Array((isNew ? "queue.delete" : "queue.purge").utf8), queue])]
+  }
 }
 
 extension QueueSession {

@@ -154,7 +154,7 @@ struct DocumentWriter {
     call.note(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,
-      result: current == nil ? "created" : "updated")
+      result: current == nil ? "created" : "updated", previous: current)
   }
 
   /// - Returns: nil if the mapping knows all fields of a document.
@@ -191,6 +191,6 @@ struct DocumentWriter {
         index: index.name, id: id, version: version, sequenceNumber: sequenceNumber))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: sequenceNumber,
-      result: current == nil ? "not_found" : "deleted")
+      result: current == nil ? "not_found" : "deleted", previous: current)
   }
 }

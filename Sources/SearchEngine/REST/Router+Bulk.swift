@@ -119,45 +119,4 @@ extension Router {
     default: return (try writer.put(Array(text[action.source]), id: id, in: name, options), nil)
     }
   }
-
-  /// What `\import` sends: all that a file has, or an error that says what of it is wrong.
-  private static func importDocuments(_ call: Call) throws(SearchFault) -> Response {
-    let name = call.arguments["index"] ?? ""
-    let writer = DocumentWriter(call)
-    var options = WriteOptions(call.parameters)
-    options.operation = call.catalog.dataStream(name) == nil ? "index" : "create"
-    let items: [BulkLines.Item]
-    do throws(SearchFault) {
-      var lines = BulkLines(call.request.body)
-      items = try lines.items()
-    } catch { throw importFault(error, error.reason) }
-    var touched: Set<String> = []
-    for (count, item) in items.enumerated() {
-      if count % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-      do throws(SearchFault) {
-        let outcome =
-          switch item {
-          case .document(let id, let source): try writer.put(source, id: id, in: name, options)
-          case .deletion(let id): try writer.delete(id, in: name, options)
-          case .update(let id, let body): try writer.update(body, id: id, in: name, options).0
-          }
-        touched.insert(outcome.index)
-      } catch {
-        if error.engineError != nil { throw error }
-        let cause = error.cause.map { ": " + $0.reason } ?? ""
-        throw importFault(
-          error, "document \(count + 1): " + error.reason + cause,
-          hint: count > 0 ? "the \(count) before it are in the index" : nil)
-      }
-    }
-    for name in touched.sorted() { call.catalog.indices[name]?.refresh(now: call.now) }
-    return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
-  }
-
-  /// It ends the import: an answer with a status would be taken for its end.
-  private static func importFault(_ error: SearchFault, _ words: String, hint: String? = nil)
-    -> SearchFault
-  {
-    SearchFault(EngineError(error.type, .usage, words, hint: hint))
-  }
 }

@@ -46,6 +46,8 @@ struct WriteOutcome {
   /// Negative for what a pipeline has dropped.
   var sequenceNumber: Int64
   var result: String
+  /// What the write replaced or deleted.
+  var previous: StoredDocument?
 
   var status: Int { result == "created" ? 201 : result == "not_found" ? 404 : 200 }
 }

@@ -29,7 +29,7 @@ extension MetaCommand {
       let text = Array(transfer.statement.utf8)
       let outcome = try call.workbench.execute(text.span, in: conversation)
       guard case .rows(let source) = outcome else { return outcome }
-      let file = try call.files.create(transfer.path)
+      let file = try call.files.replace(transfer.path)
       let interrupt = call.workbench.interrupt
       while !file.isClosed, !interrupt.isSet, let batch = try source.nextBatch() {
         for row in 0..<batch.rowCount where !interrupt.isSet {
@@ -37,8 +37,8 @@ extension MetaCommand {
           file.write([0x0A])
         }
       }
-      try file.finish()
       if interrupt.isSet { throw .interrupted() }
+      try file.finish()
       return .said(source.tag ?? "")
     }
   }

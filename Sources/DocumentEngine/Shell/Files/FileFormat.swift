@@ -48,6 +48,16 @@ extension CollectionObject {
     -> ScriptValue
   {
     if format == .metadata { return try restoreMetadata(content) }
+    guard database.connection.transaction == nil else { return try inserting(content, format) }
+    return try SessionObject.inTransaction(of: shell) { (connection) throws(ScriptFault) in
+      let database = DatabaseObject(shell, name: database.name, connection)
+      return try CollectionObject(database, name: name).inserting(content, format)
+    }
+  }
+
+  private func inserting(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault)
+    -> ScriptValue
+  {
     var count = 0
     var batch: [BSONValue] = []
     var reader = DocumentReader(content, format)
@@ -96,7 +106,12 @@ extension CollectionObject {
       $0.document?["name"]?.text != "_id_"
     }
     if !indexes.isEmpty {
-      _ = try run(["createIndexes": .string(name), "indexes": .array(indexes)])
+      do throws(ScriptFault) {
+        _ = try run(["createIndexes": .string(name), "indexes": .array(indexes)])
+      } catch {
+        if there.isEmpty { _ = try run(["drop": .string(name)]) }
+        throw error
+      }
     }
     return .string("collection \(name): \(indexes.count + 1) indexes")
   }

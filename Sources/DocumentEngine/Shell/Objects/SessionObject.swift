@@ -64,6 +64,18 @@ final class SessionObject: HostObject {
     shell.sessions.removeAll { $0 === connection }
   }
 
+  /// Runs some work in a transaction of a new session: all of its writes are kept, or none.
+  static func inTransaction<Result>(
+    of shell: Shell, _ work: (Connection) throws(ScriptFault) -> Result
+  ) throws(ScriptFault) -> Result {
+    let session = SessionObject(shell)
+    defer { session.close() }
+    try session.start()
+    let result = try work(session.connection)
+    try session.end("commitTransaction")
+    return result
+  }
+
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
       "getDatabase": { call throws(ScriptFault) in

@@ -1,0 +1,74 @@
+import Core
+
+extension Router {
+  /// What `\import` sends. It writes all documents of a file, or none and reports which one failed.
+  static func importDocuments(_ call: Call) throws(SearchFault) -> Response {
+    let name = call.arguments["index"] ?? ""
+    let items: [BulkLines.Item]
+    do throws(SearchFault) {
+      var lines = BulkLines(call.request.body)
+      items = try lines.items()
+    } catch { throw importFault(error, error.reason) }
+    let descriptions = call.catalog.indices.mapValues(\.description)
+    let isStream = call.catalog.dataStream(name) != nil
+    let writer = DocumentWriter(call)
+    var options = WriteOptions(call.parameters)
+    options.operation = isStream ? "create" : "index"
+    var outcomes: [WriteOutcome] = []
+    do throws(SearchFault) {
+      for item in items {
+        if outcomes.count % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
+        let outcome =
+          switch item {
+          case .document(let id, let source): try writer.put(source, id: id, in: name, options)
+          case .deletion(let id): try writer.delete(id, in: name, options)
+          case .update(let id, let body): try writer.update(body, id: id, in: name, options).0
+          }
+        outcomes.append(outcome)
+      }
+    } catch {
+      try rollBack(outcomes, to: descriptions, call)
+      if error.engineError != nil { throw error }
+      let cause = error.cause.map { ": " + $0.reason } ?? ""
+      throw importFault(error, "document \(outcomes.count + 1): " + error.reason + cause)
+    }
+    for name in Set(outcomes.map(\.index)).sorted() {
+      call.catalog.indices[name]?.refresh(now: call.now)
+    }
+    return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
+  }
+
+  /// Restores the documents and mappings that writes changed, and deletes indices they created.
+  /// - Parameter descriptions: of all indices before the first write.
+  private static func rollBack(
+    _ outcomes: [WriteOutcome], to descriptions: [String: JSON], _ call: Call
+  ) throws(SearchFault) {
+    // The first index of a new data stream stays, empty: the stream refers to it.
+    for (name, index) in call.catalog.indices.sorted(by: { $0.key < $1.key })
+    where descriptions[name] == nil && !index.isInDataStream {
+      try call.change(.deleted(name))
+    }
+    for outcome in outcomes.reversed() where outcome.result != "noop" {
+      guard let index = call.catalog.indices[outcome.index] else { continue }
+      let (id, version, next) = (outcome.id, outcome.version, index.nextSequenceNumber)
+      try call.change(
+        outcome.previous.map {
+          .document(
+            index: index.name, id: id, routing: $0.routing, version: $0.version,
+            sequenceNumber: next, source: $0.source)
+        } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next))
+    }
+    for name in Set(outcomes.map(\.index)).sorted() {
+      guard var description = call.catalog.indices[name]?.description,
+        let mappings = descriptions[name]?["mappings"], mappings != description["mappings"]
+      else { continue }
+      description.set("mappings", mappings)
+      try call.change(.index(name, description))
+    }
+  }
+
+  /// An error that ends the import; a response with a status would count as its success.
+  private static func importFault(_ error: SearchFault, _ words: String) -> SearchFault {
+    SearchFault(EngineError(error.type, .usage, words))
+  }
+}
