@@ -30,10 +30,8 @@ import Testing
   ]
 
   @Test func `nothing is lost to who has read nothing`() throws {
-    let home = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
-    try FileManager.default.createDirectory(at: home, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: home) }
-    let killed = try start(in: home, command: "exec \"$LOUPE\"")
+    let home = try ScratchHome()
+    let killed = try home.start("exec \"$LOUPE\"")
     try type(Self.first, at: killed)
     let lost = try #require(try sessions(in: home).first)
     let text = try String(contentsOf: lost, encoding: .utf8)
@@ -46,30 +44,16 @@ import Testing
     try type(Self.afterSave, at: try start(in: home))
   }
 
-  private func start(
-    in home: URL, command: String = "\"$LOUPE\"; echo left with $?"
-  ) throws -> PseudoTerminal {
-    let program = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
-      .appending(path: "loupe").path
-    let terminal = PseudoTerminal(
-      "/bin/sh", arguments: ["-c", "cd \"$HOME\"; \(command)"],
-      environment: [
-        "LOUPE": program, "HOME": home.path, "TERM": "xterm", "PATH": "/usr/bin:/bin",
-        "LANG": "C.UTF-8",
-      ])
-    return try #require(terminal)
+  private func start(in home: ScratchHome) throws -> PseudoTerminal {
+    try home.start("\"$LOUPE\"; echo left with $?")
   }
 
   private func type(_ keys: [Key], at terminal: PseudoTerminal) throws {
-    for (text, due) in keys {
-      terminal.send(text)
-      let isThere = terminal.wait { $0.text.contains { $0.contains(due) } }
-      try #require(isThere, "\(text): \(terminal.screen.text.joined(separator: "|"))")
-    }
+    for (text, due) in keys { try terminal.type(text, until: due) }
   }
 
-  private func sessions(in home: URL) throws -> [URL] {
-    try FileManager.default.contentsOfDirectory(at: home, includingPropertiesForKeys: nil)
+  private func sessions(in home: ScratchHome) throws -> [URL] {
+    try FileManager.default.contentsOfDirectory(at: home.url, includingPropertiesForKeys: nil)
       .filter { $0.lastPathComponent.contains(".session-") }
   }
 }

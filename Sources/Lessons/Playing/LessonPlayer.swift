@@ -168,8 +168,12 @@ final class LessonPlayer {
       return try proceed()
     }
     stage.console.knowsHabits = true
+    _ = stage.takeWrittenFile()
     page.show(stage.run(text).lines)
     stage.console.knowsHabits = false
+    if let name = stage.takeWrittenFile() {
+      page.show(["\(name) is in the lesson's scratch folder in memory, not on your disk."])
+    }
     guard case .goal(var watch) = stop, !recipe.budget.interrupt.isSet else { return }
     let reply = try watch.look(at: stage)
     stop = .goal(watch)

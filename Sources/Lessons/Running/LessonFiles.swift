@@ -1,27 +1,59 @@
 import Core
 import Shell
 
-/// The files that a lesson names lie beside it; others are found where loupe was started.
+/// The files of a lesson, which may come from anyone and runs some statements unseen. It can read
+/// its own folder and nothing else. What it writes goes to a scratch folder in memory, where it can
+/// be read back under the same name.
 final class LessonFiles: FileStore {
   private let files: any FileStore
   /// Of the lesson, with a `/` at its end.
   private let folder: String
+  private var scratch: [String: TextBuffer] = [:]
+  private var lastWritten: String?
 
   init(_ files: any FileStore, besides path: String) {
     self.files = files
-    folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+    folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? "./"
   }
 
   func open(_ path: String) throws(EngineError) -> any InputSource {
-    guard !folder.isEmpty, !path.hasPrefix("/"), path != "-" else { return try files.open(path) }
-    do throws(EngineError) { return try files.open(folder + path) } catch {
-      return try files.open(path)
+    if let written = scratch[path] { return MemoryInput(written.bytes) }
+    guard isInside(path) else {
+      throw EngineError(
+        "file", .usage, "\(path): a lesson can read only files in its own folder",
+        hint: "Copy the file to \(folder) and use a relative path.")
     }
+    return try files.open(folder + path)
   }
 
-  func create(_ path: String) throws(EngineError) -> any TextOutput { try files.create(path) }
+  private func isInside(_ path: String) -> Bool {
+    let bytes = Array(path.utf8)
+    let parts = bytes.split(separator: UInt8(ascii: "/"))
+    guard path != "-", !bytes.contains(0), !"/~".utf8.contains(bytes.first ?? 0),
+      !parts.contains(where: { $0.elementsEqual("..".utf8) })
+    else { return false }
+    // A symbolic link may lead out of the folder.
+    guard let real = files.realPath(folder + path), let root = files.realPath(folder) else {
+      return true
+    }
+    return real.utf8.starts(with: (root.hasSuffix("/") ? root : root + "/").utf8)
+  }
 
-  func replace(_ path: String) throws(EngineError) -> any TextOutput { try files.replace(path) }
+  func create(_ path: String) -> any TextOutput {
+    let buffer = TextBuffer()
+    (scratch[path], lastWritten) = (buffer, path)
+    return buffer
+  }
 
-  func paths(startingWith prefix: String) -> [String] { files.paths(startingWith: prefix) }
+  /// The name of the file that was written last since this was last asked.
+  func takeWritten() -> String? {
+    defer { lastWritten = nil }
+    return lastWritten
+  }
+
+  func paths(startingWith prefix: String) -> [String] {
+    let own = isInside(prefix) ? files.paths(startingWith: folder + prefix) : []
+    let written = scratch.keys.filter { $0.hasPrefix(prefix) }
+    return (own.map { String($0.dropFirst(folder.count)) } + written).sorted()
+  }
 }

@@ -15,6 +15,9 @@ final class Stage {
   let console: Console
   private let output: TextBuffer
 
+  /// The file that a statement has written to the scratch folder since this was last asked.
+  func takeWrittenFile() -> String? { (console.files as? LessonFiles)?.takeWritten() }
+
   private init(_ console: Console, _ output: TextBuffer) {
     self.console = console
     self.output = output

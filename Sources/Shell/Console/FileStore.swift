@@ -10,6 +10,8 @@ public protocol FileStore: AnyObject {
   func replace(_ path: String) throws(EngineError) -> any TextOutput
   /// Whether writing to a path would replace something: a file with a content.
   func hasContent(_ path: String) -> Bool
+  /// The absolute path of a file, without symbolic links; nil if there is no such file.
+  func realPath(_ path: String) -> String?
   /// Paths that start with a text, folders with a `/` at their end; a bounded number of them.
   func paths(startingWith prefix: String) -> [String]
   /// Begins a folder for data, which has its name when it is finished.
@@ -31,6 +33,8 @@ extension FileStore {
   public func replace(_ path: String) throws(EngineError) -> any TextOutput { try create(path) }
 
   public func hasContent(_ path: String) -> Bool { false }
+
+  public func realPath(_ path: String) -> String? { nil }
 }
 
 /// No files at all.

@@ -50,6 +50,12 @@ final class DirectoryFiles: FileStore {
     return status.st_mode & S_IFMT == S_IFREG && status.st_size > 0
   }
 
+  func realPath(_ path: String) -> String? {
+    guard let real = realpath(TerminalState.atHome(path), nil) else { return nil }
+    defer { free(real) }
+    return String(cString: real)
+  }
+
   func createFolder(_ path: String) throws(EngineError) -> DataFolder {
     try Workspace.create(path)
   }

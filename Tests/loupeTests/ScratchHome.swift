@@ -1,0 +1,65 @@
+import Foundation
+import TestKit
+import Testing
+
+/// An empty folder in which the program runs, with that folder as its home.
+final class ScratchHome {
+  let url = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
+
+  init(_ files: [String: String] = [:]) throws {
+    try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
+    for (name, text) in files {
+      let file = url.appending(path: name)
+      try FileManager.default.createDirectory(
+        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try Data(text.utf8).write(to: file)
+    }
+  }
+
+  deinit { try? FileManager.default.removeItem(at: url) }
+
+  func text(of name: String) -> String? {
+    try? String(contentsOf: url.appending(path: name), encoding: .utf8)
+  }
+
+  /// - Returns: the exit status, and standard output together with standard error.
+  @discardableResult
+  func run(_ arguments: [String]) throws -> (status: Int32, output: String) {
+    let (process, pipe) = (Process(), Pipe())
+    process.executableURL = ProgramTests.program
+    (process.arguments, process.currentDirectoryURL) = (arguments, url)
+    process.environment = ["HOME": url.path]
+    process.standardInput = FileHandle.nullDevice
+    (process.standardOutput, process.standardError) = (pipe, pipe)
+    try process.run()
+    let output = pipe.fileHandleForReading.readDataToEndOfFile()
+    process.waitUntilExit()
+    return (process.terminationStatus, String(decoding: output, as: UTF8.self))
+  }
+
+  /// Runs lines one by one, also after one has failed.
+  @discardableResult
+  func run(lines: [String], _ options: [String] = []) throws -> String {
+    try run(options + ["--keep-going"] + lines.flatMap { ["-c", $0] }).output
+  }
+
+  /// Starts the program at a terminal. `$LOUPE` in the shell command is the program.
+  func start(_ command: String) throws -> PseudoTerminal {
+    let terminal = PseudoTerminal(
+      "/bin/sh", arguments: ["-c", "cd \"$HOME\"; \(command)"],
+      environment: [
+        "LOUPE": ProgramTests.program.path, "HOME": url.path, "TERM": "xterm",
+        "PATH": "/usr/bin:/bin", "LANG": "C.UTF-8", "SWIFT_BACKTRACE": "enable=no",
+      ])
+    return try #require(terminal)
+  }
+}
+
+extension PseudoTerminal {
+  /// Types a text, and waits until the screen shows another one.
+  func type(_ text: String, until shown: String) throws {
+    send(text)
+    let isThere = wait { $0.text.contains { $0.contains(shown) } }
+    try #require(isThere, "\(text): \(screen.text.joined(separator: "|"))")
+  }
+}
