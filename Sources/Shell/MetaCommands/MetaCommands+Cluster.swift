@@ -24,7 +24,8 @@ extension MetaCommand {
           + "`\\why` tells which shards a statement has asked.",
         "`\\join` takes in another node, `\\leave` lets one go, while the cluster runs.",
         "It begins with what the family holds, in a copy: `standalone` goes back, and nothing has "
-          + "changed there. `kv@n2 GET a` asks a node, `kv GET a` whoever leads.",
+          + "changed there. The copy is in memory, and a saved folder does not get its writes. "
+          + "`kv@n2 GET a` asks a node, `kv GET a` whoever leads.",
         "Between the nodes time stands still until you move it with `\\advance` or `\\step`, or a "
           + "statement has to wait for them: that takes no time of yours. `\\help faults` "
           + "lists what can happen to them; \\undo and \\rewind take that back, too.",
@@ -140,6 +141,7 @@ private enum TopologyCommand {
       return .said("\(name) runs on one node, as it was before")
     }
     try workbench.replicate(family, on: try Topology(parsing: words))
-    return .view(name: "nodes", try workbench.nodes())
+    return Outcome.view(name: "nodes", try workbench.nodes())
+      .after(workbench.unsavedWarnings(of: [family]))
   }
 }

@@ -8,14 +8,15 @@ extension MetaCommand {
       details: [
         "Every family that is in use is written to a folder in DIR, with its sessions. From then "
           + "on all changes are kept there; `loupe DIR` or `\\open DIR` come back to them.",
-        "DIR must be new or empty. Copies made by \\fork stay in memory, and \\undo goes back no "
+        "DIR must be new or empty. Forks and clusters stay in memory, and \\undo goes back no "
           + "further than this.",
       ],
       examples: [.init("\\save shop", "kept in shop from here on")], argument: .file
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.wrongUsage() }
       try call.workbench.save(into: try call.files.createFolder(call.arguments[0]))
-      return .said("kept in \(call.arguments[0]) from here on")
+      return Outcome.said("kept in \(call.arguments[0]) from here on")
+        .after(call.workbench.unsavedWarnings(of: call.workbench.families.indices))
     },
     MetaCommand(
       name: "open", group: .data, syntax: "DIR", summary: "go on with what a folder keeps",
@@ -52,4 +53,9 @@ extension MetaCommand {
       return try recover(!call.arguments.isEmpty)
     },
   ]
+}
+
+extension Outcome {
+  /// The same outcome, preceded by some whole lines.
+  func after(_ lines: String) -> Outcome { lines.isEmpty ? self : .written(lines, then: self) }
 }

@@ -100,7 +100,8 @@ private enum ForkCommand {
       throw .usage("names of forks are made of letters, digits, '_', '-' and '.'")
     }
     try workbench.fork(family, named: name)
-    return .said("\(name) is a copy of \(workbench.families[family].name); now in \(name)")
+    return Outcome.said("\(name) is a copy of \(workbench.families[family].name); now in \(name)")
+      .after(workbench.unsavedWarnings(of: [family]))
   }
 
   private static func list(_ workbench: Workbench, _ family: Int) -> Outcome {

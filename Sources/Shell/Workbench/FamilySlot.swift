@@ -28,6 +28,11 @@ struct FamilySlot {
     currentIndex = forks.count - 1
   }
 
+  /// Forks and clusters stay as they are.
+  mutating func replaceMain(with host: EngineHost) {
+    if forks.isEmpty { add(host, named: Workbench.mainFork) } else { forks[0].host = host }
+  }
+
   mutating func select(_ name: String) -> Bool {
     guard let index = forks.firstIndex(where: { $0.name == name }) else { return false }
     currentIndex = index

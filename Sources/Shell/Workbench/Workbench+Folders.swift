@@ -23,7 +23,17 @@ extension Workbench {
       folder.discard()
       throw error
     }
-    try goOn(in: folder, with: moved)
+    try goOn(in: folder, with: moved, from: slots)
+  }
+
+  /// Says which of the families are in a cluster or a fork, whose writes the folder does not get.
+  /// - Returns: one line for each; none if there is no folder.
+  func unsavedWarnings(of familyIndexes: some Sequence<Int>) -> String {
+    guard let folderPath else { return "" }
+    return familyIndexes.filter { slots[$0].currentName != Self.mainFork }.map { index in
+      "The \(families[index].name) \(isReplicated(index) ? "cluster" : "fork") is a copy in "
+        + "memory: writes to it are not saved in \(folderPath).\n"
+    }.joined()
   }
 
   /// Goes on with what a folder holds.
@@ -31,7 +41,8 @@ extension Workbench {
   func open(_ folder: DataFolder) throws(EngineError) {
     guard folder.path != folderPath else { throw .usage("\(folder.path) is open already") }
     try expectSettled()
-    if isInMemory, let host = openHosts.first(where: { $0.engine.changeCount != 0 }) {
+    let unsaved = slots.flatMap(\.forks).map(\.host)
+    if isInMemory, let host = unsaved.first(where: { $0.engine.changeCount != 0 }) {
       throw .onlyInMemory(host.family.name)
     }
     var opened: [(familyIndex: Int, host: EngineHost)] = []
@@ -39,7 +50,7 @@ extension Workbench {
       let disk = try openDisk(of: family, on: folder.disks)
       opened.append((index, try EngineHost(recipe(for: family, on: folder.disks), disk: disk)))
     }
-    try goOn(in: folder, with: opened)
+    try goOn(in: folder, with: opened, from: families.map { _ in FamilySlot() })
   }
 
   /// - Throws: `conflict` for a session that waits or has an open transaction.
@@ -51,14 +62,16 @@ extension Workbench {
 
   /// Leaves the engines that are open, and takes others in their place.
   private func goOn(
-    in folder: DataFolder, with hosts: [(familyIndex: Int, host: EngineHost)]
+    in folder: DataFolder, with hosts: [(familyIndex: Int, host: EngineHost)],
+    from kept: [FamilySlot]
   ) throws(EngineError) {
     let left = slots.compactMap(\.main)
     let wasInMemory = isInMemory
-    slots = families.map { _ in FamilySlot() }
-    for (index, host) in hosts { slots[index].add(host, named: Self.mainFork) }
+    slots = kept
+    for (index, host) in hosts { slots[index].replaceMain(with: host) }
     disks = folder.disks
     folderPath = folder.path
+    didChangeFolder?()
     forgetPlaces()
     for host in left {
       host.forgetConversations()

@@ -11,7 +11,7 @@ extension Workbench {
   /// likes. Under a virtual clock time does not pass by sleeping.
   public var millisecondsToDeadline: Int? {
     guard !clock.isVirtual, let deadline = nextDeadlineMilliseconds else { return nil }
-    return max(0, Int(deadline - clock.nowMilliseconds))
+    return Int(max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
   }
 
   /// Lets time act where it is due: time-outs fire, syncs happen.
@@ -28,6 +28,9 @@ extension Workbench {
     for host in liveHosts { try host.settle() }
   }
 
+  /// About what the journal needs for one deadline.
+  private static let advanceSizeBytes = 64
+
   /// Moves the clock forward; what falls due on the way happens in order, at its time.
   /// - Parameter duration: in milliseconds, `>= 0`.
   /// - Throws: `usage` beyond ``WorkbenchClock/lastMilliseconds``.
@@ -38,7 +41,8 @@ extension Workbench {
     }
     let end = clock.nowMilliseconds + duration
     while let (host, deadline) = nextDue(before: end) {
-      clock.advance(byMilliseconds: max(0, deadline - clock.nowMilliseconds))
+      try budget.mayGoOn(taking: Self.advanceSizeBytes)
+      clock.advance(byMilliseconds: max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
       try host.advance()
       // An engine that has done its work at a moment names a later one.
       if let next = host.engine.nextDeadlineMilliseconds, next <= deadline { break }

@@ -52,6 +52,8 @@ public final class Workbench {
   var disks: DiskProvider
   /// The folder that keeps the data, as it was named; nil for memory.
   public internal(set) var folderPath: String?
+  /// Called when `\save` or `\open` has changed it.
+  public var didChangeFolder: (() -> Void)?
   var slots: [FamilySlot]
   /// Where a line without a family's name goes.
   private(set) var currentFamilyIndex: Int

@@ -1,0 +1,93 @@
+import Testing
+
+/// Commands of the workbench lose no data, and say where writes are not kept.
+@Suite struct KeptDataTests {
+  /// An import that fails, and the statements whose results it must not change.
+  struct FailedImport: Sendable, CustomTestStringConvertible {
+    var family: String
+    var file: String
+    var content: String
+    var setup: [String] = []
+    var questions: [String]
+
+    var testDescription: String { "\(family) \(file) \(setup.count)" }
+  }
+
+  private static let many = (1...1500).map { "{\"_id\": \($0), \"n\": \($0)}\n" }.joined()
+  private static let documents = ["db.t.find().toArray()", "db.getCollectionNames()"]
+  private static let hits = [
+    "POST /_refresh?filter_path=none", "GET /_search?filter_path=hits.hits", "GET /_mapping",
+  ]
+  static let imports = [
+    FailedImport(family: "doc", file: "t.jsonl", content: many + many, questions: documents),
+    FailedImport(
+      family: "doc", file: "t.json", content: many + "{\"_id\": ",
+      setup: ["db.t.insertOne({_id: 0})"], questions: documents),
+    FailedImport(
+      family: "doc", file: "t.metadata.json",
+      content: #"{"indexes": [{"key": {"a": "nonsense"}, "name": "a"}]}"#, questions: documents),
+    FailedImport(
+      family: "search", file: "t.jsonl", content: "{\"n\": 1}\n{\"n\": \"x\"}\n", questions: hits),
+    FailedImport(
+      family: "search", file: "t.ndjson",
+      content: """
+        {"index": {"_id": "1"}}
+        {"n": 10, "added": true}
+        {"delete": {"_id": "2"}}
+        {"index": {"_id": "3"}}
+        {"n": 3}
+        {"index": {"_id": "4"}}
+        {"n": "x"}
+
+        """, setup: [#"PUT /t/_doc/1 {"n": 1}"#, #"PUT /t/_doc/2 {"n": 2}"#],
+      questions: [hits[0], "GET /_search?sort=n&filter_path=hits.hits", hits[2]]),
+    FailedImport(
+      family: "cypher", file: "t.graphml",
+      content: #"<graphml><graph><node id="a"/><edge source="a" target="b"/></graph></graphml>"#,
+      questions: ["MATCH (n) RETURN count(n);"]),
+  ]
+
+  @Test(arguments: imports)
+  func `a failed import leaves nothing behind`(row: FailedImport) throws {
+    let home = try ScratchHome([row.file: row.content])
+    let options = ["data", "--family", row.family]
+    try home.run(lines: row.setup, options)
+    let before = try home.run(lines: row.questions, options)
+    let result = try home.run(options + ["-c", "\\import \(row.file)"])
+    #expect(result.status == 1, "\(result.output)")
+    #expect(try home.run(lines: row.questions, options) == before)
+  }
+
+  @Test func `an import keeps the queue that it finds`() throws {
+    let home = try ScratchHome(["jobs.csv": "id\n1\n2\n"])
+    let output = try home.run(
+      lines: [
+        "queue.declare jobs x-max-priority=3", "\\import jobs.csv", "rabbitmqctl list_queues",
+      ],
+      ["--family", "queue"])
+    #expect(output.contains("jobs\t2"), "\(output)")
+  }
+
+  @Test(arguments: ["\\topology kv raft", "\\topology kv sharded", "\\fork try"])
+  func `a copy in memory says that the folder does not get its writes`(command: String) throws {
+    let home = try ScratchHome()
+    #expect(try home.run(lines: ["\\save data", command]).contains("are not saved in data"))
+    #expect(try !home.run(lines: [command]).contains("not saved"))
+    let output = try home.run(lines: [command, "SET a 4711", "\\save later", "GET a"])
+    #expect(output.contains("are not saved in later") && output.hasSuffix("4711\n"), "\(output)")
+  }
+
+  @Test func `a crash does not bring back the keys that belong to other shards`() throws {
+    let output = try ScratchHome().run(lines: [
+      "MSET a 1 b 2 c 3 d 4", "\\topology kv sharded", "\\crash", "DBSIZE",
+    ])
+    #expect(output.hasSuffix("\n4\n"), "\(output)")
+  }
+
+  @Test func `a flow is refused where another one writes under the same names`() throws {
+    let output = try ScratchHome().run(lines: [
+      "sql CREATE TABLE t (id int PRIMARY KEY);", "\\flow sql t to kv", "\\flow doc T to search",
+    ])
+    #expect(output.contains("T would be written under the same names as t of sql"), "\(output)")
+  }
+}
