@@ -158,6 +158,7 @@ public final class EngineHost {
     let engine = engine
     recipe.clock.set(clock)
     conversation.interrupt.begin()
+    recipe.budget.statement.set(statement)
     try engine.advance()
     let origin = origin(conversation.journalNumber, isStep: true)
     if let json = parameters.json { journal.record(parameters: json, by: origin) }
@@ -180,6 +181,7 @@ public final class EngineHost {
     let engine = engine
     recipe.clock.set(clock)
     conversation.interrupt.begin()
+    recipe.budget.statement.set(words: words)
     if let outcome = try conversation.session.peek(words: words) { return outcome }
     try engine.advance()
     journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))

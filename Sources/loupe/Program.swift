@@ -141,6 +141,11 @@ struct Program {
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
         keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax()))
+    CrashReport.install(showing: workbench.budget.statement)
+    workbench.didChangeFolder = { [unowned workbench] in
+      CrashReport.folder = workbench.folderPath.map { Array($0.utf8) }
+    }
+    workbench.didChangeFolder?()
     workbench.findServer = { (address) throws(EngineError) in
       try RemoteSystem.family(at: address, among: families, over: SystemNetwork())
     }

@@ -21,6 +21,8 @@ public final class StatementBudget {
   public static let readingIntervalBytes = 16 << 20
 
   public let interrupt: InterruptFlag
+  /// The statement that it was last used for.
+  public let statement = StatementCopy()
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?

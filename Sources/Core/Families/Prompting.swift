@@ -10,7 +10,8 @@ public protocol Prompting: AnyObject {
   func hint(after text: String) -> String?
   /// The parts of a text that have a colour, in order and without overlap.
   func tokens(in text: String) -> [Token]
-  /// Whether a statement holds a secret that must not be written to the history file.
+  /// Whether a statement holds a secret in a form that only this family has, such as AUTH. The
+  /// shell itself recognizes `PASSWORD 'x'` and its like, and writes neither kind to a file.
   func isSensitive(_ statement: String) -> Bool
   /// What the catalog holds, as the family's own shell lists it: `d`, `dt`, `df`, … with a pattern.
   /// nil if the family has no such listing.

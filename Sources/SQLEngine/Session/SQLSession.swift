@@ -301,8 +301,4 @@ final class SQLSession: Session, Prompting, Exchanging {
   }
 
   func whyRefused() -> (any Snapshot)? { RefusalSnapshot(self) }
-
-  func isSensitive(_ statement: String) -> Bool {
-    statement.lowercased().contains("password")
-  }
 }

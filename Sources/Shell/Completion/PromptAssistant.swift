@@ -79,11 +79,7 @@ public final class PromptAssistant {
   }
 
   /// Whether a text holds a secret that must not be written to the history file.
-  public func isSensitive(_ text: String) -> Bool {
-    if AddressSecret.isIn(text) { return true }
-    guard !isCommand(text), let body = body(of: text) else { return false }
-    return body.session.prompting?.isSensitive(body.text) ?? false
-  }
+  public func isSensitive(_ text: String) -> Bool { workbench.hasPassword(inLines: text) }
 
   // Parts.
 

@@ -9,8 +9,10 @@ extension Console {
       let call = try MetaCall(
         parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
       let isRecording = call.command.name != "record"
-      if isRecording { recorder?.record(command: AddressSecret.removed(from: line)) }
-      log(call)
+      if isRecording { recorder?.record(command: line, of: self) }
+      let isLogged = log(call)
+      if isLogged { statementLog?.note(isRunning: true) }
+      defer { if isLogged { statementLog?.note(isRunning: false) } }
       if let outcome = try call.run() {
         showRemarks(of: outcome)
         try render(outcome, to: isRecording ? target : output)

@@ -209,6 +209,7 @@ public final class Console {
     }
     recorder?.record(statement, in: conversation, of: self)
     let isLogged = log(statement, in: conversation)
+    if isLogged { statementLog?.note(isRunning: true) }
     let start = showsTiming ? stopwatch.monotonicNanoseconds : 0
     var failure: ExitStatus?
     var hasRun = false
@@ -223,6 +224,7 @@ public final class Console {
       if isLogged, !hasRun, error.category == .interrupted { statementLog?.noteInterrupt() }
       failure = report(error, in: text(statement), at: place)
     }
+    if isLogged { statementLog?.note(isRunning: false) }
     if showsTiming, quietRun == nil { showTiming(since: start) }
     showEvents(of: conversation)
     if watch.isOn { showWatched() }

@@ -11,6 +11,8 @@ final class Recorder {
     case script, lesson
   }
 
+  private static let omission = "# a statement with a password was not recorded\n"
+
   let form: Form
   let path: String
   private let file: any TextOutput
@@ -19,6 +21,8 @@ final class Recorder {
   private(set) var tee: TeeOutput?
   /// A recorded statement that waits to be written, as whether it fails is part of its form.
   private var pending: (prompt: String, text: String)?
+  /// The last statement had a password. Its answer is left out, too: an error would quote it.
+  private var isOmitting = false
 
   init(_ form: Form, file: any TextOutput, output: any TextOutput, families: [String], path: String)
   {
@@ -50,18 +54,30 @@ final class Recorder {
 
   func record(_ statement: Span<UInt8>, in conversation: Conversation, of console: Console) {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+    guard !conversation.session.hasPassword(in: text) else { return omit(of: console) }
     let lines = text.split(whereSeparator: \.isNewline).joined(separator: "\n")
     begin(conversation.label, lines)
   }
 
-  func record(command: String) {
+  func record(command line: String, of console: Console) {
+    let command = AddressSecret.removed(from: line)
+    guard !PasswordText.isIn(command) else { return omit(of: console) }
     begin("", command.split(whereSeparator: \.isNewline).joined())
     if form == .script { note(success: true) }
   }
 
+  private func omit(of console: Console) {
+    writePending(failed: false)
+    isOmitting = true
+    if form == .script { file.write(Self.omission) }
+    console.output.flush()
+    console.errors.write("The statement has a password, so it is not recorded in \(path).\n")
+    console.errors.flush()
+  }
+
   private func begin(_ prompt: String, _ text: String) {
     writePending(failed: false)
-    pending = (prompt, text)
+    (pending, isOmitting) = ((prompt, text), false)
   }
 
   /// Says how the recorded statement came out.
@@ -88,12 +104,15 @@ final class Recorder {
       }
       self.pending = nil
     }
-    file.write(transcript.take())
+    let answer = transcript.take()
+    if !isOmitting { file.write(answer) }
   }
 
   /// Writes down what a client has said.
-  func record(_ line: String?, of label: String) {
-    file.write(line.map { "\(label) \($0)\n" } ?? "# \(label) sent what has no form as text\n")
+  func record(_ line: String?, of label: String, in workbench: Workbench) {
+    guard let line else { return file.write("# \(label) sent what has no form as text\n") }
+    let text = "\(label) \(line)\n"
+    file.write(workbench.hasPassword(inLines: text) ? Self.omission : text)
   }
 
   func flush() { file.flush() }
@@ -191,7 +210,7 @@ extension Console {
       name.hasSuffix(".lesson.md") ? .lesson : .script, file: file, output: output,
       families: workbench.familyNames, path: name)
     if let recorder, recorder.form == .script {
-      workbench.recordClient = { recorder.record($1, of: $0) }
+      workbench.recordClient = { [unowned workbench] in recorder.record($1, of: $0, in: workbench) }
     }
     return .said("recording into \(name)")
   }

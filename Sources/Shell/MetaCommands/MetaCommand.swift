@@ -127,6 +127,7 @@ struct MetaCall {
     if console?.restriction != nil, command.name != "unrestrict" {
       throw .usage("commands are restricted; only \\unrestrict KEY is allowed")
     }
+    workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)
     return try command.run(self)
   }
 

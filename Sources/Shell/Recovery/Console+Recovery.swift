@@ -15,18 +15,21 @@ extension Console {
   func log(_ statement: Span<UInt8>, in conversation: Conversation) -> Bool {
     guard let statementLog, !workbench.isAtServer(conversation) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-    guard conversation.session.prompting?.isSensitive(text) != true else { return false }
+    guard !conversation.session.hasPassword(in: text) else { return false }
     statementLog.append([LoggedStatement(session: conversation.label, text: text)])
     return true
   }
 
-  func log(_ call: MetaCall) {
-    guard let statementLog, let family = workbench.currentFamily else { return }
+  /// - Returns: whether the command was written down.
+  func log(_ call: MetaCall) -> Bool {
+    guard let statementLog, let family = workbench.currentFamily else { return false }
     let name = call.command.name
     let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
     let isAboutHere = call.namesOwnEngine ?? (!isAtServer || name == "set" || name == "unset")
-    guard isAboutHere, !AddressSecret.isIn(call.rest) else { return }
-    guard Self.loggedCommands.contains(name), name != "copy" || !call.writesFile else { return }
+    guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
+    guard Self.loggedCommands.contains(name), name != "copy" || !call.writesFile else {
+      return false
+    }
     let session = workbench.currentSessionName
     statementLog.append([
       LoggedStatement(
@@ -34,6 +37,7 @@ extension Console {
         // A second power cut would lose more than the first: all runs again in a moment.
         text: "\\\(name == "crash" ? "restart" : name) \(call.rest)")
     ])
+    return true
   }
 
   /// Without it a wait that had timed out would be served when everything runs again.

@@ -5,6 +5,9 @@ public protocol StatementLog: AnyObject {
   func append(_ entries: [LoggedStatement])
   /// The newest entry was stopped before it had done anything.
   func noteInterrupt()
+  /// The newest entry is running now, or has ended. If the process dies meanwhile, the entry is not
+  /// recovered: it would end the next process, too.
+  func note(isRunning: Bool)
   /// What a person has to know of it, once; nil while all is well.
   func takeProblem() -> String?
   /// Nothing of it is needed any more.

@@ -38,11 +38,6 @@ extension WideColumnSession {
   }
 
   func tokens(in text: String) -> [Token] { CQLHighlighter.tokens(in: text) }
-
-  /// Roles have no effect here, but their statements are typed with passwords.
-  func isSensitive(_ statement: String) -> Bool {
-    statement.lowercased().contains("password")
-  }
 }
 
 /// What could stand at a place of a statement.

@@ -39,6 +39,7 @@ struct Interactive {
   /// What is typed: edited where that is possible, else as it comes.
   private func makeSource() -> any LineSource {
     TerminalSignals.install()
+    CrashReport.hasPrompt = TerminalState.isUsed
     let isInterrupted = { Signals.interrupt.isSet }
     return LineEditor(history: history, isInterrupted: isInterrupted)
       ?? PlainLineReader(
@@ -137,6 +138,7 @@ struct Interactive {
           "\\recover takes up the \(lost.summary) of a session that ended unexpectedly.\n")
       }
       console.statementLog = SessionFile(beside: historyPath)
+      CrashReport.isRecoverable = true
     }
     console.recover = { (isDropped) throws(EngineError) in
       guard let lost = LostSession.newest(beside: historyPath, files: files) else {

@@ -30,6 +30,8 @@ struct LiveView {
       return
     }
     console.output.write("\u{1B}[?1049h\u{1B}[?25l")
+    CrashReport.isOnAlternateScreen = true
+    defer { CrashReport.isOnAlternateScreen = false }
     let saved = enterRawMode()
     let news = draw(frame)
     if var saved { tcsetattr(STDIN_FILENO, TCSAFLUSH, &saved) }

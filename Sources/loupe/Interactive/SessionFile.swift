@@ -11,6 +11,7 @@ import Shell
 ///     ~/.loupe_history.session-1767225600000-4711    {"session":"kv","text":"SET a 1"}
 ///                              milliseconds  process {"session":"kv","text":"KEYS *"}
 ///                                                    {"interrupted":true}       the one above
+///                                                    {"crashed":true}           not run again
 ///
 /// Invariants:
 /// 1. The file is locked while its session lives. One that is not is what a lost session left.
@@ -45,6 +46,10 @@ final class SessionFile: StatementLog {
 
   func noteInterrupt() { write([.object([Self.interrupted])]) }
 
+  func note(isRunning: Bool) {
+    CrashReport.runningEntryDescriptor = isRunning && !isOver ? descriptor : nil
+  }
+
   func takeProblem() -> String? {
     defer { problem = nil }
     return problem.map { "If this session is lost, it can't be recovered in full: \(path): \($0)" }
@@ -52,6 +57,7 @@ final class SessionFile: StatementLog {
 
   func end() {
     isOver = true
+    note(isRunning: false)
     guard let descriptor else { return }
     unlink(path)
     systemClose(descriptor)
@@ -129,6 +135,8 @@ struct LostSession {
           LoggedStatement(session: session, text: text, wasInterrupted: wasInterrupted))
       } else if json["interrupted"] != nil, !entries.isEmpty {
         entries[entries.count - 1].wasInterrupted = true
+      } else if json["crashed"] != nil {
+        _ = entries.popLast()
       }
     }
     return entries

@@ -14,6 +14,7 @@ import Terminal
 /// | SIGTERM, SIGHUP | what runs stops, all is saved, the process ends with 128 + the number |
 /// | a second of them | the process ends at once, but the terminal is as it was |
 /// | SIGALRM (`--timeout`) | what runs stops, and the process ends |
+/// | SIGSEGV, SIGILL and other faults | see ``CrashReport`` |
 /// | SIGPIPE, SIGXFSZ | nothing: the write that caused them answers with an error |
 ///
 /// A handler does no more than set a flag and wake the prompt. The flags are the process's own:
@@ -73,17 +74,20 @@ enum Signals {
   }
 
   /// Without SA_RESTART: a read that waits comes back.
-  private static func handle(
+  /// - Returns: what handled the signal before.
+  @discardableResult
+  static func handle(
     _ number: Int32, flags: Int32 = 0, by handler: @convention(c) (Int32) -> Void
-  ) {
-    var action = sigaction()
+  ) -> sigaction {
+    var (action, previous) = (sigaction(), sigaction())
     action.sa_flags = flags
     #if canImport(Glibc)
       action.__sigaction_handler.sa_handler = handler
     #else
       action.__sigaction_u.__sa_handler = handler
     #endif
-    sigaction(number, &action, nil)
+    sigaction(number, &action, &previous)
+    return previous
   }
 
   private static func isIgnored(_ number: Int32) -> Bool {

@@ -1,0 +1,93 @@
+import Core
+import Hosting
+
+/// Recognizes a password in a statement or command of any family, also in one that is mistyped or
+/// sent to the wrong family. A column that is only named `password` is none.
+enum PasswordText {
+  private static let endings = ["password", "passwd", "pwd", "passphrase", "apikey", "api_key"]
+  /// In statements with one of these words, a password can stand apart from the word `password`.
+  private static let distantWords = ["insert", "merge", "role", "user"]
+  private static let variableParts = ["pass", "pw", "secret", "token"]
+
+  static func isIn(_ text: String) -> Bool {
+    if AddressSecret.isIn(text) { return true }
+    let bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 + 0x20 : $0 }
+    let words = bytes.split { !ASCII.isWord($0) }
+    func has(_ word: String) -> Bool { words.contains { $0.elementsEqual(word.utf8) } }
+    let mentions = words.filter { word in
+      endings.contains { word.suffix($0.utf8.count).elementsEqual($0.utf8) }
+    }
+    if mentions.contains(where: { hasValue($0, in: bytes) }) { return true }
+    let hasLiteral = bytes.contains(UInt8(ascii: "'")) || bytes.contains(UInt8(ascii: "$"))
+    if !mentions.isEmpty, hasLiteral, distantWords.contains(where: has) { return true }
+    return (has("curl") || has("rabbitmqadmin")) && hasLoginOption(bytes) || setsSecret(bytes)
+  }
+
+  /// `PASSWORD 'x'`, `password=x`, `"password": "x"`, `PASSWORD TO 'x'`, `--password x`.
+  private static func hasValue(_ word: ArraySlice<UInt8>, in bytes: [UInt8]) -> Bool {
+    let before = bytes[..<word.startIndex]
+    if before.suffix(2).elementsEqual("--".utf8) { return true }
+    var rest = bytes[word.endIndex...]
+    if let quote = before.last, "'\"`".utf8.contains(quote), rest.first == quote {
+      rest.removeFirst()
+    }
+    rest = rest.drop(while: ASCII.isSpace)
+    for link in ["to ", "from ", "e", "u&"] where rest.starts(with: link.utf8) {
+      return rest.dropFirst(link.utf8.count).first { !ASCII.isSpace($0) } == UInt8(ascii: "'")
+    }
+    return rest.first.map { "=:'\"$(".utf8.contains($0) } ?? false
+  }
+
+  /// `curl -u ann:x`, `-H 'Authorization: …'`, `rabbitmqadmin -p x`.
+  private static func hasLoginOption(_ bytes: [UInt8]) -> Bool {
+    bytes.split { ASCII.isSpace($0) || "'\"".utf8.contains($0) }.contains { word in
+      ["-u", "--user", "authorization:"].contains { word.starts(with: $0.utf8) }
+        || word.elementsEqual("-p".utf8)
+    }
+  }
+
+  /// `\set pw x`, also as one line of several.
+  private static func setsSecret(_ bytes: [UInt8]) -> Bool {
+    bytes.split(separator: 0x0A).contains { line in
+      let words = line.split(maxSplits: 2, whereSeparator: ASCII.isSpace)
+      guard words.count == 3, words[0].elementsEqual("\\set".utf8) else { return false }
+      return variableParts.contains { words[1].contains($0.utf8) }
+    }
+  }
+}
+
+extension Session {
+  /// Whether a statement has a password, which must not be written to a file.
+  func hasPassword(in statement: String) -> Bool {
+    prompting?.isSensitive(statement) == true || PasswordText.isIn(statement)
+  }
+}
+
+extension Workbench {
+  /// The same for typed lines, each of which may be a command or be addressed to any family.
+  func hasPassword(inLines text: String) -> Bool {
+    if PasswordText.isIn(text) { return true }
+    var session: (any Session)?
+    var statement = ""
+    // The current session is opened only if a line is for it.
+    func isSensitive() -> Bool {
+      guard !statement.isEmpty else { return false }
+      let reader = session ?? (try? currentConversation())?.session
+      return reader?.prompting?.isSensitive(statement) == true
+    }
+    for line in text.split(whereSeparator: \.isNewline) {
+      let bytes = Array(line.utf8.drop(while: RoutingTable.isBlank))
+      if bytes.isEmpty || bytes[0] == UInt8(ascii: "\\") { continue }
+      guard let route = routing.route(bytes.span, in: bytes.indices) else {
+        statement += line + "\n"
+        continue
+      }
+      if isSensitive() { return true }
+      let name = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
+      session =
+        (try? conversation(family: route.familyIndex, session: name ?? Self.mainSession))?.session
+      statement = String(decoding: bytes[route.bodyStart...], as: UTF8.self) + "\n"
+    }
+    return isSensitive()
+  }
+}

@@ -1,0 +1,106 @@
+import Core
+import Terminal
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// What happens when a bug ends the process: the terminal is restored, and standard error gets the
+/// last statement and the way to get the data back. Then the signal takes its usual course.
+///
+/// The handler allocates nothing, and runs on a stack of its own in case the stack overflowed.
+enum CrashReport {
+  private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE]
+  private static let stackSizeBytes = 64 << 10
+  /// A password may follow one of these words, so the statement is cut there.
+  private static let secretWords: [StaticString] = [
+    "pass", "pwd", "auth", "add_user", "createuser", "updateuser", "setuser", "curl", "://",
+    "\\set",
+  ]
+
+  // Only the engines' thread sets these, and never while it is in the handler.
+  nonisolated(unsafe) private static var statement: StatementCopy?
+  nonisolated(unsafe) private static var previousActions: [sigaction] = []
+  /// The folder that has the data; nil if it is in memory.
+  nonisolated(unsafe) static var folder: [UInt8]?
+  /// The session's statements are written down for `\recover`.
+  nonisolated(unsafe) static var isRecoverable = false
+  /// The session file, while its newest entry is running.
+  nonisolated(unsafe) static var runningEntryDescriptor: Int32?
+  /// The terminal has been changed by a prompt, or shows a live view on its alternate screen.
+  nonisolated(unsafe) static var hasPrompt = false
+  nonisolated(unsafe) static var isOnAlternateScreen = false
+
+  static func install(showing statement: StatementCopy) {
+    self.statement = statement
+    _ = secretWords
+    var stack = stack_t()
+    (stack.ss_sp, stack.ss_size) = (malloc(stackSizeBytes), stackSizeBytes)
+    sigaltstack(&stack, nil)
+    previousActions = signals.map { number in
+      Signals.handle(number, flags: SA_ONSTACK) { CrashReport.report($0) }
+    }
+  }
+
+  private static func report(_ number: Int32) {
+    // First, so that a fault in here ends the process. Swift's own handler may print a backtrace.
+    for index in previousActions.indices {
+      var action = previousActions[index]
+      sigaction(signals[index], &action, nil)
+    }
+    if let descriptor = runningEntryDescriptor { put("\n{\"crashed\":true}\n", to: descriptor) }
+    if isOnAlternateScreen { put("\u{1B}[?1049l", to: STDOUT_FILENO) }
+    if hasPrompt {
+      TerminalSignals.restoreTerminal()
+      put("\u{1B}[?2026l\u{1B}[?2004l\u{1B}[?25h\u{1B}[0m", to: STDOUT_FILENO)
+    }
+    put("\nloupe: crashed. This is a bug in Loupe.\n")
+    if let bytes = statement?.bytes, !bytes.isEmpty { putStatement(bytes) }
+    if let folder {
+      put("Acknowledged writes are saved. To continue, run: loupe ")
+      folder.withUnsafeBytes { put($0) }
+      put("\n")
+    } else if isRecoverable {
+      put("To get this session back, start loupe again and type \\recover\n")
+    } else {
+      put("The data was only in memory. Run the statements again; `loupe DIR` saves them.\n")
+    }
+    raise(number)
+  }
+
+  private static func putStatement(_ bytes: UnsafeRawBufferPointer) {
+    put("Last statement: ")
+    var end = 0
+    while end < bytes.count, !endsWithSecretWord(bytes, end) {
+      // Control characters must not reach the terminal: C0, DEL, and C1 in UTF-8.
+      let isC1 = bytes[end] == 0xC2 && end + 1 < bytes.count && bytes[end + 1] < 0xA0
+      if isC1 || bytes[end] < 0x20 || bytes[end] == 0x7F {
+        put(" ")
+      } else {
+        put(UnsafeRawBufferPointer(rebasing: bytes[end...end]))
+      }
+      end += isC1 ? 2 : 1
+    }
+    put(end < bytes.count || bytes.count == StatementCopy.sizeBytesMax ? " ...\n" : "\n")
+  }
+
+  private static func endsWithSecretWord(_ bytes: UnsafeRawBufferPointer, _ end: Int) -> Bool {
+    for word in secretWords where word.utf8CodeUnitCount <= end {
+      let start = end - word.utf8CodeUnitCount
+      var index = start
+      while index < end, bytes[index] | 0x20 == word.utf8Start[index - start] | 0x20 { index += 1 }
+      if index == end { return true }
+    }
+    return false
+  }
+
+  private static func put(_ text: StaticString, to descriptor: Int32 = STDERR_FILENO) {
+    _ = systemWrite(descriptor, text.utf8Start, text.utf8CodeUnitCount)
+  }
+
+  private static func put(_ bytes: UnsafeRawBufferPointer) {
+    _ = systemWrite(STDERR_FILENO, bytes.baseAddress, bytes.count)
+  }
+}

@@ -1,0 +1,54 @@
+import Foundation
+import TestKit
+import Testing
+
+/// Passwords reach no recording, history or session file.
+@Suite struct PasswordTests {
+  private static let secret = [
+    "sql CREATE ROLE ann LOGIN PASSWORD 'Sesame';",
+    "sql ALTER ROLE ann PASSWORD /* new */ E'Sesame';",
+    "sql CRATE ROLE bob PASSWORD 'Sesame';", "sql UPDATE accounts SET password = 'Sesame';",
+    "sql INSERT INTO accounts (id, password) VALUES (1, 'Sesame');", "kv AUTH Sesame",
+    "kv/B ACL SETUSER ann on >Sesame", "kv CREATE ROLE ann PASSWORD 'Sesame'",
+    "cql CREATE ROLE ann WITH PASSWORD = 'Sesame';", "queue rabbitmqctl add_user ann Sesame",
+    "doc db.createUser({user: 'ann', pwd: 'Sesame', roles: []})",
+    "doc connect('mongodb://ann:Sesame@127.0.0.1:1/shop')",
+    "cypher CREATE USER ann SET PASSWORD 'Sesame';",
+    "cypher ALTER CURRENT USER SET PASSWORD FROM 'Sesame' TO 'Sesame2';",
+    "search POST /_security/user/ann {\"password\": \"Sesame\"}",
+    "search curl -u ann:Sesame localhost:9200/",
+    "stream kafka-configs.sh --alter --add-config SCRAM-SHA-256=[password=Sesame]",
+    "\\set pw Sesame", "\\export SELECT 1 WHERE password = 'Sesame' to out.csv",
+  ]
+  private static let plain = [
+    "sql CREATE TABLE accounts (id int, password text);",
+    "sql SELECT password FROM accounts WHERE id::text = '7';", "kv SET author ann",
+  ]
+
+  @Test(arguments: ["session.txt", "session.lesson.md"])
+  func `a recording leaves out statements with passwords, and only those`(name: String) throws {
+    let home = try ScratchHome()
+    let output = try home.run(
+      lines: ["\\record \(name)"] + Self.plain + Self.secret + ["\\record off"])
+    let text = try #require(home.text(of: name))
+    #expect(!text.contains("Sesame"), "\(text)")
+    for line in Self.plain { #expect(text.contains(line.drop { $0 != " " }), "\(text)") }
+    #expect(output.components(separatedBy: "is not recorded").count == Self.secret.count + 1)
+  }
+
+  @Test func `neither the history nor the session file has a password`() throws {
+    let home = try ScratchHome()
+    let terminal = try home.start("exec \"$LOUPE\"")
+    try terminal.type("", until: "kv>")
+    let pasted = "\u{1B}[200~kv PING\nqueue rabbitmqctl add_user bob Sesame\u{1B}[201~"
+    for (number, line) in (Self.plain + Self.secret + [pasted, "kv@n1 AUTH Sesame"]).enumerated() {
+      try terminal.type(
+        "\(line)\rkv INCRBY n\(number) \(7000 + number)\r", until: ") \(7000 + number)")
+    }
+    let names = try FileManager.default.contentsOfDirectory(atPath: home.url.path)
+      .filter { $0.hasPrefix(".loupe_history") }
+    #expect(names.count >= 2)
+    let text = names.compactMap(home.text).joined()
+    #expect(!text.contains("Sesame") && text.contains("CREATE TABLE accounts"), "\(text)")
+  }
+}
