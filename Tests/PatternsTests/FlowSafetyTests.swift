@@ -87,7 +87,7 @@ import WideColumnEngine
       """
       doc const hex = "65a000000000000000000001", day = new Date(1.7e12);
       db.t.insertMany([1, "1", '"1"', true, "true", null, "null", "", ObjectId(hex), hex, day,
-        EJSON.serialize(day).$date, {a: 1}, '{"a": 1}', {a: hex}, {a: ObjectId(hex)}]
+        "2023-11-14T22:13:20Z", {a: 1}, '{"a": 1}', {a: hex}, {a: ObjectId(hex)}]
         .map(_id => ({_id})))
       """)
     var flow = try start("doc")
