@@ -138,7 +138,7 @@ import Testing
     var rows = RowBatch(columnCount: 1)
     for _ in 0...Workbook.rowCountMax { rows.append(nil as [UInt8]?) }
     let writer = WorkbookWriter(TextBuffer(), hasHeader: false)
-    writer.begin([Column("a", type: "text", kind: .text)])
+    try writer.begin([Column("a", type: "text", kind: .text)])
     #expect(throws: EngineError.self) { try writer.write(rows) }
   }
 

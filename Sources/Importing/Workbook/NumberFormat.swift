@@ -10,6 +10,11 @@ enum NumberFormat: Equatable {
   case duration
   /// Zeros in front up to so many digits: postcodes.
   case padded(Int)
+  /// Marks a number, date or time that an export wrote as text because a cell would change it.
+  case valueAsText
+
+  /// Displays like `General`.
+  static let valueAsTextCode = "General;\\-General;General;@"
 
   /// Formats that every spreadsheet knows by their number.
   init(builtIn id: Int) {
@@ -51,7 +56,9 @@ enum NumberFormat: Equatable {
     let hasDay =
       letters.contains { "dy".contains($0) } || letters.allSatisfy { "m -/.".contains($0) }
     let hasTime = letters.contains { "hs".contains($0) }
-    if hasDuration {
+    if code == Self.valueAsTextCode {
+      self = .valueAsText
+    } else if hasDuration {
       self = .duration
     } else if letters.isEmpty || letters.contains("general") || letters.contains("standard") {
       self = .number

@@ -6,7 +6,7 @@ import Core
 /// puts them there. Of a formula its last result is read; an error is no value.
 final class SheetReader {
   /// As many columns as Excel has.
-  private static let columnCountMax = 16_384
+  static let columnCountMax = 16_384
 
   private let workbook: Workbook
   private let xml: XMLReader
@@ -98,6 +98,7 @@ final class SheetReader {
     case "s":
       let text = Int(String(decoding: value, as: UTF8.self)).flatMap { workbook.strings[$0] } ?? []
       record.add(text, text.isEmpty ? .missing : .text)
+    case "inlineStr" where format(of: style) == .valueAsText: record.add(value, .value)
     case "str", "inlineStr": record.add(value, .text)
     case "b": record.add((value == [49] ? "true" : "false").utf8, .value)
     case "e": record.endCell(.missing)
@@ -106,11 +107,15 @@ final class SheetReader {
     }
   }
 
+  private func format(of style: Int) -> NumberFormat {
+    workbook.formats.indices.contains(style) ? workbook.formats[style] : .number
+  }
+
   private func add(number: [UInt8], _ style: Int, to record: inout Record) {
     let text = String(decoding: number, as: UTF8.self)
-    let format = workbook.formats.indices.contains(style) ? workbook.formats[style] : .number
+    let format = format(of: style)
     switch format {
-    case .number: break
+    case .number, .valueAsText: break
     case .padded(let count):
       if number.count < count, number.allSatisfy({ $0 &- 48 < 10 }) {
         return record.add([UInt8](repeating: 48, count: count - number.count) + number, .text)

@@ -2,8 +2,9 @@ import Core
 
 /// Writes rows so that ``TableFile`` reads the same from them.
 public protocol TableWriter: AnyObject {
-  func begin(_ columns: [Column])
-  /// - Throws: `limit` where the form has no room for so many rows.
+  /// - Throws: `limit` where the form has no room for the columns.
+  func begin(_ columns: [Column]) throws(EngineError)
+  /// - Throws: `limit` where the form has no room for the rows, or for one of their values.
   func write(_ batch: RowBatch) throws(EngineError)
   /// Writes what comes after the rows.
   func end()

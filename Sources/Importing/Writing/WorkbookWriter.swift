@@ -15,11 +15,20 @@ public final class WorkbookWriter: TableWriter {
     var offset: Int
   }
 
+  private static let sheetNameLengthMax = 31
+  /// A ZIP file without the ZIP64 extension stores sizes in 32 bits; the rest is for its directory.
+  private static let sizeBytesMax = Int(UInt32.max) - (16 << 20)
+
   private let output: any TextOutput
+  private let sheet: String
   private let hasHeader: Bool
   private var offset = 0
   private var entries: [Entry] = []
   private var kinds: [CellKind] = []
+  private var columns: [Column] = []
+  /// For each column, whether it holds integers or decimals.
+  private var isExact: [Bool] = []
+  private var cells = WorkbookCell()
   private var rowNumber = 0
   // Of the part that is being written.
   private var packer = DeflatedBytes()
@@ -27,33 +36,82 @@ public final class WorkbookWriter: TableWriter {
   private var sizeBytes = 0
   private var partOffset = 0
 
-  public init(_ output: any TextOutput, hasHeader: Bool) {
+  /// - Parameter sheet: the name of the sheet; nil for `Sheet1`.
+  public init(_ output: any TextOutput, hasHeader: Bool, sheet: String? = nil) {
     self.output = output
     self.hasHeader = hasHeader
+    self.sheet = sheet ?? "Sheet1"
   }
 
-  public func begin(_ columns: [Column]) {
-    for (name, text) in Self.fixedParts {
+  /// What a user should know about how the values were written.
+  public var notices: [String] {
+    func values(_ count: Int) -> String { count == 1 ? "1 value" : "\(count) values" }
+    var notices: [String] = []
+    if cells.valueAsTextCount > 0 {
+      notices.append(
+        "wrote \(values(cells.valueAsTextCount)) as text, because a spreadsheet cannot hold such "
+          + "numbers, dates or times exactly")
+    }
+    if cells.escapedTextCount > 0 {
+      notices.append(
+        "wrote the control characters in \(values(cells.escapedTextCount)) as _xHHHH_; Excel and "
+          + "\\import decode them, but openpyxl and pandas do not")
+    }
+    return notices
+  }
+
+  public func begin(_ columns: [Column]) throws(EngineError) {
+    guard columns.count <= SheetReader.columnCountMax else {
+      throw Self.limit("a sheet has no room for more than \(SheetReader.columnCountMax) columns")
+    }
+    for (name, text) in Self.fixedParts + [try workbookPart()] {
       beginPart(name)
       add(Array(text.utf8))
       endPart(name)
     }
+    self.columns = columns
     kinds = columns.map(CellKind.init)
+    isExact = columns.map { ["numeric", "decimal"].contains(where: $0.type.hasPrefix) }
     beginPart(Self.sheetName)
     add(Array("\(Self.declaration)<worksheet xmlns=\"\(Self.namespace)\"><sheetData>".utf8))
     guard hasHeader else { return }
     var names = RowBatch(columnCount: columns.count)
     for column in columns { names.append(column.name) }
-    write(names, columns.map { _ in .text })
+    try write(names, columns.map { _ in .text })
   }
 
   public func write(_ batch: RowBatch) throws(EngineError) {
     guard rowNumber + batch.rowCount <= Workbook.rowCountMax else {
-      throw EngineError(
-        "export", .limit, "a sheet has no room for more than \(Workbook.rowCountMax) rows",
-        hint: "A file that ends with .csv has.")
+      throw Self.limit("a sheet has no room for more than \(Workbook.rowCountMax) rows")
     }
-    write(batch, kinds)
+    try write(batch, kinds)
+    guard max(sizeBytes, offset) <= Self.sizeBytesMax else {
+      throw Self.limit("a sheet has no room for more than 4 GB")
+    }
+  }
+
+  private static func limit(_ message: String) -> EngineError {
+    EngineError("export", .limit, message, hint: "Export to a .csv file instead.")
+  }
+
+  private func workbookPart() throws(EngineError) -> (name: String, text: String) {
+    let hasForbidden = sheet.unicodeScalars.contains {
+      $0 < " " || "[]:*?/\\\u{FFFE}\u{FFFF}".unicodeScalars.contains($0)
+    }
+    guard (1...Self.sheetNameLengthMax).contains(sheet.utf16.count), !hasForbidden,
+      sheet.first != "'", sheet.last != "'"
+    else {
+      throw EngineError(
+        "export", .usage, "'\(sheet)' is not a valid sheet name",
+        hint: "Use 1 to 31 characters, none of [ ] : * ? / \\, and no apostrophe at either end.")
+    }
+    let entities: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", "\"": "&quot;"]
+    let name = sheet.unicodeScalars.map { entities[$0] ?? String($0) }.joined()
+    return (
+      "xl/workbook.xml",
+      Self.declaration + "<workbook xmlns=\"\(Self.namespace)\" xmlns:r=\"\(Self.office)\">"
+        + "<sheets><sheet name=\"\(name)\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>"
+    )
   }
 
   public func end() {
@@ -64,7 +122,7 @@ public final class WorkbookWriter: TableWriter {
 
   // Cells.
 
-  private func write(_ batch: RowBatch, _ kinds: [CellKind]) {
+  private func write(_ batch: RowBatch, _ kinds: [CellKind]) throws(EngineError) {
     var text: [UInt8] = []
     for row in 0..<batch.rowCount {
       rowNumber += 1
@@ -72,7 +130,16 @@ public final class WorkbookWriter: TableWriter {
       for (index, kind) in kinds.enumerated() {
         guard let cell = batch.cell(row: row, column: index) else { continue }
         text += Array("<c r=\"\(Self.letters(of: index))\(rowNumber)\"".utf8)
-        append(cell, kind, to: &text)
+        do throws(WorkbookCell.Fault) {
+          try cells.append(cell, kind, isExact: isExact[index], to: &text)
+        } catch {
+          let reason =
+            error == .tooLong
+            ? "is longer than a cell's \(WorkbookCell.textLengthMax) characters"
+            : "is not valid UTF-8"
+          throw Self.limit(
+            "the value in row \(rowNumber), column '\(columns[index].name.prefix(60))' \(reason)")
+        }
       }
       text += Array("</row>".utf8)
     }
@@ -83,74 +150,6 @@ public final class WorkbookWriter: TableWriter {
   private static func letters(of column: Int) -> String {
     let last = String(UnicodeScalar(UInt8(65 + column % 26)))
     return column < 26 ? last : letters(of: column / 26 - 1) + last
-  }
-
-  private func append(_ cell: ArraySlice<UInt8>, _ kind: CellKind, to text: inout [UInt8]) {
-    switch kind {
-    case .number:
-      var digits: [UInt8] = []
-      // Sheets have no infinity.
-      guard cell.last != UInt8(ascii: "y"), NumberText(cell, hasComma: false, into: &digits) != nil
-      else { break }
-      text += Array("><v>".utf8) + digits + Array("</v></c>".utf8)
-      return
-    case .boolean:
-      let flag = cell.first == UInt8(ascii: "t") ? 1 : 0
-      text += Array(" t=\"b\"><v>\(flag)</v></c>".utf8)
-      return
-    case .moment:
-      guard let (serial, style) = Self.serial(of: cell) else { break }
-      text += Array(" s=\"\(style)\"><v>\(serial)</v></c>".utf8)
-      return
-    case .text, .other: break
-    }
-    text += Array(" t=\"inlineStr\"><is><t xml:space=\"preserve\">".utf8)
-    for place in cell.indices {
-      // What looks like an escaped character would be read as one.
-      if cell[place] == UInt8(ascii: "_"), SharedStrings.escape(at: cell[place...]) != nil {
-        text += Array("_x005F_".utf8)
-      } else {
-        Self.append(cell[place], to: &text)
-      }
-    }
-    text += Array("</t></is></c>".utf8)
-  }
-
-  private static func append(_ byte: UInt8, to text: inout [UInt8]) {
-    switch byte {
-    case UInt8(ascii: "&"): text += Array("&amp;".utf8)
-    case UInt8(ascii: "<"): text += Array("&lt;".utf8)
-    case UInt8(ascii: ">"): text += Array("&gt;".utf8)
-    case 9, 10: text.append(byte)
-    case ..<0x20:
-      text += Array("_x00\(byte < 16 ? "0" : "")\(String(byte, radix: 16, uppercase: true))_".utf8)
-    default: text.append(byte)
-    }
-  }
-
-  /// A date, a time or both as days since the end of 1899, and the number of its format.
-  private static func serial(of cell: ArraySlice<UInt8>) -> (String, Int)? {
-    var text: [UInt8] = []
-    guard let kind = DateText.kind(cell, .yearFirst, into: &text), kind != .instant else {
-      return nil
-    }
-    let parts = String(decoding: text, as: UTF8.self).split { "-: ".contains($0) }
-    let numbers = parts.compactMap { Double($0) }
-    guard numbers.count == parts.count else { return nil }
-    var days = 0
-    if kind != .time {
-      guard
-        let serial = SerialDate.serial(
-          year: Int(numbers[0]), month: Int(numbers[1]), day: Int(numbers[2]))
-      else { return nil }
-      days = serial
-    }
-    let clock = numbers.suffix(kind == .date ? 0 : 3)
-    guard let hour = clock.first, let second = clock.last else { return ("\(days)", 1) }
-    // Spreadsheets know thousandths of a second.
-    guard second * 1000 == (second * 1000).rounded() else { return nil }
-    let minutes = hour * 60 + clock[clock.startIndex + 1]
-    return ("\(Double(days) + (minutes * 60 + second) / 86_400)", kind == .time ? 3 : 2)
   }
 
   // Parts.
@@ -227,11 +226,6 @@ public final class WorkbookWriter: TableWriter {
     ),
     ("_rels/.rels", relations([("officeDocument", "xl/workbook.xml")])),
     (
-      "xl/workbook.xml",
-      declaration + "<workbook xmlns=\"\(namespace)\" xmlns:r=\"\(office)\"><sheets>"
-        + "<sheet name=\"Sheet1\" sheetId=\"1\" r:id=\"rId1\"/></sheets></workbook>"
-    ),
-    (
       "xl/_rels/workbook.xml.rels",
       relations([("worksheet", "worksheets/sheet1.xml"), ("styles", "styles.xml")])
     ),
@@ -252,15 +246,23 @@ public final class WorkbookWriter: TableWriter {
       + "</Relationships>"
   }
 
-  /// Cells of style 1 are dates, of 2 dates with a time, of 3 times.
-  private static let styles =
-    declaration + "<styleSheet xmlns=\"\(namespace)\"><numFmts count=\"3\">"
-    + "<numFmt numFmtId=\"164\" formatCode=\"yyyy\\-mm\\-dd\"/>"
-    + "<numFmt numFmtId=\"165\" formatCode=\"yyyy\\-mm\\-dd\\ hh:mm:ss\"/>"
-    + "<numFmt numFmtId=\"166\" formatCode=\"hh:mm:ss\"/></numFmts>"
-    + "<fonts count=\"1\"><font/></fonts><fills count=\"2\"><fill/><fill><patternFill"
-    + " patternType=\"gray125\"/></fill></fills><borders count=\"1\"><border/></borders>"
-    + "<cellStyleXfs count=\"1\"><xf/></cellStyleXfs><cellXfs count=\"4\"><xf numFmtId=\"0\"/>"
-    + [164, 165, 166].map { "<xf numFmtId=\"\($0)\" applyNumberFormat=\"1\"/>" }.joined()
-    + "</cellXfs></styleSheet>"
+  /// The cell formats are in the order of ``WorkbookCell/Style``.
+  private static let styles = [
+    declaration, "<styleSheet xmlns=\"\(namespace)\"><numFmts count=\"4\">",
+    #"<numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/>"#,
+    #"<numFmt numFmtId="165" formatCode="yyyy\-mm\-dd\ hh:mm:ss"/>"#,
+    #"<numFmt numFmtId="166" formatCode="hh:mm:ss"/>"#,
+    "<numFmt numFmtId=\"167\" formatCode=\"\(NumberFormat.valueAsTextCode)\"/></numFmts>",
+    #"<fonts count="1"><font><sz val="11"/><name val="Calibri"/></font></fonts>"#,
+    #"<fills count="2"><fill><patternFill patternType="none"/></fill>"#,
+    #"<fill><patternFill patternType="gray125"/></fill></fills>"#,
+    #"<borders count="1"><border><left/><right/><top/><bottom/><diagonal/></border></borders>"#,
+    #"<cellStyleXfs count="1"><xf numFmtId="0" fontId="0" fillId="0" borderId="0"/>"#,
+    #"</cellStyleXfs><cellXfs count="5">"#,
+    [0, 164, 165, 166, 167].map {
+      #"<xf numFmtId="\#($0)" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/>"#
+    }.joined(),
+    #"</cellXfs><cellStyles count="1"><cellStyle name="Normal" xfId="0" builtinId="0"/>"#,
+    "</cellStyles></styleSheet>",
+  ].joined()
 }

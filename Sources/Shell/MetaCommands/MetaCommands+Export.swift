@@ -6,7 +6,8 @@ import Rendering
 extension MetaCommand {
   /// `\export`: the way back of `\import`.
   static let exportCommand = MetaCommand(
-    name: "export", group: .data, syntax: "NAME | QUERY to FILE [separator C] [header no]",
+    name: "export", group: .data,
+    syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME]",
     summary: "write a table, or what a query gives, into a file",
     details: [
       "The file's ending says how: .csv, .tsv, .xlsx, .json, .jsonl, .md, .html or .sql. "
@@ -14,6 +15,9 @@ extension MetaCommand {
       "Texts that look like numbers or dates are in quotes in .csv, so that they stay texts here; "
         + "spreadsheets take no notice of that, so write .xlsx for them. In kv NAME is what the "
         + "keys of some hashes begin with.",
+      "In .xlsx, a value that a cell would change is written as text, with a notice: integers and "
+        + "decimals of more than 15 digits, NaN, infinity, dates before March 1900 or after 9999, "
+        + "and times with a zone or microseconds. Text over 32,767 characters is an error.",
       "The file is there when all of it is written: after an error or Ctrl-C it is as it was.",
     ],
     examples: [
@@ -30,9 +34,9 @@ extension MetaCommand {
     }
     let rows = try request.rows(of: exported, in: conversation, call.workbench)
     let output = try call.files.replace(request.path)
-    let count = try request.write(rows, to: output, call.workbench)
+    let (count, notices) = try request.write(rows, to: output, call.workbench)
     try output.finish()
-    return .said("\(count == 1 ? "1 row" : "\(count) rows") to \(request.path)")
+    return .tag("\(count == 1 ? "1 row" : "\(count) rows") to \(request.path)", notices: notices)
   }
 }
 
@@ -131,10 +135,11 @@ private struct ExportRequest {
     }
   }
 
-  /// - Returns: how many rows there were.
+  /// - Returns: how many rows there were, and notices about how they were written.
   func write(_ rows: any RowSource, to output: any TextOutput, _ workbench: Workbench)
-    throws(EngineError) -> Int
+    throws(EngineError) -> (count: Int, notices: [String])
   {
+    var notices: [String] = []
     let counted = CountedRows(rows)
     let hasHeader = options.hasHeader ?? true
     switch form {
@@ -147,18 +152,19 @@ private struct ExportRequest {
       let writer = DelimitedWriter(output, separator: separator, hasHeader: hasHeader)
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
     case .workbook:
-      let writer = WorkbookWriter(output, hasHeader: hasHeader)
+      let writer = WorkbookWriter(output, hasHeader: hasHeader, sheet: options.sheet)
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
+      notices = writer.notices
     }
     if workbench.interrupt.isSet { throw .interrupted() }
-    return counted.rowCount
+    return (counted.rowCount, notices)
   }
 
   private func write(
     _ rows: any RowSource, to writer: any TableWriter, _ output: any TextOutput,
     _ workbench: Workbench
   ) throws(EngineError) {
-    writer.begin(rows.columns)
+    try writer.begin(rows.columns)
     while !output.isClosed, !workbench.interrupt.isSet, let batch = try rows.nextBatch() {
       try writer.write(batch)
     }
