@@ -42,7 +42,7 @@ struct ServerTests {
     let address = try ServerAddress("Redis://a%20b:p%2F@[::1]:7,h/x@y?TLS=true", usualPort: 9)
     #expect(address.scheme == "redis" && address.user == "a b" && address.password == "p/")
     #expect(address.places.map(\.description) == ["[::1]:7", "h:9"] && address.path == "x@y")
-    #expect(try Encryption(address, usual: .none).level == .verified)
+    #expect(address.options == ["tls": "true"])
   }
 
   /// The example of RFC 7677.

@@ -8,6 +8,8 @@ final class Connection {
   private var lastTransaction = 0
   /// What `setReadPref`, `setReadConcern` and `setWriteConcern` have said for all commands.
   var defaults: [(field: String, value: BSONValue)] = []
+  /// The read concern of the open transaction, as a field of its first command.
+  var startingFields: BSONDocument = [:]
   /// What a real server knows the session by; made with the first command that it gets.
   var remoteID: [UInt8]?
 
@@ -42,7 +44,10 @@ final class Connection {
     guard let transaction else { return command }
     command.append("txnNumber", .int64(Int64(transaction)))
     command.append("autocommit", .bool(false))
-    if !hasBegun { command.append("startTransaction", .bool(true)) }
+    if !hasBegun {
+      command.append("startTransaction", .bool(true))
+      for (name, value) in startingFields where command[name] == nil { command.append(name, value) }
+    }
     hasBegun = true
     return command
   }

@@ -204,6 +204,11 @@ extension KeyValueEngine {
     }
     reset(session)
     renumber(session)
+    // A client on a port must see its connection end, or it would go on without its WATCH.
+    if session.name.hasPrefix("client"), Int(session.name.dropFirst("client".count)) != nil {
+      events.append(
+        .reply(.error("ERR the connection was closed by CLIENT KILL")), to: session.name)
+    }
   }
 
   /// No transaction, no subscriptions, database 0.

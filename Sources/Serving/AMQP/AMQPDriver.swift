@@ -4,7 +4,8 @@ import Core
 /// has closed it.
 ///
 /// A method that has no answer is followed by one that has. So what the broker refuses is told at
-/// the statement that caused it.
+/// the statement that caused it. Confirm mode, transaction mode and prefetch limits are restored on
+/// the next channel.
 final class AMQPDriver: Driver {
   private static let channel = 1
   /// For questions whose "no" closes the channel that they are asked on.
@@ -14,11 +15,17 @@ final class AMQPDriver: Driver {
   private var openChannels: Set<Int> = []
   private var state = ChannelState()
   private var events: [DriverEvent] = []
+  /// The requests that set the channel's modes.
+  private var modes = SessionState()
+  private var hasExclusiveQueue = false
+  /// Why the broker returned a message during the current request.
+  private var returned: EngineError?
 
   /// What goes with the channel.
   private struct ChannelState {
     var isConfirming = false
     var isTransactional = false
+    var hasUncommittedWork = false
     /// Tags of the deliveries that are not settled, in order.
     var held: [Int] = []
     /// By their tags: whether what they get is settled when it is sent.
@@ -40,8 +47,29 @@ final class AMQPDriver: Driver {
 
   var isListening: Bool { !state.consumers.isEmpty }
 
+  var sessionState: SessionState {
+    SessionState(
+      setup: modes.setup, hasTransaction: state.hasUncommittedWork,
+      unrestorable: hasExclusiveQueue ? "exclusive queues" : nil)
+  }
+
+  /// Whether a method ends a transaction.
+  static func ending(_ words: [[UInt8]]) -> SessionState.Ending? {
+    ["tx.commit": .commit, "tx.rollback": .rollback("tx.rollback-ok")][(words.first ?? []).text]
+  }
+
   /// - Parameter words: the name of a method, its fields as JSON, a message's body.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    if !openChannels.contains(Self.channel) {
+      for request in modes.setup { _ = try perform(request) }
+    }
+    returned = nil
+    let outcome = try perform(words)
+    if let returned { throw returned }
+    return outcome
+  }
+
+  private func perform(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard words.count == 3, let json = try? JSON(parsing: words[1]) else {
       throw .onlyHere("this request")
     }
@@ -55,6 +83,7 @@ final class AMQPDriver: Driver {
     default:
       let fields = try call(name, values)
       note(name, values, Record(fields))
+      if ["confirm.select", "tx.select", "basic.qos"].contains(name) { modes.remember(words) }
       if !fields.isEmpty { return .records([Record(fields)]) }
     }
     return .tag("\(name)-ok", notices: [])
@@ -67,7 +96,11 @@ final class AMQPDriver: Driver {
     case "basic.recover": state.held = []
     case "basic.consume": state.consumers[answer.text("consumer_tag")] = values["no_ack"] == true
     case "basic.cancel": state.consumers[answer.text("consumer_tag")] = nil
-    case "channel.close": forget(Self.channel)
+    case "tx.commit", "tx.rollback": state.hasUncommittedWork = false
+    case "queue.declare" where values["exclusive"] == true: hasExclusiveQueue = true
+    case "channel.close":
+      forget(Self.channel)
+      modes = SessionState()
     default: break
     }
   }
@@ -95,8 +128,12 @@ final class AMQPDriver: Driver {
   private func publish(_ values: Value, _ body: [UInt8]) throws(EngineError) -> Outcome {
     _ = try send("basic.publish", values, on: Self.channel)
     try frames.send(properties: values["properties"], body: body, on: Self.channel)
-    guard !state.isConfirming else {
-      return .records([["confirm": try answer().methodID == 80 ? "ack" : "nack"]])
+    state.hasUncommittedWork = state.isTransactional
+    if state.isConfirming {
+      guard try answer().methodID == 80 else {
+        throw EngineError("nack", .usage, "the broker rejected the message (basic.nack)")
+      }
+      return .records([["confirm": "ack"]])
     }
     _ = try call("channel.flow", [:])
     return .tag(state.isTransactional ? "waits for tx.commit" : "sent", notices: [])
@@ -131,6 +168,7 @@ final class AMQPDriver: Driver {
     _ = try send(name, fields, on: Self.channel)
     _ = try call("channel.flow", [:])
     state.held.removeAll(where: settled.contains)
+    state.hasUncommittedWork = state.isTransactional
     guard !state.isTransactional else { return .tag("waits for tx.commit", notices: []) }
     let fate = name == "basic.ack" ? "done" : isRequeued ? "back in the queue" : "rejected"
     return .tag("\(settled.count) message\(settled.count == 1 ? "" : "s") \(fate)", notices: [])
@@ -183,6 +221,10 @@ final class AMQPDriver: Driver {
       fields += try delivery(&method, "", isSettled: isSettled)
     case (60, 50):
       fields = try method.fields("return:2 text exchange routing_key")
+      let reason = Record(fields)
+      returned = EngineError(
+        "\(reason.number("return"))", .reference,
+        "\(reason.text("text")) - the broker returned the message")
       let (body, properties) = try frames.readMessage()
       fields += [.init("body", body), .init("properties", properties)]
     case (60, 30):

@@ -62,6 +62,11 @@ final class BoltDriver: Driver {
     }
   }
 
+  /// Whether a request ends a transaction.
+  static func ending(_ words: [[UInt8]]) -> SessionState.Ending? {
+    ["commit": .commit, "rollback": .rollback("ROLLBACK")][(words.first ?? []).text]
+  }
+
   private func perform(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let path = dialer.address.path
     let place = BoltWriter.encoded(path.isEmpty ? [:] : ["db": .text(path)])

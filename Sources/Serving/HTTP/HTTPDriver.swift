@@ -31,8 +31,16 @@ final class HTTPDriver: Driver {
   /// - Parameter words: method, target, the type of the body, the body.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard words.count == 4 else { throw .onlyHere("this request") }
-    return .response(
-      try response(to: words[0].text, words[1].text, type: words[2].text, body: words[3]))
+    let target = words[1].text
+    let response = try response(to: words[0].text, target, type: words[2].text, body: words[3])
+    let parts = target.split { "/?&".contains($0) }
+    // `_source` returns a stored document, whose fields mean nothing here.
+    guard !parts.contains("_source") else { return .response(response) }
+    if !parts.contains("allow_partial_search_results=true"), let error = response.partialFailure {
+      throw error
+    }
+    if let warning = response.failedItemsWarning { dialer.remarks.append(warning) }
+    return .response(response)
   }
 
   private func response(to method: String, _ target: String, type: String, body: [UInt8])
@@ -46,7 +54,7 @@ final class HTTPDriver: Driver {
       "Content-Length: \(body.count)",
     ]
     if !body.isEmpty { head.append("Content-Type: \(type)") }
-    if let key = address.options["apikey"] {
+    if let key = dialer.settings.apiKey {
       head.append("Authorization: ApiKey \(key)")
     } else if let user = address.user {
       let both = Array("\(user):\(try dialer.password())".utf8)

@@ -25,7 +25,7 @@ final class KafkaDriver: Driver {
     // ApiVersions, which a broker answers before anybody has logged in.
     _ = try exchange([0, 18, 0, 0], [], over: wire)
     guard let user = dialer.address.user else { return }
-    let mechanism = dialer.address.options["mechanism"]?.uppercased() ?? "PLAIN"
+    let mechanism = dialer.settings.mechanism ?? "PLAIN"
     var name: [UInt8] = []
     name.append(mechanism.utf8, sizedBy: Int16.self)
     guard try exchange(handshake, name, over: wire).starts(with: [0, 0]) else {

@@ -26,7 +26,7 @@ final class MongoDBDriver: Driver {
     var primary: ServerAddress.Place?
     func begin(_ wire: Wire) throws(EngineError) {
       let hello = try greet(wire, dialer)
-      let isDirect = dialer.address.isOn(["directconnection"])
+      let isDirect = dialer.settings.mongoDB.isDirect
       guard !isDirect, hello["ismaster"]?.isTrue != true else { return }
       primary = hello["primary"]?.text.flatMap { .init($0[...], usualPort: wire.place.port) }
     }
@@ -38,7 +38,8 @@ final class MongoDBDriver: Driver {
   /// Says hello, and logs in where the address names a user.
   private static func greet(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONFields {
     let address = dialer.address
-    let source = address.options["authsource"] ?? (address.path.isEmpty ? "admin" : address.path)
+    let settings = dialer.settings.mongoDB
+    let source = settings.authSource ?? (address.path.isEmpty ? "admin" : address.path)
     let client: Value = [
       "driver": ["name": "loupe", "version": "1"], "os": ["type": "unknown"],
       "application": ["name": "loupe"],
@@ -48,10 +49,13 @@ final class MongoDBDriver: Driver {
       fields.append(.init("saslSupportedMechs", .text("\(source).\(user)")))
     }
     let hello = try wire.run(.document(fields + [.init("$db", "admin")]))
+    if let name = settings.replicaSet, hello["setName"]?.text != name {
+      throw .connection("\(wire.place) is not a member of the replica set that replicaSet names")
+    }
     guard let user = address.user else { return hello }
     let offered = ["0", "1"].compactMap { hello["saslSupportedMechs"]?.fields?[$0]?.text }
     let mechanism =
-      address.options["authmechanism"]
+      dialer.settings.mechanism
       ?? (offered == ["SCRAM-SHA-1"] ? offered[0] : "SCRAM-SHA-256")
     try logIn(wire, as: user, by: mechanism, at: source, dialer)
     return hello
@@ -61,9 +65,7 @@ final class MongoDBDriver: Driver {
     _ wire: Wire, as user: String, by mechanism: String, at source: String, _ dialer: Dialer
   ) throws(EngineError) {
     var password = try dialer.password()
-    guard let digest = ["SCRAM-SHA-1": Digest.sha1, "SCRAM-SHA-256": .sha256][mechanism] else {
-      throw EngineError("usage", .unsupported, "authMechanism is SCRAM-SHA-256 or SCRAM-SHA-1")
-    }
+    let digest: Digest = mechanism == "SCRAM-SHA-1" ? .sha1 : .sha256
     if digest == .sha1 {
       password = Hexadecimal.text(of: try Digest.md5.hash(Array("\(user):mongo:\(password)".utf8)))
     }
@@ -86,7 +88,8 @@ final class MongoDBDriver: Driver {
   /// - Parameter words: a command as BSON.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if hasLostPrimary { (wire, hasLostPrimary) = (try Self.dialPrimary(dialer), false) }
-    let reply = try Self.exchange(words.last ?? [], over: wire)
+    let command = dialer.settings.mongoDB.completing(words.last ?? [])
+    let reply = try Self.exchange(command, over: wire)
     hasLostPrimary = Self.notPrimary.contains(BSONFields(reply)["code"]?.integer ?? 0)
     return .reply(.bulk(reply))
   }

@@ -14,13 +14,13 @@ struct PostgreSQLAnswer {
     1700: ("numeric", .number), 2950: ("uuid", .text), 3802: ("jsonb", .json),
   ]
 
-  private let statement: [UInt8]
+  let statement: [UInt8]
   /// What COPY FROM STDIN is to read.
   private let data: [UInt8]?
   private var columns: [Column]?
   private var batch = RowBatch(columnCount: 0)
   private var notices: [String] = []
-  private var error: EngineError?
+  private(set) var error: EngineError?
   private(set) var tag = ""
 
   init(to statement: [UInt8], data: [UInt8]?) { (self.statement, self.data) = (statement, data) }

@@ -13,21 +13,66 @@ final class PostgreSQLDriver: Driver {
 
   let dialer: Dialer
   private(set) var wire: Wire
-  private var login = PostgreSQLLogin()
+  private var login: PostgreSQLLogin
   /// `I`, `T` or `E`, as the server has last said.
   private var state = UInt8(ascii: "I")
   /// What has come of the statement that runs.
   private var answer: PostgreSQLAnswer?
+  private var tracker = PostgreSQLSessionTracker()
+  /// Off while the driver runs statements of its own.
+  private var isTracking = true
   private var events: [DriverEvent] = []
   private(set) var isListening = false
   /// The server's processes of the other sessions of this prompt.
   var neighbours: [Int] = []
 
-  init(_ dialer: Dialer) throws(EngineError) {
-    var login = PostgreSQLLogin()
-    wire = try dialer.dial { (wire) throws(EngineError) in login = try .init(wire, dialer) }
-    (self.dialer, self.login) = (dialer, login)
+  /// Connects to the first host that satisfies `target_session_attrs`.
+  convenience init(_ dialer: Dialer) throws(EngineError) {
+    let target = dialer.settings.postgreSQL.target
+    var found: PostgreSQLDriver?
+    var failure = EngineError.connection("the address names no server")
+    for kind in target == "prefer-standby" ? ["standby", "any"] : [target] where found == nil {
+      do throws(EngineError) {
+        _ = try dialer.dial { (wire) throws(EngineError) in
+          let driver = try PostgreSQLDriver(dialer, over: wire)
+          try driver.expect(kind)
+          found = driver
+        }
+      } catch {
+        guard error.category == .device else { throw error }
+        failure = error
+      }
+    }
+    guard let found else { throw failure }
+    self.init(dialer, found.wire, found.login)
   }
+
+  private convenience init(_ dialer: Dialer, over wire: Wire) throws(EngineError) {
+    self.init(dialer, wire, try PostgreSQLLogin(wire, dialer))
+  }
+
+  private init(_ dialer: Dialer, _ wire: Wire, _ login: PostgreSQLLogin) {
+    (self.dialer, self.wire, self.login) = (dialer, wire, login)
+  }
+
+  /// - Throws: `connection` unless the session is of a kind that `target_session_attrs` names.
+  private func expect(_ kind: String) throws(EngineError) {
+    guard kind != "any" else { return }
+    let query =
+      kind.hasPrefix("read")
+      ? "SHOW transaction_read_only" : "SELECT pg_catalog.pg_is_in_recovery()"
+    let isSet = ["on", "t"].contains(try firstCells(query).first ?? "")
+    guard isSet != (kind == "read-only" || kind == "standby") else { return }
+    close()
+    throw .connection("\(wire.place) does not satisfy target_session_attrs=\(kind)")
+  }
+
+  /// Whether a request is psql's `\connect`.
+  static func isConnect(_ words: [[UInt8]]) -> Bool {
+    words.first?.starts(with: "\\connect".utf8) == true
+  }
+
+  var sessionState: SessionState { tracker.state }
 
   var process: Int { login.process }
 
@@ -42,7 +87,7 @@ final class PostgreSQLDriver: Driver {
   /// - Parameter words: a statement, and the data that it reads.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let text = words.first ?? []
-    if text.starts(with: "\\connect".utf8) { return try move(to: text.text) }
+    if Self.isConnect(words) { return try move(to: text.text) }
     try send(text, data: words.count > 1 ? words[1] : nil)
     do throws(EngineError) {
       if let holder = try awaitHolder() { return .blocked(waitsFor: "\(holder)") }
@@ -55,8 +100,16 @@ final class PostgreSQLDriver: Driver {
 
   /// Runs a statement to its end, whatever it waits for.
   func run(_ text: String) throws(EngineError) -> Outcome {
+    isTracking = false
+    defer { isTracking = true }
     try send(Array(text.utf8), data: nil)
     return try finish()
+  }
+
+  /// Runs a query and returns its first column.
+  func firstCells(_ query: String) throws(EngineError) -> [String] {
+    guard case .rows(let rows) = try run(query) else { return [] }
+    return try rows.texts().compactMap(\.first)
   }
 
   private func send(_ text: [UInt8], data: [UInt8]?) throws(EngineError) {
@@ -91,6 +144,10 @@ final class PostgreSQLDriver: Driver {
       state = try reader.integer(UInt8.self)
       defer { answer = nil }
       if answer?.tag == "LISTEN" { isListening = true }
+      if let answer, isTracking {
+        let tag = answer.error == nil ? answer.tag : nil
+        tracker.note(answer.statement, tag: tag, isInTransaction: isInTransaction)
+      }
       return answer?.result
     case "G": try wire.send(answer?.copyMessages() ?? [])
     case "E":
@@ -115,7 +172,11 @@ final class PostgreSQLDriver: Driver {
     defer { observer?.close() }
     while try !wire.hasInput(withinMilliseconds: Self.suspicionMilliseconds) {
       if dialer.budget.interrupt.isSet { throw .interrupted() }
-      observer = observer ?? (try? PostgreSQLDriver(dialer))
+      if observer == nil {
+        _ = try? dialer.dial(wire.place) { (wire) throws(EngineError) in
+          observer = try PostgreSQLDriver(dialer, over: wire)
+        }
+      }
       let question = "SELECT unnest(pg_blocking_pids(\(process)))"
       guard case .rows(let rows)? = try? observer?.run(question) else { return nil }
       let holders = try rows.texts().compactMap { Int($0.first ?? "") }
@@ -164,6 +225,7 @@ final class PostgreSQLDriver: Driver {
     }
     close()
     (wire, login, state, isListening) = (other.wire, other.login, other.state, false)
+    tracker = PostgreSQLSessionTracker()
     return .tag(
       "You are now connected to database \"\(login.database)\" as user \"\(login.user)\".",
       notices: [])

@@ -14,18 +14,15 @@ struct PostgreSQLLogin {
 
   var process: Int { Int(BigEndian.integer(Array(key.prefix(4)), as: Int32.self) ?? 0) }
 
-  init() {}
-
   init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
     let (address, network) = (dialer.address, dialer.network)
     user = address.user ?? network.variable("PGUSER") ?? network.variable("USER") ?? "postgres"
-    database = address.path.isEmpty ? network.variable("PGDATABASE") ?? user : address.path
+    database = address.path.isEmpty ? user : address.path
     try Self.encrypt(wire, dialer.encryption)
     var body = BigEndian.bytes(UInt32(3 << 16))
-    let settings = [
-      "user", user, "database", database, "client_encoding", "UTF8", "application_name",
-      address.options["application_name"] ?? "loupe", "options", address.options["options"] ?? "",
-    ]
+    let settings =
+      ["user", user, "database", database, "client_encoding", "UTF8"]
+      + dialer.settings.postgreSQL.parameters
     for text in settings + [""] { MessageWriter.append(text, to: &body) }
     try wire.send(BigEndian.bytes(Int32(truncatingIfNeeded: body.count + 4)) + body)
     while true {

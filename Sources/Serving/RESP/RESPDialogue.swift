@@ -86,6 +86,8 @@ final class RESPDialogue: Dialogue {
 
   func take(_ push: Push, for session: ClientSession) {
     guard case .reply(let reply) = push else { return }
+    // The only error that is pushed is that of CLIENT KILL.
+    if case .error = reply { return connection.end() }
     RESPWriter.write(reply, to: &connection.output)
   }
 

@@ -9,8 +9,10 @@ extension RESPDriver {
     }
     var lines = RowBatch(columnCount: 1)
     // Connections of its own leave the session's as it is.
-    let own = try RESPDriver(dialer)
-    guard let masters = try? own.masters(), !masters.isEmpty else {
+    let own = try RESPDriver(dialer, at: wire.place)
+    try own.appendFunctions(to: &lines)
+    let info = try own.wire.run(["INFO", "cluster"]).bytes.text
+    guard info.split(whereSeparator: \.isNewline).contains("cluster_enabled:1") else {
       let keyspace = try own.wire.run(["INFO", "keyspace"]).bytes.text
       for line in keyspace.split(whereSeparator: \.isNewline) where line.hasPrefix("db") {
         let number = String(line.dropFirst(2).prefix { $0 != ":" })
@@ -21,11 +23,32 @@ extension RESPDriver {
       lines.append("SELECT 0")
       return lines
     }
-    for place in masters {
+    for place in try own.masters() {
       try own.go(to: place)
       try own.appendKeys(to: &lines)
     }
     return lines
+  }
+
+  private func appendFunctions(to lines: inout RowBatch) throws(EngineError) {
+    let libraries: [Reply]
+    do throws(EngineError) {
+      libraries = try wire.run(["FUNCTION", "LIST", "WITHCODE"]).elements
+    } catch {
+      guard !error.endsConnection else { throw error }
+      // Functions were added in Redis 7.
+      if !error.message.hasPrefix("ERR unknown command") {
+        dialer.remarks.append("WARNING:  the dump omits function libraries: \(error.message)")
+      }
+      return
+    }
+    for library in libraries {
+      let fields = library.elements.map(\.bytes).drop { $0.text != "library_code" }
+      guard let code = fields.dropFirst().first else {
+        throw .unreadableAnswer("a function library has no code")
+      }
+      lines.append("FUNCTION LOAD REPLACE \(QuotedBytes.text(of: code))")
+    }
   }
 
   private func appendKeys(to lines: inout RowBatch) throws(EngineError) {
@@ -39,9 +62,11 @@ extension RESPDriver {
       }
       for key in keys {
         let (time, value) = (try wire.reply(), try wire.reply())
-        if case .error(let text) = value { throw EngineError("ERR", .usage, text) }
+        for case .error(let text) in [time, value] { throw EngineError("ERR", .usage, text) }
         // A key that is gone meanwhile has no value.
-        guard case .integer(let milliseconds) = time, case .bulk(let payload) = value else {
+        guard case .integer(let milliseconds) = time, milliseconds != -2,
+          case .bulk(let payload) = value
+        else {
           continue
         }
         // 0 is for ever.

@@ -27,12 +27,24 @@ final class RESPDriver: Driver {
   private(set) var isWaiting = false
   private(set) var isListening = false
   private var isMonitoring = false
+  private var isWatching = false
+  /// The commands since MULTI, which take effect at EXEC.
+  private var queued: [[[UInt8]]] = []
+  private var settings = SessionState()
   private var events: [DriverEvent] = []
 
-  init(_ dialer: Dialer) throws(EngineError) {
+  convenience init(_ dialer: Dialer) throws(EngineError) { try self.init(dialer, at: nil) }
+
+  /// - Parameter place: nil for the first host of the address that answers.
+  init(_ dialer: Dialer, at place: ServerAddress.Place?) throws(EngineError) {
     self.dialer = dialer
     var info = ""
-    wire = try dialer.dial { (wire) throws(EngineError) in info = try Self.logIn(wire, dialer) }
+    func begin(_ wire: Wire) throws(EngineError) { info = try Self.logIn(wire, dialer) }
+    if let place {
+      wire = try dialer.dial(place, beginning: begin)
+    } else {
+      wire = try dialer.dial(beginning: begin)
+    }
     home = wire.place
     if let line = info.split(whereSeparator: \.isNewline).first(where: {
       $0.hasPrefix("redis_version:")
@@ -50,6 +62,9 @@ final class RESPDriver: Driver {
     let address = dialer.address
     if let password = address.password {
       _ = try wire.run(["AUTH"] + (address.user.map { [$0] } ?? []) + [password])
+    } else if let user = address.user, user != "default" {
+      // Without AUTH, commands would run as the default user.
+      _ = try wire.run(["AUTH", user, ""])
     }
     if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
     do throws(EngineError) { return try wire.run(["INFO", "server"]).bytes.text } catch {
@@ -67,6 +82,19 @@ final class RESPDriver: Driver {
     return node + database + (isInTransaction ? "(TX)" : "")
   }
 
+  var sessionState: SessionState {
+    SessionState(setup: settings.setup, hasTransaction: isInTransaction || isWatching)
+  }
+
+  /// Whether a command ends a transaction.
+  static func ending(_ words: [[UInt8]]) -> SessionState.Ending? {
+    switch (words.first ?? []).text.lowercased() {
+    case "exec": .commit
+    case "discard", "unwatch": .rollback("OK")
+    default: nil
+    }
+  }
+
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let name = (words.first ?? []).text.lowercased()
     var isAsking = false
@@ -81,8 +109,8 @@ final class RESPDriver: Driver {
         return .blocked(waitsFor: nil)
       }
       let reply = try answer(to: name)
-      // What was queued would stay behind.
-      guard case .error(let text) = reply, !isInTransaction, name != "exec",
+      // Queued commands and watched keys would stay behind.
+      guard case .error(let text) = reply, !isInTransaction, !isWatching, name != "exec",
         let (place, isPassing) = redirection(text)
       else {
         if isAsking { try go(to: stay.place) }
@@ -120,21 +148,49 @@ final class RESPDriver: Driver {
 
   /// Keeps track of what a command has done to the connection.
   private func note(_ name: String, _ words: [[UInt8]], _ reply: Reply) {
-    if ["exec", "discard", "reset"].contains(name) { isInTransaction = false }
+    if isInTransaction, ["exec", "discard", "reset"].contains(name) {
+      let commands = queued
+      (isInTransaction, isWatching, queued) = (false, false, [])
+      for (command, result) in zip(commands, reply.elements) {
+        note((command.first ?? []).text.lowercased(), command, result)
+      }
+    }
     if case .error = reply { return }
+    if isInTransaction { return queued.append(words) }
     switch name {
     case "multi": isInTransaction = true
+    case "watch", "unwatch": isWatching = name == "watch"
+    case "hello": noteHello(words)
+    case "readonly", "readwrite": settings.remember(words)
+    case "client" where words.count == 3:
+      let option = words[1].text.lowercased()
+      if ["setname", "no-evict", "no-touch"].contains(option) { settings.remember(words) }
     case "select" where reply == .ok: dialer.address.path = (words.last ?? []).text
     case "auth":
       dialer.address.user = words.count > 2 ? words[1].text : nil
       dialer.address.password = words.last?.text
     case "monitor": (isMonitoring, isListening) = (true, true)
-    case "reset": (isMonitoring, isListening, dialer.address.path) = (false, false, "")
+    case "reset":
+      (isMonitoring, isListening, dialer.address.path) = (false, false, "")
+      (isWatching, settings) = (false, SessionState())
     case _ where Self.subscribing.contains(name):
       // Further channels are confirmed as messages.
       isListening = isMonitoring || words.count > 2 || reply.elements.last != .integer(0)
     default: break
     }
+  }
+
+  /// `HELLO 3 AUTH user password`: a new connection logs in first, and then picks the protocol.
+  private func noteHello(_ words: [[UInt8]]) {
+    var words = words
+    if let index = words.firstIndex(where: { $0.text.lowercased() == "auth" }),
+      index + 2 < words.count
+    {
+      dialer.address.user = words[index + 1].text
+      dialer.address.password = words[index + 2].text
+      words.removeSubrange(index...index + 2)
+    }
+    if words.count > 1 { settings.remember(words) }
   }
 
   func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent] {

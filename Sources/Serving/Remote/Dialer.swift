@@ -3,30 +3,21 @@ import Core
 /// Makes the connections of one session. What a driver notes in its address holds for the next
 /// connection, too: the database that was chosen, nodes that were heard of.
 final class Dialer {
-  static let timeoutNames = ["connect_timeout", "connecttimeoutms"]
-  private static let usualTimeoutSeconds = 10
-
   var address: ServerAddress
+  let settings: ConnectionSettings
   let network: any Network
   let budget: StatementBudget
-  let encryption: Encryption
+  /// Warnings of the driver that the session has not shown yet.
+  var remarks: [String] = []
 
-  init(
-    _ address: ServerAddress, _ encryption: Encryption, _ network: any Network,
-    _ budget: StatementBudget
-  ) {
-    (self.address, self.encryption) = (address, encryption)
+  init(_ settings: ConnectionSettings, _ network: any Network, _ budget: StatementBudget) {
+    (self.address, self.settings) = (settings.address, settings)
     (self.network, self.budget) = (network, budget)
   }
 
-  /// For connecting, and for each step of logging in.
-  var timeoutMilliseconds: Int {
-    func number(_ name: String) -> Int? {
-      address.options[name].flatMap { Int32($0) }.flatMap { $0 > 0 ? Int($0) : nil }
-    }
-    return number("connecttimeoutms")
-      ?? 1000 * (number("connect_timeout") ?? Self.usualTimeoutSeconds)
-  }
+  var encryption: Encryption { settings.encryption }
+
+  var timeoutMilliseconds: Int { settings.timeoutMilliseconds }
 
   /// The first place of the address at which a driver can begin.
   /// - Parameter begin: logs in.

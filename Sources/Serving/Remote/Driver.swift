@@ -15,6 +15,8 @@ protocol Driver: RemoteServer {
   var promptMark: String { get }
   /// A new connection would go on as if this had been rolled back.
   var isInTransaction: Bool { get }
+  /// What would be lost with the connection.
+  var sessionState: SessionState { get }
   /// A request's answer is still to come.
   var isWaiting: Bool { get }
   /// The server may send something unasked.
@@ -44,6 +46,8 @@ extension Driver {
   var promptMark: String { isInTransaction ? "(TX)" : "" }
 
   var isInTransaction: Bool { false }
+
+  var sessionState: SessionState { SessionState(hasTransaction: isInTransaction) }
 
   var isWaiting: Bool { false }
 

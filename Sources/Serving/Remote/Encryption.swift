@@ -1,8 +1,8 @@
 import Core
 
-/// What an address asks of TLS, in the words of whichever system.
+/// What an address asks of TLS. Every scheme accepts the option names of every system.
 struct Encryption: Equatable {
-  enum Level: Equatable {
+  enum Level: Comparable {
     case none
     /// If the server offers it; only PostgreSQL's protocol can ask.
     case offered
@@ -14,36 +14,119 @@ struct Encryption: Equatable {
     case verified
   }
 
-  private static let switches = ["tls", "ssl"]
-  private static let roots = ["ca", "sslrootcert", "tlscafile", "cacertfile"]
-  private static let trusting = ["insecure", "tlsinsecure", "tlsallowinvalidcertificates"]
-  static let optionNames = switches + roots + trusting + ["sslmode"]
-
   private static let modes: KeyValuePairs<String, Level> = [
     "disable": .none, "allow": .offered, "prefer": .offered, "require": .required,
     "verify-ca": .signed, "verify-full": .verified,
   ]
+  private static let certificateChecks: KeyValuePairs<String, Bool> = [
+    "required": true, "optional": true, "none": false, "CERT_REQUIRED": true, "CERT_NONE": false,
+    "verify_peer": true, "verify_none": false,
+  ]
   private static let secureSchemes = ["rediss", "amqps", "https", "bolt+s", "neo4j+s"]
 
-  var level: Level
+  var level = Level.none
   /// Of the authorities that are trusted; nil for the system's.
   var rootsPath: String?
 
-  /// - Parameter usual: where the address says nothing.
-  init(_ address: ServerAddress, usual: Level) throws(EngineError) {
-    rootsPath = address.option(Self.roots)
-    if let mode = address.options["sslmode"] {
-      guard let named = Self.modes.first(where: { $0.key == mode })?.value else {
-        let known = Self.modes.map(\.key).joined(separator: ", ")
-        throw EngineError("usage", .usage, "sslmode is one of \(known)")
+  /// As in libpq, an authority that is named is checked even where TLS is optional.
+  var checksAuthority: Bool { level >= .signed || level == .offered && rootsPath != nil }
+
+  /// The levels that the parts of an address allow. Two parts that exclude each other are an error.
+  private struct Bounds {
+    var least = (level: Level.none, source: "")
+    var most = (level: Level.verified, source: "")
+    var isStated = false
+
+    mutating func allow(_ levels: ClosedRange<Level>, by source: String) throws(EngineError) {
+      isStated = true
+      if levels.lowerBound > least.level { least = (levels.lowerBound, source) }
+      if levels.upperBound < most.level { most = (levels.upperBound, source) }
+      guard least.level <= most.level else {
+        throw .address("\(least.source) conflicts with \(most.source)")
       }
-      // As in libpq, an authority that is named counts.
-      level = named == .required && rootsPath != nil ? .signed : named
-    } else if address.scheme.hasSuffix("+ssc") || address.isOn(Self.trusting) {
-      level = .required
-    } else {
-      let isAsked = Self.secureSchemes.contains(address.scheme) || address.isOn(Self.switches)
-      level = isAsked || rootsPath != nil ? .verified : usual
     }
+  }
+
+  init() {}
+
+  /// Reads the TLS options. The result is the strictest level that all of them allow.
+  /// - Parameter isRequested: what an option that only this system has says about TLS.
+  init(scheme: String, _ options: inout AddressOptions, isRequested: Bool?) throws(EngineError) {
+    var bounds = Bounds()
+    if Self.secureSchemes.contains(scheme) {
+      try bounds.allow(.required ... .verified, by: "the scheme \(scheme)")
+    } else if scheme.hasSuffix("+ssc") {
+      try bounds.allow(.required ... .required, by: "the scheme \(scheme)")
+    }
+    if let isRequested { try bounds.allow(Self.levels(isRequested), by: "security.protocol") }
+    let requiresSSL = try options.flag("requiressl") == true
+    if requiresSSL { try bounds.allow(Self.levels(true), by: options.label("requiressl")) }
+    try Self.readSwitches(&options, into: &bounds)
+    rootsPath = try options.text(
+      "ca", "sslrootcert", "tlscafile", "cacertfile", "ssl_ca_certs", "ca_certs", "ssl.ca.location")
+    let isPostgreSQL = scheme.hasPrefix("postgres")
+    if rootsPath != nil, !options.has(["sslmode"]) {
+      // A variable may raise the level that an authority in the address implies, but not drop TLS.
+      let variable = isPostgreSQL && !bounds.isStated ? try Self.variableMode(&options) : nil
+      let most = variable == .required || variable == .signed ? Level.signed : .verified
+      try bounds.allow(.required...most, by: "the certificate authority")
+    }
+    if isPostgreSQL {
+      if rootsPath == nil {
+        options.fill("sslrootcert", from: "PGSSLROOTCERT")
+        rootsPath = try options.text("sslrootcert")
+      }
+      if rootsPath == "system" {
+        rootsPath = nil
+        try bounds.allow(.verified ... .verified, by: "sslrootcert=system")
+      }
+    }
+    var mode = try options.choice(["sslmode"], Self.modes) ?? (requiresSSL ? .required : nil)
+    if mode == nil, isPostgreSQL, !bounds.isStated {
+      mode = try Self.variableMode(&options) ?? .offered
+    }
+    if let mode {
+      // As in libpq, `require` checks an authority that is named.
+      let most = mode == .required && rootsPath != nil ? Level.signed : mode
+      try bounds.allow(mode...most, by: "sslmode")
+    }
+    level = bounds.isStated ? bounds.most.level : .none
+  }
+
+  private static func levels(_ isOn: Bool) -> ClosedRange<Level> {
+    isOn ? Level.required...Level.verified : Level.none...Level.none
+  }
+
+  private static func readSwitches(_ options: inout AddressOptions, into bounds: inout Bounds)
+    throws(EngineError)
+  {
+    for name in ["tls", "ssl", "use_ssl"] {
+      guard let isOn = try options.flag(name) else { continue }
+      try bounds.allow(levels(isOn), by: options.label(name))
+    }
+    for name in ["insecure", "tlsinsecure", "tlsallowinvalidcertificates"] {
+      guard try options.flag(name) == true else { continue }
+      try bounds.allow(.required ... .required, by: options.label(name))
+    }
+    for name in ["ssl_cert_reqs", "verify", "verify_certs"] {
+      let checks =
+        name == "verify_certs"
+        ? try options.flag(name) : try options.choice([name], certificateChecks)
+      guard let checks else { continue }
+      try bounds.allow(
+        checks ? .signed ... .verified : .required ... .required, by: options.label(name))
+    }
+    for (name, skipping) in [("tlsallowinvalidhostnames", true), ("ssl_check_hostname", false)] {
+      guard try options.flag(name) == skipping else { continue }
+      try bounds.allow(.required ... .signed, by: options.label(name))
+    }
+  }
+
+  /// The level that libpq's variables ask for.
+  private static func variableMode(_ options: inout AddressOptions) throws(EngineError) -> Level? {
+    options.fill("sslmode", from: "PGSSLMODE")
+    if let mode = try options.choice(["sslmode"], modes) { return mode }
+    options.fill("requiressl", from: "PGREQUIRESSL")
+    return try options.flag("requiressl") == true ? .required : nil
   }
 }

@@ -7,8 +7,15 @@ public struct RemoteSystem: Sendable {
   var makeDriver: @Sendable (Dialer) throws(EngineError) -> any Driver
   /// Where the system's own client looks for a password.
   var passwordVariable: String?
-  /// Options of an address that its driver reads, beside those of TLS and time-outs.
-  var optionNames: [String] = []
+  /// Reads the options that only this system has.
+  var readOptions: ConnectionSettings.Reader
+  /// Options that drivers' addresses often carry, and that affect neither TLS, the target nor write
+  /// safety. They are ignored with a notice.
+  var harmlessOptions: [String] = []
+  /// Whether a request ends a transaction.
+  var ending: @Sendable ([[UInt8]]) -> SessionState.Ending? = { _ in nil }
+  /// What a user types to leave a transaction that was lost.
+  var rollbackCommand = "ROLLBACK"
   /// Nothing is lost with a connection, so a new one is not worth a word.
   var isStateless = false
   /// The family takes the rows of a file within a transaction: so nothing that the server had is
@@ -21,36 +28,52 @@ public struct RemoteSystem: Sendable {
   static let all = [
     RemoteSystem(
       service: .postgreSQL, schemes: ["postgresql", "postgres"], makeDriver: PostgreSQLDriver.init,
-      passwordVariable: "PGPASSWORD", optionNames: ["application_name", "options"],
+      passwordVariable: "PGPASSWORD", readOptions: PostgreSQLSettings.read,
+      harmlessOptions: PostgreSQLSettings.harmlessOptions, ending: PostgreSQLSessionTracker.ending,
       importsFiles: true, catalog: CatalogQuestion.postgreSQL),
     RemoteSystem(
       service: .mongoDB, schemes: ["mongodb"], makeDriver: MongoDBDriver.init,
-      optionNames: ["authsource", "authmechanism", "directconnection", "replicaset"],
+      readOptions: MongoDBSettings.read, harmlessOptions: MongoDBSettings.harmlessOptions,
       isStateless: true, importsFiles: true, catalog: CatalogQuestion.mongoDB),
     RemoteSystem(
       service: .redis, schemes: ["redis", "rediss"], makeDriver: RESPDriver.init,
-      passwordVariable: "REDISCLI_AUTH", catalog: CatalogQuestion.redis),
+      passwordVariable: "REDISCLI_AUTH", readOptions: ConnectionSettings.readRedis,
+      harmlessOptions: [
+        "protocol", "client_name", "decode_responses", "encoding", "health_check_interval",
+        "timeout", "socket_timeout", "socket_connect_timeout", "socket_keepalive",
+        "retry_on_timeout", "max_connections",
+      ], ending: RESPDriver.ending, rollbackCommand: "DISCARD", catalog: CatalogQuestion.redis),
     RemoteSystem(
-      service: .cassandra, schemes: ["cassandra"], makeDriver: CQLDriver.init, isStateless: true,
+      service: .cassandra, schemes: ["cassandra"], makeDriver: CQLDriver.init,
+      readOptions: ConnectionSettings.readCassandra, isStateless: true,
       catalog: CatalogQuestion.cassandra),
     RemoteSystem(
       service: .bolt, schemes: ["bolt", "bolt+s", "bolt+ssc", "neo4j", "neo4j+s", "neo4j+ssc"],
       makeDriver: BoltDriver.init, passwordVariable: "NEO4J_PASSWORD",
+      readOptions: ConnectionSettings.readBolt, ending: BoltDriver.ending,
+      rollbackCommand: ":rollback",
       catalog: CatalogQuestion.neo4j),
     RemoteSystem(
       service: .elasticsearch, schemes: ["http", "https"], makeDriver: HTTPDriver.init,
-      optionNames: ["apikey"], isStateless: true, catalog: CatalogQuestion.elasticsearch),
+      readOptions: ConnectionSettings.readElasticsearch, isStateless: true,
+      catalog: CatalogQuestion.elasticsearch),
     RemoteSystem(
-      service: .kafka, schemes: ["kafka"], makeDriver: KafkaDriver.init, optionNames: ["mechanism"],
+      service: .kafka, schemes: ["kafka"], makeDriver: KafkaDriver.init,
+      readOptions: ConnectionSettings.readKafka, harmlessOptions: ["client.id", "client_id"],
       isStateless: true, catalog: CatalogQuestion.kafka),
     RemoteSystem(
       service: .rabbitmq, schemes: ["amqp", "amqps"], makeDriver: AMQPDriver.init,
+      readOptions: ConnectionSettings.readAMQP,
+      harmlessOptions: [
+        "heartbeat", "connection_timeout", "channel_max", "frame_max", "locale", "retry_delay",
+        "connection_attempts", "blocked_connection_timeout", "socket_timeout",
+      ], ending: AMQPDriver.ending, rollbackCommand: "tx.rollback",
       comparable: AMQPDriver.withoutRoute),
   ]
 
   /// The family whose statements go to the server of an address. Nothing is sent yet.
   /// - Parameter families: that of the address is among them; it reads what is typed.
-  /// - Throws: `usage` for an address that can't be read.
+  /// - Throws: `usage` for an address that can't be read, or has an option that is not supported.
   public static func family(at text: String, among families: [Family], over network: any Network)
     throws(EngineError) -> Family
   {
@@ -62,14 +85,11 @@ public struct RemoteSystem: Sendable {
         "usage", .usage, "no family speaks to such an address",
         hint: "It begins with " + all.map { $0.schemes[0] + "://" }.joined(separator: ", ") + ".")
     }
-    var read = try ServerAddress(text, usualPort: scheme == "https" ? 443 : system.service.port)
-    read.password =
-      read.password ?? system.passwordVariable.flatMap(network.variable)
-      ?? network.variable("LOUPE_PASSWORD")
-    let address = read
+    let address = try ServerAddress(text, usualPort: scheme == "https" ? 443 : system.service.port)
+    let settings = try ConnectionSettings(address, of: system, network)
     var family = own
     family.open = { (environment) throws(EngineError) in
-      try ServerEngine(system, at: address, own, network, environment)
+      try ServerEngine(system, settings, own, network, environment)
     }
     return family
   }

@@ -31,7 +31,10 @@ struct ServerAddress: Equatable, Sendable {
   var places: [Place] = []
   /// The database, keyspace or virtual host; empty if none is named.
   var path = ""
-  /// By their names in small letters.
+  /// Whether the text names a host and a port, or ``places`` holds the defaults.
+  private(set) var hasHost = false
+  private(set) var hasPort = false
+  /// By their names in lower case. ``ConnectionSettings`` interprets them.
   var options: [String: String] = [:]
 
   /// What stands before `://`, in small letters.
@@ -39,6 +42,10 @@ struct ServerAddress: Equatable, Sendable {
 
   init(_ text: String, usualPort: Int) throws(EngineError) {
     scheme = Self.scheme(of: text)
+    // Protocols use a zero byte to end a field.
+    guard !Self.decoded(text[...]).utf8.contains(0) else {
+      throw .address("an address cannot contain a zero byte")
+    }
     var rest = text.dropFirst(scheme.count + "://".count)
     var authority = rest.prefix { $0 != "/" && $0 != "?" }
     rest = rest[authority.endIndex...]
@@ -55,22 +62,31 @@ struct ServerAddress: Equatable, Sendable {
           "usage", .usage, "the port of the address is no number from 1 to 65535",
           hint: "In a password, `/` is written %2F and `?` %3F.")
       }
+      guard Self.isHost(Self.decoded(place.host[...])) else {
+        throw .address(
+          "the host of the address is not a host name",
+          hint: "Options follow a `?`. Unix-domain sockets are not supported.")
+      }
+      hasHost = hasHost || !place.host.isEmpty
+      hasPort = hasPort || Place(part, usualPort: 0) != nil
       if place.host.isEmpty { place.host = "localhost" }
       places.append(place)
     }
     path = Self.decoded(rest.prefix { $0 != "?" }.dropFirst())
-    for option in rest.drop(while: { $0 != "?" }).dropFirst().split(separator: "&") {
+    let separators = scheme == "mongodb" ? "&;" : "&"
+    for option in rest.drop(while: { $0 != "?" }).dropFirst().split(
+      whereSeparator: separators.contains)
+    {
       let name = option.prefix { $0 != "=" }
-      options[name.lowercased()] = Self.decoded(option[name.endIndex...].dropFirst())
+      let value = Self.decoded(option[name.endIndex...].dropFirst())
+      guard options.updateValue(value, forKey: name.lowercased()) ?? value == value else {
+        throw .address("\(AddressOptions.label(ofOption: name.lowercased())) has two values")
+      }
     }
-    user = options.removeValue(forKey: "user") ?? user
-    password = options.removeValue(forKey: "password") ?? password
   }
 
-  /// The value of an option that systems have different names for.
-  func option(_ names: [String]) -> String? { names.lazy.compactMap { options[$0] }.first }
-
-  func isOn(_ names: [String]) -> Bool { ["true", "1", "yes", ""].contains(option(names) ?? "no") }
+  /// False for the path of a socket, and for options that were written in place of a host.
+  static func isHost(_ text: String) -> Bool { !text.contains(where: "/@=&;# ".contains) }
 
   private static func decoded(_ text: Substring) -> String {
     var rest = Array(text.utf8)[...]

@@ -12,10 +12,9 @@ final class ServerEngine: RemoteEngine {
   private static let lookingMilliseconds: Int64 = 50
 
   let system: RemoteSystem
-  let address: ServerAddress
+  private let settings: ConnectionSettings
   private let family: Family
   private let network: any Network
-  private let encryption: Encryption
   private let environment: Environment
   private let standIn: any Engine
   private(set) var sessions: [ServerSession] = []
@@ -26,15 +25,14 @@ final class ServerEngine: RemoteEngine {
   private var lookedMilliseconds: Int64 = 0
 
   init(
-    _ system: RemoteSystem, at address: ServerAddress, _ family: Family, _ network: any Network,
+    _ system: RemoteSystem, _ settings: ConnectionSettings, _ family: Family,
+    _ network: any Network,
     _ environment: Environment
   ) throws(EngineError) {
-    (self.system, self.address, self.family) = (system, address, family)
+    (self.system, self.settings, self.family) = (system, settings, family)
     (self.network, self.environment) = (network, environment)
-    encryption = try Encryption(address, usual: family.name == "sql" ? .offered : .none)
     standIn = try Self.emptyEngine(family, environment, network)
-    let known = system.optionNames + Encryption.optionNames + Dialer.timeoutNames
-    remarks = address.options.keys.filter { !known.contains($0) }.sorted().map {
+    remarks = settings.ignoredOptions.map {
       "the option '\($0)' of the address is not used"
     }
   }
@@ -56,7 +54,7 @@ final class ServerEngine: RemoteEngine {
   }
 
   func openSession(named name: String) throws(EngineError) -> any Session {
-    let dialer = Dialer(address, encryption, network, environment.budget)
+    let dialer = Dialer(settings, network, environment.budget)
     let session = try ServerSession(try standIn.openSession(named: name), dialer, of: self)
     sessions.append(session)
     return session

@@ -25,6 +25,7 @@ extension ServerSession: Prompting {
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     guard name != "dump" else {
       let lines = try using { (driver) throws(EngineError) in try driver.dump() }
+      takeRemarks()
       let columns = [Column("dump", type: "text", kind: .line)]
       return lines.map { .rows(RowList(columns: columns, batch: $0)) }
     }

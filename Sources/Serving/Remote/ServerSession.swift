@@ -5,8 +5,9 @@ import Shell
 ///
 /// | the connection ends | then |
 /// | --- | --- |
-/// | between statements | the next one makes another, and says so |
-/// | within a transaction | the next statement fails, so that it does not run outside of it |
+/// | between statements | the next one reconnects, restores the session's settings, and says so |
+/// | in a transaction, or with watched keys | statements fail until the transaction is ended |
+/// | with state that cannot be restored | statements fail until `\connect` starts a new session |
 /// | while a statement runs | that fails, and is not sent again: it may have had its effect |
 final class ServerSession: Session, RemoteServer {
   /// How long a statement is given to free those that wait for it, so that their answers follow it.
@@ -18,7 +19,8 @@ final class ServerSession: Session, RemoteServer {
   let dialer: Dialer
   /// Nil while there is no connection.
   private(set) var driver: (any Driver)?
-  private var hasLostTransaction = false
+  /// The state of the connection that ended, until it is restored or given up.
+  private var lost = SessionState()
   /// The server's names, as they were; nil when a statement may have changed them.
   var mirror: CatalogMirror?
 
@@ -52,6 +54,7 @@ final class ServerSession: Session, RemoteServer {
 
   private func finishStatement() {
     mirror?.isStale = true
+    takeRemarks()
     for session in engine.sessions where session === self || session.expectsEvents {
       let isFreed = session !== self && session.driver?.isWaiting == true
       session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
@@ -68,7 +71,28 @@ final class ServerSession: Session, RemoteServer {
   // The connection.
 
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
-    try using { (driver) throws(EngineError) in try driver.ask(words) }
+    if driver?.isWaiting != true { takeEvents() }
+    let ending = engine.system.ending(words)
+    if lost.hasTransaction, let ending {
+      lost.hasTransaction = false
+      guard case .rollback(let tag) = ending else {
+        throw .connection("the transaction was lost with its connection; nothing was committed")
+      }
+      return .tag(tag, notices: [])
+    }
+    let isNewSession = engine.system.service.family == "sql" && PostgreSQLDriver.isConnect(words)
+    let before = lost
+    if isNewSession { lost = SessionState() }
+    do throws(EngineError) {
+      return try using { (driver) throws(EngineError) in try driver.ask(words) }
+    } catch {
+      // The user has ended the transaction, whatever its outcome.
+      if ending != nil { lost.hasTransaction = false }
+      if isNewSession, before.hasTransaction || before.unrestorable != nil {
+        (driver, lost) = (nil, before)
+      }
+      throw error
+    }
   }
 
   /// Does something over the connection, which is made anew if it is over.
@@ -79,18 +103,17 @@ final class ServerSession: Session, RemoteServer {
       throw EngineError("usage", .usage, "the session waits for its last statement")
     }
     takeEvents()
-    if hasLostTransaction {
-      hasLostTransaction = false
-      throw .connection(
-        "the connection has ended, and the open transaction with it; this statement was not sent")
-    }
+    try refuseIfStateIsLost()
     let driver = if let driver { driver } else { try reconnect() }
     (driver as? PostgreSQLDriver)?.neighbours = engine.sessions.compactMap {
       $0 === self ? nil : ($0.driver as? PostgreSQLDriver)?.process
     }
+    let state = driver.sessionState
     do throws(EngineError) { return try work(driver) } catch {
+      // An AMQP channel takes its transaction with it.
+      if error.scope == .channel { lost.hasTransaction = state.hasTransaction }
       guard error.endsConnection else { throw error }
-      self.driver = nil
+      (self.driver, lost) = (nil, state)
       var error = error
       if error.category == .device {
         error.hint =
@@ -100,21 +123,48 @@ final class ServerSession: Session, RemoteServer {
     }
   }
 
+  private func refuseIfStateIsLost() throws(EngineError) {
+    if lost.hasTransaction {
+      throw .connection(
+        "the transaction was lost with its connection; this statement was not sent",
+        hint: "Run \(engine.system.rollbackCommand), then retry the transaction.")
+    }
+    if let name = lost.unrestorable {
+      throw .connection(
+        "the session's \(name) were lost with its connection; this statement was not sent",
+        hint: "Run \\connect ADDRESS to start a new session.")
+    }
+  }
+
   private func connect() throws(EngineError) -> any Driver {
     let made = try engine.system.makeDriver(dialer)
-    driver = made
+    for request in lost.setup {
+      do throws(EngineError) { _ = try made.ask(request) } catch {
+        made.close()
+        throw .connection(
+          "could not restore the session's settings; this statement was not sent: \(error.message)",
+          hint: "Run \\connect ADDRESS to start a new session.")
+      }
+    }
+    (driver, lost) = (made, SessionState())
     engine.connection = RemoteConnection(
       product: made.product, place: "\(made.wire.place)", isEncrypted: made.wire.isEncrypted)
     return made
   }
 
   private func reconnect() throws(EngineError) -> any Driver {
+    let restored = lost.setup.isEmpty ? "" : " and restored the session's settings"
     let made = try connect()
     if !engine.system.isStateless {
-      engine.remarks.append(
-        "connected anew to \(made.wire.place): what the session had set is gone")
+      engine.remarks.append("reconnected to \(made.wire.place)\(restored)")
     }
     return made
+  }
+
+  /// Passes on the driver's warnings.
+  func takeRemarks() {
+    engine.remarks += dialer.remarks
+    dialer.remarks = []
   }
 
   var expectsEvents: Bool { driver.map { $0.isWaiting || $0.isListening } ?? false }
@@ -123,6 +173,9 @@ final class ServerSession: Session, RemoteServer {
   func takeEvents(withinMilliseconds milliseconds: Int = 0) {
     guard let driver else { return }
     let (wasWaiting, wasListening) = (driver.isWaiting, driver.isListening)
+    var state = driver.sessionState
+    // AMQP may have lost the transaction with a channel already.
+    state.hasTransaction = state.hasTransaction || lost.hasTransaction
     do throws(EngineError) {
       for event in try driver.takeEvents(withinMilliseconds: milliseconds) {
         switch event {
@@ -131,8 +184,7 @@ final class ServerSession: Session, RemoteServer {
         }
       }
     } catch {
-      self.driver = nil
-      hasLostTransaction = driver.isInTransaction && !wasWaiting
+      (self.driver, lost) = (nil, state)
       if wasWaiting {
         engine.events.append(.init(session: name, result: .failure(error)))
       } else if wasListening {
@@ -142,7 +194,8 @@ final class ServerSession: Session, RemoteServer {
   }
 
   func cancelWait() {
-    if driver?.isWaiting == true, driver?.cancelWait() == false { driver = nil }
+    guard let driver, driver.isWaiting, !driver.cancelWait() else { return }
+    (self.driver, lost) = (nil, driver.sessionState)
   }
 
   func close() {

@@ -29,7 +29,7 @@ final class Wire {
   func encrypt(_ encryption: Encryption) throws(EngineError) {
     // What has come in the open must not pass for a part of what is encrypted.
     guard start == input.count else { throw .unreadableAnswer("it has more before TLS begins") }
-    let verifies = encryption.level == .signed || encryption.level == .verified
+    let verifies = encryption.checksAuthority
     let session = try TLSSession(
       try TLSContext(verifies: verifies, rootsPath: encryption.rootsPath), host: place.host,
       checksHost: encryption.level == .verified)

@@ -17,8 +17,18 @@ extension MetaCommand {
           + "in an address reaches neither the history's file nor a recording.",
         "TLS: rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. `ca=FILE` names "
           + "the authority, `insecure=true` trusts anybody. `connect_timeout` is 10 seconds.",
-        "Each session is a connection. When one ends, the next statement makes another; none is "
-          + "sent twice. Views, \\undo, faults and lessons need the engines of this process.",
+        "PostgreSQL: host, port, dbname, options, search_path, application_name, "
+          + "target_session_attrs, and libpq's variables (PGHOST, PGSSLMODE and so on). MongoDB: "
+          + "authSource, authMechanism, replicaSet, directConnection, w, journal, wtimeoutMS, "
+          + "readConcernLevel. Redis: db. Cassandra: keyspace. Neo4j: database. Elasticsearch: "
+          + "apikey. Kafka: security.protocol, sasl.mechanism.",
+        "Tuning options such as pool sizes are ignored with a notice. Any other option, an invalid "
+          + "value, or two options that conflict is an error before a connection is opened.",
+        "Each session is a connection. When one ends, the next statement reconnects and restores "
+          + "the session's settings; no statement is sent twice. If a transaction or WATCH was "
+          + "lost, statements fail until you roll back. If temporary tables, advisory locks or "
+          + "exclusive queues were lost, they fail until you \\connect again.",
+        "Views, \\undo, faults and lessons need the engines of this process.",
       ],
       examples: [
         .init(

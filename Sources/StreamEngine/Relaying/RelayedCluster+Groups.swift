@@ -11,6 +11,7 @@ extension RelayedCluster {
       let names = listed.list("groups").map { Value.text($0.text("group")) }
       groups += try ask("DescribeGroups", ["groups": .array(names)], at: broker).list("groups")
     }
+    for group in groups { try check(group, about: "group '\(group.text("group"))'") }
     return .records(
       groups.sorted { $0.text("group") < $1.text("group") }.map { group in
         [
@@ -56,7 +57,10 @@ extension RelayedCluster {
     try check(answer, about: "group '\(group)'")
     var offsets: [TopicPartition: Int64] = [:]
     for topic in answer.list("topics") {
-      for part in topic.list("partitions") where part.integer("offset") >= 0 {
+      for part in topic.list("partitions") {
+        // A partition with an error has no offset, but the group may have committed one.
+        try check(part, about: "group '\(group)'")
+        guard part.integer("offset") >= 0 else { continue }
         offsets[TopicPartition(topic.text("name"), part.partition)] = part.integer("offset")
       }
     }

@@ -129,6 +129,7 @@ struct RelayedCluster {
     let answer = try ask(
       name, .document(request + [.init("replica", -1), .init("topics", topics)]),
       at: topic.leaders[partition])
+    try check(answer, about: "\(whose)")
     guard let part = answer.list("topics").first?.list("partitions").first else {
       throw .unreadableAnswer("\(name) says nothing of \(whose)")
     }

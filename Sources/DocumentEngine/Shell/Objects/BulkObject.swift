@@ -83,7 +83,7 @@ final class BulkObject: HostObject {
   }
 
   /// Runs everything; neighbours of one kind go together.
-  func execute() throws(ScriptFault) -> ScriptValue {
+  func execute(options: ScriptValue) throws(ScriptFault) -> ScriptValue {
     guard !hasRun, !operations.isEmpty else {
       throw shell.refusal(
         EngineError(
@@ -100,10 +100,12 @@ final class BulkObject: HostObject {
       var end = start
       while end < operations.count, operations[end].kind == kind { end += 1 }
       let field = kind == .insert ? "documents" : "\(kind.rawValue)s"
-      let reply = try collection.run([
+      var command: BSONDocument = [
         kind.rawValue: .string(collection.name),
         field: .array(operations[start..<end].map(\.statement)), "ordered": .bool(isOrdered),
-      ])
+      ]
+      try shell.addConcern("writeConcern", of: options, to: &command)
+      let reply = try collection.run(command)
       result.add(reply, isInsert: kind == .insert, isDelete: kind == .delete, from: start)
       start = end
     }
@@ -164,7 +166,7 @@ final class BulkObject: HostObject {
       "replaceOne": change(.update, ["multi": false]), "deleteOne": change(.delete, ["limit": 1]),
       "delete": change(.delete, ["limit": 0]), "removeOne": change(.delete, ["limit": 1]),
       "remove": change(.delete, ["limit": 0]),
-      "execute": { call throws(ScriptFault) in try this(call).execute() },
+      "execute": { call throws(ScriptFault) in try this(call).execute(options: call[0]) },
     ]
   }
 }

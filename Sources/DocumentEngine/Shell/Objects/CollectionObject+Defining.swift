@@ -91,9 +91,11 @@ extension CollectionObject {
       "reIndex": command("reIndex") { _, _, _ in },
       "drop": { call throws(ScriptFault) in
         let collection = try this(call)
+        var command: BSONDocument = ["drop": .string(collection.name)]
+        try collection.shell.addConcern("writeConcern", of: call[0], to: &command)
         do throws(EngineError) {
           _ = try collection.shell.send(
-            ["drop": .string(collection.name)], in: collection.database.name,
+            command, in: collection.database.name,
             collection.database.connection)
           return .boolean(true)
         } catch {

@@ -120,8 +120,12 @@ extension CollectionObject {
         if case .object(let options) = call[1] {
           isOne = try call.realm.get(options, "justOne").isTrue
         }
+        let shell = try this(call).shell
+        var options: BSONDocument = [:]
+        try shell.addConcern("writeConcern", of: call[1], to: &options)
+        let arguments: [ScriptValue] = [call[0], .object(try shell.script(options))]
         let result = try delete(
-          Invocation(realm: call.realm, this: call.this, arguments: [call[0]]),
+          Invocation(realm: call.realm, this: call.this, arguments: arguments),
           limit: isOne ? 1 : 0,
           "Collection.remove")
         return result
@@ -254,7 +258,7 @@ extension CollectionObject {
           if !ordered.isNothing { bulk.isOrdered = ordered.isTrue }
         }
         for operation in try call.realm.values(of: call[0]) { try bulk.add(operation) }
-        return try bulk.execute()
+        return try bulk.execute(options: call[1])
       },
       "initializeOrderedBulkOp": { call throws(ScriptFault) in
         BulkObject.make(try this(call), isOrdered: true)

@@ -7,6 +7,8 @@ final class SessionObject: HostObject {
   let connection: Connection
   private var databases: [String: ScriptObject] = [:]
   private(set) var hasEnded = false
+  /// The write concern of the open transaction, as a field of the command that ends it.
+  private var endingFields: BSONDocument = [:]
 
   init(_ shell: Shell) {
     self.shell = shell
@@ -47,13 +49,18 @@ final class SessionObject: HostObject {
   private func end(_ command: String) throws(ScriptFault) {
     guard let number = connection.transaction else { throw fault("No transaction started") }
     guard connection.endTransaction() else { return }
-    _ = try shell.run(
-      [command: 1, "txnNumber": .int64(Int64(number)), "autocommit": false], in: "admin", connection
-    )
+    var request: BSONDocument = [
+      command: 1, "txnNumber": .int64(Int64(number)), "autocommit": false,
+    ]
+    for (name, value) in endingFields { request.append(name, value) }
+    _ = try shell.run(request, in: "admin", connection)
   }
 
-  private func start() throws(ScriptFault) {
+  private func start(options: ScriptValue) throws(ScriptFault) {
     if connection.transaction != nil { throw fault("Transaction already in progress") }
+    (endingFields, connection.startingFields) = ([:], [:])
+    try shell.addConcern("writeConcern", of: options, to: &endingFields)
+    try shell.addConcern("readConcern", of: options, to: &connection.startingFields)
     connection.startTransaction()
   }
 
@@ -82,7 +89,7 @@ final class SessionObject: HostObject {
         .object(try this(call).database(try call.realm.text(of: call[0])))
       },
       "startTransaction": { call throws(ScriptFault) in
-        try this(call).start()
+        try this(call).start(options: call[0])
         return .undefined
       },
       "commitTransaction": { call throws(ScriptFault) in
@@ -95,7 +102,7 @@ final class SessionObject: HostObject {
       },
       "withTransaction": { call throws(ScriptFault) in
         let session = try this(call)
-        try session.start()
+        try session.start(options: call[1])
         do throws(ScriptFault) {
           let value = try call.realm.settled(
             try call.realm.call(call[0], this: .undefined, [call.this]))
