@@ -23,6 +23,8 @@ public struct Presentation: Sendable {
   public var linesShownMax: Int?
   /// A person types at a prompt, and `\last` shows again what was cut.
   public var hasPrompt = false
+  /// `\o` sends results to a file, which gets the exact bytes of the data.
+  public var isRedirected = false
   private var chosenNullText: String?
 
   /// What stands for NULL. Unless it has been set, it follows the format: `\N` in tsv, nothing in

@@ -294,7 +294,8 @@ struct Program {
 
   private func finish(_ console: Console, _ status: ExitStatus) -> Never {
     console.endRecording()
-    let hasLost = hasLostOutput() || console.hasLostRecording
+    let hasLostFile = !console.endRedirection() || console.hasLostRecording
+    let hasLost = hasLostOutput() || hasLostFile
     end(console.workbench, status == .ok && hasLost ? .cannotOpen : status)
   }
 

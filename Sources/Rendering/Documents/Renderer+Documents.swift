@@ -4,9 +4,9 @@ extension Renderer {
   /// Writes documents: as `mongosh` does on a terminal, as relaxed Extended JSON elsewhere, one a
   /// line.
   func render(_ source: any DocumentSource, to output: any TextOutput) throws(EngineError) {
-    var sink = LineSink(output, interrupt: interrupt)
-    defer { sink.finish() }
     let isShell = presentation.showsShellValues
+    var sink = LineSink(isShell ? output : dataOutput(output), interrupt: interrupt)
+    defer { sink.finish() }
     let isArray = isShell || presentation.format == .json
     if !isArray, try renderLines(source, to: &sink) { return }
     let shell = ShellValue(palette: palette)
@@ -64,7 +64,7 @@ extension Renderer {
     var bytes: [UInt8] = []
     ExtendedJSON.write(relaxed: value, to: &bytes)
     bytes.append(0x0A)
-    output.write(bytes)
+    dataOutput(output).write(bytes)
   }
 
   /// Writes one value; `mongosh` shows a text as it is.
@@ -108,7 +108,7 @@ extension Renderer {
     var bytes: [UInt8] = []
     value.write(to: &bytes, spaced: true)
     bytes.append(0x0A)
-    output.write(bytes)
+    dataOutput(output).write(bytes)
   }
 }
 

@@ -18,7 +18,8 @@ extension Renderer {
       let head = (presentation.isTerminal ? "(error) " : "") + visible(error.message)
       lines.append(palette.painted(head, as: .bad))
     } else {
-      lines.append(palette.painted("ERROR \(error.code):", as: .bad) + " " + visible(error.message))
+      let head = "ERROR \(VisibleText.line(error.code)):"
+      lines.append(palette.painted(head, as: .bad) + " " + visible(error.message))
       if let span = error.span { lines += excerpt(of: statement, at: span) }
     }
     if let detail = error.detail { lines.append("DETAIL: " + visible(detail)) }

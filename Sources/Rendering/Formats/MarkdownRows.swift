@@ -21,18 +21,6 @@ struct MarkdownRows: RowWriter {
   }
 
   private func escaped(_ bytes: ArraySlice<UInt8>) -> String {
-    VisibleText.lines(bytes).map(escaped).joined(separator: "<br>")
-  }
-
-  private func escaped(_ text: String) -> String {
-    var result = ""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "|", "\\", "`", "*": result += "\\"
-      default: break
-      }
-      if scalar == "<" { result += "&lt;" } else { result.unicodeScalars.append(scalar) }
-    }
-    return result
+    MarkdownText.escaped(VisibleText.lines(bytes).joined(separator: "\n"))
   }
 }

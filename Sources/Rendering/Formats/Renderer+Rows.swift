@@ -24,9 +24,9 @@ extension Renderer {
     }
   }
 
-  /// Writes cells of one column as lines, byte for byte.
+  /// Writes cells of one column as lines, byte for byte except on a terminal.
   func render(lines source: any RowSource, to output: any TextOutput) throws(EngineError) {
-    var sink = LineSink(output, interrupt: interrupt)
+    var sink = LineSink(dataOutput(output), interrupt: interrupt)
     defer { sink.finish() }
     while !sink.isClosed, let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount where !sink.isClosed {
@@ -40,7 +40,7 @@ extension Renderer {
     _ source: any RowSource, _ writer: some RowWriter, to output: any TextOutput
   ) throws(EngineError) {
     var writer = writer
-    try writer.writeAll(source, to: LineSink(output, interrupt: interrupt))
+    try writer.writeAll(source, to: LineSink(dataOutput(output), interrupt: interrupt))
   }
 
   private func renderVertical(

@@ -7,9 +7,9 @@ extension Renderer {
     switch presentation.format {
     case .json:
       let lines = records.map { $0.serialized(spaced: true) }
-      output.write("[\(lines.joined(separator: ",\n"))]\n")
+      dataOutput(output).write("[\(lines.joined(separator: ",\n"))]\n")
     case .jsonl, .tsv:
-      var sink = LineSink(output, interrupt: interrupt)
+      var sink = LineSink(dataOutput(output), interrupt: interrupt)
       sink.reserve()
       for record in records where !sink.isClosed {
         sink.append { record.write(to: &$0, spaced: true) }

@@ -27,12 +27,14 @@ extension Renderer {
     case .csv: plain.writeCSV(reply, to: &bytes)
     case .tsv, .markdown, .html, .insert: plain.writeRaw(reply, to: &bytes)
     }
-    switch presentation.format {
-    case .aligned, .box, .vertical, .graph: break
-    default: bytes.append(0x0A)
-    }
     // A part of a reply could be taken for all of it.
-    if !interrupt.isSet { output.write(bytes) }
+    guard !interrupt.isSet else { return }
+    switch presentation.format {
+    case .aligned, .box, .vertical, .graph: output.write(bytes)
+    default:
+      bytes.append(0x0A)
+      dataOutput(output).write(bytes)
+    }
   }
 
   /// At a prompt, where the rest can be asked for, of a long list the first and the last elements.

@@ -25,8 +25,9 @@ extension Console {
       errorRenderer.render(error, in: "", to: buffer)
     }
     show(workbench.takeEvents(), beside: nil, to: buffer)
-    let lines = buffer.text.split(separator: "\n", omittingEmptySubsequences: false)
-    return lines.dropLast().map(String.init)
+    // The line editor writes these itself.
+    let text = TerminalText.escaped(buffer.text, keepsColors: true)
+    return text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
   }
 
   func show(
@@ -77,6 +78,17 @@ extension Console {
     for line in buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
       output.write("\(conversation.label)> \(line)\n")
     }
+  }
+
+  /// Closes the file of `\o` at the end of a run.
+  /// - Returns: false if not everything was written; the error has been reported.
+  public func endRedirection() -> Bool {
+    defer { redirection = nil }
+    do throws(EngineError) { try redirection?.finish() } catch {
+      report(error, in: "", at: nil)
+      return false
+    }
+    return true
   }
 
   // Waiting.

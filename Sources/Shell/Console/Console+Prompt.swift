@@ -1,5 +1,6 @@
 import Core
 import Hosting
+import Rendering
 
 extension Console {
   /// What stands before the cursor: `kv> `, `kv~try/B[3]*12…> `.
@@ -27,7 +28,7 @@ extension Console {
       if unsafeCount > 0 { text += "*\(unsafeCount)" }
       if conversation.isWaiting { text += "…" }
     }
-    return text + "> "
+    return TerminalText.escaped(text, keepsColors: false) + "> "
   }
 
   /// As wide as the prompt, so that the lines of a statement stand below each other.

@@ -34,7 +34,12 @@ public final class Console {
   /// The files that run, outermost first.
   var scriptPaths: [String] = []
   /// Where `\o` sends answers.
-  var redirection: (any TextOutput)? { didSet { noteExtras() } }
+  var redirection: (any TextOutput)? {
+    didSet {
+      presentation.isRedirected = redirection != nil
+      noteExtras()
+    }
+  }
   /// What `\watch 2` repeats: the last statement that was typed.
   var lastStatement: (text: [UInt8], conversation: Conversation)?
   /// Text in another encoding than UTF-8 has been reported.
@@ -310,6 +315,7 @@ public final class Console {
       settlingFailure = error
     }
     output.flush()
+    redirection?.flush()
     recorder?.flush()
     if recorder?.isBroken == true { endRecording() }
   }

@@ -34,7 +34,7 @@ public struct Progress {
     isShown = true
     let line = ProgressLine.text(
       label, done: done, of: total, elapsedNanoseconds: now - start, width: width - 1)
-    return "\r\(line)\u{1B}[K"
+    return "\r\(TerminalText.escaped(line, keepsColors: false))\u{1B}[K"
   }
 
   /// What wipes the line away, nil if none was shown.
@@ -50,13 +50,13 @@ extension Console {
     else {
       return
     }
-    errors.write(text)
+    errors.write(controls: text)
     errors.flush()
   }
 
   func endProgress() {
     guard let text = progress?.end() else { return }
-    errors.write(text)
+    errors.write(controls: text)
     errors.flush()
   }
 }

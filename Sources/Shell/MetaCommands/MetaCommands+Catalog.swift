@@ -1,5 +1,6 @@
 import Core
 import Hosting
+import Rendering
 
 extension MetaCommand {
   /// `\d` and its kin: what the catalog of the current session's family holds.
@@ -39,8 +40,8 @@ extension MetaCommand {
       throw .usage("\(conversation.host.family.name) cannot write its data as a script")
     }
     guard let path = call.arguments.first else {
-      guard let target = call.console?.target else { return answer }
-      try write(rows, to: target)
+      guard let console = call.console else { return answer }
+      try write(rows, to: console.renderer.dataOutput(console.target))
       return nil
     }
     let file = try call.files.replace(path)

@@ -39,6 +39,7 @@ extension Console {
     if inPager {
       guard let page else { throw .usage("there is no pager here") }
       whole.width = Self.pagerWidth
+      whole.isRedirected = false
       let renderer = Renderer(whole, interrupt: workbench.interrupt)
       try page { (output) throws(EngineError) in try renderer.render(answer, to: output) }
     } else {

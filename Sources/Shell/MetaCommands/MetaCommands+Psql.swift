@@ -48,7 +48,9 @@ extension MetaCommand {
         name: "qecho", group: .scripts, syntax: "TEXT",
         summary: "write a text where answers go, as \\echo does"
       ) { (call) throws(EngineError) in
-        try call.needConsole().target.write(call.arguments.joined(separator: " ") + "\n")
+        let console = try call.needConsole()
+        console.renderer.dataOutput(console.target).write(
+          call.arguments.joined(separator: " ") + "\n")
         return nil
       },
       MetaCommand(
@@ -56,7 +58,8 @@ extension MetaCommand {
       ) { (call) throws(EngineError) in
         let console = try call.needConsole()
         console.output.flush()
-        console.errors.write(call.arguments.joined(separator: " ") + "\n")
+        console.errorRenderer.dataOutput(console.errors).write(
+          call.arguments.joined(separator: " ") + "\n")
         console.errors.flush()
         return nil
       },

@@ -1,4 +1,5 @@
 import Core
+import Rendering
 
 extension MetaCommand {
   static let scriptCommands: [MetaCommand] = [
@@ -81,7 +82,8 @@ extension MetaCommand {
       name: "echo", group: .scripts, syntax: "TEXT", summary: "write a text among the results"
     ) { (call) throws(EngineError) in
       let console = try call.needConsole()
-      console.target.write(call.arguments.joined(separator: " ") + "\n")
+      console.renderer.dataOutput(console.target)
+        .write(call.arguments.joined(separator: " ") + "\n")
       return nil
     },
     MetaCommand(

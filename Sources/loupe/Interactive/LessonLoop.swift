@@ -33,7 +33,7 @@ struct LessonLoop {
     let output = console.output
     let isTerminal = isTerminal
     let page = Page(output, width: console.presentation.width, rowsMax: nil) {
-      if isTerminal { output.write("\u{1B}[H\u{1B}[2J") }
+      if isTerminal { output.write(controls: "\u{1B}[H\u{1B}[2J") }
     }
     var presentation = console.presentation
     (presentation.format, presentation.isTerminal) = (.aligned, true)
@@ -96,9 +96,9 @@ struct LessonLoop {
     }
     guard rows + footerCount < size.height else { return }
     let isBlank = text.allSatisfy(\.isWhitespace)
-    console.output.write("\u{1B}[\(rows + footerCount)A")
+    console.output.write(controls: "\u{1B}[\(rows + footerCount)A")
     console.output.write(
-      isBlank ? "\u{1B}[J" : "\u{1B}[\(footerCount)M\u{1B}[\(rows)B")
+      controls: isBlank ? "\u{1B}[J" : "\u{1B}[\(footerCount)M\u{1B}[\(rows)B")
   }
 }
 

@@ -29,13 +29,13 @@ struct LiveView {
       for line in frame() { console.output.write(line + "\n") }
       return
     }
-    console.output.write("\u{1B}[?1049h\u{1B}[?25l")
     CrashReport.isOnAlternateScreen = true
     defer { CrashReport.isOnAlternateScreen = false }
+    console.output.write(controls: "\u{1B}[?1049h\u{1B}[?25l")
     let saved = enterRawMode()
     let news = draw(frame)
     if var saved { tcsetattr(STDIN_FILENO, TCSAFLUSH, &saved) }
-    console.output.write("\u{1B}[?25h\u{1B}[?1049l")
+    console.output.write(controls: "\u{1B}[?25h\u{1B}[?1049l")
     for line in news { console.output.write(line + "\n") }
     console.output.flush()
   }
@@ -50,7 +50,7 @@ struct LiveView {
       let size = TerminalState.size(of: STDOUT_FILENO)
       if size != drawnSize {
         console.presentation.fit(width: size.width, height: size.height)
-        console.output.write("\u{1B}[2J")
+        console.output.write(controls: "\u{1B}[2J")
         (shown, drawnSize) = ([], size)
       }
       let below =
@@ -58,7 +58,7 @@ struct LiveView {
         + ["", "any key goes back"]
       // The last row is the cursor's.
       let lines = frame().prefix(max(1, size.height - 1 - below.count)) + below
-      console.output.write(FrameDiff.redraw(from: shown, to: Array(lines)))
+      console.output.write(controls: FrameDiff.redraw(from: shown, to: Array(lines)))
       console.output.flush()
       shown = Array(lines)
     } while !waitForKey() && !Signals.interrupt.isSet

@@ -4,12 +4,15 @@ import Core
 #else
   import Darwin
 #endif
+import Rendering
 
 /// Text to a file descriptor through a buffer of 64 KiB.
 ///
 /// A reader that has gone (EPIPE) is no error: what is still written is dropped, and ``isClosed``
 /// says so. After any other failure ``failure`` says what it was.
-final class DescriptorOutput: TextOutput {
+///
+/// On a terminal, control characters are escaped (``TerminalText``).
+final class DescriptorOutput: TerminalOutput {
   static let bufferSizeBytes = 64 << 10
   /// A pipe that is ready takes so much without waiting (POSIX's PIPE_BUF on every system at hand).
   private static let sliceSizeBytes = 4096
@@ -20,6 +23,7 @@ final class DescriptorOutput: TextOutput {
   private let name: String
   private let closesAtEnd: Bool
   private let interrupt: InterruptFlag?
+  private let isTerminal: Bool
   private var buffer: [UInt8] = []
   private(set) var isClosed = false
   private(set) var failure: EngineError?
@@ -35,16 +39,21 @@ final class DescriptorOutput: TextOutput {
     self.name = name
     self.closesAtEnd = closesAtEnd
     self.interrupt = interrupt
+    isTerminal = isatty(descriptor) == 1
   }
 
   deinit { close() }
 
   func write(_ bytes: [UInt8]) {
-    buffer.append(contentsOf: bytes)
+    buffer.append(contentsOf: isTerminal ? TerminalText.escaped(bytes, keepsColors: true) : bytes)
     if buffer.count >= Self.bufferSizeBytes { flush() }
   }
 
   func write(_ text: String) {
+    if isTerminal { write(Array(text.utf8)) } else { write(unescaped: text) }
+  }
+
+  func write(unescaped text: String) {
     var text = text
     text.withUTF8 { buffer.append(contentsOf: $0) }
     if buffer.count >= Self.bufferSizeBytes { flush() }
@@ -76,7 +85,7 @@ final class DescriptorOutput: TextOutput {
       // Ctrl-C ends a run whose output nobody takes, too.
       guard isReady(milliseconds: Self.patienceMilliseconds) else {
         // A terminal will be wanted again, for the next prompt.
-        isClosed = isatty(descriptor) != 1
+        isClosed = !isTerminal
         return bytes.count
       }
       bytes = UnsafeRawBufferPointer(rebasing: bytes.prefix(Self.sliceSizeBytes))
