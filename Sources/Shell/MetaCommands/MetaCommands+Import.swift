@@ -12,7 +12,8 @@ extension MetaCommand {
         + "what was taken for granted, and which option says otherwise. A table of the name that "
         + "has such columns gets the rows; nothing is ever replaced.",
       "In kv a row is a hash, in cql the table gets a primary key. An error or Ctrl-C leaves "
-        + "nothing behind, and `\\undo` takes the whole file back.",
+        + "nothing behind, and `\\undo` takes the whole file back. Only on a real MongoDB "
+        + "server do the JSON or BSON documents before an error stay.",
       "Options: "
         + ImportOptions.all.map { "\($0.name) (\($0.syntax))" }.joined(separator: ", ") + ".",
     ],

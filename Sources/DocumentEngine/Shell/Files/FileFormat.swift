@@ -48,7 +48,10 @@ extension CollectionObject {
     -> ScriptValue
   {
     if format == .metadata { return try restoreMetadata(content) }
-    guard database.connection.transaction == nil else { return try inserting(content, format) }
+    // A real server has transactions only if it is a replica set.
+    guard database.connection.transaction == nil, shell.server == nil else {
+      return try inserting(content, format)
+    }
     return try SessionObject.inTransaction(of: shell) { (connection) throws(ScriptFault) in
       let database = DatabaseObject(shell, name: database.name, connection)
       return try CollectionObject(database, name: name).inserting(content, format)

@@ -134,7 +134,13 @@ final class DatabaseObject: HostObject {
       "watch": { call throws(ScriptFault) in
         try CursorObject.changes(call, try this(call), nil)
       },
-      "dropDatabase": command { _, _ in ["dropDatabase": 1] },
+      "dropDatabase": command { call, database throws(ScriptFault) in
+        var command: BSONDocument = ["dropDatabase": 1]
+        if case .object(let concern) = call[0] {
+          command.append("writeConcern", .document(try database.shell.document(concern)))
+        }
+        return command
+      },
       "createCollection": command { call, database throws(ScriptFault) in
         var command: BSONDocument = ["create": .string(try call.realm.text(of: call[0]))]
         try database.shell.add(call[1], to: &command)

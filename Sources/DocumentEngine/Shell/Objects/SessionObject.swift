@@ -77,7 +77,7 @@ final class SessionObject: HostObject {
   ) throws(ScriptFault) -> Result {
     let session = SessionObject(shell)
     defer { session.close() }
-    try session.start()
+    try session.start(options: .undefined)
     let result = try work(session.connection)
     try session.end("commitTransaction")
     return result
