@@ -76,6 +76,7 @@ extension Expression {
   func replacing(_ replace: (Expression) -> Expression?) -> Expression {
     if let replaced = replace(self) { return replaced }
     func inside(_ expression: Expression) -> Expression { expression.replacing(replace) }
+
     let kind: Kind
     switch self.kind {
     case .list(let values): kind = .list(values.map(inside))
@@ -110,22 +111,37 @@ extension Expression {
           branches: choice.branches.map {
             .init(condition: inside($0.condition), result: inside($0.result))
           }, otherwise: choice.otherwise.map(inside)))
-    case .comprehension(var list):
-      list.list = inside(list.list)
-      list.condition = list.condition.map(inside)
-      list.result = list.result.map(inside)
-      kind = .comprehension(list)
-    case .quantified(let quantifier, let variable, let list, let condition):
-      kind = .quantified(
-        quantifier, variable: variable, in: inside(list), where: condition.map(inside))
-    case .reduce(var reduction):
-      reduction.initial = inside(reduction.initial)
-      reduction.list = inside(reduction.list)
-      reduction.result = inside(reduction.result)
-      kind = .reduce(reduction)
-    default: return self
+    default: kind = replacingInLoop(replace)
     }
     return Expression(kind, at: place)
+  }
+
+  /// A part that uses a loop variable only looks like an expression outside of the loop, and stays.
+  private func replacingInLoop(_ replace: (Expression) -> Expression?) -> Kind {
+    func inLoop(_ expression: Expression, _ names: String...) -> Expression {
+      expression.replacing { part in
+        guard let replaced = replace(part) else { return nil }
+        return part.hasAggregate || part.freeVariables.isDisjoint(with: names) ? replaced : nil
+      }
+    }
+    switch kind {
+    case .comprehension(var list):
+      let name = list.variable
+      list.list = list.list.replacing(replace)
+      list.condition = list.condition.map { inLoop($0, name) }
+      list.result = list.result.map { inLoop($0, name) }
+      return .comprehension(list)
+    case .quantified(let quantifier, let variable, let list, let condition):
+      return .quantified(
+        quantifier, variable: variable, in: list.replacing(replace),
+        where: condition.map { inLoop($0, variable) })
+    case .reduce(var reduction):
+      reduction.initial = reduction.initial.replacing(replace)
+      reduction.list = reduction.list.replacing(replace)
+      reduction.result = inLoop(reduction.result, reduction.variable, reduction.accumulator)
+      return .reduce(reduction)
+    default: return kind
+    }
   }
 
   /// The parts that must all be true: `a AND b AND c`.

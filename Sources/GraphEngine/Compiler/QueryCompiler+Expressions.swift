@@ -33,13 +33,14 @@ extension QueryCompiler {
       let variable = try variable(name, at: expression.place, in: scope)
       let slot = variable.slot
       return CompiledExpression(variable.type) { $0.slots[slot] }
-    case .list(let values): return try list(values, in: scope)
-    case .map(let items): return try map(items, in: scope)
+    case .list(let values): return container(try list(values, in: scope))
+    case .map(let items): return container(try map(items, in: scope))
     case .property(let owner, let name): return try property(owner, name, expression.place, scope)
     case .index(let owner, let place): return try index(owner, place, in: scope)
     case .slice(let owner, let from, let to): return try slice(owner, from, to, in: scope)
     case .hasLabels(let owner, let labels): return try hasLabels(owner, labels, in: scope)
-    case .mapProjection(let owner, let fields): return try mapProjection(owner, fields, in: scope)
+    case .mapProjection(let owner, let fields):
+      return container(try mapProjection(owner, fields, in: scope))
     case .negated(let operand): return try negated(operand, in: scope)
     case .not, .comparison, .isNull, .isType, .binary(.and, _, _), .binary(.or, _, _),
       .binary(.xor, _, _):
@@ -53,7 +54,7 @@ extension QueryCompiler {
       throw .syntax(
         "Invalid use of aggregating function count(...) in this context", at: expression.place)
     case .choice(let choice): return try self.choice(choice, in: scope)
-    case .comprehension(let list): return try comprehension(list, in: scope)
+    case .comprehension(let list): return container(try comprehension(list, in: scope))
     case .quantified(let quantifier, let variable, let list, let condition):
       return try quantified(quantifier, variable, list, condition, in: scope)
     case .reduce(let reduction): return try reduce(reduction, in: scope)
@@ -115,6 +116,18 @@ extension QueryCompiler {
   }
 
   // Lists and maps.
+
+  /// A query with few lists and maps can't nest them deeply. In others each result is checked:
+  /// even freeing a value recurses through all of its levels.
+  private func container(_ compiled: CompiledExpression) -> CompiledExpression {
+    containerCount += 1
+    guard containerCount > Lists.depthMax else { return compiled }
+    return CompiledExpression(compiled.type) { (frame) throws(EngineError) in
+      let value = try compiled.evaluate(frame)
+      try frame.context.measure(value)
+      return value
+    }
+  }
 
   private func list(_ values: [Expression], in scope: Scope) throws(EngineError)
     -> CompiledExpression
@@ -226,7 +239,9 @@ extension QueryCompiler {
     return CompiledExpression(.list) { (frame) throws(EngineError) in
       let first = try start?.evaluate(frame) ?? .integer(0)
       let last = try end?.evaluate(frame) ?? .integer(.max)
-      return try Lists.slice(try value.evaluate(frame), from: first, to: last)
+      let slice = try Lists.slice(try value.evaluate(frame), from: first, to: last)
+      try frame.context.charge(slice.ownSizeBytes)
+      return slice
     }
   }
 

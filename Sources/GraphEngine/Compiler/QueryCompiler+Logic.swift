@@ -81,7 +81,9 @@ extension QueryCompiler {
     if rights.count == 1 {
       let (operation, right) = rights[0]
       return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-        Self.value(Self.compare(operation, try left(frame), try right(frame)))
+        let (a, b) = (try left(frame), try right(frame))
+        try frame.context.admitComparison(a, b)
+        return Self.value(Self.compare(operation, a, b))
       }
     }
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
@@ -89,6 +91,7 @@ extension QueryCompiler {
       var result: Bool? = true
       for (operation, right) in rights {
         let next = try right(frame)
+        try frame.context.admitComparison(value, next)
         result = Self.combine(.and, result, Self.compare(operation, value, next))
         if result == false { return .boolean(false) }
         value = next

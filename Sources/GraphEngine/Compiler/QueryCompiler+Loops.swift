@@ -21,6 +21,7 @@ extension QueryCompiler {
       let value = try subject?(frame)
       for branch in branches {
         let condition = try branch.condition(frame)
+        if let value { try frame.context.admitComparison(value, condition) }
         let isChosen =
           if let value {
             GraphValue.equals(value, condition) == true || value.isNull && condition.isNull
@@ -72,7 +73,7 @@ extension QueryCompiler {
         try frame.context.step()
         frame.slots[slot] = value
         if let condition, !(try condition(frame)) { continue }
-        results.append(try result?(frame) ?? value)
+        try frame.context.append(try result?(frame) ?? value, to: &results)
       }
       return .list(results)
     }
@@ -135,9 +136,7 @@ extension QueryCompiler {
         frame.slots[total] = try result.evaluate(frame)
         // Nothing else can put a value into itself any number of times.
         let isLooked = index % interval == interval - 1 || index == values.count - 1
-        if isLooked, frame.slots[total].isNested(deeperThan: Lists.depthMax) {
-          throw EngineError("LimitExceeded", .limit, "a value is nested too deeply")
-        }
+        if isLooked { try frame.context.measure(frame.slots[total]) }
       }
       return frame.slots[total]
     }

@@ -56,7 +56,10 @@ extension QueryCompiler {
     guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: place) }
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
       guard let values = try Lists.values(of: try list.evaluate(frame)) else { return .null }
-      return Lists.contains(values, try value.evaluate(frame)).map { .boolean($0) } ?? .null
+      let wanted = try value.evaluate(frame)
+      if wanted.isContainer { try frame.context.measure(wanted) }
+      try frame.context.checkInterrupt()
+      return Lists.contains(values, wanted).map { .boolean($0) } ?? .null
     }
   }
 
@@ -72,7 +75,7 @@ extension QueryCompiler {
       case .startsWith: return .boolean(text.starts(with: part))
       case .endsWith:
         return .boolean(text.count >= part.count && text.suffix(part.count).elementsEqual(part))
-      default: return .boolean(Texts.find(part, in: text) != nil)
+      default: return .boolean(try Texts.find(part, in: text, frame.context) != nil)
       }
     }
   }
@@ -85,7 +88,7 @@ extension QueryCompiler {
       guard case .text(let text) = try text.evaluate(frame),
         case .text(let pattern) = try pattern.evaluate(frame)
       else { return .null }
-      return .boolean(try cache.matches(text, pattern))
+      return .boolean(try cache.matches(text, pattern, frame.context))
     }
   }
 }
@@ -96,7 +99,10 @@ final class PatternCache {
   private var expression: RegularExpression?
 
   /// Whether all of a text is as a pattern says.
-  func matches(_ text: [UInt8], _ pattern: [UInt8]) throws(EngineError) -> Bool {
+  func matches(_ text: [UInt8], _ pattern: [UInt8], _ context: QueryContext?) throws(EngineError)
+    -> Bool
+  {
+    try context?.charge(12 * text.count)
     if expression == nil || source != pattern {
       var options = RegularExpression.Options()
       options.flavor = .perl
@@ -109,9 +115,9 @@ final class PatternCache {
       source = pattern
     }
     do throws(RegularExpressionFault) {
-      return try expression?.matches(Array(String(decoding: text, as: UTF8.self).unicodeScalars))
-        == true
+      return try expression?.matches(Texts.characters(text), budget: context?.budget) == true
     } catch {
+      try context?.checkInterrupt()
       throw .argument("The pattern takes too long on this text")
     }
   }

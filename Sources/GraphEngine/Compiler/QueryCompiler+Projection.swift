@@ -7,7 +7,10 @@ extension QueryCompiler {
   {
     var items: [Projection.Item] = []
     if projection.takesAll {
-      let names = scope.names.filter { !$0.hasPrefix("\u{0}") }
+      let visible = scope.variables.filter { !$0.name.hasPrefix("\u{0}") }
+      // Imported variables stay anyway, and must not become grouping keys or columns.
+      let own = visible.filter { !$0.isImported }
+      let names = (own.isEmpty && projection.items.isEmpty ? visible : own).map(\.name)
       guard !names.isEmpty || !projection.items.isEmpty || !projection.isReturn else {
         throw .syntax(
           "RETURN * is not allowed when there are no variables in scope", at: projection.place)
@@ -19,6 +22,8 @@ extension QueryCompiler {
     }
     items += projection.items
     try check(items, projection)
+    var scope = scope
+    try checkShadowing(items, projection, in: &scope)
     let isGrouping =
       items.contains { $0.expression.hasAggregate }
       || projection.order.contains { $0.expression.hasAggregate }
@@ -48,14 +53,30 @@ extension QueryCompiler {
     }
   }
 
+  /// A WITH may not redefine an imported variable. A RETURN may, as no clause follows it.
+  private func checkShadowing(
+    _ items: [Projection.Item], _ projection: Projection, in scope: inout Scope
+  ) throws(EngineError) {
+    for item in items where item.redefinesName {
+      guard let outer = scope[item.name], outer.isImported else { continue }
+      guard projection.isReturn else {
+        throw .syntax(
+          "The variable `\(item.name)` is shadowing a variable with the same name in the "
+            + "outer scope",
+          at: item.expression.place, hint: "Give it another name.")
+      }
+      scope.add(outer.name, slot: outer.slot, type: outer.type)
+    }
+  }
+
   // Without groups.
 
   private func plain(_ items: [Projection.Item], _ projection: Projection, in scope: Scope)
     throws(EngineError) -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column])
   {
-    var next = Scope()
+    var next = scope.imports
     // ORDER BY and WHERE see the old variables too, where rows are still rows.
-    var both = projection.isDistinct ? Scope() : scope
+    var both = projection.isDistinct ? scope.imports : scope
     var fields: [(slot: Int, evaluate: Evaluator)] = []
     var columns: [CompiledQuery.Column] = []
     for item in items {
@@ -63,8 +84,8 @@ extension QueryCompiler {
       let slot = makeSlot()
       fields.append((slot, compiled.evaluate))
       columns.append(.init(name: item.name, slot: slot))
-      next.add(item.name, slot: slot, type: compiled.type)
-      both.add(item.name, slot: slot, type: compiled.type)
+      next.addColumn(item.name, slot: slot, type: compiled.type)
+      both.addColumn(item.name, slot: slot, type: compiled.type)
     }
     var stages = [
       rowStage { (frame, next) throws(EngineError) in
@@ -91,10 +112,10 @@ extension QueryCompiler {
       return Flow(
         push: { (frame) throws(EngineError) in
           let isNew = try row.insert(into: seen) { (index) throws(EngineError) in
-            frame.slots[slots[index]]
+            try frame.context.admit(frame.slots[slots[index]])
           }.isNew
           guard isNew else { return true }
-          if seen.count & 0x3FF == 0 { try frame.context.poll(taking: 64 << 10) }
+          try frame.context.grow(tableOf: seen.count, rowSizeBytes: 32 + 24 * slots.count)
           return try next.push(frame)
         }, finish: next.finish)
     }
@@ -111,7 +132,12 @@ extension QueryCompiler {
     let limit = try rowNumber(projection.limit, "LIMIT")
     var kept = slots
     let condition = try projection.condition.map { (condition) throws(EngineError) in
-      let condition = condition.replacing(replace)
+      // A name that the clause redefines stands for its new value.
+      let redefined = Set(projection.items.filter(\.redefinesName).map(\.name))
+      let condition = condition.replacing { part in
+        guard let column = replace(part) else { return nil }
+        return part.hasAggregate || part.freeVariables.isDisjoint(with: redefined) ? column : nil
+      }
       kept += condition.freeVariables.sorted().compactMap { scope[$0]?.slot }
         .filter { !kept.contains($0) }
       return try filter(condition, in: scope)
@@ -220,7 +246,7 @@ extension QueryCompiler {
           })
         : replacement(of: expression, hidden)
     }
-    var next = Scope()
+    var next = scope.imports
     var both = groupScope
     var fields: [(slot: Int, evaluate: Evaluator)] = []
     var columns: [CompiledQuery.Column] = []
@@ -229,8 +255,8 @@ extension QueryCompiler {
       let slot = makeSlot()
       fields.append((slot, compiled.evaluate))
       columns.append(.init(name: item.name, slot: slot))
-      next.add(item.name, slot: slot, type: compiled.type)
-      both.add(item.name, slot: slot, type: compiled.type)
+      next.addColumn(item.name, slot: slot, type: compiled.type)
+      both.addColumn(item.name, slot: slot, type: compiled.type)
     }
     addLine("EagerAggregation")
     var stages = metered([
@@ -267,7 +293,7 @@ extension QueryCompiler {
     throws(EngineError) -> (keys: [(hidden: Hidden, evaluate: Evaluator)], scope: Scope)
   {
     var keys: [(hidden: Hidden, evaluate: Evaluator)] = []
-    var groupScope = Scope()
+    var groupScope = scope.imports
     for item in items where !item.expression.hasAggregate {
       let compiled = try compile(item.expression, in: scope)
       let slot = makeSlot()
@@ -344,4 +370,11 @@ extension Expression {
 
   /// The outermost calls of aggregate functions in it.
   var aggregates: [Expression] { isAggregate ? [self] : parts.flatMap(\.aggregates) }
+}
+
+extension Projection.Item {
+  /// False for `x` and `x AS x`.
+  fileprivate var redefinesName: Bool {
+    if case .variable(name) = expression.kind { false } else { true }
+  }
 }

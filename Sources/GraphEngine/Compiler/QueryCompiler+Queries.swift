@@ -19,6 +19,13 @@ extension QueryCompiler {
   func query(_ query: Query, in scope: Scope = Scope(), isInside: Bool = false) throws(EngineError)
     -> CompiledQuery
   {
+    try self.query(query, isInside: isInside) { (_) throws(EngineError) in scope }
+  }
+
+  /// - Parameter scope: what a branch of the UNION sees of the query around it.
+  private func query(
+    _ query: Query, isInside: Bool, scope: (Query.Part) throws(EngineError) -> Scope
+  ) throws(EngineError) -> CompiledQuery {
     try checkDepth()
     if query.parts.count > 1,
       let call = query.parts.flatMap(\.clauses).lazy.compactMap(\.parts).first
@@ -26,7 +33,7 @@ extension QueryCompiler {
       throw .syntax("CALL { ... } IN TRANSACTIONS in a UNION is not supported", at: call.place)
     }
     var parts: [CompiledQuery] = []
-    for part in query.parts { parts.append(try self.part(part, in: scope, isInside)) }
+    for part in query.parts { parts.append(try self.part(part, in: try scope(part), isInside)) }
     guard parts.count > 1 else { return parts[0] }
     return try union(parts, query, at: query.parts[1].place)
   }
@@ -40,10 +47,12 @@ extension QueryCompiler {
     var columns: [CompiledQuery.Column]?
     var order = ClauseOrder(separatesAll: choices.separatesClauses)
     for clause in part.clauses {
+      try checkDepth()
       if order.needsBarrier(before: clause, footprint(of: clause, in: scope)) {
         stages.append(barrier(keeping: scope.variables.map(\.slot)))
         addLine("Eager")
       }
+
       let lineCount = plan.count
       let (more, next, returned) = try compile(clause, in: scope)
       // The steps of a MATCH are counted one by one.
@@ -53,8 +62,8 @@ extension QueryCompiler {
       columns = returned
     }
     return CompiledQuery(
-      stages: stages, columns: columns, slotCount: slotCount,
-      isWriting: part.clauses.contains(where: \.isWriting), plan: plan)
+      stages: guardingStack(stages), columns: columns, slotCount: slotCount,
+      isWriting: part.clauses.contains(where: \.isWriting))
   }
 
   /// Which clause may follow which.
@@ -150,8 +159,11 @@ extension QueryCompiler {
                 }
                 if keepsDuplicates { return try next.push(frame) }
                 let isNew = try row.insert(into: seen) { (index) throws(EngineError) in
-                  frame.slots[sources[index]]
+                  try frame.context.admit(frame.slots[sources[index]])
                 }.isNew
+                if isNew {
+                  try frame.context.grow(tableOf: seen.count, rowSizeBytes: 32 + 24 * sources.count)
+                }
                 return isNew ? try next.push(frame) : true
               }, finish: { (_) throws(EngineError) in })
             let flow = Flow.through(part.stages, to: end)
@@ -165,7 +177,7 @@ extension QueryCompiler {
     let isWriting = parts.contains(where: \.isWriting)
     return CompiledQuery(
       stages: isWriting ? [stage, barrier(keeping: columns.map(\.slot))] : [stage],
-      columns: columns, slotCount: slotCount, isWriting: isWriting, plan: plan)
+      columns: columns.isEmpty ? nil : columns, slotCount: slotCount, isWriting: isWriting)
   }
 
   // Clauses.
@@ -251,18 +263,16 @@ extension QueryCompiler {
   private func subqueryClause(_ call: SubqueryCall, in scope: Scope) throws(EngineError)
     -> CompiledClause
   {
-    var inner = Scope()
-    let imported = call.imports ?? importedNames(of: call.query)
-    if imported == ["*"] {
-      inner = scope
-    } else {
-      for name in imported {
+    addLine("Apply")
+    let compiled = try query(call.query, isInside: true) { (part) throws(EngineError) in
+      let names = call.imports ?? importedNames(of: part)
+      var inner = names == ["*"] ? scope : Scope()
+      for name in names where names != ["*"] {
         let variable = try variable(name, at: call.place, in: scope)
         inner.add(name, slot: variable.slot, type: variable.type)
       }
+      return inner.passed(asImports: call.imports != nil)
     }
-    addLine("Apply")
-    let compiled = try query(call.query, in: inner, isInside: true)
     var next = scope
     var slots: [Int] = []
     for column in compiled.columns ?? [] {
@@ -308,17 +318,10 @@ extension QueryCompiler {
     }
   }
 
-  /// What a subquery takes over in its first clause: `WITH a, b`.
-  private func importedNames(of query: Query) -> [String] {
-    var names: [String] = []
-    for part in query.parts {
-      guard case .project(let first)? = part.clauses.first, !first.isReturn else { continue }
-      if first.takesAll { return ["*"] }
-      for item in first.items {
-        names += item.expression.freeVariables.sorted().filter { !names.contains($0) }
-      }
-    }
-    return names
+  /// The variables of an importing WITH, `CALL { WITH a, b … }`. Each UNION branch has its own.
+  private func importedNames(of part: Query.Part) -> [String] {
+    guard case .project(let first)? = part.clauses.first, !first.isReturn else { return [] }
+    return first.takesAll ? ["*"] : first.items.flatMap { $0.expression.freeVariables.sorted() }
   }
 
   private func loadCSV(_ load: LoadCSV, in scope: Scope) throws(EngineError) -> CompiledClause {

@@ -36,7 +36,7 @@ extension QueryCompiler {
         stages,
         to: Flow(
           push: { (frame) throws(EngineError) in
-            found.values.append(frame.slots[slot])
+            try frame.context.append(frame.slots[slot], to: &found.values)
             return isAll
           }, finish: { (_) throws(EngineError) in }))
       _ = try flow.push(frame)
@@ -74,7 +74,7 @@ extension QueryCompiler {
         stages,
         to: Flow(
           push: { (frame) throws(EngineError) in
-            found.values.append(try result(frame))
+            try frame.context.append(try result(frame), to: &found.values)
             return true
           }, finish: { (_) throws(EngineError) in }))
       _ = try flow.push(frame)
@@ -92,7 +92,7 @@ extension QueryCompiler {
         at: query.parts[0].place)
     }
     let compiled = try withoutPlan { () throws(EngineError) in
-      try self.query(query, in: scope, isInside: true)
+      try self.query(query, in: scope.passed(asImports: true), isInside: true)
     }
     if use == .collect, compiled.columns?.count != 1 {
       throw .syntax("COLLECT { … } needs a RETURN of one column", at: query.parts[0].place)
@@ -106,7 +106,7 @@ extension QueryCompiler {
         to: Flow(
           push: { (frame) throws(EngineError) in
             found.count += 1
-            if use == .collect { found.values.append(frame.slots[slot]) }
+            if use == .collect { try frame.context.append(frame.slots[slot], to: &found.values) }
             return use != .exists
           }, finish: { (_) throws(EngineError) in }))
       _ = try flow.push(frame)

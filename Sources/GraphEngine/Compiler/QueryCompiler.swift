@@ -12,6 +12,8 @@ final class QueryCompiler {
   /// The text of the statement.
   let source: [UInt8]
   let meter: StackMeter
+  /// Polled while a long statement is compiled.
+  let budget: StatementBudget
   /// How the planner goes, for tests: another choice must give the same rows.
   let choices: PlannerChoices
   /// Whether rows and looks into the store are counted step by step.
@@ -28,9 +30,11 @@ final class QueryCompiler {
   /// A query that a procedure was given may have them among its parameters.
   private let parametersHoldEntities: Bool
   let statistics: PlanStatistics
+  /// List and map literals so far: each may nest a value one level deeper.
+  var containerCount = 0
 
   init(
-    _ store: GraphStore, source: [UInt8], _ meter: StackMeter,
+    _ store: GraphStore, source: [UInt8], _ meter: StackMeter, _ budget: StatementBudget,
     choices: PlannerChoices = PlannerChoices(), isProfiling: Bool = false,
     parametersHoldEntities: Bool = false
   ) {
@@ -40,6 +44,7 @@ final class QueryCompiler {
     self.store = store
     self.source = source
     self.meter = meter
+    self.budget = budget
     self.choices = choices
     statistics = PlanStatistics(store)
   }
@@ -63,6 +68,20 @@ final class QueryCompiler {
 
   func checkDepth() throws(EngineError) {
     if meter.isExhausted { throw .tooDeep() }
+    try budget.mayGoOn(taking: 512)
+  }
+
+  /// Each stage calls the next one with its row, so a long chain checks the stack now and then.
+  func guardingStack(_ stages: [Stage]) -> [Stage] {
+    let interval = 64
+    guard stages.count > interval else { return stages }
+    let check = rowStage { (frame, next) throws(EngineError) in
+      if frame.context.meter.isExhausted { throw .tooDeep() }
+      return try next(frame)
+    }
+    return stages.enumerated().flatMap {
+      $0.offset % interval == interval - 1 ? [check, $0.element] : [$0.element]
+    }
   }
 
   func variable(_ name: String, at place: Place, in scope: Scope) throws(EngineError)
@@ -115,5 +134,4 @@ struct CompiledQuery {
   var columns: [Column]?
   var slotCount: Int
   var isWriting: Bool
-  var plan: [PlanLine]
 }

@@ -40,6 +40,8 @@ struct Scope {
     var name: String
     var slot: Int
     var type: ValueType
+    /// It comes from outside of a subquery: it is constant there, and no WITH can drop it.
+    var isImported = false
   }
 
   private(set) var variables: [Variable] = []
@@ -55,4 +57,22 @@ struct Scope {
   }
 
   mutating func remove(_ name: String) { variables.removeAll { $0.name == name } }
+
+  /// The variables that stay visible after any WITH.
+  var imports: Scope { Scope(variables: variables.filter(\.isImported)) }
+
+  /// The same variables as a subquery sees them.
+  /// - Parameter isImported: false for an importing WITH, whose variables a later WITH can drop.
+  func passed(asImports isImported: Bool) -> Scope {
+    Scope(
+      variables: variables.map {
+        Variable(name: $0.name, slot: $0.slot, type: $0.type, isImported: isImported)
+      })
+  }
+
+  /// Adds a column of a WITH or RETURN. An imported variable of that name keeps its own slot, which
+  /// outlasts later clauses.
+  mutating func addColumn(_ name: String, slot: Int, type: ValueType) {
+    if self[name]?.isImported != true { add(name, slot: slot, type: type) }
+  }
 }

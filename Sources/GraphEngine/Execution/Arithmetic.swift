@@ -65,7 +65,7 @@ enum Arithmetic {
       }
     }
     let sum = sizeBytes(a) + sizeBytes(b)
-    if sum > 64 << 10 { try context.claim(sum) }
+    if sum > 256 { try context.claim(sum) }
   }
 
   /// `+` also joins texts and lists, and adds an element at either end of a list.

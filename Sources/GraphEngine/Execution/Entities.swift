@@ -49,7 +49,7 @@ enum Entities {
     case (.map, _), (.node, _), (.relationship, _):
       throw .type("Cannot access a \(owner.typeName.lowercased()) with a \(index.typeName)")
     default:
-      throw .type("`\(ValueText.text(of: owner))` is not a collection or a map")
+      throw .type("`\(ValueText.excerpt(of: owner))` is not a collection or a map")
     }
   }
 

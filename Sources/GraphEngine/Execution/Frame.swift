@@ -82,17 +82,23 @@ final class QueryContext {
   @inline(__always)
   func step() throws(EngineError) {
     stepCount &+= 1
-    if stepCount & 0xFFF == 0 { try poll() }
+    if stepCount & 0xFFF == 0 {
+      try poll(taking: StatementBudget.batchSizeBytes + transaction.undoSizeBytes)
+    }
   }
 
   /// Whether one value may have so many bytes.
   func claim(_ sizeBytes: Int) throws(EngineError) {
+    try checkValueSize(sizeBytes)
+    try poll(taking: sizeBytes)
+  }
+
+  func checkValueSize(_ sizeBytes: Int) throws(EngineError) {
     guard sizeBytes <= Self.valueSizeBytesMax else {
       throw EngineError(
         "LimitExceeded", .limit, "a value of \(sizeBytes >> 20) MB is too large",
         hint: "A value has up to \(Self.valueSizeBytesMax >> 20) MB.")
     }
-    try poll(taking: sizeBytes)
   }
 
   /// As much as an array of Java has.

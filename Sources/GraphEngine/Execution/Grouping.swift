@@ -78,14 +78,15 @@ private final class Groups {
 
   private func open(_ place: Int, _ context: QueryContext) throws(EngineError) {
     states += empty
-    if place & 0x3FF == 0x3FF { try context.poll(taking: 256 << 10) }
+    let stateSizeBytes = MemoryLayout<Aggregation.State>.stride * functions.count
+    try context.grow(tableOf: place + 1, rowSizeBytes: 32 + 24 * keys.count + stateSizeBytes)
   }
 
   func add(_ frame: Frame) throws(EngineError) {
     var place = 0
     if !keys.isEmpty {
       let found = try row.insert(into: table) { (index) throws(EngineError) in
-        let value = try keys[index].evaluate(frame)
+        let value = try frame.context.admit(try keys[index].evaluate(frame))
         frame.slots[keys[index].slot] = value
         return value
       }

@@ -9,6 +9,7 @@ struct RowStore {
   init(slots: [Int]) { self.slots = slots }
 
   mutating func append(_ frame: Frame) throws(EngineError) {
+    try frame.context.reserve(slots.count, in: values)
     for slot in slots { values.append(frame.slots[slot]) }
     count += 1
     if count & 0x3FF == 0 {

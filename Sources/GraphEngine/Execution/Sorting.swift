@@ -47,7 +47,13 @@ enum Sorting {
     }
 
     mutating func append(_ frame: Frame) throws(EngineError) {
-      for key in keys { keyValues.append(try key.evaluate(frame)) }
+      try frame.context.reserve(keys.count, in: keyValues)
+      try frame.context.reserve(slots.count, in: values)
+      for key in keys {
+        let value = try key.evaluate(frame)
+        if value.isContainer { try frame.context.measure(value) }
+        keyValues.append(value)
+      }
       for slot in slots { values.append(frame.slots[slot]) }
       count += 1
       if count & 0x3FF == 0 {

@@ -87,7 +87,7 @@ struct Aggregation {
     if state.seen == nil { state.seen = seen }
     var value = value
     guard seen.insert(&value).isNew else { return false }
-    if seen.count & 0x3FF == 0 { try context.poll(taking: 64 << 10) }
+    try context.grow(tableOf: seen.count, rowSizeBytes: 56)
     return true
   }
 
@@ -95,8 +95,9 @@ struct Aggregation {
     throws(EngineError)
   {
     if value.isNull { return }
+    if value.isContainer, kind == .min || kind == .max { try context.measure(value) }
     if isDistinct {
-      let stored = StoredValue(value)
+      let stored = StoredValue(try context.admit(value))
       defer { stored.release() }
       guard try isNew(stored, context, &state) else { return }
     }
@@ -111,8 +112,8 @@ struct Aggregation {
     case .max:
       if state.total.isNull || GraphValue.precedes(state.total, value) { state.total = value }
     case .collect, .percentilecont, .percentiledisc:
-      state.values.append(value)
-      if state.values.count & 0x3FF == 0 { try context.poll(taking: 1024 * 16) }
+      if value.isContainer, kind != .collect { throw wrong(value) }
+      try context.append(value, to: &state.values)
     case .stdev, .stdevp:
       guard let number = Arithmetic.number(value) else { throw wrong(value) }
       // Welford's way: no difference of large sums.

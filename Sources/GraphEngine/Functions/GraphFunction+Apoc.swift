@@ -53,9 +53,11 @@ extension GraphFunction {
     return .list(kept)
   }
 
-  private static func total(_ values: [GraphValue]) throws(EngineError) -> GraphValue {
+  private static func total(_ values: [GraphValue], _ context: QueryContext) throws(EngineError)
+    -> GraphValue
+  {
     var total = GraphValue.integer(0)
-    for value in values { total = try Arithmetic.apply(.add, total, value) }
+    for value in values { total = try Arithmetic.apply(.add, total, value, context) }
     return total
   }
 
@@ -66,16 +68,22 @@ extension GraphFunction {
   }
 
   /// Pairs of letters that two texts share, of all that they have.
-  private static func diceSimilarity(_ a: [UInt8], _ b: [UInt8]) -> Double {
-    func pairs(_ text: [UInt8]) -> [UInt64] {
-      Texts.characters(text).split(separator: " ").flatMap { word in
-        zip(word, word.dropFirst()).map { first, second in
-          UInt64(first.properties.uppercaseMapping.unicodeScalars.first?.value ?? 0) << 32
-            | UInt64(second.properties.uppercaseMapping.unicodeScalars.first?.value ?? 0)
-        }
+  private static func diceSimilarity(_ a: [UInt8], _ b: [UInt8], _ context: QueryContext)
+    throws(EngineError) -> Double
+  {
+    func pairs(_ text: [UInt8]) throws(EngineError) -> [UInt64] {
+      try context.charge(16 * text.count)
+      var pairs: [UInt64] = []
+      var last: UInt64?
+      for character in String(decoding: text, as: UTF8.self).unicodeScalars {
+        try context.checkInterrupt()
+        let upper = UInt64(character.properties.uppercaseMapping.unicodeScalars.first?.value ?? 0)
+        if let last, character != " " { pairs.append(last << 32 | upper) }
+        last = character == " " ? nil : upper
       }
+      return pairs
     }
-    let (first, second) = (pairs(a), pairs(b))
+    let (first, second) = (try pairs(a), try pairs(b))
     var left = second.reduce(into: [UInt64: Int]()) { $0[$1, default: 0] += 1 }
     var shared = 0
     for pair in first {
@@ -92,14 +100,19 @@ extension GraphFunction {
       lists("toSet", 1, .list) { (lists, context) throws(EngineError) in
         try distinct(lists[0], context)
       },
-      lists("sort", 1, .list) { lists, _ in .list(lists[0].sorted(by: GraphValue.precedes)) },
+      lists("sort", 1, .list) { (lists, context) throws(EngineError) in
+        .list(try context.sorted(lists[0]))
+      },
       lists("max", 1, .any) { lists, _ in lists[0].max(by: GraphValue.precedes) ?? .null },
       lists("min", 1, .any) { lists, _ in lists[0].min(by: GraphValue.precedes) ?? .null },
-      lists("sum", 1, .any) { (lists, _) throws(EngineError) in try total(lists[0]) },
-      lists("avg", 1, .float) { (lists, _) throws(EngineError) in
+      lists("sum", 1, .any) { (lists, context) throws(EngineError) in try total(lists[0], context)
+      },
+      lists("avg", 1, .float) { (lists, context) throws(EngineError) in
         lists[0].isEmpty
           ? .null
-          : Arithmetic.number(try total(lists[0])).map { .float($0 / Double(lists[0].count)) }
+          : Arithmetic.number(try total(lists[0], context)).map {
+            .float($0 / Double(lists[0].count))
+          }
             ?? .null
       },
       lists("flatten", 1, .list) { lists, _ in
@@ -124,8 +137,8 @@ extension GraphFunction {
         guard let values = try Lists.values(of: arguments[0]) else { return .null }
         return .boolean(Lists.contains(values, arguments[1]) == true)
       },
-      texts("sorensenDiceSimilarity", .float) { first, second, _ in
-        .float(diceSimilarity(first, second))
+      texts("sorensenDiceSimilarity", .float) { (first, second, context) throws(EngineError) in
+        .float(try diceSimilarity(first, second, context))
       },
       texts("levenshteinDistance", .integer, distance), texts("distance", .integer, distance),
       texts("levenshteinSimilarity", .float) { (first, second, context) throws(EngineError) in
@@ -133,8 +146,9 @@ extension GraphFunction {
         let distance = try EditDistance.between(first, second, context)
         return .float(1 - Double(distance) / Double(length))
       },
-      .many("apoc.text.join", 2...2, .text) { (arguments, _) throws(EngineError) in
+      .many("apoc.text.join", 2...2, .text) { (arguments, frame) throws(EngineError) in
         guard let parts = try Lists.values(of: arguments[0]) else { return .null }
+        try frame.context.claim(2 * parts.count * (16 + (try frame.context.measure(arguments[1]))))
         return .text(
           parts.filter { !$0.isNull }.map(ValueText.plain)
             .joined(separator: ValueText.plain(arguments[1])))
@@ -152,24 +166,31 @@ extension GraphFunction {
   // Maps.
 
   private static let mapFunctions: [GraphFunction] = [
-    .many("apoc.map.merge", 2...2, .map) { (arguments, _) throws(EngineError) in
+    .many("apoc.map.merge", 2...2, .map) { (arguments, frame) throws(EngineError) in
       var map = GraphMap(arguments[0])
-      for entry in GraphMap(arguments[1]).entries { map.set(entry.name, entry.value) }
+      for entry in GraphMap(arguments[1]).entries {
+        try frame.context.checkInterrupt()
+        map.set(entry.name, entry.value)
+      }
       return .map(map)
     },
-    .many("apoc.map.fromPairs", 1...1, .map) { (arguments, _) throws(EngineError) in
+    .many("apoc.map.fromPairs", 1...1, .map) { (arguments, frame) throws(EngineError) in
       var map = GraphMap()
       for case .list(let pair) in try Lists.values(of: arguments[0]) ?? [] where pair.count == 2 {
+        try frame.context.checkInterrupt()
         map.set(ValueText.plain(pair[0]), pair[1])
       }
       return .map(map)
     },
-    .many("apoc.map.fromLists", 2...2, .map) { (arguments, _) throws(EngineError) in
+    .many("apoc.map.fromLists", 2...2, .map) { (arguments, frame) throws(EngineError) in
       var map = GraphMap()
       let (names, values) = (
         try Lists.values(of: arguments[0]) ?? [], try Lists.values(of: arguments[1]) ?? []
       )
-      for (name, value) in zip(names, values) { map.set(ValueText.plain(name), value) }
+      for (name, value) in zip(names, values) {
+        try frame.context.checkInterrupt()
+        map.set(ValueText.plain(name), value)
+      }
       return .map(map)
     },
     .many("apoc.map.setKey", 3...3, .map) { (arguments, _) throws(EngineError) in

@@ -2,7 +2,7 @@ import Core
 
 extension GraphFunction {
   private static func wrong(_ name: String, _ value: GraphValue) -> EngineError {
-    .type("Invalid input for function '\(name)()': \(ValueText.text(of: value))")
+    .type("Invalid input for function '\(name)()': \(ValueText.excerpt(of: value))")
   }
 
   static let entityFunctions: [GraphFunction] = [
@@ -116,8 +116,14 @@ extension GraphFunction {
       guard stepCount < 1_000_000_000 else {
         throw .argument("range() has more than a billion elements")
       }
-      try frame.context.poll(taking: Int(stepCount) * MemoryLayout<GraphValue>.stride)
-      return .list((0...Int64(stepCount)).map { .integer(start &+ $0 &* step) })
+      try frame.context.charge(Int(stepCount) * GraphValue.strideBytes)
+      var values: [GraphValue] = []
+      values.reserveCapacity(Int(stepCount) + 1)
+      for index in 0...Int64(stepCount) {
+        if index & 0xFFFF == 0xFFFF { try frame.context.checkInterrupt() }
+        values.append(.integer(start &+ index &* step))
+      }
+      return .list(values)
     },
     .many("coalesce", 1...1000, .any) { (arguments, _) throws(EngineError) in
       arguments.first { !$0.isNull } ?? .null

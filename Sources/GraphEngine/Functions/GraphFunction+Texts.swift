@@ -67,19 +67,24 @@ extension GraphFunction {
       if sizeBytes.overflow || sizeBytes.partialValue > 1 << 20 {
         try frame.context.claim(sizeBytes.overflow ? .max : sizeBytes.partialValue)
       }
-      return .text(Texts.replace(old, in: text, with: new))
+      return .text(try Texts.replace(old, in: text, with: new, frame.context))
     },
-    .many("split", 2...2, .list) { (arguments, _) throws(EngineError) in
+    .many("split", 2...2, .list) { (arguments, frame) throws(EngineError) in
       guard case .text(let text) = arguments[0] else { return .null }
       switch arguments[1] {
-      case .text(let separator): return .list(Texts.split(text, at: separator))
+      case .text(let separator): return .list(try Texts.split(text, at: separator, frame.context))
       case .list(let separators):
         // Any of them ends a part.
         var parts: [GraphValue] = [.text(text)]
         for case .text(let separator) in separators {
-          parts = parts.flatMap { part -> [GraphValue] in
-            if case .text(let text) = part { Texts.split(text, at: separator) } else { [] }
+          var shorter: [GraphValue] = []
+          for case .text(let part) in parts {
+            try frame.context.step()
+            for piece in try Texts.split(part, at: separator, frame.context) {
+              try frame.context.append(piece, to: &shorter)
+            }
           }
+          parts = shorter
         }
         return .list(parts)
       default: return .null

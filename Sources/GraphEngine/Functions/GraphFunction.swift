@@ -41,6 +41,32 @@ struct GraphFunction: Sendable {
     "apoc.create.vRelationship",
   ]
 
+  /// How much of its arguments a function reads or copies.
+  enum ArgumentUse {
+    case nothing
+    /// Their top level.
+    case surface
+    /// All levels.
+    case everything
+
+    func charge(_ value: GraphValue, _ context: QueryContext) throws(EngineError) {
+      switch (self, value) {
+      case (.nothing, _): try context.checkInterrupt()
+      // Characters take four bytes each.
+      case (_, .text(let text)): try context.charge(6 * text.count)
+      case (.surface, _): try context.charge(value.ownSizeBytes)
+      case (.everything, _): _ = try context.admit(value)
+      }
+    }
+  }
+
+  var argumentUse: ArgumentUse {
+    if ["size", "isEmpty", "head", "last", "coalesce", "length", "valueType"].contains(name) {
+      return .nothing
+    }
+    return ["tail", "reverse", "keys", "properties"].contains(name) ? .surface : .everything
+  }
+
   /// Every function, by its name in small letters.
   static let all: [String: GraphFunction] = {
     let list =
@@ -98,16 +124,20 @@ extension QueryCompiler {
   }
 
   private static func evaluator(of function: GraphFunction, _ arguments: [Evaluator]) -> Evaluator {
+    let argumentUse = function.argumentUse
     switch function.body {
     case .one(let body):
       let argument = arguments[0]
       return { (frame) throws(EngineError) in
         let value = try argument(frame)
+        try argumentUse.charge(value, frame.context)
         return value.isNull ? .null : try body(value, frame)
       }
     case .many(let body):
       return { (frame) throws(EngineError) in
-        try body(try arguments.map { (argument) throws(EngineError) in try argument(frame) }, frame)
+        let values = try arguments.map { (argument) throws(EngineError) in try argument(frame) }
+        for value in values { try argumentUse.charge(value, frame.context) }
+        return try body(values, frame)
       }
     }
   }

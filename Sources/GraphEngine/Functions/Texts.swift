@@ -3,21 +3,24 @@ import Core
 /// Texts, which are bytes here and characters to their users.
 enum Texts {
   /// The first place of a part in a text, in bytes.
-  static func find(_ part: [UInt8], in text: [UInt8], from start: Int = 0) -> Int? {
+  /// - Parameter context: is polled, since a long part that nearly matches takes quadratic time.
+  static func find(
+    _ part: [UInt8], in text: [UInt8], from start: Int = 0, _ context: QueryContext?
+  ) throws(EngineError) -> Int? {
     guard !part.isEmpty else { return start }
-    guard text.count - start >= part.count else { return nil }
-    return text.withUnsafeBufferPointer { text in
-      part.withUnsafeBufferPointer { part in
-        var place = start
-        while place <= text.count - part.count {
-          if text[place] == part[0], (1..<part.count).allSatisfy({ text[place + $0] == part[$0] }) {
-            return place
-          }
-          place += 1
-        }
-        return nil
+    let (bytes, wanted) = (text.span, part.span)
+    var place = start
+    while place <= bytes.count - wanted.count {
+      if bytes[place] == wanted[0] {
+        var length = 1
+        while length < wanted.count, bytes[place + length] == wanted[length] { length += 1 }
+        if length == wanted.count { return place }
+        if length > 64 { try context?.checkInterrupt() }
       }
+      place += 1
     }
+    if bytes.count > 4096 { try context?.checkInterrupt() }
+    return nil
   }
 
   static func characters(_ text: [UInt8]) -> [Unicode.Scalar] {
@@ -34,20 +37,33 @@ enum Texts {
     text.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : 1) }
   }
 
-  static func split(_ text: [UInt8], at separator: [UInt8]) -> [GraphValue] {
-    if separator.isEmpty { return characters(text).map { .text(String($0)) } }
+  static func split(_ text: [UInt8], at separator: [UInt8], _ context: QueryContext)
+    throws(EngineError) -> [GraphValue]
+  {
     var (parts, start): ([GraphValue], Int) = ([], 0)
-    while let place = find(separator, in: text, from: start) {
-      parts.append(.text(Array(text[start..<place])))
+    func add(_ part: GraphValue) throws(EngineError) {
+      if parts.count & 0x3FF == 0x3FF { try context.charge(64 << 10) }
+      try context.append(part, to: &parts)
+    }
+    if separator.isEmpty {
+      for character in characters(text) { try add(.text(String(character))) }
+      return parts
+    }
+    while let place = try find(separator, in: text, from: start, context) {
+      try add(.text(Array(text[start..<place])))
       start = place + separator.count
     }
-    return parts + [.text(Array(text[start...]))]
+    try add(.text(Array(text[start...])))
+    return parts
   }
 
-  static func replace(_ part: [UInt8], in text: [UInt8], with new: [UInt8]) -> [UInt8] {
+  static func replace(_ part: [UInt8], in text: [UInt8], with new: [UInt8], _ context: QueryContext)
+    throws(EngineError) -> [UInt8]
+  {
     guard !part.isEmpty else { return text }
     var (result, start): ([UInt8], Int) = ([], 0)
-    while let place = find(part, in: text, from: start) {
+    while let place = try find(part, in: text, from: start, context) {
+      try context.checkInterrupt()
       result += text[start..<place] + new
       start = place + part.count
     }

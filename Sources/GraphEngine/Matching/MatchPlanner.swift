@@ -39,15 +39,19 @@ struct MatchPlanner {
     knownNodes = Set(graph.nodes.indices.filter { graph.nodes[$0].isBound })
   }
 
-  mutating func plan() throws(EngineError) {
+  mutating func plan(_ budget: StatementBudget) throws(EngineError) {
     settle()
     while knownNodes.count < graph.nodes.count || doneEdges.count < graph.edges.count {
+      try budget.mayGoOn()
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
         take(edge)
       } else {
         try start(at: bestStart())
       }
       settle()
+    }
+    guard doneConditions.count == graph.conditions.count else {
+      throw .argument("A condition of this pattern can't be evaluated. Move it to a WITH.")
     }
   }
 
@@ -62,6 +66,7 @@ struct MatchPlanner {
   private mutating func settle() {
     var known = Set(knownNodes.map { graph.nodes[$0].slot })
     known.formUnion(doneEdges.map { graph.edges[$0].slot })
+    known.formUnion(doneEdges.flatMap { graph.edges[$0].groupVariables.map(\.slot) })
     for (index, path) in graph.paths.enumerated() where !donePaths.contains(index) {
       guard knownNodes.contains(path.start), doneEdges.isSuperset(of: path.edges) else { continue }
       add(.path(index))
@@ -206,7 +211,8 @@ struct MatchPlanner {
   }
 
   private mutating func start(at node: Int) throws(EngineError) {
-    knownNodes.insert(node)
+    // A seek can't use the node that it is about to find, as in `n.a = n.b`.
+    defer { knownNodes.insert(node) }
     if let number = try numberSeek(for: node) { return add(.seekNumber(node: node, number)) }
     if choices.usesIndexes, let found = seek(for: node) {
       let evaluated = try bounds(of: found)

@@ -70,6 +70,8 @@ extension QueryCompiler {
     for pattern in patterns {
       try add(pattern, to: &graph, &properties)
     }
+    try addNodeConditions(of: patterns, to: &graph)
+    try checkRepeatedPaths(in: graph)
     for (owner, expression) in properties {
       for part in try propertyConditions(of: expression, owner) { try add(part, to: &graph) }
     }
@@ -86,6 +88,36 @@ extension QueryCompiler {
         isOfPath || graph.edges.count > 1 || !graph.edges[index].name.hasPrefix(" ")
     }
     return graph
+  }
+
+  /// Adds the conditions inside of nodes, which may name any variable of the clause.
+  private func addNodeConditions(of patterns: [PathPattern], to graph: inout PatternGraph)
+    throws(EngineError)
+  {
+    for node in patterns.flatMap({ [$0.start] + $0.hops.map(\.node) }) {
+      for part in node.condition?.conjuncts ?? [] { try add(part, to: &graph) }
+    }
+    // No step looks at a bound node without relationships, but null matches nothing.
+    for pattern in patterns where pattern.hops.isEmpty && pattern.start.labels == nil {
+      guard let name = pattern.start.variable, graph.outerScope[name] != nil else { continue }
+      let variable = Expression(.variable(name), at: pattern.place)
+      try add(Expression(.isNull(variable, isNegated: true), at: pattern.place), to: &graph)
+    }
+  }
+
+  /// A quantified path pattern is matched by itself, without the clause's other variables.
+  private func checkRepeatedPaths(in graph: PatternGraph) throws(EngineError) {
+    for edge in graph.edges {
+      guard let group = edge.pattern.group else { continue }
+      let names = group.pattern.mentionedVariables.union(group.condition?.freeVariables ?? [])
+        .subtracting(edge.groupVariables.map(\.name))
+      for name in names.sorted() where graph.scope[name] != nil && graph.outerScope[name] == nil {
+        throw .syntax(
+          "From within a quantified path pattern, one may only reference variables that are "
+            + "already bound in a previous MATCH clause, and `\(name)` is not",
+          at: edge.pattern.place)
+      }
+    }
   }
 
   /// Adds something that must be true.
@@ -152,9 +184,7 @@ extension QueryCompiler {
       try add(Expression(.hasLabels(owner, labels), at: pattern.place), to: &graph)
     }
     if let map = pattern.properties { properties.append((name, map)) }
-    if let condition = pattern.condition {
-      for part in condition.conjuncts { try add(part, to: &graph) }
-    }
+
     return index
   }
 
@@ -236,6 +266,19 @@ extension QueryCompiler {
         for part in parts { try add(part, to: &graph) }
         continue
       }
+      // While the path is followed, the other variables of the clause may not be bound yet.
+      var bound = [edge.slot]
+      if edge.selector != .all { bound += [edge.start, edge.end].map { graph.nodes[$0].slot } }
+      let unbound = Set(graph.newSlots).subtracting(bound)
+      let later = parts.filter { part in
+        !unbound.isDisjoint(with: part.freeVariables.compactMap { graph.scope[$0]?.slot })
+      }
+      for part in later {
+        let list = Expression(.variable(edge.name), at: part.place)
+        let all = Expression.Kind.quantified(.all, variable: edge.name, in: list, where: part)
+        try add(Expression(all, at: part.place), to: &graph)
+      }
+      parts.removeAll(where: later.contains)
       var scope = graph.scope
       scope.add(edge.name, slot: edge.stepSlot, type: .relationship)
       let filters = try parts.map { (part) throws(EngineError) in try filter(part, in: scope) }

@@ -20,7 +20,7 @@ extension QueryCompiler {
       (expression, scope) throws(EngineError) in
       try self.compile(expression, in: scope).evaluate
     }
-    try planner.plan()
+    try planner.plan(budget)
     var stages: [Stage] = []
     var used: [PatternGraph.Edge] = []
     let batches = byBatches ? try self.batches(planner.steps, of: graph) : nil
@@ -246,11 +246,13 @@ extension IndexSeek {
   func find(_ frame: Frame) throws(EngineError) -> HashedEntries.Found {
     switch bounds {
     case .equal(let value):
-      let value = try value(frame)
+      let value = try frame.context.admit(try value(frame))
       if value.isNull { return .none }
       return find(value, frame.store)
     case .oneOf(let list):
-      guard let values = try Lists.values(of: try list(frame)) else { return .none }
+      guard let values = try Lists.values(of: try frame.context.admit(try list(frame))) else {
+        return .none
+      }
       var found: [UInt32] = []
       for hash in Set(values.filter { !$0.isNull }.map { StoredValue.hash(of: $0) }) {
         found += frame.store.indexes[index].entries.find(hash).numbers
@@ -298,10 +300,19 @@ extension IndexSeek {
     _ upper: Evaluator?, _ includesUpper: Bool
   ) throws(EngineError) -> [UInt32] {
     let (low, high) = (try lower?(frame), try upper?(frame))
+    _ = try frame.context.admit(low ?? high ?? .null)
     if low?.isNull == true || high?.isNull == true { return [] }
     // Values of other kinds are not between the bounds: they begin with another byte.
     guard let kind = (low ?? high)?.key.first else { return [] }
     var found: [UInt32] = []
+    // Keys of lists are not in the order of `<`, so the filter decides.
+    if case .list? = low ?? high {
+      entries.forEach(from: [kind], to: [kind + 1]) { entry in
+        found.append(entry.number)
+        return true
+      }
+      return found
+    }
     entries.forEach(from: low?.key ?? [kind], to: [kind + 1]) { entry in
       if let low, !includesLower, entry.key == low.key { return true }
       if let high, entry.key == high.key {

@@ -60,7 +60,10 @@ extension CypherParser {
       guard let length = try quantifier() else {
         // Parentheses around a whole pattern change nothing.
         var whole = inner
-        whole.condition = condition ?? whole.condition
+        whole.condition = condition ?? inner.condition
+        if let first = inner.condition, let condition {
+          whole.condition = Expression(.binary(.and, first, condition), at: condition.place)
+        }
         whole.place = place(from: start)
         return whole
       }

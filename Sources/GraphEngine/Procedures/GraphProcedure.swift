@@ -65,7 +65,9 @@ extension QueryCompiler {
     addLine("ProcedureCall", call.name, 10)
     let hasRows = !procedure.columns.isEmpty
     let stage = rowStage { (frame, next) throws(EngineError) in
-      let values = try arguments.map { (argument) throws(EngineError) in try argument(frame) }
+      let values = try arguments.map { (argument) throws(EngineError) in
+        try frame.context.admit(try argument(frame))
+      }
       var wantsMore = true
       try procedure.run(values, frame) { (row) throws(EngineError) in
         for (column, slot) in slots { frame.slots[slot] = row[column] }

@@ -20,7 +20,7 @@ struct NestedQuery {
         throw .unsupported("a statement in a query that is none itself")
       }
       let compiler = QueryCompiler(
-        context.store, source: source, context.meter, parametersHoldEntities: true)
+        context.store, source: source, context.meter, context.budget, parametersHoldEntities: true)
       self.query = try compiler.query(query)
       slotCount = compiler.slotCount
     } catch {

@@ -41,7 +41,7 @@ struct PropertyMerge {
 
   private func way(of name: String) throws(EngineError) -> Way {
     if let rule = rules.first(where: { $0.name == name }) { return rule.way }
-    for rule in rules where try patterns.matches(Array(name.utf8), Array(rule.name.utf8)) {
+    for rule in rules where try patterns.matches(Array(name.utf8), Array(rule.name.utf8), nil) {
       return rule.way
     }
     return usual

@@ -49,6 +49,9 @@ final class AnswerRows {
   private let slots: [Int]
   private let hasColumns: Bool
   private var writer: ValueWriter
+  /// An estimate for the rows so far, and up to where memory was found to be free.
+  private var sizeBytes = 0
+  private var admittedSizeBytes = 0
   /// Set for a driver, which gets values and no texts.
   var packer: PackedWriter?
   private(set) var batch: RowBatch
@@ -66,6 +69,7 @@ final class AnswerRows {
 
   func take(_ frame: Frame) throws(EngineError) -> Bool {
     guard hasColumns else { return true }
+    try admit(frame)
     if packer != nil { return try pack(frame) }
     for (index, slot) in slots.enumerated() {
       let value = frame.slots[slot]
@@ -88,6 +92,17 @@ final class AnswerRows {
     return true
   }
 
+  /// Checks that there is memory for one more row, also when the buffer has to double for it.
+  private func admit(_ frame: Frame) throws(EngineError) {
+    for slot in slots {
+      let value = frame.slots[slot]
+      sizeBytes += 16 + (value.isContainer ? try frame.context.measure(value) : value.ownSizeBytes)
+    }
+    guard sizeBytes > admittedSizeBytes else { return }
+    try frame.context.charge(2 * sizeBytes)
+    admittedSizeBytes = sizeBytes + sizeBytes / 4
+  }
+
   private func pack(_ frame: Frame) throws(EngineError) -> Bool {
     guard var writer = packer else { return true }
     // Nobody else holds the bytes while they grow.
@@ -106,6 +121,7 @@ final class AnswerRows {
   }
 
   func forget() {
+    (sizeBytes, admittedSizeBytes) = (0, 0)
     packer = nil
     batch = RowBatch(columnCount: slots.count)
     for index in kinds.indices { kinds[index] = nil }

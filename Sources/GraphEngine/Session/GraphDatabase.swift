@@ -88,6 +88,7 @@ final class GraphDatabase {
   /// Makes the changes of a transaction durable.
   /// - Throws: `device` if the disk refuses; then nothing of it is on the disk.
   func commit(_ transaction: GraphTransaction) throws(EngineError) {
+    try transaction.checkRecordSize(environment.budget)
     guard transaction.hasChanges else { return }
     try write(transaction.record)
     transaction.settle()

@@ -133,7 +133,7 @@ final class GraphSession: Session {
   ) throws(EngineError) -> Outcome {
     let compiler = QueryCompiler(
       database.store, source: text, StackMeter(sizeBytes: database.environment.stackSizeBytes),
-      choices: database.choices, isProfiling: mode == .profile)
+      database.environment.budget, choices: database.choices, isProfiling: mode == .profile)
     let compiled = try compiler.query(query)
     let snapshot = PlanSnapshot(
       lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 60))

@@ -46,7 +46,9 @@ enum ShellCommand {
     if text.isEmpty || text == "list" { return .parameters }
     if text == "clear" || text == "{}" { return .clearParameters }
     for arrow in ["=>", ":", " "] {
-      guard let place = Texts.find(Array(arrow.utf8), in: Array(text.utf8)) else { continue }
+      guard let place = try? Texts.find(Array(arrow.utf8), in: Array(text.utf8), nil) else {
+        continue
+      }
       let name = Texts.trim(Array(text.utf8.prefix(place)), left: true, right: true)
       let value = Array(text.utf8.dropFirst(place + arrow.utf8.count))
       return .setParameter(CypherText.name(name[...]), value)
@@ -111,7 +113,7 @@ extension GraphSession {
     -> GraphValue
   {
     let meter = StackMeter(sizeBytes: database.environment.stackSizeBytes)
-    let compiler = QueryCompiler(database.store, source: [], meter)
+    let compiler = QueryCompiler(database.store, source: [], meter, database.environment.budget)
     let compiled = try compiler.compile(expression, in: Scope())
     let context = makeContext(parameters, GraphTransaction(database.store), random: random)
     return try compiled.evaluate(Frame(slotCount: compiler.slotCount, context))

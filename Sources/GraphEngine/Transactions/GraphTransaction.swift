@@ -61,6 +61,39 @@ final class GraphTransaction {
 
   var hasChanges: Bool { firstNew != nil }
 
+  /// The memory that must stay free for a rollback, about.
+  var undoSizeBytes: Int {
+    guard let firstNew else { return 0 }
+    let newCount = store.nextNode - firstNew.node + store.nextRelationship - firstNew.relationship
+    return 160 * (newCount + nodesBefore.count + relationshipsBefore.count)
+  }
+
+  /// Long texts and lists were written. Many entities may share one, but the log repeats it.
+  private var hasLargeValues = false
+
+  private func note(_ properties: [Property]) {
+    if properties.contains(where: { $0.value.ownSizeBytes > 256 }) { hasLargeValues = true }
+  }
+
+  /// Checks that there is memory for ``record`` and for the log's copy of it.
+  func checkRecordSize(_ budget: StatementBudget) throws(EngineError) {
+    guard hasLargeValues else { return }
+    var sizeBytes = 0
+    func add(_ properties: [Property]?) throws(EngineError) {
+      for property in properties ?? [] {
+        sizeBytes += property.value.ownSizeBytes
+        guard case .list(let values) = property.value else { continue }
+        try budget.mayGoOn()
+        for value in values { sizeBytes += value.ownSizeBytes }
+      }
+    }
+    for number in changedNodes { try add(state(of: NodeID(number: number))?.properties) }
+    for number in changedRelationships {
+      try add(state(of: RelationshipID(number: number))?.properties)
+    }
+    try budget.mayGoOn(taking: 3 * sizeBytes)
+  }
+
   /// What was touched, in order; some of it may be gone.
   var changedNodes: [UInt32] {
     nodesBefore.keys.sorted()
@@ -96,6 +129,7 @@ final class GraphTransaction {
     nodesBefore = [:]
     relationshipsBefore = [:]
     firstNew = nil
+    hasLargeValues = false
     settledCounts = counts
   }
 
@@ -162,6 +196,7 @@ final class GraphTransaction {
     }
     let id = NodeID(number: UInt32(store.nextNode))
     touch(id)
+    note(properties)
     store.put(id, labelSet: labelSet, properties: properties)
     counts.nodesCreated += 1
     counts.labelsAdded += store.labelSets[Int(labelSet)].count
@@ -182,6 +217,7 @@ final class GraphTransaction {
     }
     let id = RelationshipID(number: UInt32(store.nextRelationship))
     touch(id)
+    note(properties)
     store.put(
       id, type: type, from: start, to: end, properties: properties)
     counts.relationshipsCreated += 1
@@ -268,6 +304,7 @@ final class GraphTransaction {
       }
       var properties = store.properties(of: id)
       guard change(&properties) else { return }
+      note(properties)
       touch(id)
       counts.propertiesSet += 1
       store.put(id, labelSet: store.labelSetOfNode[Int(id.number)], properties: properties)
@@ -277,6 +314,7 @@ final class GraphTransaction {
       }
       var properties = store.properties(of: id)
       guard change(&properties) else { return }
+      note(properties)
       touch(id)
       counts.propertiesSet += 1
       let (start, end) = store.ends(of: id)

@@ -22,6 +22,11 @@ enum ValueText {
     return String(decoding: writer.bytes, as: UTF8.self)
   }
 
+  /// The literal for an error message; only the type of a large or nested value.
+  static func excerpt(of value: GraphValue) -> String {
+    value.ownSizeBytes > 1024 || value.isNested(deeperThan: 2) ? value.typeName : text(of: value)
+  }
+
   /// A name, in backticks if it needs them.
   static func name(_ name: String) -> String {
     let bytes = Array(name.utf8)

@@ -5,10 +5,13 @@ extension QueryCompiler {
   func write(_ clause: Clause, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
     switch clause {
     case .create(let patterns):
+      try refuseConditions(in: patterns, "CREATE")
       let (create, next) = try create(patterns, in: scope)
       addLine("Create")
       return ([Self.each(create)], next)
-    case .merge(let merge): return try self.merge(merge, in: scope)
+    case .merge(let merge):
+      try refuseConditions(in: [merge.pattern], "MERGE")
+      return try self.merge(merge, in: scope)
     case .set(let items):
       addLine("SetProperties")
       return ([Self.each(try set(items, in: scope))], scope)
@@ -25,10 +28,23 @@ extension QueryCompiler {
     }
   }
 
+  private func refuseConditions(in patterns: [PathPattern], _ clause: String) throws(EngineError) {
+    for pattern in patterns {
+      let conditions =
+        [pattern.condition, pattern.start.condition]
+        + pattern.hops.flatMap { [$0.link.condition, $0.node.condition] }
+      guard let condition = conditions.compactMap({ $0 }).first else { continue }
+      throw .syntax(
+        "Pattern predicates are not allowed in a \(clause) clause, but only in a MATCH clause or "
+          + "inside a pattern comprehension", at: condition.place)
+    }
+  }
+
   typealias Change = (Frame) throws(EngineError) -> Void
 
   private static func each(_ change: @escaping Change) -> Stage {
     rowStage { (frame, next) throws(EngineError) in
+      try frame.context.checkInterrupt()
       try change(frame)
       return try next(frame)
     }
@@ -55,6 +71,7 @@ extension QueryCompiler {
       var rows = RowStore(slots: scope.variables.map(\.slot))
       return Flow(
         push: { (frame) throws(EngineError) in
+          try frame.context.checkInterrupt()
           for target in targets {
             try Self.delete(try target(frame), isDetaching, &nodes, frame.context.transaction)
           }
@@ -62,7 +79,10 @@ extension QueryCompiler {
           return true
         },
         finish: { (frame) throws(EngineError) in
-          for node in nodes { try frame.context.transaction.delete(node) }
+          for node in nodes {
+            try frame.context.checkInterrupt()
+            try frame.context.transaction.delete(node)
+          }
           for row in 0..<rows.count {
             rows.load(row, into: frame)
             guard try next.push(frame) else { break }
@@ -111,6 +131,7 @@ extension QueryCompiler {
     }
     return { (frame) throws(EngineError) in
       for value in try Lists.values(of: try elements.evaluate(frame)) ?? [] {
+        try frame.context.step()
         frame.slots[slot] = value
         let flow = Flow.through(
           stages,
