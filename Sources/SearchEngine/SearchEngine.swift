@@ -21,6 +21,9 @@ final class SearchEngine {
   var lifecycleFailures: [String: JSON] = [:]
   /// When policies were followed last.
   var lifecycleRunMilliseconds: Int64
+  /// After a poll that had nothing to do: the ``stateNumber`` then, and when an index reaches an
+  /// age that matters. Polls before that time are skipped while the state stays the same.
+  private var idleLifecycles: (stateNumber: Int, untilMilliseconds: Int64)?
   /// Of all sessions, for views.
   var lastSearch: SearchSession.LastSearch?
 
@@ -32,7 +35,7 @@ final class SearchEngine {
       (catalog, log) = try Catalog.open(
         on: environment.disk, now: environment.time.nowMilliseconds)
     } catch { throw error.engineError }
-    catalog.refresh(now: now)
+    catalog.refresh(now: now, environment.budget)
   }
 
   var now: Int64 { environment.time.nowMilliseconds }
@@ -40,7 +43,7 @@ final class SearchEngine {
   /// Answers a request.
   /// - Throws: what is no answer: Ctrl-C, or a disk that refuses.
   func answer(_ request: ConsoleRequest) throws(EngineError) -> Response {
-    if !request.namesDocuments { catalog.refreshDue(now: now, isAsked: true) }
+    if !request.namesDocuments { catalog.refreshDue(now: now, isAsked: true, environment.budget) }
     guard let (handler, arguments) = Router.shared.find(request) else {
       if let fault = Router.missing(request) {
         return Response(status: fault.status, fault.body)
@@ -94,7 +97,7 @@ final class SearchEngine {
     do throws(StorageError) {
       (catalog, log) = try Catalog.open(on: environment.disk, now: now)
     } catch { throw error.engineError }
-    catalog.refresh(now: now)
+    catalog.refresh(now: now, environment.budget)
   }
 }
 
@@ -103,11 +106,22 @@ extension SearchEngine: Engine {
 
   /// Makes changes found when their second is over.
   func advance() throws(EngineError) {
-    catalog.refreshDue(now: now, isAsked: false)
+    // Skipped polls count as polls that ran.
+    if let due = lifecycleDueMilliseconds, due > now { lifecycleRunMilliseconds = now }
+    catalog.refreshDue(now: now, isAsked: false, environment.budget)
     cursors.removeExpired(now: now)
-    if let due = lifecycleDueMilliseconds, due <= now {
-      lifecycleRunMilliseconds = now
-      try LifecycleRunner(engine: self).run()
+    guard let due = lifecycleDueMilliseconds, due <= now else { return }
+    lifecycleRunMilliseconds = now
+    let (runner, before) = (LifecycleRunner(engine: self), stateNumber)
+    idleLifecycles = nil
+    try runner.run()
+    if stateNumber == before { idleLifecycles = (before, runner.nextAgeMilliseconds) }
+  }
+
+  /// Grows with everything but time that a policy may depend on.
+  private var stateNumber: Int {
+    catalog.indices.values.reduce((changeCount ?? 0) << 24) {
+      $0 &+ $1.refreshCount &+ $1.mergeCount
     }
   }
 
@@ -118,9 +132,12 @@ extension SearchEngine: Engine {
       return nil
     }
     let text = catalog.clusterSetting("indices.lifecycle.poll_interval")?.text ?? "10m"
-    let interval = Int64(clampedTo: max(1000, Duration.milliseconds(text) ?? 600_000))
-    return (lifecycleRunMilliseconds / interval + 1).multipliedReportingOverflow(by: interval)
-      .partialValue
+    let interval = Int64(clampedTo: min(max(1000, Duration.milliseconds(text) ?? 600_000), 1e18))
+    var last = lifecycleRunMilliseconds
+    if let idle = idleLifecycles, idle.stateNumber == stateNumber {
+      last = max(last, idle.untilMilliseconds - 1)
+    }
+    return (last / interval + 1) * interval
   }
 
   var nextDeadlineMilliseconds: Int64? {
@@ -136,7 +153,7 @@ extension SearchEngine: Engine {
 
   func close() throws(EngineError) {
     // What no search would see yet is part of the segments that are written.
-    catalog.refresh(now: now)
+    catalog.refresh(now: now, environment.budget)
     try? catalog.saveSegments(on: environment.disk)
     try log.close()
   }
@@ -145,7 +162,8 @@ extension SearchEngine: Engine {
   func reseed(_ seed: UInt64) {
     random = SeededRandom(seed: StableHash.hash("search", seed: seed))
     cursors = CursorTable()
-    catalog.refresh(now: now)
+    idleLifecycles = nil
+    catalog.refresh(now: now, environment.budget)
   }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
@@ -154,10 +172,11 @@ extension SearchEngine: Engine {
       do throws(StorageError) { try checkpoint() } catch { throw error.engineError }
       return .tag("CHECKPOINT", notices: [])
     case .flush:
-      catalog.refresh(now: now)
+      catalog.refresh(now: now, environment.budget)
       return .tag("FLUSH", notices: [])
     case .compact:
       for (_, index) in catalog.indices.sorted(by: { $0.key < $1.key }) {
+        try environment.budget.mayGoOn(taking: index.mergeSizeBytes(0..<index.readers.count))
         index.merge(0..<index.readers.count)
       }
       return .tag("COMPACT", notices: [])

@@ -52,6 +52,7 @@ extension Aggregator {
     var buckets: [Bucket] = []
     for first in filters.indices {
       for second in first..<filters.count {
+        try context.checkBuckets(buckets.count)
         let documents = zip(single[first], single[second]).map { a, b in
           var both = a
           both.documents =

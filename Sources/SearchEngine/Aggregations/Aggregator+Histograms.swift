@@ -31,7 +31,9 @@ extension Aggregator {
           else {
             continue
           }
-          for bucket in try between(first, last) { groups.add(document, to: bucket) }
+          let buckets = try between(first, last)
+          try PlanRunner.poll(context.budget, taking: 8 * buckets.count)
+          for bucket in buckets { groups.add(document, to: bucket) }
         }
       }
     }
@@ -78,7 +80,8 @@ extension Aggregator {
       let high = [keys.last, extended.max.map(step)].compactMap { $0 }.max()
       if let low, let high { keys = try steps(from: low, to: high) }
     }
-    let buckets = keys.compactMap { key -> Bucket? in
+    let buckets = try keys.gathered { (key) throws(SearchFault) -> Bucket? in
+      try PlanRunner.poll(context.budget, taking: 256)
       let documents = groups[key] ?? []
       guard documents.documentCount >= countMin else { return nil }
       return Bucket(
@@ -176,7 +179,8 @@ extension Aggregator {
       let high = [keys.last, extended.max.map(start)].compactMap { $0 }.max()
       if let low, let high { keys = try steps.starts(from: low, to: high, context) }
     }
-    let buckets = keys.compactMap { key -> Bucket? in
+    let buckets = try keys.gathered { (key) throws(SearchFault) -> Bucket? in
+      try PlanRunner.poll(context.budget, taking: 256)
       let documents = groups[key] ?? []
       guard documents.documentCount >= countMin else { return nil }
       let text = format.text(Moment(milliseconds: key), in: zone)

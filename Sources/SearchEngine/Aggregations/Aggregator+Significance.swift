@@ -107,7 +107,10 @@ extension Aggregator {
           let source = try? JSON(parsing: stored.source)
         else { continue }
         let texts = HitWriter.values(source, path[...]).compactMap(\.text)
-        let words = texts.flatMap { copies.remove(from: analyzer.tokens(in: $0).map(\.bytes)) }
+        var words: [[UInt8]] = []
+        for text in texts {
+          words += copies.remove(from: try analyzer.tokens(in: text, context.budget).map(\.bytes))
+        }
         for word in Set(words) { counts[.term(word), default: 0] += 1 }
       }
     }

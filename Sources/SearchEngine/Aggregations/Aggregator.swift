@@ -160,6 +160,7 @@ struct Aggregator {
 
   /// With the count, and what is computed inside.
   func write(_ bucket: Bucket, _ definition: Definition) throws(SearchFault) -> JSON {
+    try PlanRunner.poll(context.budget, taking: 256)
     var members = bucket.members + [.init("doc_count", .int(bucket.count))]
     if let inner = definition.inner {
       members += try run(inner, bucket.documents, isTop: false)

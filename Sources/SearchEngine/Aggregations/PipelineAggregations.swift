@@ -83,6 +83,9 @@ enum PipelineAggregations {
         definition.options["percents"]?.list.compactMap(\.double) ?? [
           1, 5, 25, 50, 75, 95, 99,
         ]
+      guard wanted.allSatisfy((0...100).contains) else {
+        throw .validation("percents must only contain non-null doubles from 0.0-100.0 inclusive")
+      }
       json = [
         "values": .object(
           wanted.map { share in

@@ -10,6 +10,8 @@ final class AnalysisRegistry {
   private var analyzers: [String: Analyzer] = [:]
   /// Filters that are being made, so that none is made of itself.
   private var openFilters: Set<String> = []
+  /// Filters inside of the outermost open multiplexer; nested ones multiply.
+  private var multiplexedCount = 0
 
   /// - Parameter index: the settings of an index, below `index`.
   init(_ index: JSON = .object([])) throws(SearchFault) {
@@ -115,9 +117,13 @@ final class AnalysisRegistry {
     switch type {
     case "synonym", "synonym_graph":
       let before = Analyzer("", [], tokenizer, earlier)
-      let synonyms = SynonymFilter(
+      let synonyms = try SynonymFilter(
         own["synonyms"]?.list.compactMap(\.text) ?? [], isGraph: type == "synonym_graph",
-        analyze: { before.tokens(in: $0.trimmed).map(\.bytes) })
+        analyze: { (text) throws(SearchFault) in
+          // Rules are read again when a folder opens, so their limit can't depend on free memory.
+          try before.tokens(in: text.trimmed, AnalysisMeter(nil, sizeBytesMax: 64 << 20)).map(
+            \.bytes)
+        })
       return TokenFilter(name, synonyms.apply)
     case "flatten_graph": return TokenFilter(name, SynonymFilter.flatten)
     case "multiplexer": return try multiplexer(name, own, tokenizer)
@@ -142,24 +148,31 @@ final class AnalysisRegistry {
       throw .illegalArgument("[\(name)] filter refers to itself")
     }
     defer { openFilters.remove(name) }
+    if openFilters.count == 1 { multiplexedCount = 0 }
     var ways: [[TokenFilter]] = own["preserve_original"]?.bool ?? true ? [[]] : []
     for list in own["filters"]?.list.compactMap(\.text) ?? [] {
       var filters: [TokenFilter] = []
       for part in list.split(separator: ",") {
+        multiplexedCount += 1
+        guard multiplexedCount <= 10_000, openFilters.count <= 32 else {
+          throw .illegalArgument("[\(name)] filter is made of too many other filters")
+        }
         filters.append(try filter(.string(part.trimmed), after: filters, tokenizer))
       }
       ways.append(filters)
     }
-    return TokenFilter(name) { tokens in
-      tokens = tokens.flatMap { token in
-        var seen: [AnalyzedToken] = []
+    return TokenFilter(name) { tokens, meter in
+      var result: [AnalyzedToken] = []
+      for token in tokens where meter.take(0) {
+        var seen: Set<[UInt8]> = []
         for way in ways {
           var single = [token]
-          for filter in way { filter.apply(&single) }
-          seen += single.filter { new in !seen.contains { $0.bytes == new.bytes } }
+          for filter in way { filter.apply(&single, meter) }
+          for new in single where !seen.contains(new.bytes) { meter.add(new, to: &result) }
+          seen.formUnion(single.map(\.bytes))
         }
-        return seen
       }
+      tokens = result
     }
   }
 

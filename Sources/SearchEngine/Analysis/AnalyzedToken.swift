@@ -28,20 +28,22 @@ struct AnalyzedToken: Equatable {
 /// Changes the words of a text.
 struct TokenFilter {
   var name: String
-  var apply: (inout [AnalyzedToken]) -> Void
+  var apply: (inout [AnalyzedToken], AnalysisMeter) -> Void
   /// The same for the bytes of one word; false if the word is dropped. Nil where that is not enough
   /// to go by.
   var applyToWord: ((inout [UInt8]) -> Bool)?
 
-  init(_ name: String, _ apply: @escaping (inout [AnalyzedToken]) -> Void) {
+  init(_ name: String, _ apply: @escaping (inout [AnalyzedToken], AnalysisMeter) -> Void) {
     self.name = name
     self.apply = apply
   }
 
   /// One that looks at the bytes of each word alone.
   static func each(_ name: String, _ change: @escaping ([UInt8]) -> [UInt8]) -> TokenFilter {
-    var filter = TokenFilter(name) { tokens in
-      for index in tokens.indices { tokens[index].bytes = change(tokens[index].bytes) }
+    var filter = TokenFilter(name) { tokens, meter in
+      for index in tokens.indices where meter.take(tokens[index].bytes.count) {
+        tokens[index].bytes = change(tokens[index].bytes)
+      }
     }
     filter.applyToWord = { word in
       word = change(word)
@@ -52,7 +54,7 @@ struct TokenFilter {
 
   static func keeping(_ name: String, _ isWanted: @escaping (AnalyzedToken) -> Bool) -> TokenFilter
   {
-    TokenFilter(name) { tokens in tokens.removeAll { !isWanted($0) } }
+    TokenFilter(name) { tokens, meter in tokens.removeAll { meter.take(0) && !isWanted($0) } }
   }
 
   static func keeping(words name: String, _ isWanted: @escaping ([UInt8]) -> Bool) -> TokenFilter {
@@ -83,13 +85,13 @@ struct Tokenizer {
 
   var name: String
   var rule: Rule?
-  var tokens: ([UInt8]) -> [AnalyzedToken]
+  var tokens: ([UInt8], AnalysisMeter) -> [AnalyzedToken]
 }
 
 /// Changes a text before it is cut; knows where what it changed has stood.
 struct CharacterFilter {
   var name: String
-  var apply: (FilteredText) -> FilteredText
+  var apply: (FilteredText, AnalysisMeter) -> FilteredText
 }
 
 /// A text that has been changed, with the way back to its places in the one before.
@@ -102,12 +104,21 @@ struct FilteredText {
 
   /// The offset in the text as it was given.
   func original(_ offset: Int) -> Int {
-    let last = corrections.last { $0.offset <= offset }
-    return offset + (last?.difference ?? 0)
+    var (low, high) = (0, corrections.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if corrections[middle].offset <= offset { low = middle + 1 } else { high = middle }
+    }
+    return offset + (low > 0 ? corrections[low - 1].difference : 0)
   }
 
   /// Puts others in the place of some ranges, which are in order.
-  func replacing(_ changes: [(range: Range<Int>, bytes: [UInt8])]) -> FilteredText {
+  func replacing(_ changes: [(range: Range<Int>, bytes: [UInt8])], _ meter: AnalysisMeter)
+    -> FilteredText
+  {
+    guard meter.take(2 * changes.reduce(bytes.count) { $0 + 16 + $1.bytes.count }) else {
+      return self
+    }
     var result = FilteredText([])
     var place = 0
     for (range, replacement) in changes {

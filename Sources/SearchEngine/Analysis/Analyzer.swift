@@ -30,32 +30,51 @@ final class Analyzer {
       ? changes : nil
   }
 
-  func tokens(in text: String) -> [AnalyzedToken] {
+  func tokens(in text: String, _ budget: StatementBudget) throws(SearchFault) -> [AnalyzedToken] {
+    try tokens(in: text, AnalysisMeter(budget))
+  }
+
+  func tokens(in text: String, _ meter: AnalysisMeter) throws(SearchFault) -> [AnalyzedToken] {
     var filtered = FilteredText(Array(text.utf8))
-    for filter in characterFilters { filtered = filter.apply(filtered) }
-    var tokens = tokenizer.tokens(filtered.bytes)
+    for filter in characterFilters {
+      filtered = filter.apply(filtered, meter)
+      try meter.check()
+    }
+    var tokens = tokenizer.tokens(filtered.bytes, meter)
+    try meter.check()
     if !characterFilters.isEmpty {
       for index in tokens.indices {
         tokens[index].start = filtered.original(tokens[index].start)
         tokens[index].end = filtered.original(tokens[index].end)
       }
     }
-    for filter in filters { filter.apply(&tokens) }
+    for filter in filters {
+      filter.apply(&tokens, meter)
+      try meter.check()
+    }
     return tokens
   }
 
   /// Calls `body` with each term and its position.
   /// - Returns: the position behind the last one.
   @inline(__always)
-  func forEachTerm(in text: String, _ body: (UnsafeRawBufferPointer, Int) -> Void) -> Int {
+  func forEachTerm(
+    in text: String, _ meter: AnalysisMeter, _ body: (UnsafeRawBufferPointer, Int) -> Void
+  ) throws(SearchFault) -> Int {
     var end = 0
     guard let wordFilters, let rule = tokenizer.rule else {
-      for token in tokens(in: text) {
+      let tokens = try tokens(in: text, meter)
+      _ = meter.take(2 * tokens.reduce(0) { $0 + 16 + $1.bytes.count })
+      try meter.check()
+      for token in tokens {
         token.bytes.withUnsafeBytes { body($0, token.position) }
         end = max(end, token.position + 1)
       }
       return end
     }
+    // The caller keeps each word with its position, in arrays that double.
+    var isStopped = !meter.take(10 * text.utf8.count)
+    try meter.check()
     var position = -1
     // One buffer holds each word in turn.
     var word: [UInt8] = []
@@ -69,6 +88,8 @@ final class Analyzer {
       }
       rule.forEachWord(in: bytes) { written in
         position += 1
+        if position & 0xFF == 0xFF { isStopped = !meter.take(0) }
+        if isStopped { return }
         word.removeAll(keepingCapacity: true)
         word.append(contentsOf: written)
         for filter in wordFilters where !filter(&word) { return }
@@ -76,6 +97,7 @@ final class Analyzer {
         end = position + 1
       }
     }
+    try meter.check()
     return end
   }
 }

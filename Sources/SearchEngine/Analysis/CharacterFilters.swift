@@ -12,26 +12,27 @@ enum CharacterFilters {
       let pattern = try Pattern(
         settings["pattern"]?.text ?? "", flags: settings["flags"]?.text ?? "")
       let replacement = settings["replacement"]?.text ?? ""
-      return CharacterFilter(name: name) { replace(pattern, replacement, in: $0) }
+      return CharacterFilter(name: name) { replace(pattern, replacement, in: $0, $1) }
     default: throw .illegalArgument("failed to find global char_filter under [\(name)]")
     }
   }
 
   /// A text that would become larger than 64 MiB stays as it is.
-  private static func replace(_ pattern: Pattern, _ replacement: String, in text: FilteredText)
-    -> FilteredText
-  {
-    replace(pattern, replacement, in: text, sizeBytesMax: 64 << 20) ?? text
+  private static func replace(
+    _ pattern: Pattern, _ replacement: String, in text: FilteredText, _ meter: AnalysisMeter
+  ) -> FilteredText {
+    replace(pattern, replacement, in: text, sizeBytesMax: 64 << 20, meter) ?? text
   }
 
   /// `$1` in a replacement stands for a group.
   /// - Returns: nil if the text would become too large.
   static func replace(
-    _ pattern: Pattern, _ replacement: String, in text: FilteredText, sizeBytesMax: Int
+    _ pattern: Pattern, _ replacement: String, in text: FilteredText, sizeBytesMax: Int,
+    _ meter: AnalysisMeter
   ) -> FilteredText? {
     var changes: [(range: Range<Int>, bytes: [UInt8])] = []
     var size = text.bytes.count
-    for match in pattern.matches(in: text.bytes) {
+    for match in pattern.matches(in: text.bytes, meter) {
       guard let whole = match[0] else { continue }
       var bytes: [UInt8] = []
       var scalars = Array(replacement.utf8)[...]
@@ -42,20 +43,21 @@ enum CharacterFilters {
           scalars.removeFirst()
           let group = Int(digit - 0x30)
           if group < match.count, let range = match[group] { bytes += text.bytes[range] }
+          guard bytes.count <= sizeBytesMax else { return nil }
         } else {
           bytes.append(byte)
         }
       }
       size += bytes.count - whole.count
-      guard size <= sizeBytesMax else { return nil }
+      guard size <= sizeBytesMax, meter.take(96 + bytes.count) else { return nil }
       changes.append((whole, bytes))
     }
-    return text.replacing(changes)
+    return text.replacing(changes, meter)
   }
 
   /// `ph => f`: of several that fit the longest counts.
-  private static func mapping(_ settings: JSON) throws(SearchFault) -> (FilteredText) ->
-    FilteredText
+  private static func mapping(_ settings: JSON) throws(SearchFault) -> (FilteredText, AnalysisMeter)
+    -> FilteredText
   {
     var rules: [(from: [UInt8], to: [UInt8])] = []
     for rule in settings["mappings"]?.list.compactMap(\.text) ?? [] {
@@ -66,10 +68,10 @@ enum CharacterFilters {
       rules.append((Array(sides[0].trimmed.utf8), Array(sides[1].trimmed.utf8)))
     }
     rules.sort { $0.from.count > $1.from.count }
-    return { [rules] text in
+    return { [rules] text, meter in
       var changes: [(range: Range<Int>, bytes: [UInt8])] = []
       var place = 0
-      while place < text.bytes.count {
+      while place < text.bytes.count, meter.take(48) {
         let rest = text.bytes[place...]
         if let rule = rules.first(where: { !$0.from.isEmpty && rest.starts(with: $0.from) }) {
           changes.append((place..<place + rule.from.count, rule.to))
@@ -78,7 +80,7 @@ enum CharacterFilters {
           place += 1
         }
       }
-      return text.replacing(changes)
+      return text.replacing(changes, meter)
     }
   }
 
@@ -91,12 +93,13 @@ enum CharacterFilters {
     "a", "b", "i", "em", "strong", "span", "u", "code",
   ]
 
-  private static func withoutTags(_ text: FilteredText) -> FilteredText {
+  private static func withoutTags(_ text: FilteredText, _ meter: AnalysisMeter) -> FilteredText {
     var changes: [(range: Range<Int>, bytes: [UInt8])] = []
     var place = 0
     let bytes = text.bytes
-    while place < bytes.count {
-      if bytes[place] == UInt8(ascii: "<"), place + 1 < bytes.count,
+    let lastTagEnd = bytes.lastIndex(of: UInt8(ascii: ">")) ?? 0
+    while place < bytes.count, meter.take(32) {
+      if bytes[place] == UInt8(ascii: "<"), place < lastTagEnd,
         ASCII.isLetter(bytes[place + 1]) || "/!?".utf8.contains(bytes[place + 1]),
         let end = bytes[place...].firstIndex(of: UInt8(ascii: ">"))
       {
@@ -115,7 +118,7 @@ enum CharacterFilters {
         place += 1
       }
     }
-    return text.replacing(changes)
+    return text.replacing(changes, meter)
   }
 
   private static func entity(_ name: String) -> String? {

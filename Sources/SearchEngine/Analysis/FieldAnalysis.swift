@@ -45,7 +45,7 @@ final class FieldAnalysis {
   }
 
   private static var whole: Analyzer {
-    let tokenizer = Tokenizer(name: "keyword") { text in
+    let tokenizer = Tokenizer(name: "keyword") { text, _ in
       text.isEmpty ? [] : [AnalyzedToken(bytes: text, start: 0, end: text.count, position: 0)]
     }
     return Analyzer("keyword", [], tokenizer)
@@ -54,15 +54,15 @@ final class FieldAnalysis {
   /// The beginnings of what follows each word: what a person has typed so far.
   private func prefixes(_ base: Analyzer, _ field: Field) -> Analyzer {
     let size = max(2, field.parameters["max_shingle_size"]?.int ?? 3)
-    let filter = TokenFilter("prefixes") { tokens in
+    let filter = TokenFilter("prefixes") { tokens, meter in
       var result: [AnalyzedToken] = []
       for index in tokens.indices {
-        let words = tokens[index..<min(index + size, tokens.count)].map(\.bytes)
+        let words = tokens[index...].prefix(min(size, 21)).map(\.bytes)
         let text = String(decoding: Array(words.joined(separator: [0x20])), as: UTF8.self)
         for length in 1...max(1, min(20, text.count)) {
           var token = tokens[index]
           token.bytes = Array(text.prefix(length).utf8)
-          result.append(token)
+          guard meter.add(token, to: &result) else { return }
         }
       }
       tokens = result

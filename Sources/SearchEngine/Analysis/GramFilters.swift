@@ -10,8 +10,8 @@ enum GramFilters {
     case "ngram", "nGram", "edge_ngram", "edgeNGram":
       let sizes = try GramSizes(
         settings, isEdge: type.hasPrefix("edge"), what: "NGram Token Filter")
-      return expanding(name) { token in
-        sizes.ranges(in: token.bytes).map { Array(token.bytes[$0]) }
+      return expanding(name) { token, add in
+        sizes.forEachRange(in: token.bytes) { add(Array(token.bytes[$0])) }
       }
     case "shingle":
       return shingles(
@@ -21,11 +21,12 @@ enum GramFilters {
         separator: settings["token_separator"]?.text ?? " ",
         filler: settings["filler_token"]?.text ?? "_")
     case "unique", "remove_duplicates":
-      return TokenFilter(name) { tokens in
+      return TokenFilter(name) { tokens, meter in
         var seen: Set<[UInt8]> = []
         var (last, isEverywhere) = (-1, type == "unique")
         if settings["only_on_same_position"]?.bool == true { isEverywhere = false }
         tokens.removeAll { token in
+          guard meter.take(32) else { return false }
           if !isEverywhere, token.position != last { seen = [] }
           last = token.position
           return !seen.insert(token.bytes).inserted
@@ -41,17 +42,21 @@ enum GramFilters {
   }
 
   /// Puts others in the place of a word, at its position.
+  /// - Parameter parts: adds each of them, until that returns false. An empty one only polls.
   private static func expanding(
-    _ name: String, _ parts: @escaping (AnalyzedToken) -> [[UInt8]]
+    _ name: String, _ parts: @escaping (AnalyzedToken, _ add: ([UInt8]) -> Bool) -> Void
   ) -> TokenFilter {
-    TokenFilter(name) { tokens in
-      tokens = tokens.flatMap { token in
-        parts(token).map { bytes in
+    TokenFilter(name) { tokens, meter in
+      var result: [AnalyzedToken] = []
+      for token in tokens where meter.take(8 * token.bytes.count) {
+        parts(token) { bytes in
+          guard !bytes.isEmpty || token.bytes.isEmpty else { return meter.take(0) }
           var part = token
           part.bytes = bytes
-          return part
+          return meter.add(part, to: &result)
         }
       }
+      tokens = result
     }
   }
 
@@ -61,21 +66,22 @@ enum GramFilters {
     _ name: String, min: Int, max: Int, keepsWords: Bool, separator: String, filler: String = "_"
   ) -> TokenFilter {
     let mark = Array(separator.utf8)
-    return TokenFilter(name) { tokens in
-      let words = filled(tokens, with: Array(filler.utf8), countMax: max - 1)
+    return TokenFilter(name) { tokens, meter in
+      let words = filled(tokens, with: Array(filler.utf8), countMax: max - 1, meter)
       var result: [AnalyzedToken] = []
       for (index, word) in words.enumerated() {
-        if keepsWords, word.type != Self.fillerType { result.append(word) }
+        if keepsWords, word.type != Self.fillerType { meter.add(word, to: &result) }
         var shingle = word
         shingle.type = "shingle"
         var hasWord = word.type != Self.fillerType
         for next in index + 1..<Swift.max(index + 1, Swift.min(index + max, words.count)) {
+          guard meter.take(mark.count + words[next].bytes.count) else { return }
           shingle.bytes += mark + words[next].bytes
           shingle.end = words[next].end
           hasWord = hasWord || words[next].type != Self.fillerType
           let size = next - index + 1
           shingle.length = keepsWords ? size : Swift.max(1, size - min + 1)
-          if size >= min, hasWord { result.append(shingle) }
+          if size >= min, hasWord { meter.add(shingle, to: &result) }
         }
       }
       tokens = result
@@ -84,28 +90,29 @@ enum GramFilters {
 
   private static let fillerType = "filler"
 
-  private static func filled(_ tokens: [AnalyzedToken], with filler: [UInt8], countMax: Int)
-    -> [AnalyzedToken]
-  {
+  private static func filled(
+    _ tokens: [AnalyzedToken], with filler: [UInt8], countMax: Int, _ meter: AnalysisMeter
+  ) -> [AnalyzedToken] {
     var result: [AnalyzedToken] = []
     var position = -1
     for token in tokens {
       let gap = Swift.min(token.position - position - 1, countMax)
       for place in 0..<Swift.max(0, gap) {
-        result.append(
-          AnalyzedToken(
-            bytes: filler, start: token.start, end: token.start,
-            position: token.position - gap + place, type: fillerType))
+        let missing = AnalyzedToken(
+          bytes: filler, start: token.start, end: token.start,
+          position: token.position - gap + place, type: fillerType)
+        guard meter.add(missing, to: &result) else { return [] }
       }
-      result.append(token)
+      guard meter.add(token, to: &result) else { return [] }
       position = token.position
     }
     return result
   }
 
   private static func fingerprint(_ name: String, _ separator: String) -> TokenFilter {
-    TokenFilter(name) { tokens in
-      guard let end = tokens.last?.end else { return }
+    TokenFilter(name) { tokens, meter in
+      let sizeBytes = tokens.reduce(0) { $0 + 32 + $1.bytes.count + separator.utf8.count }
+      guard let end = tokens.last?.end, meter.take(2 * sizeBytes) else { return }
       let words = Set(tokens.map(\.bytes)).sorted { $0.lexicographicallyPrecedes($1) }
       let bytes = Array(words.joined(separator: separator.utf8))
       tokens = [
@@ -116,17 +123,17 @@ enum GramFilters {
 
   private static func commonGrams(_ name: String, _ settings: JSON) -> TokenFilter {
     let common = Set(settings["common_words"]?.names.map { Array($0.utf8) } ?? [])
-    return TokenFilter(name) { tokens in
+    return TokenFilter(name) { tokens, meter in
       var result: [AnalyzedToken] = []
       for (index, token) in tokens.enumerated() {
-        result.append(token)
+        guard meter.add(token, to: &result) else { return }
         guard index + 1 < tokens.count else { continue }
         let next = tokens[index + 1]
         guard common.contains(token.bytes) || common.contains(next.bytes) else { continue }
         var gram = token
         gram.bytes += [UInt8(ascii: "_")] + next.bytes
         (gram.end, gram.length, gram.type) = (next.end, 2, "gram")
-        result.append(gram)
+        meter.add(gram, to: &result)
       }
       tokens = result
     }
@@ -137,12 +144,12 @@ enum GramFilters {
   {
     let words = settings["word_list"]?.names.map { Array($0.utf8) } ?? []
     let least = try settings.count("min_word_size", 5)
-    return expanding(name) { token in
-      guard token.bytes.count >= least else { return [token.bytes] }
-      let parts = token.bytes.indices.flatMap { start in
-        words.filter { token.bytes[start...].starts(with: $0) }
+    return expanding(name) { token, add in
+      guard add(token.bytes), token.bytes.count >= least else { return }
+      for start in token.bytes.indices {
+        for word in words where token.bytes[start...].starts(with: word) { _ = add(word) }
+        guard add([]) else { return }
       }
-      return [token.bytes] + parts
     }
   }
 
@@ -155,10 +162,10 @@ enum GramFilters {
     func kind(_ byte: UInt8) -> Int {
       ASCII.isDigit(byte) ? 1 : byte &- 0x41 < 26 ? 2 : ASCII.isLetter(byte) || byte >= 0x80 ? 3 : 0
     }
-    return TokenFilter(name) { tokens in
+    return TokenFilter(name) { tokens, meter in
       var result: [AnalyzedToken] = []
       var shift = 0
-      for token in tokens {
+      for token in tokens where meter.take(32 * token.bytes.count) {
         var parts: [Range<Int>] = []
         var start: Int?
         for index in 0...token.bytes.count {
@@ -174,20 +181,20 @@ enum GramFilters {
         if keepsOriginal, parts.count > 1 {
           var whole = token
           whole.position += shift
-          result.append(whole)
+          meter.add(whole, to: &result)
         }
         if joins, parts.count > 1 {
           var whole = token
           whole.position += shift
           whole.bytes = parts.flatMap { Array(token.bytes[$0]) }
-          result.append(whole)
+          meter.add(whole, to: &result)
         }
         for (index, part) in parts.enumerated() {
           var word = token
           word.bytes = Array(token.bytes[part])
           (word.start, word.end) = (token.start + part.lowerBound, token.start + part.upperBound)
           word.position = token.position + shift + index
-          result.append(word)
+          guard meter.add(word, to: &result) else { return }
         }
         shift += max(0, parts.count - 1)
       }
@@ -196,16 +203,16 @@ enum GramFilters {
   }
 
   /// Chinese, Japanese and Korean have no blanks: pairs of characters stand for words.
-  private static func ideographPairs(_ tokens: inout [AnalyzedToken]) {
+  private static func ideographPairs(_ tokens: inout [AnalyzedToken], _ meter: AnalysisMeter) {
     var result: [AnalyzedToken] = []
     var run: [AnalyzedToken] = []
     func close() {
-      if run.count == 1 { result.append(run[0]) }
+      if run.count == 1 { meter.add(run[0], to: &result) }
       for (first, second) in zip(run, run.dropFirst()) {
         var pair = first
         pair.bytes += second.bytes
         (pair.end, pair.type) = (second.end, "<DOUBLE>")
-        result.append(pair)
+        meter.add(pair, to: &result)
       }
       run = []
     }
@@ -213,14 +220,14 @@ enum GramFilters {
     for token in tokens {
       guard kinds.contains(token.type) else {
         close()
-        result.append(token)
+        meter.add(token, to: &result)
         continue
       }
       if let last = run.last, last.end != token.start { close() }
       for scalar in token.text.unicodeScalars {
         var single = token
         single.bytes = Array(String(scalar).utf8)
-        run.append(single)
+        guard meter.add(single, to: &run) else { return }
       }
     }
     close()

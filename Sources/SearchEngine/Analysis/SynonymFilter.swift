@@ -21,17 +21,24 @@ struct SynonymFilter {
   private let isGraph: Bool
 
   /// - Parameter analyze: makes words of a rule's text, as those before the filter do.
-  init(_ lines: [String], isGraph: Bool, analyze: (String) -> [[UInt8]]) {
+  init(_ lines: [String], isGraph: Bool, analyze: (String) throws(SearchFault) -> [[UInt8]])
+    throws(SearchFault)
+  {
     self.isGraph = isGraph
+    func phrases(_ side: String) throws(SearchFault) -> [[[UInt8]]] {
+      try side.split(separator: ",").map { (text) throws(SearchFault) in try analyze(String(text)) }
+        .filter { !$0.isEmpty }
+    }
     for line in lines where !line.hasPrefix("#") {
       let sides = line.components(separatedBy: "=>")
-      let from = sides[0].split(separator: ",").map { analyze(String($0)) }.filter { !$0.isEmpty }
+      let from = try phrases(sides[0])
       if sides.count == 2 {
-        let to = sides[1].split(separator: ",").map { analyze(String($0)) }.filter { !$0.isEmpty }
-        for words in from { add(Rule(from: words, to: to, keepsOriginal: to.contains(words))) }
+        let to = try phrases(sides[1])
+        let targets = Set(to)
+        for words in from { add(Rule(from: words, to: to, keepsOriginal: targets.contains(words))) }
       } else {
         for words in from {
-          add(Rule(from: words, to: from.filter { $0 != words }, keepsOriginal: true))
+          add(Rule(from: words, to: from, keepsOriginal: true))
         }
       }
     }
@@ -39,11 +46,11 @@ struct SynonymFilter {
 
   private mutating func add(_ rule: Rule) { rules[rule.from[0], default: []].append(rule) }
 
-  func apply(_ tokens: inout [AnalyzedToken]) {
+  func apply(_ tokens: inout [AnalyzedToken], _ meter: AnalysisMeter) {
     var result: [AnalyzedToken] = []
     var place = 0
     var shift = 0
-    while place < tokens.count {
+    while place < tokens.count, meter.take(0) {
       let found = rules[tokens[place].bytes]?.filter { rule in
         rule.from.count <= tokens.count - place
           && zip(rule.from, tokens[place...]).allSatisfy { $0 == $1.bytes }
@@ -51,12 +58,17 @@ struct SynonymFilter {
       guard let rules = found, let longest = rules.map(\.from.count).max() else {
         var token = tokens[place]
         token.position += shift
-        result.append(token)
+        meter.add(token, to: &result)
         place += 1
         continue
       }
       let fitting = rules.filter { $0.from.count == longest }
       let matched = Array(tokens[place..<place + longest])
+      let addedCount = fitting.reduce(longest) { sum, rule in rule.to.reduce(sum) { $0 + $1.count }
+      }
+      let isGrowing = result.count + addedCount > result.capacity
+      let count = 4 * addedCount + (isGrowing ? 2 * result.count : 0)
+      guard meter.take(count * MemoryLayout<AnalyzedToken>.stride) else { return }
       let added = fitting.flatMap { rule in
         rule.to.filter { !rule.keepsOriginal || $0 != rule.from }
       }
@@ -131,16 +143,18 @@ struct SynonymFilter {
   }
 
   /// Gives words of a graph positions that an index can keep.
-  static func flatten(_ tokens: inout [AnalyzedToken]) {
+  static func flatten(_ tokens: inout [AnalyzedToken], _ meter: AnalysisMeter) {
+    guard meter.take(256 * tokens.count) else { return }
+    let ending = Dictionary(grouping: tokens) { $0.position + $0.length }
     let positions = Set(tokens.map(\.position)).sorted()
     guard let last = tokens.map({ $0.position + $0.length }).max() else { return }
     // A position counts only if a way of the same length as the longest one needs it.
     var depth: [Int: Int] = [:]
     for position in positions {
-      let before = tokens.filter { $0.position + $0.length == position }
+      let before = ending[position] ?? []
       depth[position] = (before.compactMap { depth[$0.position].map { $0 + 1 } }.max()) ?? 0
     }
-    let ends = tokens.filter { $0.position + $0.length == last }
+    let ends = ending[last] ?? []
     depth[last] = (ends.compactMap { depth[$0.position].map { $0 + 1 } }.max()) ?? 0
     let offset = positions.first ?? 0
     for index in tokens.indices {

@@ -108,10 +108,10 @@ enum TokenFilters {
       return .keeping(name) { $0.text.count >= min && $0.text.count <= max }
     case "limit":
       let count = try settings.count("max_token_count", 1)
-      return TokenFilter(name) { $0 = Array($0.prefix(count)) }
+      return TokenFilter(name) { tokens, _ in tokens = Array(tokens.prefix(count)) }
     case "keyword_marker":
       let keywords = words("keywords")
-      return TokenFilter(name) { tokens in
+      return TokenFilter(name) { tokens, _ in
         for index in tokens.indices where keywords.contains(tokens[index].bytes) {
           tokens[index].isKeyword = true
         }
@@ -123,13 +123,7 @@ enum TokenFilters {
       return elision(name, words("articles"))
     case "stemmer", "snowball", "porter_stem", "kstem", "stemmer_override":
       return try stemmer(name, type, settings)
-    case "pattern_replace":
-      let pattern = try Pattern(settings["pattern"]?.text ?? "", flags: "")
-      let replacement = settings["replacement"]?.text ?? ""
-      return .each(name) { word in
-        CharacterFilters.replace(
-          pattern, replacement, in: FilteredText(word), sizeBytesMax: 1 << 20)?.bytes ?? word
-      }
+    case "pattern_replace": return try replacing(name, settings)
     default:
       guard type.hasSuffix("_stem") else { return nil }
       let stemmer = try stemmer(name, "stemmer", ["language": .string(String(type.dropLast(5)))])
@@ -139,6 +133,19 @@ enum TokenFilters {
         var plain = Folding.withoutDiacritics(Folding.lowercased(word))
         _ = stemmer.applyToWord?(&plain)
         return plain
+      }
+    }
+  }
+
+  private static func replacing(_ name: String, _ settings: JSON) throws(SearchFault) -> TokenFilter
+  {
+    let pattern = try Pattern(settings["pattern"]?.text ?? "", flags: "")
+    let replacement = settings["replacement"]?.text ?? ""
+    return TokenFilter(name) { tokens, meter in
+      for index in tokens.indices where meter.take(0) {
+        let result = CharacterFilters.replace(
+          pattern, replacement, in: FilteredText(tokens[index].bytes), sizeBytesMax: 1 << 20, meter)
+        if let result { tokens[index].bytes = result.bytes }
       }
     }
   }
@@ -196,9 +203,9 @@ enum TokenFilters {
     }
     // Short words of Greek stay: two bytes a letter.
     let lengthMin = algorithm == "greek" ? 8 : 0
-    var filter = TokenFilter(name) { tokens in
+    var filter = TokenFilter(name) { tokens, meter in
       for index in tokens.indices
-      where !tokens[index].isKeyword && tokens[index].bytes.count >= lengthMin {
+      where meter.take(0) && !tokens[index].isKeyword && tokens[index].bytes.count >= lengthMin {
         tokens[index].bytes = stemmer.stem(of: tokens[index].bytes)
       }
     }

@@ -23,15 +23,15 @@ enum Tokenizers {
     case "letter": return split(name) { !$0.properties.isAlphabetic }
     case "lowercase":
       let letters = split(name) { !$0.properties.isAlphabetic }
-      return Tokenizer(name: name) { text in
-        letters.tokens(text).map { token in
+      return Tokenizer(name: name) { text, meter in
+        letters.tokens(text, meter).map { token in
           var token = token
           token.bytes = Folding.lowercased(token.bytes)
           return token
         }
       }
     case "keyword":
-      return Tokenizer(name: name) { text in
+      return Tokenizer(name: name) { text, _ in
         text.isEmpty
           ? []
           : [AnalyzedToken(bytes: text, start: 0, end: text.count, position: 0, type: "word")]
@@ -56,32 +56,41 @@ enum Tokenizers {
   }
 
   /// Words by Unicode's boundaries, with Lucene's names for their kinds.
-  private static func words(_ text: [UInt8]) -> [AnalyzedToken] {
+  private static func words(_ text: [UInt8], _ meter: AnalysisMeter) -> [AnalyzedToken] {
     var tokens: [AnalyzedToken] = []
     Words.forEach(in: text.span) { range in
+      guard meter.take(0) else { return }
       let bytes = Array(text[range])
-      tokens.append(
-        AnalyzedToken(
-          bytes: bytes, start: range.lowerBound, end: range.upperBound, position: tokens.count,
-          type: kind(of: bytes)))
+      let token = AnalyzedToken(
+        bytes: bytes, start: range.lowerBound, end: range.upperBound, position: tokens.count,
+        type: kind(of: bytes))
+      meter.add(token, to: &tokens)
     }
     return tokens
   }
 
   /// The same, with runs of Thai cut into words by a list of them.
-  private static func thaiWords(_ text: [UInt8]) -> [AnalyzedToken] {
+  private static func thaiWords(_ text: [UInt8], _ meter: AnalysisMeter) -> [AnalyzedToken] {
     var tokens: [AnalyzedToken] = []
-    for token in words(text) {
+    for token in words(text, meter) where meter.take(0) {
       let first = token.text.unicodeScalars.first?.value ?? 0
       guard token.type == "<SOUTHEAST_ASIAN>", 0xE01...0xE4E ~= first else {
-        tokens.append(token)
+        meter.add(token, to: &tokens)
         continue
       }
-      ThaiWords.forEach(in: token.bytes) { range in
-        var part = token
-        part.bytes = Array(token.bytes[range])
-        (part.start, part.end) = (token.start + range.lowerBound, token.start + range.upperBound)
-        tokens.append(part)
+      // A very long run is cut in pieces, so that it can be interrupted.
+      var start = 0
+      while start < token.bytes.count, meter.take(64 * min(token.bytes.count, 1 << 15)) {
+        var end = min(start + 1 << 15, token.bytes.count)
+        while end < token.bytes.count, token.bytes[end] & 0xC0 == 0x80 { end += 1 }
+        ThaiWords.forEach(in: Array(token.bytes[start..<end])) { range in
+          var part = token
+          part.bytes = Array(token.bytes[start + range.lowerBound..<start + range.upperBound])
+          part.start = token.start + start + range.lowerBound
+          part.end = part.start + range.count
+          meter.add(part, to: &tokens)
+        }
+        start = end
       }
     }
     for place in tokens.indices { tokens[place].position = place }
@@ -105,19 +114,20 @@ enum Tokenizers {
   private static func split(
     _ name: String, isSeparator: @escaping (Unicode.Scalar) -> Bool
   ) -> Tokenizer {
-    Tokenizer(name: name) { text in
+    Tokenizer(name: name) { text, meter in
       var tokens: [AnalyzedToken] = []
       var start: Int?
       var offset = 0
       func close() {
         guard let begin = start else { return }
-        tokens.append(
-          AnalyzedToken(
-            bytes: Array(text[begin..<offset]), start: begin, end: offset, position: tokens.count,
-            type: "word"))
+        let token = AnalyzedToken(
+          bytes: Array(text[begin..<offset]), start: begin, end: offset, position: tokens.count,
+          type: "word")
+        meter.add(token, to: &tokens)
         start = nil
       }
       for scalar in String(decoding: text, as: UTF8.self).unicodeScalars {
+        if offset & 0xFF == 0, !meter.take(0) { return [] }
         if isSeparator(scalar) { close() } else if start == nil { start = offset }
         offset += UTF8.width(scalar)
       }
@@ -129,29 +139,33 @@ enum Tokenizers {
   private static func paths(_ name: String, _ settings: JSON) -> Tokenizer {
     let mark = Array((settings["delimiter"]?.text ?? "/").utf8)
     let replacement = Array((settings["replacement"]?.text ?? "").utf8)
-    return Tokenizer(name: name) { text in
+    return Tokenizer(name: name) { text, meter in
       guard !text.isEmpty, let sign = mark.first else { return [] }
       let ends = text.indices.dropFirst().filter { text[$0] == sign } + [text.count]
-      return ends.map { end in
+      var tokens: [AnalyzedToken] = []
+      for end in ends {
+        guard meter.take(2 * (end + tokens.count * replacement.count)) else { return [] }
         let bytes = text[..<end].flatMap { $0 == sign && !replacement.isEmpty ? replacement : [$0] }
-        return AnalyzedToken(bytes: bytes, start: 0, end: end, position: 0, type: "word")
+        meter.add(
+          AnalyzedToken(bytes: bytes, start: 0, end: end, position: 0, type: "word"), to: &tokens)
       }
+      return tokens
     }
   }
 
   /// - Parameter group: -1 where the pattern stands between words.
   private static func pattern(_ name: String, _ pattern: Pattern, group: Int) -> Tokenizer {
-    Tokenizer(name: name) { text in
+    Tokenizer(name: name) { text, meter in
       var tokens: [AnalyzedToken] = []
       func add(_ range: Range<Int>) {
         guard !range.isEmpty else { return }
-        tokens.append(
-          AnalyzedToken(
-            bytes: Array(text[range]), start: range.lowerBound, end: range.upperBound,
-            position: tokens.count, type: "word"))
+        let token = AnalyzedToken(
+          bytes: Array(text[range]), start: range.lowerBound, end: range.upperBound,
+          position: tokens.count, type: "word")
+        meter.add(token, to: &tokens)
       }
       var place = 0
-      for match in pattern.matches(in: text) {
+      for match in pattern.matches(in: text, meter) {
         guard let whole = match[0] else { continue }
         if group < 0 {
           add(place..<whole.lowerBound)
@@ -174,14 +188,14 @@ enum Tokenizers {
     let pieces =
       classes.isEmpty
       ? try make(name, type: "keyword", .object([])) : split(name) { !kept.contains($0) }
-    return Tokenizer(name: name) { text in
+    return Tokenizer(name: name) { text, meter in
       var tokens: [AnalyzedToken] = []
-      for piece in pieces.tokens(text) {
-        for range in sizes.ranges(in: piece.bytes) {
-          tokens.append(
-            AnalyzedToken(
-              bytes: Array(piece.bytes[range]), start: piece.start + range.lowerBound,
-              end: piece.start + range.upperBound, position: tokens.count, type: "word"))
+      for piece in pieces.tokens(text, meter) where meter.take(16 * piece.bytes.count) {
+        sizes.forEachRange(in: piece.bytes) { range in
+          let token = AnalyzedToken(
+            bytes: Array(piece.bytes[range]), start: piece.start + range.lowerBound,
+            end: piece.start + range.upperBound, position: tokens.count, type: "word")
+          return meter.add(token, to: &tokens)
         }
       }
       return tokens
@@ -233,17 +247,16 @@ struct GramSizes {
   }
 
   /// In the order of their places, then of their lengths.
-  func ranges(in word: [UInt8]) -> [Range<Int>] {
+  /// - Parameter body: returns false to stop.
+  func forEachRange(in word: [UInt8], _ body: (Range<Int>) -> Bool) {
     // Where characters begin.
     let starts = word.indices.filter { word[$0] & 0xC0 != 0x80 } + [word.count]
     let count = starts.count - 1
-    var ranges: [Range<Int>] = []
     for start in 0..<(isEdge ? Swift.min(1, count) : count) {
       for end in stride(from: start + min, through: Swift.min(start + max, count), by: 1) {
-        ranges.append(starts[start]..<starts[end])
+        guard body(starts[start]..<starts[end]) else { return }
       }
     }
-    return ranges
   }
 }
 
@@ -265,11 +278,25 @@ struct Pattern {
   }
 
   /// Ranges of bytes: the whole match, then its groups.
-  func matches(in text: [UInt8]) -> [[Range<Int>?]] {
+  func matches(in text: [UInt8], _ meter: AnalysisMeter) -> [[Range<Int>?]] {
+    guard meter.take(24 * text.count) else { return [] }
     let scalars = Array(String(decoding: text, as: UTF8.self).unicodeScalars)
     var offsets = [0]
     for scalar in scalars { offsets.append(offsets[offsets.count - 1] + UTF8.width(scalar)) }
-    let found = (try? expression.matches(in: scalars)) ?? []
+    var found: [RegularExpression.Match] = []
+    var start = 0
+    // In batches, since a pattern may match at every character.
+    let batchCount = max(1 << 14, scalars.count / 32)
+    while true {
+      let batch = try? expression.matches(
+        in: scalars, from: start, limit: batchCount, budget: meter.budget)
+      guard meter.take((batch?.count ?? 0) * (128 + 48 * expression.groupCount)), let batch else {
+        return []
+      }
+      found += batch
+      guard batch.count == batchCount, let whole = batch[batchCount - 1][0] else { break }
+      start = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
+    }
     return found.map { match in
       match.map { $0.map { offsets[$0.lowerBound]..<offsets[$0.upperBound] } }
     }

@@ -25,7 +25,8 @@ final class SearchFault: Error {
     self.index = index
     self.cause = cause
     self.details = details
-    self.engineError = engineError
+    // An interrupt stays one, however it is wrapped.
+    self.engineError = engineError ?? cause?.engineError
   }
 
   convenience init(_ error: EngineError) {

@@ -28,6 +28,15 @@ enum Murmur3 {
     hash(text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] })
   }
 
+  /// The shard as Elasticsearch 7 computes it: hashes are spread over `number_of_routing_shards`,
+  /// by default the largest `count × 2ⁿ` up to 1,024, and each shard takes a range of these.
+  static func shard(of routing: String, count: Int, routingCount: Int?) -> Int {
+    var standard = 2 * count
+    while standard <= 512 { standard *= 2 }
+    let total = max(count, routingCount ?? standard)
+    return shard(of: routing, count: total) / (total / count)
+  }
+
   /// The shard of a document, or of what it is put next to.
   static func shard(of routing: String, count: Int) -> Int {
     let remainder = Int(hash(routing)) % count

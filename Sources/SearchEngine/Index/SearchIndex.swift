@@ -152,20 +152,29 @@ final class SearchIndex {
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber)
   }
 
-  /// - Throws: if a field can't be indexed; nothing has changed then.
-  func put(_ document: StoredDocument, _ parts: [ParsedDocument], now: Int64) throws(SearchFault) {
-    try index(document, parts, analysis)
+  /// The part of a write that can fail; it changes nothing.
+  func analyze(_ parts: [ParsedDocument], _ budget: StatementBudget?) throws(SearchFault)
+    -> SegmentBuilder.Analyzed
+  {
+    try builder.analyze(parts, analysis, budget)
+  }
+
+  /// - Parameter analyzed: the result of the last call of ``analyze(_:_:)``.
+  func put(_ document: StoredDocument, _ analyzed: SegmentBuilder.Analyzed, now: Int64) {
+    builder.add(document, analyzed)
+    unsavedCount += 1
     retire(documents.put(document))
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
     noteChange(now)
   }
 
-  /// Has the next refresh make a document found.
+  /// Indexes a stored document while a folder opens. No budget refuses it.
   func index(_ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis)
     throws(SearchFault)
   {
-    try builder.add(document, parts, analysis)
+    let analyzed = try builder.analyze(parts, analysis, nil)
+    builder.add(document, analyzed)
     unsavedCount += 1
   }
 
@@ -230,7 +239,8 @@ final class SearchIndex {
   /// Whether a search would see something else behind a refresh.
   var hasChanges: Bool { builder.count > 0 || !pendingDeletions.isEmpty }
 
-  func refresh(now: Int64) {
+  /// - Parameter budget: a merge for which it has no memory waits for a later refresh.
+  func refresh(now: Int64, _ budget: StatementBudget? = nil) {
     dirtySinceMilliseconds = nil
     deletions = deletions.filter { $0.value.milliseconds > now - 60_000 }
     guard hasChanges else { return }
@@ -244,7 +254,7 @@ final class SearchIndex {
     pendingDeletions = []
     readers.removeAll { $0.live.count == 0 }
     adoptWaiting()
-    mergeIfNeeded()
+    mergeIfNeeded(budget)
   }
 
   /// Makes a segment of what the builder holds, without what is not current any more.
@@ -275,18 +285,25 @@ final class SearchIndex {
 
   /// Ten neighbours of up to the same number of digits become one, so that documents keep their
   /// order. A large one waits for a second of its size.
-  private func mergeIfNeeded() {
+  private func mergeIfNeeded(_ budget: StatementBudget?) {
     var digits = 1
     while digits < 12 {
       let sizes = readers.map { "\($0.live.count)".count }
       let run = sizes.reversed().prefix { $0 <= digits }
       if run.count >= Self.mergedCount, run.count(where: { $0 == digits }) > 1 {
-        merge((readers.count - run.count)..<readers.count)
+        let range = (readers.count - run.count)..<readers.count
+        if case .memory? = budget?.poll(taking: mergeSizeBytes(range)) { return }
+        merge(range)
         digits = 1
       } else {
         digits += 1
       }
     }
+  }
+
+  /// The memory that a merge allocates, about.
+  func mergeSizeBytes(_ range: Range<Int>) -> Int {
+    readers[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
   }
 
   /// Makes one segment of several neighbours.
@@ -311,7 +328,7 @@ final class SearchIndex {
   /// Nil for never.
   private var refreshIntervalMilliseconds: Int64? {
     let interval = Duration.milliseconds(settings["index.refresh_interval"]?.text ?? "1s") ?? 1000
-    return interval < 0 ? nil : Int64(clampedTo: interval)
+    return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
   }
 
   /// When changes become a segment though nobody searches. Documents that come in without a pause

@@ -160,8 +160,8 @@ extension Processor {
     let ignoresMissing = options.flag("ignore_missing")
     return { (document, _) throws(SearchFault) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
-      for part in between.split(text) {
-        let sides = inside.split(part, countMax: 2)
+      for part in try between.split(text, options.budget) {
+        let sides = try inside.split(part, options.budget, countMax: 2)
         guard sides.count == 2 else {
           throw .illegalArgument(
             "field [\(field)] does not contain value_split [\(inside.source)]")
@@ -229,15 +229,19 @@ extension Processor {
 
 extension Pattern {
   /// The parts of a text between its matches.
-  func split(_ text: String, countMax: Int = .max) -> [String] {
+  func split(_ text: String, _ budget: StatementBudget, countMax: Int = .max) throws(SearchFault)
+    -> [String]
+  {
+    let meter = AnalysisMeter(budget)
     let bytes = Array(text.utf8)
     var parts: [String] = []
     var place = 0
-    for match in matches(in: bytes) where parts.count + 1 < countMax {
+    for match in matches(in: bytes, meter) where parts.count + 1 < countMax {
       guard let range = match[0], !range.isEmpty else { continue }
       parts.append(String(decoding: bytes[place..<range.lowerBound], as: UTF8.self))
       place = range.upperBound
     }
+    try meter.check()
     return parts + [String(decoding: bytes[place...], as: UTF8.self)]
   }
 }

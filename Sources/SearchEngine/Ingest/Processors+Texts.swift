@@ -17,8 +17,11 @@ extension Processor {
     },
     "html_strip": { (options) throws(SearchFault) in
       let filter = try CharacterFilters.make("html_strip", type: "html_strip", .object([]))
-      return try text(options) { text in
-        .string(String(decoding: filter.apply(FilteredText(Array(text.utf8))).bytes, as: UTF8.self))
+      return try text(options) { (text) throws(SearchFault) in
+        let meter = AnalysisMeter(options.budget)
+        let result = filter.apply(FilteredText(Array(text.utf8)), meter)
+        try meter.check()
+        return .string(String(decoding: result.bytes, as: UTF8.self))
       }
     }, "bytes": { (options) throws(SearchFault) in try text(options, size) },
     "gsub": replace, "split": split,
@@ -85,9 +88,11 @@ extension Processor {
     let pattern = try Pattern(try options.requiredText("pattern"), flags: "")
     let replacement = try options.requiredText("replacement")
     return try text(options) { (text) throws(SearchFault) in
+      let meter = AnalysisMeter(options.budget)
       let result = CharacterFilters.replace(
         pattern, replacement, in: FilteredText(Array(text.utf8)),
-        sizeBytesMax: IngestDocument.sizeBytesMax)
+        sizeBytesMax: IngestDocument.sizeBytesMax, meter)
+      try meter.check()
       guard let result else { throw .illegalArgument("the text becomes larger than 100 MiB") }
       return .string(String(decoding: result.bytes, as: UTF8.self))
     }
@@ -96,8 +101,8 @@ extension Processor {
   private static func split(_ options: ProcessorOptions) throws(SearchFault) -> Action {
     let separator = try Pattern(try options.requiredText("separator"), flags: "")
     let keepsTrailing = options.flag("preserve_trailing")
-    return try text(options) { text in
-      var parts = separator.split(text)
+    return try text(options) { (text) throws(SearchFault) in
+      var parts = try separator.split(text, options.budget)
       if !keepsTrailing { while parts.count > 1, parts.last == "" { parts.removeLast() } }
       return .array(parts.map { .string($0) })
     }

@@ -34,7 +34,7 @@ extension SearchEngine {
   }
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    catalog.refreshDue(now: now, isAsked: true)
+    catalog.refreshDue(now: now, isAsked: true, environment.budget)
     switch topic {
     case "search.index", "search.fst":
       let index = try index(arguments.first)
@@ -52,7 +52,8 @@ extension SearchEngine {
       }
       do throws(SearchFault) {
         let analyzer = try AnalysisRegistry().analyzer(arguments[0])
-        return AnalysisSnapshot(analyzer, arguments.dropFirst().joined(separator: " "))
+        return try AnalysisSnapshot(
+          analyzer, arguments.dropFirst().joined(separator: " "), AnalysisMeter(environment.budget))
       } catch { throw usage(error.reason) }
     case "search.segments": return SegmentsSnapshot(try index(arguments.first))
     case "search.refresh": return RefreshSnapshot(catalog, now: now)

@@ -84,17 +84,18 @@ struct AnalysisSnapshot: Snapshot {
   var text: String
   var stages: [Stage] = []
 
-  init(_ analyzer: Analyzer, _ text: String) {
+  init(_ analyzer: Analyzer, _ text: String, _ meter: AnalysisMeter) throws(SearchFault) {
     self.analyzer = analyzer.name
     self.text = text
     var filtered = FilteredText(Array(text.utf8))
-    for filter in analyzer.characterFilters { filtered = filter.apply(filtered) }
-    var tokens = analyzer.tokenizer.tokens(filtered.bytes)
+    for filter in analyzer.characterFilters { filtered = filter.apply(filtered, meter) }
+    var tokens = analyzer.tokenizer.tokens(filtered.bytes, meter)
     stages.append(Stage(name: analyzer.tokenizer.name, words: tokens.map(\.text)))
     for filter in analyzer.filters {
-      filter.apply(&tokens)
+      filter.apply(&tokens, meter)
       stages.append(Stage(name: filter.name, words: tokens.map(\.text)))
     }
+    try meter.check()
   }
 
   var claim: Claim? {

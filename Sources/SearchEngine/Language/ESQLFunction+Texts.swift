@@ -72,10 +72,12 @@ extension ESQLFunction {
         arguments[0].text, from: whole(arguments[1]),
         length: arguments.count > 2 ? whole(arguments[2]) : nil)
     },
-    "replace": ESQLFunction(3, 3, .keyword) { (arguments, _) throws(SearchFault) in
+    "replace": ESQLFunction(3, 3, .keyword) { (arguments, context) throws(SearchFault) in
+      let meter = AnalysisMeter(context.budget)
       let result = CharacterFilters.replace(
         try Pattern(arguments[1].text, flags: ""), arguments[2].text,
-        in: FilteredText(Array(arguments[0].text.utf8)), sizeBytesMax: sizeBytesMax)
+        in: FilteredText(Array(arguments[0].text.utf8)), sizeBytesMax: sizeBytesMax, meter)
+      try meter.check()
       return result.map { .text(String(decoding: $0.bytes, as: UTF8.self)) } ?? .null
     },
     "locate": ESQLFunction(2, 3, .integer) { arguments, _ in

@@ -12,7 +12,7 @@ struct LifecycleRunner {
     var policy: LifecyclePolicy
     /// From here on its age counts.
     var beginningMilliseconds: Int64
-    /// Nil for a policy without phases.
+    /// Nil until the index is old enough for the first phase.
     var phase: LifecyclePolicy.Phase?
     /// It waits to be large or old enough for the next one.
     var isFilling: Bool
@@ -36,10 +36,10 @@ struct LifecycleRunner {
       }
       beginning = end
     }
-    let age = Double(engine.now - beginning)
+    let age = Double(max(0, engine.now - beginning))
     return State(
       policy: policy, beginningMilliseconds: beginning,
-      phase: policy.phases.last { $0.ageMinMilliseconds <= age } ?? first, isFilling: false)
+      phase: policy.phases.last { $0.ageMinMilliseconds <= age }, isFilling: false)
   }
 
   /// The index that took what comes from another one: for data streams, and for folders of releases
@@ -58,12 +58,29 @@ struct LifecycleRunner {
     }.min { $0.name < $1.name }
   }
 
+  /// The next time at which an index enters a phase or is old enough to roll over.
+  var nextAgeMilliseconds: Int64 {
+    var times: [Double] = []
+    for index in catalog.indices.values {
+      guard let state = state(of: index) else { continue }
+      let rolloverAge = state.phase?.actions["rollover"]?["max_age"]?.text.flatMap {
+        Duration.milliseconds($0)
+      }
+      let ages =
+        state.isFilling ? [rolloverAge ?? .infinity] : state.policy.phases.map(\.ageMinMilliseconds)
+      times += ages.map { Double(state.beginningMilliseconds) + $0 }
+    }
+    return Int64(
+      clampedTo: min(times.filter { $0 > Double(engine.now) }.min() ?? 1e18, 1e18).rounded(.up))
+  }
+
   /// Does what is due.
   func run() throws(EngineError) {
     for name in catalog.indices.keys.sorted() {
       guard let index = catalog.indices[name], !index.isClosed, let state = state(of: index) else {
         continue
       }
+      try engine.environment.budget.mayGoOn()
       engine.lifecycleFailures[name] = nil
       for (method, address, body) in requests(for: index, state) {
         let request = ConsoleRequest(method: method, address: address, body: body.bytes)

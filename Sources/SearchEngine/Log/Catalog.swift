@@ -32,7 +32,9 @@ final class Catalog {
   }
 
   /// Makes a change, as a request does it and as the log tells of it.
-  func apply(_ change: SearchChange, now: Int64) throws(SearchFault) {
+  func apply(_ change: SearchChange, now: Int64, _ budget: StatementBudget? = nil)
+    throws(SearchFault)
+  {
     switch change {
     case .index(let name, let description): try apply(name, description)
     case .deleted(let name):
@@ -47,7 +49,7 @@ final class Catalog {
       guard let json = try? JSON(parsing: source) else { throw .parsing("no JSON") }
       let parsed = try DocumentParser.parse(json, id: id, target.mapping, isKept: true)
       document.ignored = parsed.ignored
-      try target.put(document, parsed.documents, now: now)
+      target.put(document, try target.analyze(parsed.documents, budget), now: now)
     case .removed(let index, let id, let version, let sequenceNumber):
       indices[index]?.remove(id, version: version, sequenceNumber: sequenceNumber, now: now)
     case .entry(let kind, let name, let value):
@@ -109,16 +111,16 @@ final class Catalog {
 
   /// Makes found whatever is due.
   /// - Parameter isAsked: whether somebody is about to look.
-  func refreshDue(now: Int64, isAsked: Bool) {
+  func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) {
     for (_, index) in indices.sorted(by: { $0.key < $1.key }) where index.hasChanges {
       let due = isAsked ? index.refreshDueMilliseconds : index.unaskedRefreshMilliseconds
-      if let due, due <= now { index.refresh(now: now) }
+      if let due, due <= now { index.refresh(now: now, budget) }
     }
   }
 
   /// Makes all changes found, as opening does.
-  func refresh(now: Int64) {
-    for (_, index) in indices.sorted(by: { $0.key < $1.key }) { index.refresh(now: now) }
+  func refresh(now: Int64, _ budget: StatementBudget) {
+    for (_, index) in indices.sorted(by: { $0.key < $1.key }) { index.refresh(now: now, budget) }
   }
 
   /// Everything as changes that bring it back.

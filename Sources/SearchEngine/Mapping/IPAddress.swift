@@ -81,6 +81,7 @@ extension String {
   func components(separatedBy mark: String) -> [String] {
     let (text, mark) = (Array(utf8), Array(mark.utf8))
     guard let first = mark.first else { return [self] }
+    if mark.count > 64 { return Self.components(of: text, separatedByLong: mark) }
     var parts: [String] = []
     var (start, place) = (0, 0)
     while place + mark.count <= text.count {
@@ -91,6 +92,31 @@ extension String {
       } else {
         place += 1
       }
+    }
+    return parts + [String(decoding: text[start...], as: UTF8.self)]
+  }
+
+  /// The same in linear time, however often the mark nearly matches.
+  ///
+  /// **Source:** Knuth, Morris, Pratt, "Fast Pattern Matching in Strings", 1977.
+  private static func components(of text: [UInt8], separatedByLong mark: [UInt8]) -> [String] {
+    var borders = [0]
+    func extended(_ length: Int, by byte: UInt8) -> Int {
+      var length = length
+      while length > 0, mark[length] != byte { length = borders[length - 1] }
+      return mark[length] == byte ? length + 1 : 0
+    }
+    for byte in mark.dropFirst() {
+      let border = extended(borders[borders.count - 1], by: byte)
+      borders.append(border)
+    }
+    var parts: [String] = []
+    var (start, length) = (0, 0)
+    for (index, byte) in text.enumerated() {
+      length = extended(length, by: byte)
+      guard length == mark.count else { continue }
+      parts.append(String(decoding: text[start..<index + 1 - length], as: UTF8.self))
+      (start, length) = (index + 1, 0)
     }
     return parts + [String(decoding: text[start...], as: UTF8.self)]
   }

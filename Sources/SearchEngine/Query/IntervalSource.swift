@@ -113,7 +113,8 @@ extension QueryCompiler {
         {
           try index.analysis.searchAnalyzer(for: field)
         }
-      let terms = analyzer?.tokens(in: options["query"]?.text ?? "").map(\.bytes) ?? []
+      let terms =
+        try analyzer?.tokens(in: options["query"]?.text ?? "", context.budget).map(\.bytes) ?? []
       for term in terms { want(.exactly(term), in: field.name) }
       source =
         terms.count == 1

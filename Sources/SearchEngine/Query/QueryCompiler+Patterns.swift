@@ -37,7 +37,7 @@ extension QueryCompiler {
   func normalized(_ text: String, _ field: Field) throws(SearchFault) -> String {
     guard let analyzer = try index.analysis.searchAnalyzer(for: field) else { return text }
     if field.type.isKeyword {
-      return analyzer.tokens(in: text).first?.text ?? text
+      return try analyzer.tokens(in: text, context.budget).first?.text ?? text
     }
     let isLowercase = analyzer.filters.contains { $0.name == "lowercase" }
     return isLowercase || analyzer.tokenizer.name == "lowercase" ? text.lowercased() : text

@@ -22,7 +22,9 @@ extension QueryCompiler {
           ?? source.value(at: field.name)?.list.compactMap(\.text) ?? []
         let analyzer = try index.analysis.searchAnalyzer(for: field)
         for text in texts {
-          for term in analyzer?.tokens(in: text).map(\.bytes) ?? [Array(text.utf8)] {
+          for term in try analyzer?.tokens(in: text, context.budget).map(\.bytes) ?? [
+            Array(text.utf8)
+          ] {
             counts[name, default: [:]][term, default: 0] += 1
           }
         }

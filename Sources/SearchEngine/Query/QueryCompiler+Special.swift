@@ -179,7 +179,7 @@ extension QueryCompiler {
       let stored = StoredDocument(
         id: "\(number)", source: document.bytes, routing: nil, version: 1,
         sequenceNumber: Int64(number), ignored: parsed.ignored)
-      try memory.put(stored, parsed.documents, now: context.now)
+      memory.put(stored, try memory.analyze(parsed.documents, context.budget), now: context.now)
     }
     memory.refresh(now: context.now)
     return memory

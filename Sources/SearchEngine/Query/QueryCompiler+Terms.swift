@@ -111,7 +111,9 @@ extension QueryCompiler {
       }
     } catch { throw queryFault(error) }
     if field.type.isKeyword, let normalizer = try index.analysis.searchAnalyzer(for: field) {
-      bytes = normalizer.tokens(in: String(decoding: bytes, as: UTF8.self)).first?.bytes ?? bytes
+      bytes =
+        try normalizer.tokens(in: String(decoding: bytes, as: UTF8.self), context.budget).first?
+        .bytes ?? bytes
     }
     if ignoresCase {
       let wanted = Folding.lowercased(bytes)

@@ -25,6 +25,10 @@ final class SearchContext {
     clusterSetting("search.allow_expensive_queries")?.bool ?? true
   }
 
+  /// A bucket, its object in the response, and the text of that.
+  private static let bucketSizeBytes = 512
+  private var admittedBucketCount = 1024
+
   /// Whatever the setting says, no more than fit into memory.
   private var bucketCountMax: Int {
     min(clusterSetting("search.max_buckets")?.int ?? 65_535, 10_000_000)
@@ -32,11 +36,20 @@ final class SearchContext {
 
   func addBuckets(_ count: Int) throws(SearchFault) {
     bucketCount += count
-    try checkBuckets(bucketCount)
+    try checkBucketLimit(bucketCount)
+    try PlanRunner.poll(budget, taking: count * Self.bucketSizeBytes)
   }
 
   /// - Throws: if no answer can have so many.
   func checkBuckets(_ count: Int) throws(SearchFault) {
+    try checkBucketLimit(count)
+    // Callers ask with a growing count, so memory is looked at in steps.
+    let isDue = count > admittedBucketCount
+    try PlanRunner.poll(budget, taking: isDue ? count * Self.bucketSizeBytes : 0)
+    if isDue { admittedBucketCount = count + count / 8 }
+  }
+
+  private func checkBucketLimit(_ count: Int) throws(SearchFault) {
     guard count <= bucketCountMax else {
       throw SearchFault(
         "too_many_buckets_exception",
@@ -44,6 +57,7 @@ final class SearchContext {
           + "was [\(count)]. This limit can be set by changing the [search.max_buckets] "
           + "cluster level setting.", status: 503)
     }
+
   }
 
   func script(_ json: JSON) throws(SearchFault) -> Script {

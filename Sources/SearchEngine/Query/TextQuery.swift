@@ -120,7 +120,7 @@ extension QueryCompiler {
       if let name = query.analyzer { try analyzer(name) } else {
         try index.analysis.searchAnalyzer(for: field)
       }
-    let tokens = analyzer?.tokens(in: text) ?? []
+    let tokens = try analyzer?.tokens(in: text, context.budget) ?? []
     guard !tokens.isEmpty else { return query.findsAllWithoutWords ? .all(score: boost) : .nothing }
     switch query.kind {
     case .words, .wordsWithPrefix: return try words(tokens, field, query, boost)
@@ -318,7 +318,7 @@ extension QueryCompiler {
           try text(query, in: field.name, options, boost: boost * field.weight)
         }, others: 0)
     }
-    let words = analyzer.tokens(in: query.text ?? "")
+    let words = try analyzer.tokens(in: query.text ?? "", context.budget)
     let plans = try words.map { (word) throws(SearchFault) -> Plan in
       let most = fields.map { frequency(of: word.bytes, in: $0.name) }.max() ?? 0
       return .best(

@@ -30,7 +30,7 @@ final class Call {
 
   /// Does something to all that is kept, and notes it for the log.
   func change(_ change: SearchChange) throws(SearchFault) {
-    try catalog.apply(change, now: now)
+    try catalog.apply(change, now: now, context.budget)
     changes.append(change)
   }
 
@@ -83,7 +83,9 @@ final class Call {
         let found = matching(isAll ? "*" : part, expansion)
         guard !found.isEmpty || expansion.allowsNone else { throw .noIndex(part) }
         for name in found where !names.contains(name) { names.append(name) }
-        for name in found { filters[name, default: []].append(nil) }
+        for name in found {
+          filters[name, default: []] += self.filters(of: name, matching: isAll ? "*" : part)
+        }
         continue
       }
       let targets = try named(part, expansion)
@@ -101,6 +103,14 @@ final class Call {
       return ResolvedIndex(
         index: index, filter: seen.isEmpty ? nil : ["bool": ["should": .array(seen)]])
     }
+  }
+
+  /// What a pattern shows of an index: all of it (nil), unless it matches only its aliases.
+  private func filters(of name: String, matching pattern: String) -> [JSON?] {
+    let glob = Glob(pattern)
+    guard !glob.matches(name), let index = catalog.indices[name] else { return [nil] }
+    let aliases = index.aliases.filter { glob.matches($0.key) }.sorted { $0.key < $1.key }
+    return aliases.isEmpty ? [nil] : aliases.map { $0.value["filter"] }
   }
 
   private func matching(_ pattern: String, _ expansion: Expansion) -> [String] {

@@ -4,6 +4,9 @@ import Core
 extension DocumentWriter {
   /// The index to write to: made if there is none, unless that is forbidden.
   func target(_ name: String, _ options: WriteOptions) throws(SearchFault) -> SearchIndex {
+    if let (name, value) = options.malformed {
+      throw .illegalArgument("Failed to parse long parameter [\(name)] with value [\(value)]")
+    }
     if !options.requiresAlias, let index = call.catalog.indices[name] { return try checked(index) }
     let owners = call.catalog.owners(ofAlias: name)
     if options.requiresAlias, owners.isEmpty {

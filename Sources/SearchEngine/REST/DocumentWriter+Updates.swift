@@ -4,15 +4,12 @@ import Core
 extension DocumentWriter {
   private static let updateNames = [
     "doc", "upsert", "script", "doc_as_upsert", "scripted_upsert", "detect_noop", "_source",
-    "if_seq_no", "if_primary_term", "lang", "params", "fields",
+    "if_seq_no", "if_primary_term", "fields",
   ]
 
-  /// - Returns: what came of it, and the new document if it was asked for.
-  func update(_ body: JSON, id: String, in name: String, _ options: WriteOptions)
-    throws(SearchFault) -> (WriteOutcome, JSON?)
-  {
-    for member in body.members where !Self.updateNames.contains(member.name) {
-      let nearest = NearestName.find(member.name, among: Self.updateNames)
+  private static func check(update body: JSON) throws(SearchFault) {
+    for member in body.members where !updateNames.contains(member.name) {
+      let nearest = NearestName.find(member.name, among: updateNames)
       throw SearchFault(
         "x_content_parse_exception",
         "[1:2] [UpdateRequest] unknown field [\(member.name)]"
@@ -21,18 +18,35 @@ extension DocumentWriter {
     guard body["doc"] != nil || body["script"] != nil else {
       throw .validation("script or doc is missing")
     }
+    guard body["doc"] == nil || body["script"] == nil else {
+      throw .validation("can't provide both script and doc")
+    }
+  }
+
+  /// - Returns: what came of it, and the new document if it was asked for.
+  func update(_ body: JSON, id: String, in name: String, _ options: WriteOptions)
+    throws(SearchFault) -> (WriteOutcome, JSON?)
+  {
+    try Self.check(update: body)
     var options = options
     options.read(body)
     let index = try target(name, options)
     guard let current = index.documents[id] else {
-      let upsert = body["upsert"] ?? (body["doc_as_upsert"]?.bool == true ? body["doc"] : nil)
+      let upsert = (body["doc_as_upsert"]?.bool == true ? body["doc"] : nil) ?? body["upsert"]
       guard var document = upsert, options.sequenceNumber == nil else {
         throw SearchFault(
           "document_missing_exception", "[_doc][\(id)]: document missing", status: 404,
           index: index.name)
       }
       if body["scripted_upsert"]?.bool == true, let script = body["script"] {
-        document = try scripted(script, document, id, nil, index, operation: "create").source
+        let result = try scripted(script, document, id, nil, index, operation: "create")
+        guard result.operation == "create" else {
+          return (
+            WriteOutcome(
+              index: index.name, id: id, version: -1, sequenceNumber: -2, result: "noop"), nil
+          )
+        }
+        document = result.source
       }
       options.operation = "create"
       let outcome = try put(document, id: id, in: index.name, options)
@@ -49,16 +63,17 @@ extension DocumentWriter {
     }
     switch operation {
     case "delete": return (try delete(id, in: index.name, options), nil)
-    case "none", "noop":
+    case "index":
+      options.routing = options.routing ?? current.routing
+      let outcome = try put(new, id: id, in: index.name, options)
+      return (outcome, shown(new, body, outcome))
+    // An operation that is not known changes nothing, like "none" and "noop".
+    default:
       _ = try version(id, current, index, options)
       let outcome = WriteOutcome(
         index: index.name, id: id, version: current.version,
         sequenceNumber: current.sequenceNumber, result: "noop")
       return (outcome, shown(old, body, outcome))
-    default:
-      options.routing = options.routing ?? current.routing
-      let outcome = try put(new, id: id, in: index.name, options)
-      return (outcome, shown(new, body, outcome))
     }
   }
 
@@ -91,7 +106,7 @@ extension DocumentWriter {
     } catch {
       throw .illegalArgument("failed to execute script", cause: error)
     }
-    return (try map["_source"]?.json() ?? source, map["op"]?.text ?? operation)
+    return (try map["_source"]?.json(call.context.budget) ?? source, map["op"]?.text ?? operation)
   }
 
   /// Objects are merged, all else is replaced.

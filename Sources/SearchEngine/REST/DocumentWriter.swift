@@ -141,6 +141,7 @@ struct DocumentWriter {
     if !mapping.queryFields.isEmpty {
       try StoredQuery.check(json, in: index, mapping, call.context)
     }
+    let analyzed = try index.analyze(parsed.documents, call.context.budget)
     if let grown {
       try index.change(mapping: grown)
       call.note(.index(index.name, index.description))
@@ -150,7 +151,7 @@ struct DocumentWriter {
     let document = StoredDocument(
       id: id, source: bytes, routing: options.routing, version: version,
       sequenceNumber: index.nextSequenceNumber, ignored: parsed.ignored)
-    try index.put(document, parsed.documents, now: call.now)
+    index.put(document, analyzed, now: call.now)
     call.note(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,

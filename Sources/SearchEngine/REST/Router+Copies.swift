@@ -28,7 +28,7 @@ extension Router {
       guard let document = source.documents[id] else { continue }
       try call.change(SearchChange(document, in: name))
     }
-    target.refresh(now: call.now)
+    target.refresh(now: call.now, call.context.budget)
   }
 
   private static func clone(_ call: Call) throws(SearchFault) -> Response {

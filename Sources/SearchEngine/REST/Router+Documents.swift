@@ -53,7 +53,9 @@ extension Router {
     guard ["", "true", "wait_for"].contains(wish) else {
       throw .illegalArgument("Unknown value for refresh: [\(wish)].")
     }
-    for name in names.sorted() { call.catalog.indices[name]?.refresh(now: call.now) }
+    for name in names.sorted() {
+      call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
+    }
     return wish != "wait_for"
   }
 
@@ -86,8 +88,19 @@ extension Router {
   }
 
   private static func update(_ call: Call) throws(SearchFault) -> Response {
+    try call.parameters.check(
+      path: call.request.path,
+      allowing: [
+        "routing", "refresh", "timeout", "wait_for_active_shards", "require_alias", "lang",
+        "doc_as_upsert", "_source", "_source_includes", "_source_excludes", "version",
+        "version_type",
+      ], numbers: ["retry_on_conflict", "if_seq_no", "if_primary_term"])
+    var body = try call.body()
+    if body["doc_as_upsert"] == nil, call.parameters.flag("doc_as_upsert") {
+      body.set("doc_as_upsert", true)
+    }
     let (outcome, source) = try DocumentWriter(call).update(
-      try call.body(), id: call.arguments["id"] ?? "", in: call.arguments["index"] ?? "",
+      body, id: call.arguments["id"] ?? "", in: call.arguments["index"] ?? "",
       WriteOptions(call.parameters))
     let refreshed = try refresh(call, [outcome.index])
     var answer = written(outcome, call, refreshed: refreshed)
@@ -101,7 +114,7 @@ extension Router {
   private static func find(
     _ id: String, in index: SearchIndex, _ options: JSON, _ call: Call
   ) throws(SearchFault) -> StoredDocument? {
-    if call.parameters.flag("refresh") { index.refresh(now: call.now) }
+    if call.parameters.flag("refresh") { index.refresh(now: call.now, call.context.budget) }
     let isRealtime = call.parameters.flag("realtime", true)
     var document = index.documents[id]
     if !isRealtime {

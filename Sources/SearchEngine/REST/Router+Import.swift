@@ -33,7 +33,7 @@ extension Router {
       throw importFault(error, "document \(outcomes.count + 1): " + error.reason + cause)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
-      call.catalog.indices[name]?.refresh(now: call.now)
+      call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
     }
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
   }
@@ -51,12 +51,15 @@ extension Router {
     for outcome in outcomes.reversed() where outcome.result != "noop" {
       guard let index = call.catalog.indices[outcome.index] else { continue }
       let (id, version, next) = (outcome.id, outcome.version, index.nextSequenceNumber)
-      try call.change(
+      let change: SearchChange =
         outcome.previous.map {
           .document(
             index: index.name, id: id, routing: $0.routing, version: $0.version,
             sequenceNumber: next, source: $0.source)
-        } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next))
+        } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next)
+      // Without the budget, which may be the reason for the rollback.
+      try call.catalog.apply(change, now: call.now)
+      call.note(change)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
       guard var description = call.catalog.indices[name]?.description,

@@ -105,7 +105,7 @@ extension Router {
     expansion.includesOpen = true
     for resolved in try call.indices(call.arguments["index"], expansion) {
       let index = resolved.index
-      index.refresh(now: call.now)
+      index.refresh(now: call.now, call.context.budget)
       index.isClosed = isClosed
       call.note(.index(index.name, index.description))
     }

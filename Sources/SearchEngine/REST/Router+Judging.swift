@@ -15,7 +15,7 @@ extension Router {
   private static func termVectors(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
     let index = try call.single(call.arguments["index"] ?? "")
-    let vectors = TermVectors(index, try call.body(), call.parameters)
+    let vectors = TermVectors(index, try call.body(), call)
     let answer = try vectors.json(
       id: call.arguments["id"], took: call.milliseconds(since: beginning))
     return Response(status: 200, answer)
@@ -34,7 +34,7 @@ extension Router {
       let name = item["_index"]?.text ?? call.arguments["index"] ?? ""
       let options = JSON.object(shared.members + item.members)
       let index = try call.single(name)
-      return try TermVectors(index, options, call.parameters).json(id: item["_id"]?.text, took: 0)
+      return try TermVectors(index, options, call).json(id: item["_id"]?.text, took: 0)
     }
     return Response(status: 200, ["docs": .array(documents)])
   }

@@ -266,7 +266,8 @@ extension Router {
     let standard = try AnalysisRegistry()
     let action = AnalyzeAction(
       index?.analysis.registry ?? standard, index: index,
-      tokenCountMax: index?.settings.int("index.analyze.max_token_count", 10_000) ?? 10_000)
+      tokenCountMax: index?.settings.int("index.analyze.max_token_count", 10_000) ?? 10_000,
+      call.context.budget)
     return Response(status: 200, try action.run(body, texts))
   }
 }

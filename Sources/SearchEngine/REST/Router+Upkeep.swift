@@ -20,7 +20,7 @@ extension Router {
 
   private static func refreshAll(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
-    for index in indices { index.refresh(now: call.now) }
+    for index in indices { index.refresh(now: call.now, call.context.budget) }
     return Response(status: 200, ["_shards": shards(indices)])
   }
 
@@ -31,7 +31,9 @@ extension Router {
   private static func merge(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
     for index in indices {
-      index.refresh(now: call.now)
+      index.refresh(now: call.now, call.context.budget)
+      try PlanRunner.poll(
+        call.context.budget, taking: index.mergeSizeBytes(0..<index.readers.count))
       index.merge(0..<index.readers.count)
     }
     return Response(status: 200, ["_shards": shards(indices)])

@@ -10,6 +10,8 @@ struct WriteOptions {
   var primaryTerm: Int64?
   var requiresAlias = false
   var pipeline: String?
+  /// A condition that is not a number. The write must not go ahead without it.
+  private(set) var malformed: (name: String, value: String)?
 
   init(_ parameters: RequestParameters) {
     routing = parameters["routing"]
@@ -19,6 +21,16 @@ struct WriteOptions {
     primaryTerm = parameters.int("if_primary_term").map { Int64($0) }
     requiresAlias = parameters.flag("require_alias")
     pipeline = parameters["pipeline"]
+    for name in ["version", "if_seq_no", "if_primary_term"] {
+      if let value = parameters[name], Int(value) == nil { malformed = (name, value) }
+    }
+  }
+
+  private mutating func number(_ member: JSON.Member) -> Int64? {
+    if member.value.int == nil, member.value != .null {
+      malformed = (member.name, member.value.javaText)
+    }
+    return member.value.int.map { Int64($0) }
   }
 
   /// The same from a line of a bulk request.
@@ -27,10 +39,10 @@ struct WriteOptions {
       let value = member.value
       switch member.name {
       case "routing", "_routing": routing = value.text ?? routing
-      case "version", "_version": version = value.int.map { Int64($0) } ?? version
+      case "version", "_version": version = number(member) ?? version
       case "version_type": versionType = value.text ?? versionType
-      case "if_seq_no": sequenceNumber = value.int.map { Int64($0) } ?? sequenceNumber
-      case "if_primary_term": primaryTerm = value.int.map { Int64($0) } ?? primaryTerm
+      case "if_seq_no": sequenceNumber = number(member) ?? sequenceNumber
+      case "if_primary_term": primaryTerm = number(member) ?? primaryTerm
       case "require_alias": requiresAlias = value.bool ?? requiresAlias
       case "pipeline": pipeline = value.text ?? pipeline
       default: break

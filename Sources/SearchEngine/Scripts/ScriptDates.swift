@@ -7,6 +7,9 @@ enum ScriptDates {
     "ZonedDateTime", "Instant", "DateTimeFormatter", "TextStyle", "Locale", "ChronoUnit", "ZoneId",
   ]
 
+  /// The locales whose rules are known here.
+  static let englishLocales: Set<String> = ["ROOT", "ENGLISH", "US", "UK"]
+
   private static let months = [
     "JANUARY", "FEBRUARY", "MARCH", "APRIL", "MAY", "JUNE", "JULY", "AUGUST", "SEPTEMBER",
     "OCTOBER", "NOVEMBER", "DECEMBER",
@@ -48,6 +51,9 @@ enum ScriptDates {
     if name.hasPrefix("get"), arguments.isEmpty {
       let own = name.dropFirst(3)
       if let part = part(own.prefix(1).lowercased() + own.dropFirst(), of: moment) { return part }
+    }
+    guard arguments.count == (name.hasPrefix("to") || name.hasPrefix("get") ? 0 : 1) else {
+      return nil
     }
     switch name {
     case "toInstant", "toZonedDateTime": return .date(moment)
@@ -97,6 +103,14 @@ enum ScriptDates {
     -> ScriptValue?
   {
     let first = arguments.first ?? .null
+    if name == "parse", type == "ZonedDateTime", arguments.count == 2 {
+      // Only a formatter for the default format can be honored.
+      guard arguments[1].text.hasPrefix("ISO_") else { return nil }
+    } else if name == "ofPattern", arguments.count == 2 {
+      guard englishLocales.contains(arguments[1].text) else { return nil }
+    } else if arguments.count != (name == "ofInstant" ? 2 : 1) {
+      return nil
+    }
     switch (type, name) {
     case ("ZonedDateTime", "parse"), ("Instant", "parse"):
       return ISOMoment.read(first.text, in: .utc, end: false).map { .date($0) }
@@ -122,11 +136,13 @@ enum ScriptDates {
     }
     guard let place = days.firstIndex(of: text) ?? months.firstIndex(of: text) else { return nil }
     switch name {
-    case "getValue": return .int(Int64(place + 1))
-    case "getDisplayName":
+    case "getValue" where arguments.isEmpty: return .int(Int64(place + 1))
+    case "getDisplayName" where arguments.count == 2 && englishLocales.contains(arguments[1].text):
       let word = text.prefix(1) + text.dropFirst().lowercased()
+      let style = arguments[0].text
       return .string(
-        String(arguments.first?.text == "SHORT" ? word.prefix(3) : word.prefix(word.count)))
+        String(
+          word.prefix(style.hasPrefix("SHORT") ? 3 : style.hasPrefix("NARROW") ? 1 : word.count)))
     default: return nil
     }
   }

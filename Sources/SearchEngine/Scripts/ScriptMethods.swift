@@ -1,155 +1,121 @@
 import Core
 
-/// Methods of Java's texts, lists and maps that scripts call.
+/// Methods of Java's strings, and static methods of its classes.
+///
+/// Each is selected by its name and its number of arguments, so no argument is ignored. All return
+/// nil if there is no such method, or if it can't take the arguments.
 enum ScriptMethods {
-  /// How large the answer of a method may become, in bytes; 0 where it is small.
-  static func size(of name: String, on owner: ScriptValue, _ arguments: [ScriptValue]) -> Int {
-    switch (owner, name) {
-    case (.string(let text), "replace"):
-      text.utf8.count * max(1, arguments.last?.text.utf8.count ?? 1)
-    case (.string(let text), _): text.utf8.count
-    case (.list(let list), "addAll"):
-      if case .list(let other)? = arguments.first {
-        (list.values.count + other.values.count) * MemoryLayout<ScriptValue>.stride
-      } else {
-        0
-      }
-    case (.list(let list), "contains"), (.list(let list), "indexOf"): list.values.count
-    default: 0
+  /// How large the result of a string's method may become, in bytes.
+  static func size(of name: String, on text: String, _ arguments: [ScriptValue]) -> Int {
+    switch name {
+    case "replace": text.utf8.count * max(1, arguments.last?.text.utf8.count ?? 1)
+    default: text.utf8.count
     }
   }
 
-  static func call(
-    _ name: String, on owner: ScriptValue, _ arguments: [ScriptValue],
-    _ fault: (String) -> SearchFault
-  ) throws(SearchFault) -> ScriptValue {
+  static func call(_ name: String, ofClass type: String, _ arguments: [ScriptValue]) -> ScriptValue?
+  {
     let first = arguments.first ?? .null
-    if name == "equals" { return .bool(owner == first) }
-    if name == "toString" { return .string(owner.text) }
-    let result: ScriptValue? =
-      switch owner {
-      case .string("Math"): mathematics(name, arguments.compactMap(\.number))
-      case .string("MovingFunctions"): MovingFunctions.call(name, arguments)
-      case .string("Integer"), .string("Long"): Int64(first.text).map { .int($0) }
-      case .string("Double"): Double(first.text).map { .double($0) }
-      case .string("String"): .string(first.text)
-      case .date(let moment): ScriptDates.call(name, on: moment, arguments)
-      case .string(let text) where ScriptDates.classes.contains(text):
-        ScriptDates.call(name, ofClass: text, arguments)
-      case .string(let text):
-        ofText(name, text, arguments) ?? ScriptDates.call(name, ofName: text, arguments)
-      case .list(let list): ofList(name, list, arguments)
-      case .map(let map): ofMap(name, map, arguments)
-      default: nil
-      }
-    guard let result else {
-      throw fault("dynamic method [\(name)/\(arguments.count)] not found on [\(owner.text)]")
+    switch (type, name, arguments.count) {
+    case ("Math", _, _):
+      let numbers = arguments.compactMap(\.number)
+      return numbers.count == arguments.count ? mathematics(name, numbers) : nil
+    case ("MovingFunctions", _, _): return MovingFunctions.call(name, arguments)
+    case ("Integer", "parseInt", 1...2), ("Long", "parseLong", 1...2),
+      ("Integer", "valueOf", 1...2), ("Long", "valueOf", 1...2):
+      guard case .int(let radix) = arguments.count > 1 ? arguments[1] : .int(10), 2...36 ~= radix
+      else { return nil }
+      return Int64(first.text, radix: Int(radix)).map { .int($0) }
+    case ("Double", "parseDouble", 1), ("Double", "valueOf", 1):
+      return Double(first.text).map { .double($0) }
+    case ("String", "valueOf", 1), ("Integer", "toString", 1), ("Long", "toString", 1):
+      return .string(first.text)
+    case ("Double", "toString", 1): return first.number.map { .string(JavaNumber.text($0)) }
+    case ("Double", "isNaN", 1): return first.number.map { .bool($0.isNaN) }
+    case ("Integer", "max", 2), ("Long", "max", 2), ("Integer", "min", 2), ("Long", "min", 2):
+      guard case .int(let x) = first, case .int(let y) = arguments[1] else { return nil }
+      return .int(name == "max" ? max(x, y) : min(x, y))
+    default: return ScriptDates.call(name, ofClass: type, arguments)
     }
-    return result
   }
 
   private static func mathematics(_ name: String, _ numbers: [Double]) -> ScriptValue? {
-    guard let x = numbers.first else { return nil }
-    let y = numbers.count > 1 ? numbers[1] : 0
-    switch name {
-    case "abs": return .double(x.magnitude)
-    case "max": return .double(max(x, y))
-    case "min": return .double(min(x, y))
-    case "sqrt": return .double(x.squareRoot())
-    case "log": return .double(Math.log(x))
-    case "log10": return .double(Math.log10(x))
-    case "exp": return .double(Math.exp(x))
-    case "pow": return .double(Math.pow(x, y))
-    case "floor": return .double(x.rounded(.down))
-    case "ceil": return .double(x.rounded(.up))
-    case "round": return .int(Int64(clampedTo: (x + 0.5).rounded(.down)))
+    guard let x = numbers.first, let y = numbers.last else { return nil }
+    switch (name, numbers.count) {
+    case ("abs", 1): return .double(x.magnitude)
+    case ("max", 2): return .double(max(x, y))
+    case ("min", 2): return .double(min(x, y))
+    case ("sqrt", 1): return .double(x.squareRoot())
+    case ("log", 1): return .double(Math.log(x))
+    case ("log10", 1): return .double(Math.log10(x))
+    case ("exp", 1): return .double(Math.exp(x))
+    case ("pow", 2): return .double(Math.pow(x, y))
+    case ("floor", 1): return .double(x.rounded(.down))
+    case ("ceil", 1): return .double(x.rounded(.up))
+    case ("round", 1): return .int(Int64(clampedTo: (x + 0.5).rounded(.down)))
     default: return nil
     }
   }
 
-  private static func ofText(_ name: String, _ text: String, _ arguments: [ScriptValue])
-    -> ScriptValue?
-  {
+  static func call(_ name: String, on text: String, _ arguments: [ScriptValue]) -> ScriptValue? {
     let first = arguments.first?.text ?? ""
-    switch name {
-    case "length": return .int(Int64(text.utf16.count))
-    case "isEmpty": return .bool(text.isEmpty)
-    case "contains": return .bool(text.contains(first))
-    case "startsWith": return .bool(text.hasPrefix(first))
-    case "endsWith": return .bool(text.hasSuffix(first))
-    case "toLowerCase": return .string(text.lowercased())
-    case "toUpperCase": return .string(text.uppercased())
-    case "trim": return .string(text.trimmed)
-    case "equalsIgnoreCase": return .bool(text.lowercased() == first.lowercased())
-    case "replace" where arguments.count == 2:
+    switch (name, arguments.count) {
+    case ("length", 0): return .int(Int64(text.utf16.count))
+    case ("isEmpty", 0): return .bool(text.isEmpty)
+    case ("contains", 1): return .bool(text.contains(first))
+    case ("startsWith", 1): return .bool(text.hasPrefix(first))
+    case ("endsWith", 1): return .bool(text.hasSuffix(first))
+    case ("toLowerCase", 0...1), ("toUpperCase", 0...1):
+      guard arguments.isEmpty || ScriptDates.englishLocales.contains(first) else { return nil }
+      return .string(name == "toLowerCase" ? text.lowercased() : text.uppercased())
+    case ("trim", 0): return .string(text.trimmed)
+    case ("equalsIgnoreCase", 1): return .bool(text.lowercased() == first.lowercased())
+    case ("replace", 2):
       return .string(text.components(separatedBy: first).joined(separator: arguments[1].text))
-    case "splitOnToken", "split":
-      return .list(ScriptList(text.components(separatedBy: first).map { .string($0) }))
-    case "indexOf":
-      let parts = text.components(separatedBy: first)
-      return .int(parts.count > 1 ? Int64(parts[0].utf16.count) : -1)
-    case "substring":
-      let start = Int(Int64(clampedTo: arguments.first?.number ?? 0))
-      let end = arguments.count > 1 ? Int(Int64(clampedTo: arguments[1].number ?? 0)) : text.count
-      guard 0 <= start, start <= end, end <= text.count else { return nil }
-      return .string(String(text.dropFirst(start).prefix(end - start)))
-    case "compareTo": return .int(text == first ? 0 : text < first ? -1 : 1)
-    default: return nil
+    case ("compareTo", 1): return .int(text == first ? 0 : text < first ? -1 : 1)
+    default: return callWithPositions(name, on: text, arguments)
     }
   }
 
-  private static func ofList(_ name: String, _ list: ScriptList, _ arguments: [ScriptValue])
+  /// Positions count UTF-16 code units, as in Java.
+  private static func callWithPositions(_ name: String, on text: String, _ arguments: [ScriptValue])
     -> ScriptValue?
   {
-    let first = arguments.first ?? .null
-    switch name {
-    case "size", "length": return .int(Int64(list.values.count))
-    case "isEmpty": return .bool(list.values.isEmpty)
-    case "contains": return .bool(list.values.contains { $0 == first })
-    case "indexOf": return .int(Int64(list.values.firstIndex { $0 == first } ?? -1))
-    case "get":
-      let place = Int(Int64(clampedTo: first.number ?? -1))
-      return list.values.indices.contains(place) ? list.values[place] : nil
-    case "add":
-      list.values.append(first)
-      return .bool(true)
-    case "addAll":
-      if case .list(let other) = first { list.values += other.values }
-      return .bool(true)
-    case "clear":
-      list.values = []
-      return .null
-    case "remove":
-      if case .int(let place) = first {
-        guard list.values.indices.contains(Int(place)) else { return nil }
-        return list.values.remove(at: Int(place))
+    func integer(_ index: Int, or standard: Int) -> Int? {
+      guard index < arguments.count else { return standard }
+      if case .int(let number) = arguments[index] { return Int(number) }
+      return arguments[index].number.flatMap { Int(exactly: $0) }
+    }
+    func suffix(from start: Int) -> String {
+      String(decoding: text.utf16.dropFirst(start), as: UTF16.self)
+    }
+    let first = arguments.first?.text ?? ""
+    switch (name, arguments.count) {
+    case ("startsWith", 2):
+      return integer(1, or: 0).map {
+        .bool(0...text.utf16.count ~= $0 && suffix(from: $0).hasPrefix(first))
       }
-      guard let place = list.values.firstIndex(where: { $0 == first }) else { return .bool(false) }
-      list.values.remove(at: place)
-      return .bool(true)
-    default: return nil
-    }
-  }
-
-  private static func ofMap(_ name: String, _ map: ScriptMap, _ arguments: [ScriptValue])
-    -> ScriptValue?
-  {
-    let key = arguments.first?.text ?? ""
-    switch name {
-    case "size": return .int(Int64(map.entries.count))
-    case "isEmpty": return .bool(map.entries.isEmpty)
-    case "containsKey": return .bool(map[key] != nil)
-    case "get": return map[key] ?? .null
-    case "getOrDefault": return map[key] ?? arguments.last
-    case "put" where arguments.count == 2:
-      defer { map[key] = arguments[1] }
-      return map[key] ?? .null
-    case "remove":
-      defer { map[key] = nil }
-      return map[key] ?? .null
-    case "keySet": return .list(ScriptList(map.entries.map { .string($0.name) }))
-    case "values": return .list(ScriptList(map.entries.map(\.value)))
-    default: return nil
+    case ("splitOnToken", 1...2), ("split", 1...2):
+      guard let limit = integer(1, or: 0) else { return nil }
+      var parts = text.components(separatedBy: first)
+      if limit > 0, parts.count > limit {
+        parts = parts[..<(limit - 1)] + [parts[(limit - 1)...].joined(separator: first)]
+      }
+      return .list(ScriptList(parts.map { .string($0) }))
+    case ("indexOf", 1...2):
+      guard let start = integer(1, or: 0).map({ min(max(0, $0), text.utf16.count) }) else {
+        return nil
+      }
+      if first.isEmpty { return .int(Int64(start)) }
+      let parts = suffix(from: start).components(separatedBy: first)
+      return .int(parts.count > 1 ? Int64(start + parts[0].utf16.count) : -1)
+    case ("substring", 1...2):
+      guard let start = integer(0, or: 0), let end = integer(1, or: text.utf16.count),
+        0 <= start, start <= end, end <= text.utf16.count
+      else { return nil }
+      return .string(
+        String(decoding: text.utf16.dropFirst(start).prefix(end - start), as: UTF16.self))
+    default: return ScriptDates.call(name, ofName: text, arguments)
     }
   }
 }

@@ -15,6 +15,9 @@ indirect enum ScriptNode {
   /// With the operator before `=`, empty for none.
   case assign(ScriptNode, String, ScriptNode)
   case cast(String, ScriptNode)
+  /// `i++`, whose value is the one from before.
+  case step(ScriptNode, String)
+  case construct(String, ScriptNode?)
   // Statements.
   case declare(String, ScriptNode?)
   case block([ScriptNode])
@@ -40,11 +43,11 @@ struct ScriptParser {
   private var reals: Set<String> = []
   private let source: String
 
-  static let types: Set<String> = [
-    "def", "int", "long", "double", "float", "boolean", "String", "List", "Map", "ArrayList",
-    "HashMap", "Object", "byte", "short", "char", "Integer", "Long", "Double", "Boolean", "Set",
-    "HashSet", "var",
-  ]
+  static let types = ScriptRunner.constructible.union([
+    "def", "int", "long", "double", "float", "boolean", "String", "List", "Map", "Object", "byte",
+    "short", "char", "Integer", "Long", "Double", "Boolean", "Set", "Collection", "SortedSet",
+    "SortedMap", "var",
+  ])
 
   init(_ source: String) throws(SearchFault) {
     self.source = source
@@ -256,9 +259,9 @@ struct ScriptParser {
         node = .index(node, try expression())
         try expect("]")
       } else if skip("++") {
-        node = .assign(node, "+", .value(.int(1)))
+        node = .step(node, "+")
       } else if skip("--") {
-        node = .assign(node, "-", .value(.int(1)))
+        node = .step(node, "-")
       } else {
         return node
       }
@@ -284,6 +287,19 @@ struct ScriptParser {
     repeat { nodes.append(try expression()) } while skip(",")
     try expect(end)
     return nodes
+  }
+
+  private mutating func construction() throws(SearchFault) -> ScriptNode {
+    let type = try name()
+    guard ScriptRunner.constructible.contains(type) else {
+      throw fault("the constructor of [\(type)] is not supported")
+    }
+    try expect("(")
+    let arguments = try arguments(")")
+    guard arguments.count <= 1 else {
+      throw fault("constructor [\(type), <init>/\(arguments.count)] not found")
+    }
+    return .construct(type, arguments.first)
   }
 
   private mutating func primary() throws(SearchFault) -> ScriptNode {
@@ -322,11 +338,7 @@ struct ScriptParser {
     case .name("true"): return .value(.bool(true))
     case .name("false"): return .value(.bool(false))
     case .name("null"): return .value(.null)
-    case .name("new"):
-      let type = try name()
-      try expect("(")
-      _ = try arguments(")")
-      return type.hasSuffix("Map") ? .map([]) : .list([])
+    case .name("new"): return try construction()
     case .name(let name):
       if skip("(") { return .call(nil, name, try arguments(")")) }
       return .variable(name)

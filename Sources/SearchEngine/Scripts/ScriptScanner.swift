@@ -86,7 +86,10 @@ struct ScriptScanner {
       digits += "." + take(while: Self.isDigit)
     }
     // `10L`
-    if place < text.count, "LlDdFf".unicodeScalars.contains(text[place]) { place += 1 }
+    if place < text.count, "LlDdFf".unicodeScalars.contains(text[place]) {
+      if "DdFf".unicodeScalars.contains(text[place]), !digits.contains(".") { digits += ".0" }
+      place += 1
+    }
     return digits
   }
 }

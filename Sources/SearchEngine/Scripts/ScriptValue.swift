@@ -12,6 +12,7 @@ enum ScriptValue {
   case date(Moment)
   case list(ScriptList)
   case map(ScriptMap)
+  case builder(ScriptText)
 
   init(_ json: JSON) {
     switch json {
@@ -35,18 +36,26 @@ enum ScriptValue {
   }
 
   /// - Throws: if it is in itself, or is too large because parts of it are in many places.
-  func json() throws(SearchFault) -> JSON {
-    var left = 1_000_000
-    return try json(depth: 0, &left)
+  /// - Parameter budget: is asked for the memory that the text of the result takes.
+  func json(_ budget: StatementBudget? = nil) throws(SearchFault) -> JSON {
+    var left = Self.partCountMax
+    let json = try json(depth: 0, &left)
+    if let budget { try PlanRunner.poll(budget, taking: 512 * (Self.partCountMax - left)) }
+    return json
   }
+
+  /// A long string counts as one part for every 256 bytes.
+  private static let partCountMax = 1_000_000
 
   private func json(depth: Int, _ left: inout Int) throws(SearchFault) -> JSON {
     left -= 1
+    if case .string(let text) = self { left -= text.utf8.count / 256 }
     guard depth < 200, left > 0 else {
       throw .illegalArgument("Iterable object is self-referencing itself, or too large")
     }
     switch self {
     case .null: return .null
+    case .builder: throw .illegalArgument("cannot write a StringBuilder: call toString() on it")
     case .bool(let value): return .bool(value)
     case .int(let value): return .int(value)
     case .double(let value): return .double(value)
@@ -54,6 +63,7 @@ enum ScriptValue {
     case .string(let text): return .string(text)
     case .date(let moment): return .string(DateFormat.standard.text(moment))
     case .list(let list):
+      list.update()
       return .array(
         try list.values.map { (value) throws(SearchFault) in
           try value.json(depth: depth + 1, &left)
@@ -61,13 +71,15 @@ enum ScriptValue {
     case .map(let map):
       return .object(
         try map.entries.map { (entry) throws(SearchFault) in
-          .init(entry.name, try entry.value.json(depth: depth + 1, &left))
+          left -= entry.name.utf8.count / 256
+          return .init(entry.name, try entry.value.json(depth: depth + 1, &left))
         })
     }
   }
 
   var isTrue: Bool { if case .bool(true) = self { true } else { false } }
 
+  var isString: Bool { if case .string = self { true } else { false } }
   var isNull: Bool { if case .null = self { true } else { false } }
 
   var number: Double? {
@@ -85,52 +97,61 @@ enum ScriptValue {
     case .null: "null"
     case .string(let text): text
     case .double(let value): JavaNumber.text(value)
+    case .builder(let builder): builder.text
     default: (try? json())?.javaText ?? "(this Collection)"
     }
   }
 
+  var isContainer: Bool {
+    switch self {
+    case .list, .map: true
+    default: false
+    }
+  }
+
   static func == (a: ScriptValue, b: ScriptValue) -> Bool {
-    if case .int(let x) = a, case .int(let y) = b { return x == y }
-    if let x = a.number, let y = b.number { return x == y }
+    var left = partCountMax
+    return equal(a, b, depth: 0, &left)
+  }
+
+  /// The order of a map's entries and of a set's elements does not count.
+  private static func equal(_ a: ScriptValue, _ b: ScriptValue, depth: Int, _ left: inout Int)
+    -> Bool
+  {
+    left -= 1
+    guard depth < 200, left > 0 else { return false }
     switch (a, b) {
-    case (.list(let x), .list(let y)) where x === y: return true
-    case (.map(let x), .map(let y)) where x === y: return true
-    default: return (try? a.json()) == (try? b.json())
-    }
-  }
-}
-
-final class ScriptList {
-  var values: [ScriptValue]
-  init(_ values: [ScriptValue] = []) { self.values = values }
-}
-
-final class ScriptMap {
-  var entries: [(name: String, value: ScriptValue)]
-  /// Finds what is not there yet, when it is asked for: scripts read few fields of a document.
-  private let find: ((String) -> ScriptValue?)?
-
-  init(
-    _ entries: [(name: String, value: ScriptValue)] = [], find: ((String) -> ScriptValue?)? = nil
-  ) {
-    self.entries = entries
-    self.find = find
-  }
-
-  subscript(name: String) -> ScriptValue? {
-    get {
-      if let entry = entries.first(where: { $0.name == name }) { return entry.value }
-      guard let found = find?(name) else { return nil }
-      entries.append((name, found))
-      return found
-    }
-    set {
-      let place = entries.firstIndex { $0.name == name }
-      if let newValue {
-        if let place { entries[place].value = newValue } else { entries.append((name, newValue)) }
-      } else if let place {
-        entries.remove(at: place)
+    case (.null, .null): return true
+    case (.int(let x), .int(let y)): return x == y
+    case (.string(let x), .string(let y)), (.large(let x), .large(let y)): return x == y
+    case (.builder(let x), .builder(let y)): return x === y
+    case (.list(let x), .list(let y)):
+      if x === y { return true }
+      for list in [x, y] { list.update() }
+      guard x.values.count == y.values.count, x.isSet == y.isSet else { return false }
+      if x.isSet {
+        return x.values.allSatisfy { value in
+          y.values.contains { equal(value, $0, depth: depth + 1, &left) }
+        }
       }
+      return zip(x.values, y.values).allSatisfy { equal($0, $1, depth: depth + 1, &left) }
+    case (.map(let x), .map(let y)):
+      if x === y { return true }
+      return x.entries.count == y.entries.count
+        && x.entries.allSatisfy { entry in
+          y[entry.name].map { equal(entry.value, $0, depth: depth + 1, &left) } ?? false
+        }
+    case (.date, .date), (.date, .string), (.string, .date): return a.text == b.text
+    default:
+      guard let x = a.number, let y = b.number else { return false }
+      return x == y
     }
   }
+}
+
+/// A `StringBuilder`.
+final class ScriptText {
+  var text: String
+
+  init(_ text: String) { self.text = text }
 }

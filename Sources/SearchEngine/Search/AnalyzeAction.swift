@@ -5,8 +5,12 @@ struct AnalyzeAction {
   private let registry: AnalysisRegistry
   private let index: SearchIndex?
   private let tokenCountMax: Int
+  private let meter: AnalysisMeter
 
-  init(_ registry: AnalysisRegistry, index: SearchIndex?, tokenCountMax: Int) {
+  init(
+    _ registry: AnalysisRegistry, index: SearchIndex?, tokenCountMax: Int, _ budget: StatementBudget
+  ) {
+    meter = AnalysisMeter(budget)
     self.registry = registry
     self.index = index
     self.tokenCountMax = tokenCountMax
@@ -19,10 +23,10 @@ struct AnalyzeAction {
       var position = 0
       var offset = 0
       for text in texts {
-        let found = analyzer.tokens(in: text)
+        let found = try analyzer.tokens(in: text, meter)
+        try check(tokens.count + found.count)
         let utf16 = TextOffsets(text)
         tokens += found.map { Self.json($0, utf16, from: offset, position: position) }
-        try check(tokens.count)
         position += (found.last?.position ?? 0) + 1
         offset += text.utf16.count + 1
       }
@@ -44,6 +48,9 @@ struct AnalyzeAction {
           + "[\(tokenCountMax)]. This limit can be set by changing the "
           + "[index.analyze.max_token_count] index level setting.", status: 500)
     }
+    // Each token becomes an object of the response.
+    _ = meter.take(count > 10_000 ? 1024 * count : 0)
+    try meter.check()
   }
 
   private func analyzer(_ body: JSON) throws(SearchFault) -> Analyzer {
@@ -116,19 +123,20 @@ struct AnalyzeAction {
     if isNamed, !analyzer.isCustom {
       return [
         "custom_analyzer": false,
-        "analyzer": try list(analyzer.name, analyzer.tokens(in: text), text),
+        "analyzer": try list(analyzer.name, analyzer.tokens(in: text, meter), text),
       ]
     }
     var members: [JSON.Member] = [.init("custom_analyzer", true)]
     var filtered = FilteredText(Array(text.utf8))
     var characters: [JSON] = []
     for filter in analyzer.characterFilters {
-      filtered = filter.apply(filtered)
+      filtered = filter.apply(filtered, meter)
+      try meter.check()
       let result = String(decoding: filtered.bytes, as: UTF8.self)
       characters.append(["name": .string(filter.name), "filtered_text": [.string(result)]])
     }
     if !characters.isEmpty { members.append(.init("charfilters", .array(characters))) }
-    var tokens = analyzer.tokenizer.tokens(filtered.bytes)
+    var tokens = analyzer.tokenizer.tokens(filtered.bytes, meter)
     for index in tokens.indices {
       tokens[index].start = filtered.original(tokens[index].start)
       tokens[index].end = filtered.original(tokens[index].end)
@@ -136,7 +144,7 @@ struct AnalyzeAction {
     members.append(.init("tokenizer", try list(analyzer.tokenizer.name, tokens, text)))
     var filters: [JSON] = []
     for filter in analyzer.filters {
-      filter.apply(&tokens)
+      filter.apply(&tokens, meter)
       filters.append(try list(filter.name, tokens, text))
     }
     if !filters.isEmpty { members.append(.init("tokenfilters", .array(filters))) }

@@ -97,7 +97,7 @@ struct Highlighter {
       let tokens =
         field.type.isKeyword
         ? [AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)]
-        : analyzer?.tokens(in: text) ?? []
+        : try analyzer?.tokens(in: text, compiler.context.budget) ?? []
       let marks = Self.merged(Self.marks(in: tokens, terms))
       found += Self.pieces(of: Array(text.utf8), marks, options)
     }

@@ -108,7 +108,8 @@ struct RuntimeFields {
       if reader.live[number] {
         part.values = try values(of: source, reader.segment, number, document)
       }
-      try builder.add(document, parts + [part], index.analysis)
+      let analyzed = try builder.analyze(parts + [part], index.analysis, budget)
+      builder.add(document, analyzed)
       parts = []
     }
     return builder.build(number: reader.segment.number).fields

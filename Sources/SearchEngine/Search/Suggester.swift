@@ -85,7 +85,7 @@ struct Suggester {
       if let name = options["analyzer"]?.text { try index.analysis.registry.analyzer(name) } else {
         try index.analysis.searchAnalyzer(for: field)
       }
-    return analyzer?.tokens(in: text) ?? [
+    return try analyzer?.tokens(in: text, context.budget) ?? [
       AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)
     ]
   }
@@ -149,14 +149,15 @@ struct Suggester {
     for index in indices {
       guard let field = index.mapping.field(name), field.type == .completion else { continue }
       let analyzer = try index.analysis.registry.analyzer(field.analyzerName ?? "simple")
-      let wanted = analyzer.tokens(in: text).map(\.text).joined(separator: " ")
+      let wanted = try analyzer.tokens(in: text, context.budget).map(\.text).joined(separator: " ")
       let contexts = options["contexts"]?.members ?? []
       for reader in index.readers {
         for (document, value) in reader.segment.fields[field.name]?.completions ?? [] {
           guard reader.live[document],
             let stored = reader.segment.stored[Int(reader.segment.roots[Int(document)])]
           else { continue }
-          let own = analyzer.tokens(in: value.input).map(\.text).joined(separator: " ")
+          let own = try analyzer.tokens(in: value.input, context.budget).map(\.text).joined(
+            separator: " ")
           guard own.hasPrefix(wanted), matches(contexts, value, stored, field) else { continue }
           found.append((value, stored, index))
         }

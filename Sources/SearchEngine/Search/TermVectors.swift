@@ -5,9 +5,11 @@ struct TermVectors {
   private let index: SearchIndex
   private let options: JSON
   private let parameters: RequestParameters
+  private let budget: StatementBudget
 
-  init(_ index: SearchIndex, _ options: JSON, _ parameters: RequestParameters) {
-    (self.index, self.options, self.parameters) = (index, options, parameters)
+  init(_ index: SearchIndex, _ options: JSON, _ call: Call) {
+    (self.index, self.options) = (index, options)
+    (parameters, budget) = (call.parameters, call.context.budget)
   }
 
   private func flag(_ name: String, _ standard: Bool) -> Bool {
@@ -50,9 +52,10 @@ struct TermVectors {
     var (position, offset) = (0, 0)
     for text in texts {
       let own =
-        analyzer?.tokens(in: text) ?? [
+        try analyzer?.tokens(in: text, budget) ?? [
           AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)
         ]
+      try PlanRunner.poll(budget, taking: 512 * own.count)
       let offsets = TextOffsets(text)
       for token in own {
         var members: [JSON.Member] = []

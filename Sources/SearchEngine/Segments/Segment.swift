@@ -85,9 +85,11 @@ final class Segment {
   }()
 
   /// What it takes in memory, about.
-  var sizeBytes: Int {
-    let sources = stored.reduce(0) { $0 + ($1?.source.count ?? 0) }
-    return fields.values.reduce(sources) { sum, field in
+  var sizeBytes: Int { stored.reduce(indexSizeBytes) { $0 + ($1?.source.count ?? 0) } }
+
+  /// The same without the documents, which segments share.
+  var indexSizeBytes: Int {
+    fields.values.reduce(0) { sum, field in
       sum + field.terms.bytes.count
         + 4
         * (field.terms.documents.count + field.terms.positions.count + field.terms.starts.count * 2

@@ -4,15 +4,16 @@ import TextAnalysis
 /// Takes documents up one by one, and makes a segment of them.
 struct SegmentBuilder {
   /// The words of one text, back to back.
-  private struct WordRun {
+  fileprivate struct WordRun {
     var bytes: [UInt8] = []
     var ends: [(end: Int, position: Int)] = []
 
     @inline(__always)
-    func visit(_ body: (UnsafeRawBufferPointer, _ position: Int) -> Void) {
+    func visit(_ range: Range<Int>, _ body: (UnsafeRawBufferPointer, _ position: Int) -> Void) {
       bytes.withUnsafeBytes { bytes in
-        var start = 0
-        for (end, position) in ends {
+        var start = range.lowerBound == 0 ? 0 : ends[range.lowerBound - 1].end
+        for index in range {
+          let (end, position) = ends[index]
           body(UnsafeRawBufferPointer(rebasing: bytes[start..<end]), position)
           start = end
         }
@@ -20,8 +21,17 @@ struct SegmentBuilder {
     }
   }
 
+  /// A document whose texts are analyzed. Nothing can fail after this, so a refused document leaves
+  /// no trace in a builder.
+  struct Analyzed {
+    fileprivate let parts: [ParsedDocument]
+    /// For each value: its field, its words in the builder's run, and the positions that they span.
+    fileprivate var values: [(target: FieldBuilder, words: Range<Int>, length: Int)] = []
+    fileprivate var newFields: [String: FieldBuilder] = [:]
+  }
+
   /// A field on its way into a segment.
-  private final class FieldBuilder {
+  fileprivate final class FieldBuilder {
     var field: Field
     let analyzer: Analyzer?
     var terms = TermTable()
@@ -33,8 +43,6 @@ struct SegmentBuilder {
     var documents: [UInt32] = []
     /// Behind the last word of the document that is added.
     var position = 0
-    /// Of the text that was added last; their room serves the next one.
-    private var words = WordRun()
 
     init(_ field: Field, _ analyzer: Analyzer?) {
       self.field = field
@@ -42,29 +50,16 @@ struct SegmentBuilder {
     }
 
     /// Adds the words of a text. All are read first, so their slots come from memory together.
-    /// - Returns: how many they are.
-    func add(_ text: String, of document: UInt32, _ analyzer: Analyzer) -> Int {
-      // A property would be counted with each word.
-      var read = WordRun()
-      swap(&read, &words)
-      defer { swap(&read, &words) }
-      read.bytes.removeAll(keepingCapacity: true)
-      read.ends.removeAll(keepingCapacity: true)
-      let first = position
-      let length = analyzer.forEachTerm(in: text) { term, place in
-        read.bytes.append(contentsOf: term)
-        read.ends.append((read.bytes.count, first + place))
-      }
-      position += length + Analyzer.valueGap
-      Self.number(read, of: document, &terms, &tokens)
-      return read.ends.count
+    func add(_ words: WordRun, _ range: Range<Int>, of document: UInt32) {
+      Self.number(words, range, of: document, from: position, &terms, &tokens)
     }
 
     private static func number(
-      _ words: WordRun, of document: UInt32, _ terms: inout TermTable, _ tokens: inout TermTokens
+      _ words: WordRun, _ range: Range<Int>, of document: UInt32, from first: Int,
+      _ terms: inout TermTable, _ tokens: inout TermTokens
     ) {
-      words.visit { word, _ in terms.foresee(word) }
-      words.visit { tokens.append(TermToken(terms.number(of: $0), document, $1)) }
+      words.visit(range) { word, _ in terms.foresee(word) }
+      words.visit(range) { tokens.append(TermToken(terms.number(of: $0), document, first + $1)) }
     }
   }
 
@@ -75,20 +70,82 @@ struct SegmentBuilder {
   private var nested: [UInt32: (path: String, offset: Int)] = [:]
   /// Words of all fields, which are most of what it takes in memory.
   private(set) var wordCount = 0
+  private var termCount = 0
+  /// Of the document that was analyzed last; their room serves the next one.
+  private var words = WordRun()
+  /// Up to this ``buildSizeBytes``, memory was found to be free.
+  private var admittedSizeBytes = 1 << 20
+
+  /// The memory that ``build(number:)`` allocates, about.
+  private var buildSizeBytes: Int { 16 * wordCount + 64 * termCount + 32 * stored.count }
 
   var count: Int { stored.count }
 
   /// Documents as a whole.
   var rootCount: Int { stored.count - nested.count }
 
-  /// - Throws: if a field's analyzer can't be made; nothing is taken up then.
-  mutating func add(
-    _ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis
-  ) throws(SearchFault) {
-    var targets: [FieldBuilder] = []
+  /// Analyzes a document for the next ``add(_:_:)``.
+  /// - Parameter budget: must also have room for the refresh that follows, which can't be refused.
+  ///   Nil for a stored document.
+  mutating func analyze(
+    _ parts: [ParsedDocument], _ analysis: FieldAnalysis, _ budget: StatementBudget?
+  ) throws(SearchFault) -> Analyzed {
+    // A property would be counted with each word. After an error the memory is free again.
+    var run = WordRun()
+    swap(&run, &words)
+    run.bytes.removeAll(keepingCapacity: true)
+    run.ends.removeAll(keepingCapacity: true)
+    let meter = AnalysisMeter(budget)
+    var analyzed = Analyzed(parts: parts)
+    var sizeBytes = 0
     for part in parts {
-      for (field, _) in part.values { targets.append(try builder(for: field, analysis)) }
+      for (field, value) in part.values {
+        var known = builders[field.name] ?? analyzed.newFields[field.name]
+        if known == nil {
+          known = FieldBuilder(field, try analysis.indexAnalyzer(for: field))
+          analyzed.newFields[field.name] = known
+        }
+        guard let target = known else { continue }
+        let first = run.ends.count
+        let length = try Self.read(value, target.analyzer, into: &run, meter)
+        analyzed.values.append((target, first..<run.ends.count, length))
+        if case .term(let term) = value { sizeBytes += 3 * term.count }
+      }
     }
+    sizeBytes += 96 * (run.ends.count + analyzed.values.count) + 3 * run.bytes.count
+    let isDue = buildSizeBytes > admittedSizeBytes
+    _ = meter.take(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 2 * buildSizeBytes : 0))
+    try meter.check()
+    if isDue { admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4 }
+    swap(&run, &words)
+    return analyzed
+  }
+
+  /// Appends the words of a text, or the normalized form of a keyword.
+  /// - Returns: how many positions they span.
+  private static func read(
+    _ value: FieldValue, _ analyzer: Analyzer?, into run: inout WordRun, _ meter: AnalysisMeter
+  ) throws(SearchFault) -> Int {
+    guard let analyzer else { return 0 }
+    switch value {
+    case .text(let text):
+      return try analyzer.forEachTerm(in: text, meter) { term, position in
+        run.bytes.append(contentsOf: term)
+        run.ends.append((run.bytes.count, position))
+      }
+    case .term(let term):
+      let tokens = try analyzer.tokens(in: String(decoding: term, as: UTF8.self), meter)
+      run.bytes += tokens.first?.bytes ?? term
+      run.ends.append((run.bytes.count, 0))
+      return 0
+    default: return 0
+    }
+  }
+
+  /// - Parameter analyzed: the result of the last call of ``analyze(_:_:_:)``.
+  mutating func add(_ document: StoredDocument, _ analyzed: Analyzed) {
+    let parts = analyzed.parts
+    for (name, builder) in analyzed.newFields { builders[name] = builder }
     let root = UInt32(stored.count + parts.count - 1)
     var next = 0
     for part in parts {
@@ -96,44 +153,39 @@ struct SegmentBuilder {
       if let path = part.nestedPath { nested[number] = (path, part.offset) }
       stored.append(number == root ? document : nil)
       roots.append(root)
-      for (_, value) in part.values {
-        let builder = targets[next]
+      for (field, value) in part.values {
+        let (builder, range, length) = analyzed.values[next]
+        builder.field = field
         next += 1
         if builder.documents.last != number {
           builder.documents.append(number)
           builder.position = 0
           if builder.analyzer != nil { builder.lengths.append((number, 0)) }
         }
-        let before = builder.tokens.count
-        Self.add(value, number, to: builder)
-        wordCount += builder.tokens.count - before
+        let before = (words: builder.tokens.count, terms: builder.terms.count)
+        add(value, range, length, number, to: builder)
+        wordCount += builder.tokens.count - before.words
+        termCount += builder.terms.count - before.terms
       }
     }
   }
 
-  private mutating func builder(for field: Field, _ analysis: FieldAnalysis) throws(SearchFault)
-    -> FieldBuilder
-  {
-    if let known = builders[field.name] {
-      known.field = field
-      return known
-    }
-    let builder = FieldBuilder(field, try analysis.indexAnalyzer(for: field))
-    builders[field.name] = builder
-    return builder
-  }
-
-  private static func add(_ value: FieldValue, _ document: UInt32, to builder: FieldBuilder) {
+  private func add(
+    _ value: FieldValue, _ range: Range<Int>, _ length: Int, _ document: UInt32,
+    to builder: FieldBuilder
+  ) {
     switch value {
-    case .text(let text):
-      guard let analyzer = builder.analyzer else { return }
-      let count = builder.add(text, of: document, analyzer)
-      builder.lengths[builder.lengths.count - 1].count += count
-      if builder.field.type == .tokenCount { builder.numbers.append((document, Int64(count))) }
+    case .text:
+      guard builder.analyzer != nil else { return }
+      builder.add(words, range, of: document)
+      builder.position += length + Analyzer.valueGap
+      builder.lengths[builder.lengths.count - 1].count += range.count
+      if builder.field.type == .tokenCount {
+        builder.numbers.append((document, Int64(range.count)))
+      }
+    case .term where !range.isEmpty: builder.add(words, range, of: document)
     case .term(let term):
-      let bytes = builder.analyzer.map { $0.tokens(in: String(decoding: term, as: UTF8.self)) }
-      let normalized = bytes?.first?.bytes ?? term
-      builder.tokens.append(TermToken(builder.terms.number(of: normalized), document, 0))
+      builder.tokens.append(TermToken(builder.terms.number(of: term), document, 0))
     case .number(let number): builder.numbers.append((document, number))
     case .range(let low, let high):
       builder.numbers.append((document, low))

@@ -1,0 +1,50 @@
+import Core
+
+/// Charges the work of an analyzer to a statement's budget.
+///
+/// A tokenizer or filter asks before it adds a token, and returns early once the meter refuses. Its
+/// output is incomplete then, so the caller must call ``check()`` before using it.
+final class AnalysisMeter {
+  /// A token in an array that may double, and the allocation for its bytes.
+  private static let tokenSizeBytes = 2 * MemoryLayout<AnalyzedToken>.stride + 48
+
+  let budget: StatementBudget?
+  private var remainingBytes: Int
+  private var fault: SearchFault?
+
+  /// - Parameters:
+  ///   - budget: nil for stored documents, which are never refused.
+  ///   - sizeBytesMax: a fixed limit, for work that has no budget.
+  init(_ budget: StatementBudget?, sizeBytesMax: Int = .max) {
+    self.budget = budget
+    remainingBytes = sizeBytesMax
+  }
+
+  /// - Returns: whether so many more bytes may be allocated.
+  func take(_ sizeBytes: Int) -> Bool {
+    guard fault == nil else { return false }
+    remainingBytes -= sizeBytes
+    if remainingBytes < 0 { fault = .illegalArgument("analysis produces too many tokens") }
+    if let budget {
+      do throws(SearchFault) { try PlanRunner.poll(budget, taking: sizeBytes) } catch {
+        fault = error
+      }
+    }
+    return fault == nil
+  }
+
+  /// Appends a token, unless analysis has to stop.
+  @discardableResult
+  func add(_ token: AnalyzedToken, to tokens: inout [AnalyzedToken]) -> Bool {
+    let growthBytes =
+      tokens.count == tokens.capacity ? 2 * tokens.count * MemoryLayout<AnalyzedToken>.stride : 0
+    guard take(Self.tokenSizeBytes + token.bytes.count + growthBytes) else { return false }
+    tokens.append(token)
+    return true
+  }
+
+  /// - Throws: the reason why analysis had to stop, if it had to.
+  func check() throws(SearchFault) {
+    if let fault { throw fault }
+  }
+}

@@ -1,0 +1,160 @@
+/// A collection of a script: a list, a set, or a view of a map.
+///
+/// Invariants:
+/// 1. A set has no two equal elements.
+/// 2. ``values`` is in Java's order of iteration, which a script stores when it assigns a set to a
+///    field.
+final class ScriptList {
+  enum Kind {
+    case list
+    /// By the buckets of Java's hash table, then as they were added.
+    case hashSet
+    case linkedSet
+    case treeSet
+    /// `keySet()` and `values()`: removing an element removes the map's entry.
+    case keys, values
+  }
+
+  var values: [ScriptValue]
+  let kind: Kind
+  /// The map of a view.
+  var viewed: ScriptMap?
+  private var bucketCount = 16
+
+  init(_ values: [ScriptValue] = []) {
+    self.values = values
+    kind = .list
+  }
+
+  /// - Parameter expectedCount: of a collection that is about to be copied.
+  init(_ kind: Kind, expectedCount: Int = 0) {
+    values = []
+    self.kind = kind
+    while bucketCount < expectedCount * 4 / 3 + 1 { bucketCount *= 2 }
+  }
+
+  init(_ kind: Kind, of map: ScriptMap) {
+    values = []
+    self.kind = kind
+    viewed = map
+    update()
+  }
+
+  deinit {
+    guard viewed != nil || values.contains(where: \.isContainer) else { return }
+    var release = ScriptRelease()
+    release.take(from: self)
+    release.run()
+  }
+
+  var isSet: Bool { kind != .list && kind != .values }
+
+  /// Makes a view show what its map holds now.
+  func update() {
+    guard let viewed else { return }
+    values = viewed.entries.map { kind == .keys ? .string($0.name) : $0.value }
+  }
+
+  /// In a set, `1` and `1.0` are two elements.
+  private func isSame(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
+    switch (a, b) {
+    case (.int, .double), (.double, .int): !isSet && a == b
+    case (.bool(let x), .bool(let y)): x == y
+    case (.bool, _), (_, .bool): false
+    default: a == b
+    }
+  }
+
+  /// - Parameter poll: called before a comparison that may take long.
+  func firstIndex(of value: ScriptValue, _ poll: () throws(SearchFault) -> Void) throws(SearchFault)
+    -> Int?
+  {
+    var start = 0
+    var end = values.count
+    if kind == .hashSet, !value.isContainer {
+      let bucket = bucket(of: value)
+      start = firstIndex { self.bucket(of: $0) >= bucket }
+      end = firstIndex { self.bucket(of: $0) > bucket }
+    }
+    for index in start..<end {
+      if value.isContainer || index & 0x3FF == 0x3FF { try poll() }
+      if isSame(values[index], value) { return index }
+    }
+    return nil
+  }
+
+  /// A binary search for the first element that passes a test, which all later ones pass, too.
+  private func firstIndex(_ isReached: (ScriptValue) -> Bool) -> Int {
+    var (low, high) = (0, values.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if isReached(values[middle]) { high = middle } else { low = middle + 1 }
+    }
+    return low
+  }
+
+  /// - Returns: false if a set has the value already.
+  @discardableResult
+  func add(_ value: ScriptValue, _ poll: () throws(SearchFault) -> Void) throws(SearchFault) -> Bool
+  {
+    switch kind {
+    case .keys, .values: throw .illegalArgument("cannot add to a view of a map")
+    case .list: values.append(value)
+    case .treeSet:
+      guard Self.precedes(value, values.first ?? value) != nil else {
+        throw .illegalArgument("a TreeSet holds either strings, numbers or dates")
+      }
+      let index = firstIndex { Self.precedes($0, value) != true }
+      guard index == values.count || Self.precedes(value, values[index]) == true else {
+        return false
+      }
+      values.insert(value, at: index)
+    case .linkedSet:
+      guard try firstIndex(of: value, poll) == nil else { return false }
+      values.append(value)
+    case .hashSet:
+      guard try firstIndex(of: value, poll) == nil else { return false }
+      let bucket = bucket(of: value)
+      values.insert(value, at: firstIndex { self.bucket(of: $0) > bucket })
+      guard values.count > bucketCount / 4 * 3 else { return true }
+      bucketCount *= 2
+      values =
+        values.filter { self.bucket(of: $0) < bucketCount / 2 }
+        + values.filter { self.bucket(of: $0) >= bucketCount / 2 }
+    }
+    return true
+  }
+
+  func remove(at index: Int) {
+    values.remove(at: index)
+    viewed?.entries.remove(at: index)
+  }
+
+  /// - Returns: nil for values that have no common order.
+  private static func precedes(_ a: ScriptValue, _ b: ScriptValue) -> Bool? {
+    switch (a, b) {
+    case (.int(let x), .int(let y)): x < y
+    case (.double(let x), .double(let y)): x < y
+    case (.date(let x), .date(let y)): x < y
+    case (.bool(let x), .bool(let y)): !x && y
+    case (.string(let x), .string(let y)): x.utf16.lexicographicallyPrecedes(y.utf16)
+    default: nil
+    }
+  }
+
+  /// **Source:** `hashCode` of Java's strings, numbers and booleans, and `HashMap.hash`.
+  /// **Differs:** lists, maps and dates all share the first bucket.
+  private func bucket(of value: ScriptValue) -> Int {
+    func folded(_ bits: UInt64) -> UInt32 { UInt32(truncatingIfNeeded: bits ^ bits >> 32) }
+    let hash: UInt32 =
+      switch value {
+      case .string(let text): text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
+      case .int(let number):
+        Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
+      case .double(let number): folded(number.bitPattern)
+      case .bool(let flag): flag ? 1231 : 1237
+      default: 0
+      }
+    return Int(hash ^ hash >> 16) & (bucketCount - 1)
+  }
+}

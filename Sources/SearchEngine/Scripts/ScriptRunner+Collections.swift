@@ -1,0 +1,191 @@
+/// Constructors and methods of collections, maps and string builders.
+///
+/// Each is selected by its name and its number of arguments, so no argument is ignored.
+extension ScriptRunner {
+  private static let collections: [String: ScriptList.Kind] = [
+    "ArrayList": .list, "LinkedList": .list, "ArrayDeque": .list, "Vector": .list, "Stack": .list,
+    "HashSet": .hashSet, "LinkedHashSet": .linkedSet, "TreeSet": .treeSet,
+  ]
+  private static let maps: Set<String> = ["HashMap", "LinkedHashMap", "TreeMap", "Hashtable"]
+  private static let builders: Set<String> = ["StringBuilder", "StringBuffer"]
+
+  /// The types that `new` can make.
+  static let constructible = maps.union(builders).union(collections.keys)
+
+  /// `new HashSet(list)` is a shallow copy. A number is an initial capacity.
+  mutating func construct(_ type: String, _ argument: ScriptValue?) throws(SearchFault)
+    -> ScriptValue
+  {
+    var argument = argument
+    if case .int(let capacity)? = argument, !type.hasPrefix("Tree"), type != "LinkedList" {
+      guard capacity >= 0 else { throw fault("Illegal Capacity: \(capacity)") }
+      argument = nil
+    }
+    if Self.builders.contains(type) {
+      switch argument {
+      case nil: return .builder(ScriptText(""))
+      case .string(let text)?: return .builder(ScriptText(text))
+      case .builder(let other)?: return .builder(ScriptText(other.text))
+      default: throw fault("[new \(type)] takes a string")
+      }
+    }
+    guard let kind = Self.collections[type] else {
+      let map = ScriptMap()
+      map.isSorted = type == "TreeMap"
+      if let argument { try putAll(argument, into: map, "new " + type) }
+      return .map(map)
+    }
+    guard let argument else { return .list(ScriptList(kind)) }
+    let elements = try elements(argument, "new " + type)
+    let list = ScriptList(kind, expectedCount: elements.count)
+    _ = try addAll(elements, to: list)
+    return .list(list)
+  }
+
+  private func elements(_ value: ScriptValue, _ name: String) throws(SearchFault) -> [ScriptValue] {
+    guard case .list(let list) = value else { throw fault("[\(name)] takes a collection") }
+    list.update()
+    return list.values
+  }
+
+  private mutating func addAll(_ elements: [ScriptValue], to list: ScriptList) throws(SearchFault)
+    -> Bool
+  {
+    let count = list.values.count
+    try reserve(elements.count, in: list)
+    for element in elements {
+      try poll()
+      try add(element, to: list)
+    }
+    return list.values.count != count
+  }
+
+  @discardableResult
+  private func add(_ value: ScriptValue, to list: ScriptList) throws(SearchFault) -> Bool {
+    do throws(SearchFault) { return try list.add(value, poll) } catch {
+      throw error.type == "illegal_argument_exception" ? fault(error.reason) : error
+    }
+  }
+
+  /// Charges new elements, and the array if it has to grow for them.
+  private mutating func reserve(_ count: Int, in list: ScriptList) throws(SearchFault) {
+    let total = list.values.count + count
+    try take(
+      sizeBytes: (total > list.values.capacity ? 2 * total : count)
+        * MemoryLayout<ScriptValue>.stride)
+  }
+
+  private mutating func putAll(_ value: ScriptValue, into map: ScriptMap, _ name: String)
+    throws(SearchFault)
+  {
+    guard case .map(let other) = value else { throw fault("[\(name)] takes a map") }
+    try take(sizeBytes: other.entries.count * 64)
+    guard map.isSorted || !map.entries.isEmpty else { return map.entries = other.entries }
+    for entry in other.entries {
+      try poll()
+      map[entry.name] = entry.value
+    }
+  }
+
+  /// A value as the key of a new entry.
+  func key(_ value: ScriptValue, in map: ScriptMap) throws(SearchFault) -> String {
+    if case .string(let text) = value { return text }
+    guard !map.isSorted else { throw fault("only strings are supported as keys of a TreeMap") }
+    return try text(of: value)
+  }
+
+  /// - Parameter end: the last position that is allowed, plus one.
+  private func position(_ value: ScriptValue, in list: ScriptList, below end: Int)
+    throws(SearchFault) -> Int
+  {
+    guard list.kind == .list, case .int(let index) = value else {
+      throw fault("a position is an integer, and only a list has positions")
+    }
+    guard 0..<Int64(end) ~= index else {
+      throw fault("Index \(index) out of bounds for length \(list.values.count)")
+    }
+    return Int(index)
+  }
+
+  /// - Returns: nil if there is no such method.
+  mutating func call(_ name: String, on list: ScriptList, _ arguments: [ScriptValue])
+    throws(SearchFault) -> ScriptValue?
+  {
+    list.update()
+    let (first, count) = (arguments.first ?? .null, list.values.count)
+    switch (name, arguments.count) {
+    case ("size", 0), ("length", 0): return .int(Int64(count))
+    case ("isEmpty", 0): return .bool(count == 0)
+    case ("contains", 1): return .bool(try list.firstIndex(of: first, poll) != nil)
+    case ("indexOf", 1): return .int(Int64(try list.firstIndex(of: first, poll) ?? -1))
+    case ("get", 1): return list.values[try position(first, in: list, below: count)]
+    case ("add", 1):
+      try reserve(1, in: list)
+      return .bool(try add(first, to: list))
+    case ("addAll", 1): return .bool(try addAll(try elements(first, name), to: list))
+    case ("add", 2), ("addAll", 2):
+      let added = name == "add" ? [arguments[1]] : try elements(arguments[1], name)
+      let index = try position(first, in: list, below: count + 1)
+      try reserve(added.count, in: list)
+      list.values.insert(contentsOf: added, at: index)
+      return name == "add" ? .null : .bool(!added.isEmpty)
+    case ("clear", 0):
+      list.values = []
+      list.viewed?.entries = []
+      return .null
+    case ("remove", 1):
+      if case .int = first, list.kind == .list {
+        return list.values.remove(at: try position(first, in: list, below: count))
+      }
+      guard let index = try list.firstIndex(of: first, poll) else { return .bool(false) }
+      list.remove(at: index)
+      return .bool(true)
+    default: return nil
+    }
+  }
+
+  mutating func call(_ name: String, on map: ScriptMap, _ arguments: [ScriptValue])
+    throws(SearchFault) -> ScriptValue?
+  {
+    if name == "putAll", arguments.count == 1 {
+      try putAll(arguments[0], into: map, name)
+      return .null
+    }
+    let key =
+      try arguments.first.map { (value) throws(SearchFault) in try self.key(value, in: map) } ?? ""
+    switch (name, arguments.count) {
+    case ("size", 0): return .int(Int64(map.entries.count))
+    case ("isEmpty", 0): return .bool(map.entries.isEmpty)
+    case ("containsKey", 1): return .bool(map[key] != nil)
+    case ("get", 1): return map[key] ?? .null
+    case ("getOrDefault", 2): return map[key] ?? arguments[1]
+    case ("put", 2), ("remove", 1):
+      let old = map[key] ?? .null
+      map[key] = name == "put" ? arguments[1] : nil
+      return old
+    case ("remove", 2):
+      guard let old = map[key], old == arguments[1] else { return .bool(false) }
+      map[key] = nil
+      return .bool(true)
+    case ("keySet", 0), ("values", 0):
+      try take(sizeBytes: map.entries.count * MemoryLayout<ScriptValue>.stride)
+      return .list(ScriptList(name == "keySet" ? .keys : .values, of: map))
+    default: return nil
+    }
+  }
+
+  mutating func call(_ name: String, on builder: ScriptText, _ arguments: [ScriptValue])
+    throws(SearchFault) -> ScriptValue?
+  {
+    switch (name, arguments.count) {
+    case ("length", 0): return .int(Int64(builder.text.utf16.count))
+    case ("append", 1):
+      let added = try text(of: arguments[0])
+      try take(sizeBytes: added.utf8.count)
+      try poll(taking: 2 * builder.text.utf8.count)
+      builder.text += added
+      return .builder(builder)
+    default: return nil
+    }
+  }
+}
