@@ -33,7 +33,7 @@ final class SearchEngine {
     lifecycleRunMilliseconds = environment.time.nowMilliseconds
     do throws(StorageError) {
       (catalog, log) = try Catalog.open(
-        on: environment.disk, now: environment.time.nowMilliseconds)
+        on: environment.disk, now: environment.time.nowMilliseconds, environment.budget)
     } catch { throw error.engineError }
     catalog.refresh(now: now, environment.budget)
   }
@@ -95,7 +95,7 @@ final class SearchEngine {
   private func reopen() throws(EngineError) {
     try log.settle()
     do throws(StorageError) {
-      (catalog, log) = try Catalog.open(on: environment.disk, now: now)
+      (catalog, log) = try Catalog.open(on: environment.disk, now: now, environment.budget)
     } catch { throw error.engineError }
     catalog.refresh(now: now, environment.budget)
   }

@@ -71,6 +71,20 @@ import Testing
     #expect(asking.ask(request).contains("circuit_breaking_exception"))
   }
 
+  @Test func `a folder opens with less memory than it was written with`() throws {
+    let disk = MemoryDisk()
+    let engine = try SearchEngine(
+      Environment(time: VirtualClock(), disk: disk, interrupt: InterruptFlag(), seed: 1))
+    for id in 0..<4 {
+      let text = (0..<7000).map { "w\(id)x\($0)" }.joined(separator: " ")
+      _ = try engine.answer(
+        try ConsoleRequest(Array(#"PUT /a/_doc/\#(id) {"t": "\#(text)"}"#.utf8)))
+    }
+    let reopened = try SearchEngine(
+      Environment(time: VirtualClock(), disk: disk, budget: Self.budget(), seed: 1))
+    #expect(reopened.catalog.indices["a"]?.readers.map(\.rootCount) == [2, 2])
+  }
+
   @Test func `a percentile out of range is refused`() throws {
     let request =
       #"GET /a/_search {"aggs": {"h": {"terms": {"field": "n"}}, "#

@@ -68,7 +68,7 @@ final class QueryCompiler {
 
   func checkDepth() throws(EngineError) {
     if meter.isExhausted { throw .tooDeep() }
-    try budget.mayGoOn(taking: 512)
+    if budget.interrupt.isSet { throw .interrupted() }
   }
 
   /// Each stage calls the next one with its row, so a long chain checks the stack now and then.

@@ -42,7 +42,7 @@ struct MatchPlanner {
   mutating func plan(_ budget: StatementBudget) throws(EngineError) {
     settle()
     while knownNodes.count < graph.nodes.count || doneEdges.count < graph.edges.count {
-      try budget.mayGoOn()
+      if budget.interrupt.isSet { throw .interrupted() }
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
         take(edge)
       } else {

@@ -42,6 +42,16 @@ enum PipelineAggregations {
 
   // Beside buckets.
 
+  private static func percents(of definition: Aggregator.Definition) throws(SearchFault) -> [Double]
+  {
+    let percents =
+      definition.options["percents"]?.list.compactMap(\.double) ?? [1, 5, 25, 50, 75, 95, 99]
+    guard percents.allSatisfy((0...100).contains) else {
+      throw .validation("percents must only contain non-null doubles from 0.0-100.0 inclusive")
+    }
+    return percents
+  }
+
   static func sibling(
     _ definition: Aggregator.Definition, _ results: [JSON.Member], _ types: [String: String]
   ) throws(SearchFault) -> Aggregator.Result {
@@ -79,13 +89,7 @@ enum PipelineAggregations {
       json = ["value": best.map { .double($0) } ?? .null, "keys": .array(names)]
     case "percentiles_bucket":
       let sorted = values.sorted()
-      let wanted =
-        definition.options["percents"]?.list.compactMap(\.double) ?? [
-          1, 5, 25, 50, 75, 95, 99,
-        ]
-      guard wanted.allSatisfy((0...100).contains) else {
-        throw .validation("percents must only contain non-null doubles from 0.0-100.0 inclusive")
-      }
+      let wanted = try percents(of: definition)
       json = [
         "values": .object(
           wanted.map { share in

@@ -117,13 +117,14 @@ final class AnalysisRegistry {
     switch type {
     case "synonym", "synonym_graph":
       let before = Analyzer("", [], tokenizer, earlier)
-      let synonyms = try SynonymFilter(
-        own["synonyms"]?.list.compactMap(\.text) ?? [], isGraph: type == "synonym_graph",
-        analyze: { (text) throws(SearchFault) in
-          // Rules are read again when a folder opens, so their limit can't depend on free memory.
-          try before.tokens(in: text.trimmed, AnalysisMeter(nil, sizeBytesMax: 64 << 20)).map(
-            \.bytes)
-        })
+      let rules = own["synonyms"]?.list.compactMap(\.text) ?? []
+      // Rules are read again when a folder opens, so their limit can't depend on free memory.
+      let meter = AnalysisMeter(
+        nil, sizeBytesMax: rules.reduce(64 << 20) { $0 + 4096 * $1.utf8.count })
+      let synonyms = try SynonymFilter(rules, isGraph: type == "synonym_graph") {
+        (text) throws(SearchFault) in
+        try before.tokens(in: text.trimmed, meter).map(\.bytes)
+      }
       return TokenFilter(name, synonyms.apply)
     case "flatten_graph": return TokenFilter(name, SynonymFilter.flatten)
     case "multiplexer": return try multiplexer(name, own, tokenizer)

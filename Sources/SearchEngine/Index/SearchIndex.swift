@@ -169,13 +169,16 @@ final class SearchIndex {
     noteChange(now)
   }
 
-  /// Indexes a stored document while a folder opens. No budget refuses it.
-  func index(_ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis)
-    throws(SearchFault)
-  {
+  /// Indexes a stored document while a folder opens. The budget never refuses it, but makes
+  /// segments smaller when memory is short.
+  func index(
+    _ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis, now: Int64,
+    _ budget: StatementBudget
+  ) throws(SearchFault) {
     let analyzed = try builder.analyze(parts, analysis, nil)
     builder.add(document, analyzed)
     unsavedCount += 1
+    if isFull || builder.isShortOfMemory(budget) { refresh(now: now, budget) }
   }
 
   /// Takes up a document that is on the disk. Whoever does so makes it found, too.

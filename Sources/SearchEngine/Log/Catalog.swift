@@ -15,7 +15,9 @@ final class Catalog {
   private(set) var takenUUIDs: Set<String> = []
 
   /// Reads what is on the disk.
-  static func open(on disk: any Disk, now: Int64) throws(StorageError) -> (Catalog, SnapshotLog) {
+  static func open(on disk: any Disk, now: Int64, _ budget: StatementBudget) throws(StorageError)
+    -> (Catalog, SnapshotLog)
+  {
     let catalog = Catalog()
     let opening = OpeningDocuments(now: now)
     catalog.opening = opening
@@ -23,7 +25,7 @@ final class Catalog {
     let log = try SnapshotLog(
       format, of: catalog, on: disk, subject: "search", segmentSizeBytesMax: 64 << 20)
     do throws(SearchFault) {
-      catalog.takenUUIDs.formUnion(try opening.finish(catalog.sorted, on: disk))
+      catalog.takenUUIDs.formUnion(try opening.finish(catalog.sorted, on: disk, budget))
     } catch { throw .damaged(file: "log", offset: 0, reason: error.reason) }
     catalog.savedCount = catalog.indices.values.reduce(0) {
       $0 + $1.readers.reduce(0) { $0 + $1.segment.count }

@@ -35,7 +35,9 @@ final class OpeningDocuments {
 
   /// Makes all documents found that are still there.
   /// - Returns: the UUIDs of the indices that the ``SegmentFile`` tells of.
-  func finish(_ indices: [SearchIndex], on disk: any Disk) throws(SearchFault) -> Set<String> {
+  func finish(_ indices: [SearchIndex], on disk: any Disk, _ budget: StatementBudget)
+    throws(SearchFault) -> Set<String>
+  {
     runs.removeAll { run in !indices.contains { $0 === run.index } }
     for place in runs.indices {
       let index = runs[place].index
@@ -53,8 +55,7 @@ final class OpeningDocuments {
         let parsed = try DocumentParser.parse(
           source, id: document.id, run.mapping, isKept: true)
         document.ignored = parsed.ignored
-        try run.index.index(document, parsed.documents, run.analysis)
-        if run.index.isFull { run.index.refresh(now: now) }
+        try run.index.index(document, parsed.documents, run.analysis, now: now, budget)
       }
     }
     return uuids

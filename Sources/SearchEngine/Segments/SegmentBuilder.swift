@@ -84,6 +84,18 @@ struct SegmentBuilder {
   /// Documents as a whole.
   var rootCount: Int { stored.count - nested.count }
 
+  /// Whether memory is too short for the tables to grow further. It is looked at in steps.
+  mutating func isShortOfMemory(_ budget: StatementBudget) -> Bool {
+    guard buildSizeBytes > admittedSizeBytes else { return false }
+    if case .memory? = budget.poll(
+      taking: StatementBudget.readingIntervalBytes + 6 * buildSizeBytes)
+    {
+      return true
+    }
+    admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4
+    return false
+  }
+
   /// Analyzes a document for the next ``add(_:_:)``.
   /// - Parameter budget: must also have room for the refresh that follows, which can't be refused.
   ///   Nil for a stored document.
@@ -114,9 +126,9 @@ struct SegmentBuilder {
     }
     sizeBytes += 96 * (run.ends.count + analyzed.values.count) + 3 * run.bytes.count
     let isDue = buildSizeBytes > admittedSizeBytes
-    _ = meter.take(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 2 * buildSizeBytes : 0))
+    _ = meter.take(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 3 * buildSizeBytes : 0))
     try meter.check()
-    if isDue { admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4 }
+    if isDue, budget != nil { admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4 }
     swap(&run, &words)
     return analyzed
   }
