@@ -167,8 +167,8 @@ let package = Package(
     tests(of: "DocumentEngine", uses: ["Core", "JavaScript", "Rendering"]),
     tests(of: "StreamEngine", uses: ["Core", "Rendering"]),
     tests(of: "QueueEngine", uses: ["Core", "Hosting", "Rendering"]),
-    tests(of: "GraphEngine", uses: ["Core", "Rendering"]),
-    tests(of: "SearchEngine", uses: ["Core", "Rendering"]),
+    tests(of: "GraphEngine", uses: ["Core", "Hosting", "Rendering"]),
+    tests(of: "SearchEngine", uses: ["Core", "Hosting", "Rendering"]),
     tests(of: "SQLSyntax"), tests(of: "SQLEngine", uses: ["Rendering", "Shell", "Storage"]),
     tests(of: "Shell", uses: ["Rendering"]),
     tests(

@@ -48,6 +48,8 @@ public final class EngineHost {
   private var byName: [String: Conversation] = [:]
   /// The number of images taken, from which each image's seed is derived.
   var imageCount: UInt64 = 0
+  /// ``StatementBudget/memoryStopCount`` when the last statement began.
+  private var memoryStopCount = 0
 
   public var family: Family { recipe.family }
 
@@ -159,6 +161,7 @@ public final class EngineHost {
     recipe.clock.set(clock)
     conversation.interrupt.begin()
     recipe.budget.statement.set(statement)
+    memoryStopCount = recipe.budget.memoryStopCount
     try engine.advance()
     let origin = origin(conversation.journalNumber, isStep: true)
     if let json = parameters.json { journal.record(parameters: json, by: origin) }
@@ -182,6 +185,7 @@ public final class EngineHost {
     recipe.clock.set(clock)
     conversation.interrupt.begin()
     recipe.budget.statement.set(words: words)
+    memoryStopCount = recipe.budget.memoryStopCount
     if let outcome = try conversation.session.peek(words: words) { return outcome }
     try engine.advance()
     journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))
@@ -204,14 +208,16 @@ public final class EngineHost {
       conversation.waitCount += 1
     }
     noteChange(since: changes)
-    if journal.wantsImage { takeImage() }
+    if journal.wantsImage || wasShortOfMemory { takeImage() }
   }
+
+  private var wasShortOfMemory: Bool { recipe.budget.memoryStopCount != memoryStopCount }
 
   /// After a statement that failed. What the outside world had a part in can't be replayed as it
   /// was, so an image is due at once.
   private func finish(_ changes: Int?, _ error: EngineError) {
     noteChange(since: changes)
-    switch error.category {
+    switch wasShortOfMemory ? .interrupted : error.category {
     case .interrupted:
       journal.markLastInterrupted()
       takeImage()

@@ -23,6 +23,9 @@ public final class StatementBudget {
   public let interrupt: InterruptFlag
   /// The statement that it was last used for.
   public let statement = StatementCopy()
+  /// How often a poll has found too little memory. That depends on the machine, so a statement
+  /// during which this grows cannot be replayed.
+  public private(set) var memoryStopCount = 0
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?
@@ -54,7 +57,9 @@ public final class StatementBudget {
     takenBytes = 0
     guard let memory else { return nil }
     let free = memory.freeBytes(wanted: wantedBytes)
-    return free >= wantedBytes ? nil : .memory(wantedBytes: wantedBytes, freeBytes: max(0, free))
+    guard free < wantedBytes else { return nil }
+    memoryStopCount += 1
+    return .memory(wantedBytes: wantedBytes, freeBytes: max(0, free))
   }
 
   /// Has work done ahead of its use, where there is a second core; see ``SecondCore/offer(_:)``.

@@ -1,0 +1,45 @@
+import Core
+import Hosting
+import Testing
+
+@testable import Shell
+
+/// Moving the clock visits every deadline on the way, and can be stopped at each.
+@Suite struct ClockTests {
+  /// Has a deadline every second, and asks for a stop at its tenth.
+  private final class Ticker: Engine {
+    let environment: Environment
+    var events = EventQueue()
+    var tickCount = 0
+
+    init(_ environment: Environment) { self.environment = environment }
+
+    var nextDeadlineMilliseconds: Int64? { environment.time.nowMilliseconds + 1000 }
+
+    var recovery: any Snapshot { FlowsSnapshot(flows: []) }
+
+    func advance() {
+      tickCount += 1
+      if tickCount == 10 { environment.budget.interrupt.set() }
+    }
+
+    func openSession(named name: String) throws(EngineError) -> any Session {
+      throw .interrupted()
+    }
+  }
+
+  @Test func `an interrupt stops the clock at the next deadline`() throws {
+    let family = Family(
+      name: "tick", system: "Ticker", summary: "", manual: { Manual(pages: []) },
+      open: { Ticker($0) })
+    let workbench = Workbench(
+      families: [family], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
+      interrupt: InterruptFlag())
+    _ = try workbench.host(0)
+    let start = workbench.clock.nowMilliseconds
+    #expect(throws: EngineError.interrupted()) {
+      try workbench.moveClock(byMilliseconds: 3_600_000)
+    }
+    #expect(workbench.clock.nowMilliseconds == start + 10_000)
+  }
+}
