@@ -58,16 +58,9 @@ final class RecordPage {
   func put(_ document: UnsafeRawPointer, at place: Int) {
     let size = Self.size(document)
     var offset = Int(offsets[place])
-    if offset == 0 {
-      count += 1
-    } else {
-      let old = Self.size(memory + offset)
-      liveSizeBytes -= old
-      if size > old {
-        offsets[place] = 0
-        offset = 0
-      }
-    }
+    if offset != 0, size > Self.size(memory + offset) { offset = 0 }
+    // The slot is empty while the page grows, because growing recounts the documents.
+    remove(place)
     if offset == 0 {
       if usedSizeBytes + size > capacity { grow(for: size) }
       offset = usedSizeBytes
@@ -76,6 +69,7 @@ final class RecordPage {
     (memory + offset).copyMemory(from: document, byteCount: size)
     offsets[place] = UInt32(truncatingIfNeeded: offset)
     liveSizeBytes += size
+    count += 1
   }
 
   func remove(_ place: Int) {
