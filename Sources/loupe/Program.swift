@@ -146,6 +146,10 @@ struct Program {
       CrashReport.folder = workbench.folderPath.map { Array($0.utf8) }
     }
     workbench.didChangeFolder?()
+    workbench.reportRepair = { [errors] notice in
+      Renderer(Presentation()).render(noticesOf: .tag("", notices: [notice]), to: errors)
+      errors.flush()
+    }
     workbench.findServer = { (address) throws(EngineError) in
       try RemoteSystem.family(at: address, among: families, over: SystemNetwork())
     }

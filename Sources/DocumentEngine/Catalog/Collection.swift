@@ -142,6 +142,14 @@ final class Collection {
     records.remove(record)
   }
 
+  /// Removes all documents and keys. Record numbers are not reused.
+  func removeAll() {
+    let nextRecord = records.nextRecord
+    records = RecordStore()
+    records.reserve(nextRecord: nextRecord)
+    indexes = indexes.map { Index($0.definition, keys: $0.keys) }
+  }
+
   /// `E11000 duplicate key error collection: test.users index: _id_ dup key: { _id: 1 }`
   private func duplicate(_ index: Index, _ document: UnsafeRawPointer, _ other: Int) -> EngineError
   {

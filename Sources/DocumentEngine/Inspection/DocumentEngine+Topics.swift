@@ -17,7 +17,7 @@ extension DocumentEngine {
         "doc.schema", "which shapes the documents have, and where they differ", syntax: "COLLECTION"
       ),
       Topic("doc.recovery", "what the last opening found on the disk"),
-    ]
+    ] + (recoveryReport.repairs.isEmpty ? [] : [Topic("doc.repair", "what opening has repaired")])
   }
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
@@ -40,6 +40,7 @@ extension DocumentEngine {
       return snapshot
     case "doc.oplog": return OperationLogSnapshot(self)
     case "doc.recovery": return recoveryReport
+    case "doc.repair" where !recoveryReport.repairs.isEmpty: return recoveryReport
     default:
       throw EngineError(
         "view", .reference, "there is no view '\(topic)'",

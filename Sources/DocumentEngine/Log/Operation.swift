@@ -22,7 +22,7 @@ enum Operation {
 /// | --- | --- |
 /// | time | milliseconds since 1970 (signed) |
 /// | timestamp | of the first operation, 8 bytes; each that follows is one further |
-/// | flags | 1: a transaction |
+/// | flags | 1: a transaction; 2: always set, except by releases that ``RecordRepair`` is for |
 /// | operations | kind, then by kind: |
 /// | 1 collection | its number, uuid (16 bytes), name: those that follow are about it |
 /// | 2 insert | record, document |
@@ -32,6 +32,9 @@ enum Operation {
 /// | 7 before | document: as it was before the next operation |
 struct OperationBatch {
   enum Kind: UInt8 { case collection = 1, insert, replace, change, delete, command, before }
+
+  static let transactionFlag: UInt8 = 1
+  static let exactCountsFlag: UInt8 = 2
 
   /// What a change of one document takes, about.
   private static let usualSizeBytes = 256
@@ -50,7 +53,7 @@ struct OperationBatch {
     collection = -1
     Varint.append(signed: time, to: &bytes)
     bytes.append(littleEndian: timestamp.word)
-    bytes.append(isTransaction ? 1 : 0)
+    bytes.append(Self.exactCountsFlag | (isTransaction ? Self.transactionFlag : 0))
   }
 
   /// Makes room at once for operations that are about to come.
@@ -140,6 +143,8 @@ struct OperationReader {
   let milliseconds: Int64
   let timestamp: BSONTimestamp
   let isTransaction: Bool
+  /// Written by a release whose record pages could lose documents.
+  let isLegacy: Bool
   /// What the operation that was read last is about.
   private(set) var collection = 0
   private(set) var namespace = ""
@@ -150,7 +155,12 @@ struct OperationReader {
     reader = RecordReader(bytes)
     milliseconds = try reader.signed()
     timestamp = BSONTimestamp(try reader.fixed64())
-    isTransaction = try reader.flag()
+    let flags = try reader.byte()
+    guard flags & ~(OperationBatch.transactionFlag | OperationBatch.exactCountsFlag) == 0 else {
+      throw reader.fault("unknown flags \(flags)")
+    }
+    isTransaction = flags & OperationBatch.transactionFlag != 0
+    isLegacy = flags & OperationBatch.exactCountsFlag == 0
   }
 
   private mutating func document() throws(RecordFault) -> BSONDocument {

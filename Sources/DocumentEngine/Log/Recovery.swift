@@ -12,6 +12,8 @@ final class Recovery {
   private(set) var operations = OperationLog()
   private(set) var report = RecoverySnapshot()
   private var current: Collection?
+  /// By collection, while the journal's records are those of an earlier release.
+  private var legacyPages: [Int: LegacyPages] = [:]
 
   init(_ engine: DocumentEngine) {
     self.engine = engine
@@ -35,16 +37,40 @@ final class Recovery {
       }
     }
     report.log = found
-    for collection in catalog.sorted {
-      do throws(EngineError) { try collection.rebuildIndexes() } catch {
-        throw .damaged(file: Journal.prefix, offset: 0, reason: error.message)
-      }
-      report.documentCount += collection.records.count
-    }
-    report.collectionCount = catalog.collections.count
     log.newest = newest
     log.lastSyncMilliseconds = engine.environment.time.nowMilliseconds
+    if isLegacy {
+      try repair(log)
+    } else {
+      do throws(EngineError) {
+        for collection in catalog.sorted { try collection.rebuildIndexes() }
+      } catch { throw .damaged(file: Journal.prefix, offset: 0, reason: error.message) }
+    }
+    report.documentCount = catalog.sorted.reduce(0) { $0 + $1.records.count }
+    report.collectionCount = catalog.collections.count
     return log
+  }
+
+  // MARK: - Folders of earlier releases
+
+  /// Whether the last write was that of a release that could lose documents.
+  private var isLegacy: Bool {
+    operations.live.last?.bytes.withUnsafeBytes { (try? OperationReader($0))?.isLegacy } ?? false
+  }
+
+  private func repair(_ log: WriteAheadLog) throws(StorageError) {
+    var repair = RecordRepair(engine, catalog, operations)
+    do throws(EngineError) {
+      for collection in catalog.sorted {
+        try repair.repair(collection, replayed: legacyPages[collection.id]?.lost ?? [])
+      }
+    } catch { throw .damaged(file: Journal.prefix, offset: 0, reason: error.message) }
+    guard !repair.notices.isEmpty else { return }
+    log.append(repair.batch.bytes)
+    try log.sync()
+    let timestamp = operations.next(atMilliseconds: engine.environment.time.nowMilliseconds)
+    operations.append(repair.batch.bytes, timestamp, count: repair.batch.count)
+    report.repairs = repair.notices
   }
 
   // MARK: - The journal
@@ -78,16 +104,23 @@ final class Recovery {
     guard let current else {
       throw RecordFault(offset: 0, reason: "a change in a collection that is not there")
     }
-    switch operation {
-    case .insert(let record, let document):
+    if reader.isLegacy, legacyPages[current.id] == nil {
+      legacyPages[current.id] = LegacyPages(current.records)
+    }
+    func put(_ document: BSONDocument, at record: Int) {
       document.withView { current.records.put($0.start, at: record) }
+      if reader.isLegacy { legacyPages[current.id]?.put(record, sizeBytes: document.sizeBytes) }
+    }
+    switch operation {
+    case .insert(let record, let document): put(document, at: record)
     case .update(let record, _, let change, let isDiff, _):
       guard let old = current.records.document(record) else {
         throw RecordFault(offset: 0, reason: "an update of no document")
       }
-      let new = isDiff ? DocumentDiff.apply(change, to: old) : change
-      new.withView { current.records.put($0.start, at: record) }
-    case .delete(let record, _, _): current.records.remove(record)
+      put(isDiff ? DocumentDiff.apply(change, to: old) : change, at: record)
+    case .delete(let record, _, _):
+      current.records.remove(record)
+      if reader.isLegacy { legacyPages[current.id]?.remove(record) }
     case .command: break
     }
   }

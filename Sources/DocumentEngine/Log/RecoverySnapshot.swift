@@ -9,8 +9,14 @@ struct RecoverySnapshot: Snapshot {
   var operationCount = 0
   var collectionCount = 0
   var documentCount = 0
+  /// What ``RecordRepair`` did, one sentence for each collection.
+  var repairs: [String] = []
 
-  var claim: Claim? { Claim(log.cut?.words ?? "every statement is there whole", .observation) }
+  var claim: Claim? {
+    let found = (log.cut.map { [$0.words] } ?? []) + repairs
+    let words = found.isEmpty ? "every statement is there whole" : found.joined(separator: "; ")
+    return Claim(words, .observation)
+  }
 
   func figure() -> Figure {
     .panel(

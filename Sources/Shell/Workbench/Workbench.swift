@@ -80,6 +80,8 @@ public final class Workbench {
   var servers: [ConnectedServer] = []
   /// Gives the family that speaks to the server of an address; nil where there is no network.
   public var findServer: ((_ address: String) throws(EngineError) -> Family)?
+  /// Tells the user that opening repaired stored data: an engine then has a topic `FAMILY.repair`.
+  public var reportRepair: ((_ notice: String) -> Void)?
   /// Why the last family could not be opened, which ends a script with a status of its own.
   public private(set) var openingError: EngineError?
 
@@ -148,6 +150,9 @@ public final class Workbench {
       let host = try EngineHost(
         recipe(for: family, on: disks), disk: openDisk(of: family, on: disks))
       slots[familyIndex].add(host, named: Self.mainFork)
+      if host.engine.topics.contains(where: { $0.name == family.name + ".repair" }) {
+        reportRepair?(host.engine.recovery.claim?.words ?? "")
+      }
       return host
     } catch {
       openingError = error
