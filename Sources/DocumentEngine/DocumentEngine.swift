@@ -28,6 +28,7 @@ final class DocumentEngine {
   private(set) var changeCounter = 0
   /// When documents with a time to live are looked for next.
   var nextExpiryMilliseconds: Int64
+  var expiryIdle: ExpiryIdlePeriod?
   let openedMilliseconds: Int64
   /// See ``updatePlan(_:_:)``.
   var lastUpdate: (document: BSONDocument, plan: UpdatePlan)?
@@ -74,6 +75,7 @@ final class DocumentEngine {
   func takeRandom() -> UInt64 { random.next() }
 
   func reseed(_ seed: UInt64) {
+    expiryIdle = nil
     identifiers = IdentifierSource(
       SeededRandom(seed: StableHash.hash("doc.identifiers", seed: seed)))
     random = SeededRandom(seed: StableHash.hash("doc.random", seed: seed))

@@ -196,7 +196,7 @@ final class TopAccumulator: Accumulator {
     order.key(scope.current, scope.metadata, &encoder)
     number += 1
     lists[group].append((encoder.bytes, number, try output.evaluate(scope) ?? .null))
-    if lists[group].count > 2 * countMax + 16 { cut(group) }
+    if (lists[group].count - 16) / 2 > countMax { cut(group) }
   }
 
   private func cut(_ group: Int) {

@@ -67,7 +67,10 @@ final class GroupStage: Stage {
       writer.clear()
       writer.append("_id", key ?? .null)
       for field in fields {
-        writer.append(field.name, try field.accumulator.value(group) ?? .null)
+        let value = try field.accumulator.value(group) ?? .null
+        try context.admit(value)
+        writer.append(field.name, value)
+        try ValueLimits.check(sizeBytes: writer.bytes.count)
       }
       let next = next
       let wantsMore = try writer.finish { (document) throws(EngineError) in

@@ -49,17 +49,15 @@ final class Join {
 
   private func makeTable() throws(EngineError) {
     var table = KeyTable()
-    var keys: [Int] = []
     func add(_ document: UnsafeRawPointer, _ place: Int) throws(EngineError) {
-      keys.removeAll(keepingCapacity: true)
+      let place = Int32(truncatingIfNeeded: place)
       _ = try foreign.any(in: document) { (view) throws(EngineError) in
         self.encode(view)
         let (key, isNew) = self.encoder.bytes.withUnsafeBytes { table.insert($0) }
         if isNew { self.places.append([]) }
-        if !keys.contains(key) { keys.append(key) }
+        if self.places[key].last != place { self.places[key].append(place) }
         return false
       }
-      for key in keys { places[key].append(Int32(truncatingIfNeeded: place)) }
     }
     if let collection {
       var next = 0

@@ -155,11 +155,11 @@ private struct Densifier {
     }
   }
 
-  private func made(_ key: [BSONValue?], _ value: BSONValue) -> BSONDocument {
+  private func made(_ key: [BSONValue?], _ value: BSONValue) throws(EngineError) -> BSONDocument {
     var document = BSONDocument()
     for (name, part) in zip(partition, key) {
-      if let part { document = Unwinding.set(name, part, in: document) }
+      if let part { document = try Unwinding.set(name, part, in: document) }
     }
-    return Unwinding.set(field, value, in: document)
+    return try Unwinding.set(field, value, in: document)
   }
 }

@@ -271,7 +271,10 @@ extension PipelineParser {
           let found = try DocumentStream(
             ListProducer(documents), try build(stages, into: results), results
           ).all()
-          result.append(name, .array(found.map { .document($0) }))
+          let value = BSONValue.array(found.map { .document($0) })
+          try context.admit(value)
+          result.append(name, value)
+          try ValueLimits.check(sizeBytes: result.sizeBytes)
         }
         _ = try next.take(result)
       }

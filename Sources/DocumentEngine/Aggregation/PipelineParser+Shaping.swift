@@ -138,7 +138,7 @@ extension PipelineParser {
         func hand(_ value: BSONView?, _ index: Int?) throws(EngineError) -> Bool {
           var result = Unwinding.replace(path.names[...], in: document, by: value)
           if let indexName {
-            result = Unwinding.set(
+            result = try Unwinding.set(
               indexName, index.map { .int64(Int64($0)) } ?? .null, in: result)
           }
           return try next.take(result)
@@ -205,10 +205,15 @@ enum Unwinding {
   }
 
   /// Sets a value at a dotted path, making documents on the way.
-  static func set(_ path: String, _ value: BSONValue, in document: BSONDocument) -> BSONDocument {
+  static func set(_ path: String, _ value: BSONValue, in document: BSONDocument)
+    throws(EngineError) -> BSONDocument
+  {
+    guard path.utf8.count(where: { $0 == UInt8(ascii: ".") }) < ValueLimits.depthMax else {
+      throw ValueLimits.tooDeep
+    }
     let parts = path.split(separator: ".", maxSplits: 1).map(String.init)
     guard parts.count == 2 else { return document.setting(path, value) }
     let inner = document[parts[0]]?.document ?? [:]
-    return document.setting(parts[0], .document(set(parts[1], value, in: inner)))
+    return document.setting(parts[0], .document(try set(parts[1], value, in: inner)))
   }
 }

@@ -82,6 +82,7 @@ extension PipelineParser {
       guard let values = try expression.evaluate(scope)?.array else {
         throw .server(5_858_203, "$documents must evaluate to an array of objects")
       }
+      for value in values { try context.admit(value) }
       return values.compactMap(\.document)
     case "$geoNear": return try geoNear(value)
     case "$indexStats":
@@ -138,11 +139,16 @@ extension PipelineParser {
     let test = try document["query"].map { (value) throws(EngineError) in try match(value) }
     let factor = document["distanceMultiplier"]?.double ?? 1
     let name = document["distanceField"]?.text
-    return try query.search(collection, test, ReadingCounts()).compactMap { record, metadata in
-      guard let start = collection.records.document(record) else { return nil }
-      let found = BSONDocument(copying: start)
-      guard let name else { return found }
-      return Unwinding.set(name, .double((metadata.distance ?? 0) * factor), in: found)
+    var documents: [BSONDocument] = []
+    for (record, metadata) in try query.search(collection, test, ReadingCounts()) {
+      guard let start = collection.records.document(record) else { continue }
+      var found = BSONDocument(copying: start)
+      try context.spend(bytes: found.sizeBytes)
+      if let name {
+        found = try Unwinding.set(name, .double((metadata.distance ?? 0) * factor), in: found)
+      }
+      documents.append(found)
     }
+    return documents
   }
 }

@@ -24,7 +24,8 @@ extension PipelineParser {
             let values = try output.values(partition, scope)
             for (place, value) in values.enumerated() {
               if let value {
-                results[place] = Unwinding.set(output.name, value, in: results[place])
+                try context.admit(value)
+                results[place] = try Unwinding.set(output.name, value, in: results[place])
               }
             }
           }
@@ -293,7 +294,9 @@ struct WindowOutput {
         }
       }
       done = range
-      results.append(try accumulator.value(0) ?? .null)
+      let value = try accumulator.value(0) ?? .null
+      try scope.context.admit(value)
+      results.append(value)
     }
     return results
   }
@@ -313,7 +316,8 @@ struct WindowOutput {
       return sortValue(document).double ?? .nan
     }
     let ys = input.map { $0?.double ?? .nan }
-    return try window(documents).map { range in
+    return try window(documents).map { (range) throws(EngineError) -> BSONValue? in
+      try scope.context.spend()
       guard let first = range.first, let last = range.last else { return .null }
       if word == "$derivative" {
         let width = xs[last] - xs[first]
@@ -335,7 +339,8 @@ struct WindowOutput {
     }
     let xs = try evaluate(try expressions.parse(pair[0]), documents, scope).map { $0?.double }
     let ys = try evaluate(try expressions.parse(pair[1]), documents, scope).map { $0?.double }
-    return try window(documents).map { range in
+    return try window(documents).map { (range) throws(EngineError) -> BSONValue? in
+      try scope.context.spend()
       let points = range.compactMap { place -> (Double, Double)? in
         guard let x = xs[place], let y = ys[place] else { return nil }
         return (x, y)

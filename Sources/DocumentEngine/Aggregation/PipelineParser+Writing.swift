@@ -124,36 +124,48 @@ private struct Output {
 
   private func insert(_ document: BSONDocument, into collection: Collection) throws(EngineError) {
     let ready = withID(document)
+    try context.spend(bytes: ready.sizeBytes)
     try DocumentRules.check(ready)
-    try DocumentRules.validate(ready, collection)
+    if !context.bypassesValidation { try DocumentRules.validate(ready, collection) }
     try ready.withView { (view) throws(EngineError) in
       try writer.insert(view.start, into: collection)
     }
   }
 
-  /// The new documents take the place of all that were there; the indexes stay.
+  /// Replaces all documents; indexes and options stay. After an error nothing has changed.
   func replaceAll(with documents: [BSONDocument]) throws(EngineError) {
-    let collection = try collection()
-    var records: [Int] = []
-    while let (record, _) = collection.records.next(from: (records.last ?? -1) + 1) {
-      records.append(record)
+    try writer.atomically(in: namespace) { () throws(EngineError) in
+      let collection = try collection()
+      guard !collection.isCapped else {
+        throw .server(17152, "namespace '\(namespace.text)' is capped so it can't be used for $out")
+      }
+      var next = 0
+      while let (record, _) = collection.records.next(from: next) {
+        next = record + 1
+        try context.spend()
+        try writer.remove(record, from: collection)
+      }
+      for document in documents { try insert(document, into: collection) }
     }
-    for record in records { try writer.remove(record, from: collection) }
-    for document in documents { try insert(document, into: collection) }
   }
 
   func merge(_ documents: [BSONDocument], _ merge: Merge) throws(EngineError) {
-    let collection = try collection()
-    let isUnique = collection.indexes.contains { index in
-      (index.definition.isUnique || index.definition.isID)
-        && Set(index.definition.fields.map(\.path)) == Set(merge.paths)
-    }
-    guard isUnique else {
-      throw .server(51183, "Cannot find index to verify that join fields will be unique")
+    let collection = try writer.atomically(in: namespace) { () throws(EngineError) in
+      let collection = try self.collection()
+      let isUnique = collection.indexes.contains { index in
+        index.isUnique && Set(index.definition.fields.map(\.path)) == Set(merge.paths)
+      }
+      guard isUnique else {
+        throw .server(51183, "Cannot find index to verify that join fields will be unique")
+      }
+      return collection
     }
     for document in documents {
+      try context.spend(bytes: document.sizeBytes)
       let ready = withID(document)
-      let filter = BSONDocument(merge.paths.map { ($0, ready.value(at: $0) ?? .null) })
+      // `$eq` keeps a value from being read as a pattern or as operators.
+      let filter = BSONDocument(
+        merge.paths.map { ($0, ["$eq": ready.value(at: $0) ?? .null] as BSONValue) })
       let query = try PreparedQuery(
         collection, filter, sort: [:], hint: nil, context, try Query.scope([:], context))
       guard let record = try query.records(limit: 1).first,
@@ -173,6 +185,7 @@ private struct Output {
       let old = BSONDocument(copying: start)
       guard let new = try combined(old, ready, merge), new != old else { continue }
       try DocumentRules.check(new)
+      if !context.bypassesValidation { try DocumentRules.validate(new, collection, old: old) }
       try writer.replace(record, old, with: new, in: collection, isReplacement: false)
     }
   }

@@ -33,6 +33,7 @@ struct PipelineParser {
       throw .server(7_749_501, "Pipeline length must be no longer than 1000 stages.")
     }
     try context.checkDepth()
+    try context.spend()
     var makers: [Maker] = []
     var index = 0
     while index < stages.count {
@@ -52,7 +53,7 @@ struct PipelineParser {
         // Its mistakes are those of any other.
         _ = try maker("$unwind", stages[index].document?["$unwind"] ?? .null)
         if value.document?["pipeline"] == nil {
-          makers.append(try lookup(value, shape))
+          makers.append(admitting(try lookup(value, shape)))
           index += 1
           continue
         }
@@ -61,11 +62,20 @@ struct PipelineParser {
       if name == "$out" || name == "$merge", !isLast {
         throw .server(40601, "\(name) can only be the final stage in the pipeline")
       }
-      makers.append(try maker(name, value))
+      let made = try maker(name, value)
+      makers.append(Self.passingNames.contains(name) ? made : admitting(made))
     }
     var next = last
     for maker in makers.reversed() { next = try maker(next) }
     return next
+  }
+
+  /// Stages that only hand on documents that they were given.
+  private static let passingNames = ["$match", "$sort", "$limit", "$skip", "$sample"]
+
+  /// Has the documents that a stage builds checked against the limits and the budget.
+  private func admitting(_ maker: @escaping Maker) -> Maker {
+    { [context] (next) throws(EngineError) in try maker(AdmittingStage(context, next)) }
   }
 
   /// The name of a stage, and what it is told.

@@ -47,8 +47,24 @@ struct BSONWriter {
   @inline(__always)
   private mutating func head(_ type: BSONType, _ name: String) {
     bytes.append(type.rawValue)
-    bytes.append(contentsOf: name.utf8)
+    append(terminated: name)
+  }
+
+  /// A name or a pattern. A zero inside would end it early, and readers would take the rest for the
+  /// value: it is written as `\x00`.
+  @inline(__always)
+  private mutating func append(terminated text: String) {
+    let start = bytes.count
+    bytes.append(contentsOf: text.utf8)
+    var index = start
+    while index < bytes.count, bytes[index] != 0 { index &+= 1 }
+    if index < bytes.count { escapeZeros(from: index) }
     bytes.append(0)
+  }
+
+  private mutating func escapeZeros(from start: Int) {
+    let escaped = bytes[start...].flatMap { $0 == 0 ? Array("\\x00".utf8) : [$0] }
+    bytes.replaceSubrange(start..., with: escaped)
   }
 
   /// Begins a document or an array that stands under a name.
@@ -178,10 +194,8 @@ struct BSONWriter {
       bytes.append(littleEndian: number.low)
       bytes.append(littleEndian: number.high)
     case .regex(let pattern, let options):
-      bytes.append(contentsOf: pattern.utf8)
-      bytes.append(0)
-      bytes.append(contentsOf: options.utf8)
-      bytes.append(0)
+      append(terminated: pattern)
+      append(terminated: options)
     case .dbPointer(let collection, let id):
       append(text: collection)
       append(.objectID(id))

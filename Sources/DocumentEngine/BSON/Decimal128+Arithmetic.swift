@@ -64,8 +64,12 @@ extension Decimal128 {
   var squareRoot: Decimal128 {
     guard let big else { return isNegative ? .notANumber : self }
     if isNegative { return isZero ? self : .notANumber }
-    var root = big.squareRoot(scale: Self.digitCountMax - big.leadingDecimalPosition / 2)
-    root.displayScale = max(0, root.exactScale)
+    // An even power of ten is set aside, so the work is the same for every exponent.
+    let half = big.isZero ? 0 : big.leadingDecimalPosition >> 1
+    let scaled = big.shifted(by: -2 * half)
+    let scale = Self.digitCountMax - (scaled.leadingDecimalPosition + 1) / 2
+    var root = scaled.squareRoot(scale: scale).shifted(by: half)
+    root.displayScale = root.isZero ? -(exponent >> 1) : max(-(exponent >> 1), root.exactScale)
     return Decimal128(root)
   }
 

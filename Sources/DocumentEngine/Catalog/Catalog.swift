@@ -49,3 +49,15 @@ final class Catalog {
     return catalog
   }
 }
+
+extension Catalog {
+  /// Remembers a collection as it is now, or that it does not exist. Costs no copy of its data.
+  /// - Returns: a function that rolls it back.
+  func savepoint(of namespace: Namespace) -> () -> Void {
+    guard let collection = collection(namespace) else {
+      return { if let created = self.collection(namespace) { self.remove(created) } }
+    }
+    let saved = collection.copy()
+    return { collection.restore(saved) }
+  }
+}

@@ -56,6 +56,13 @@ final class Collection {
 
   func copy() -> Collection { Collection(copying: self) }
 
+  /// Rolls back to the state of an earlier ``copy()``.
+  func restore(_ saved: Collection) {
+    setOptions(saved.options)
+    setValidator(saved.validator, saved.schema)
+    (records, indexes) = (saved.records, saved.indexes)
+  }
+
   private func readOptions() {
     let isCapped = options["capped"]?.isTrue ?? false
     sizeBytesMax = isCapped ? options["size"]?.integer : nil
@@ -206,7 +213,8 @@ final class Collection {
     }
   }
 
-  private func fill(_ index: inout Index, _ context: CommandContext?) throws(EngineError) {
+  /// Builds an index from the documents.
+  func fill(_ index: inout Index, _ context: CommandContext?) throws(EngineError) {
     var builder = KeySorter()
     var list = KeyList()
     var next = 0

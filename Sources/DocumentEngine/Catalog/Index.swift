@@ -58,6 +58,8 @@ struct KeyList {
   private(set) var bytes: [UInt8] = []
   private var ends: [Int] = []
   private var kinds: [UInt8] = []
+  /// The keys again, once there are too many to compare a new one with each.
+  private var known: Set<[UInt8]> = []
   /// A bit for each field whose value was taken from an array.
   var arrayFields: UInt64 = 0
 
@@ -69,6 +71,7 @@ struct KeyList {
     bytes.removeAll(keepingCapacity: true)
     ends.removeAll(keepingCapacity: true)
     kinds.removeAll(keepingCapacity: true)
+    if !known.isEmpty { known = [] }
     arrayFields = 0
   }
 
@@ -81,6 +84,15 @@ struct KeyList {
 
   /// Adds a key unless it is there.
   mutating func append(new key: [UInt8], kinds: UInt8) {
+    guard count < 32 else {
+      if known.isEmpty {
+        var keys: Set<[UInt8]> = []
+        forEach { key, _ in keys.insert(Array(key)) }
+        known = keys
+      }
+      if known.insert(key).inserted { append(key, kinds: kinds) }
+      return
+    }
     var start = 0
     for end in ends {
       if bytes[start..<end].elementsEqual(key) { return }

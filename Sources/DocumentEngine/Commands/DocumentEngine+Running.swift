@@ -81,8 +81,13 @@ extension DocumentEngine {
     }
     guard command.writer.changeCount > 0, journal.failure == nil else { return }
     if error.category == .interrupted {
-      // How far it came can't be repeated, so it has not begun.
-      takeBack(after: .interrupted)
+      // How far it came can't be repeated, so it has not begun. Rereading the disk drops what is
+      // not durable, so earlier writes that were acknowledged without a sync are synced first.
+      var cause = StorageError.interrupted
+      do throws(StorageError) { try journal.sync(now: environment.time.nowMilliseconds) } catch {
+        cause = error
+      }
+      takeBack(after: cause)
     } else {
       try command.writer.finish(isDurable: command.isDurable)
     }

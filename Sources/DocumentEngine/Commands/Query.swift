@@ -129,6 +129,9 @@ struct PreparedQuery {
 }
 
 extension GeoShape.NearQuery {
+  /// Whether a distance is within the bounds. Users may give a minimum above the maximum.
+  func allows(_ distance: Double) -> Bool { minimum <= distance && distance <= maximum }
+
   /// The documents within the bounds, nearest first.
   func search(_ collection: Collection, _ test: DocumentTest?, _ counts: ReadingCounts)
     throws(EngineError) -> [(record: Int, metadata: DocumentMetadata)]
@@ -140,7 +143,7 @@ extension GeoShape.NearQuery {
       next = record + 1
       counts.documentsExamined += 1
       let points = GeoShape.points(of: path.view(in: document).view) ?? []
-      guard let distance = points.map(distance).min(), (minimum...maximum).contains(distance)
+      guard let distance = points.map(distance).min(), allows(distance)
       else { continue }
       if let test, try !test(document) { continue }
       counts.returned += 1

@@ -153,7 +153,10 @@ enum Reading {
       return try command.reply(stream, namespace, batchSize: batchSize)
     }
     let (stream, query) = try parser.prepare(stages, command)
-    let reply = try command.reply(stream, namespace, batchSize: batchSize)
+    command.context.bypassesValidation = command["bypassDocumentValidation"]?.isTrue ?? false
+    // A pipeline that writes runs now, also for an empty first batch: `getMore` journals nothing.
+    let isWriting = ["$out", "$merge"].contains(stages.last?.document?.firstName)
+    let reply = try command.reply(stream, namespace, batchSize: isWriting ? nil : batchSize)
     query?.traceCounts(command)
     return reply
   }

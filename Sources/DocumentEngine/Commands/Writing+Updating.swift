@@ -4,7 +4,7 @@ import Core
 extension Writing {
   @Sendable
   static func update(_ command: Command) throws(EngineError) -> BSONDocument {
-    let updates = try command.listField("updates")
+    let updates = try statements("updates", requiring: "u", command)
     let isOrdered = command["ordered"] != false
     let collection = try existing(
       command,
@@ -55,9 +55,7 @@ extension Writing {
   private static func update(
     _ statement: BSONDocument, _ collection: Collection?, _ command: Command
   ) throws(EngineError) -> Outcome {
-    if let collation = statement["collation"]?.document {
-      command.context.collation = try Collation(collation)
-    }
+    try begin(statement, command)
     let lets = statement["c"]?.document ?? command["let"]?.document ?? [:]
     let filters = statement["arrayFilters"]?.array ?? []
     let change = statement["u"] ?? .null
@@ -125,9 +123,9 @@ extension Writing {
     let records = try query.records(limit: update.isMulti ? .max : 1)
     query.trace(command, update.filter)
     query.traceCounts(command)
-    for (number, record) in records.enumerated() {
-      if number & 1023 == 1023 { try context.poll() }
+    for record in records {
       guard let old = collection.records.document(record) else { continue }
+      try context.spend(bytes: BSONView(.document, old).sizeBytes)
       outcome.matched += 1
       let element = try matchedElement(details, query.test, old)
       if try change(record, collection, update.plan, element, command).isChanged {
@@ -177,7 +175,8 @@ extension Writing {
         "cannot infer query fields to set, path '\(part.path)' is matched twice")
     }
     for (path, value) in given where !plan.isReplacement || path == "_id" {
-      let walker = DraftWalker(isCreating: true, matchedElement: nil, filters: [:], path: path)
+      let walker = DraftWalker(
+        isCreating: true, matchedElement: nil, filters: [:], path: path, context: command.context)
       let parts = path.split(separator: ".").map { UpdatePart.name(String($0)) }
       try walker.change(&draft, parts[...]) { (draft) throws(EngineError) in draft = .value(value) }
     }
@@ -208,21 +207,19 @@ extension Writing {
     let sort = try command.documentField("sort")
     let isRemoving = command["remove"]?.isTrue ?? false
     let isUpserting = command["upsert"]?.isTrue ?? false
-    guard isRemoving != (command["update"] != nil) else {
-      throw .server(
-        .failedToParse,
-        isRemoving
-          ? "Cannot specify both an update and remove=true"
-          : "Either an update or remove=true must be specified")
-    }
+    try checkAction(of: command, isRemoving: isRemoving)
     let lets = try command.documentField("let")
     let plan = try command["update"].map { (update) throws(EngineError) in
       try UpdatePlan(
         update, arrayFilters: command["arrayFilters"]?.array ?? [], lets: lets, context)
     }
+    let scope = try Query.scope(lets, context)
+    // A mistake in the projection is found before anything is written.
+    let fields = command["fields"]?.document ?? [:]
+    let projection =
+      fields.isEmpty ? nil : try FindProjection(fields, filter: filter, context, scope)
     let collection = try existing(command, orMake: isUpserting)
     let details = plan?.needsMatch ?? false ? MatchDetails() : nil
-    let scope = try Query.scope(lets, context)
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: command["hint"], context, scope, details: details)
     let record = try firstRecord(query, sort, context)
@@ -250,9 +247,7 @@ extension Writing {
       last.append("upserted", made["_id"] ?? .null)
       result = givesNew ? made : nil
     }
-    let fields = command["fields"]?.document ?? [:]
-    if let found = result, !fields.isEmpty {
-      let projection = try FindProjection(fields, filter: filter, context, scope)
+    if let found = result, let projection {
       let list = ResultList()
       _ = try found.withView { (view) throws(EngineError) in
         try projection.project(view.start, DocumentMetadata(), list)
@@ -260,6 +255,19 @@ extension Writing {
       result = list.takeBatch(countMax: 1).first
     }
     return ["lastErrorObject": .document(last), "value": result.map { .document($0) } ?? .null]
+  }
+
+  private static func checkAction(of command: Command, isRemoving: Bool) throws(EngineError) {
+    guard isRemoving != (command["update"] != nil) else {
+      throw .server(
+        .failedToParse,
+        isRemoving
+          ? "Cannot specify both an update and remove=true"
+          : "Either an update or remove=true must be specified")
+    }
+    for name in ["upsert", "new"] where isRemoving && command[name]?.isTrue == true {
+      throw .server(.failedToParse, "Cannot specify both \(name)=true and remove=true")
+    }
   }
 
   private static func firstRecord(

@@ -156,7 +156,7 @@ enum Writing {
 
   @Sendable
   static func delete(_ command: Command) throws(EngineError) -> BSONDocument {
-    let statements = try command.listField("deletes")
+    let statements = try Self.statements("deletes", requiring: "limit", command)
     let isOrdered = command["ordered"] != false
     let collection = try existing(command, orMake: false)
     var errors = Errors()
@@ -179,12 +179,49 @@ enum Writing {
   private static func delete(
     _ statement: BSONDocument, _ collection: Collection, _ command: Command
   ) throws(EngineError) -> Int {
-    if let collation = statement["collation"]?.document {
-      command.context.collation = try Collation(collation)
-    }
+    try begin(statement, command)
     return try delete(
       statement["q"]?.document ?? [:], hint: statement["hint"],
       isSingle: statement["limit"]?.integer == 1, collection, command)
+  }
+
+  /// Starts one statement of a batch, which has a collation of its own.
+  static func begin(_ statement: BSONDocument, _ command: Command) throws(EngineError) {
+    try command.context.spend()
+    command.context.collation = nil
+    if let collation = (statement["collation"] ?? command["collation"])?.document {
+      command.context.collation = try Collation(collation)
+    }
+  }
+
+  /// The statements of a batch, all checked before the first one runs. A filter must be given: an
+  /// empty one in its place would match every document.
+  /// - Parameter required: the other field that each must have.
+  static func statements(_ name: String, requiring required: String, _ command: Command)
+    throws(EngineError) -> [BSONValue]
+  {
+    let statements = try command.listField(name)
+    for statement in statements {
+      try (statement.document ?? [:]).withView { (view) throws(EngineError) in
+        for field in ["q", required] where view.field(field) == nil {
+          throw .server(
+            40414, "BSON field '\(command.name).\(name).\(field)' is missing but a required field")
+        }
+        if let type = view.field("q")?.type, type != .document {
+          throw .server(
+            .typeMismatch,
+            "BSON field '\(command.name).\(name).q' is the wrong type '\(type.name)', expected"
+              + " type 'object'")
+        }
+        if let limit = view.field("limit")?.value, limit.integer != 0, limit.integer != 1 {
+          throw .server(
+            .failedToParse,
+            "The limit field in delete objects must be 0 or 1. Got "
+              + ExtendedJSONWriter.text(of: limit))
+        }
+      }
+    }
+    return statements
   }
 
   /// Deletes all documents that match, or the first.

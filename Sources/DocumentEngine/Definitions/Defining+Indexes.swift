@@ -10,6 +10,12 @@ extension Defining {
 
   @Sendable
   static func createIndexes(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.writer.atomically(in: try command.namespace()) { () throws(EngineError) in
+      try addIndexes(command)
+    }
+  }
+
+  private static func addIndexes(_ command: Command) throws(EngineError) -> BSONDocument {
     let given = try command.listField("indexes")
     guard !given.isEmpty else {
       throw .server(.badValue, "Must specify at least one index to create")
@@ -98,7 +104,7 @@ extension Defining {
     }
   }
 
-  private static func checkOptions(_ document: BSONDocument, _ key: BSONDocument)
+  static func checkOptions(_ document: BSONDocument, _ key: BSONDocument)
     throws(EngineError)
   {
     if let seconds = document["expireAfterSeconds"] {

@@ -134,8 +134,17 @@ enum Defining {
       throw .server(.illegalOperation, "Can't rename a collection to itself")
     }
     try checkFree(collection, command.engine)
-    if command.catalog.collection(to) != nil, command["dropTarget"]?.isTrue != true {
-      throw .server(.namespaceExists, "target namespace exists")
+    guard !collection.isView else {
+      throw .server(.commandNotSupportedOnView, "cannot rename view: \(from.text)")
+    }
+    if let target = command.catalog.collection(to) {
+      guard !target.isView else {
+        throw .server(.namespaceExists, "a view already exists with that name: \(to.text)")
+      }
+      guard command["dropTarget"]?.isTrue ?? false else {
+        throw .server(.namespaceExists, "target namespace exists")
+      }
+      try checkFree(target, command.engine)
     }
     try command.writer.define(
       [
@@ -167,7 +176,12 @@ enum Defining {
           reply.append(field + "_new", new)
           document = document.setting(field, new)
         }
+        do throws(EngineError) {
+          try checkOptions(document, collection.indexes[place].definition.key)
+        } catch { throw .server(.invalidOptions, error.message) }
         changes.append("index", .document(document))
+      } else if name == "viewOn" || name == "pipeline", !collection.isView {
+        throw .server(.invalidOptions, "option only supported on a view: \(name)")
       } else if optionNames.contains(name) {
         options = options.setting(name, value)
       } else if name == "cappedSize" || name == "cappedMax" {
@@ -177,7 +191,9 @@ enum Defining {
       }
     }
     if options != collection.options { changes.append("options", .document(options)) }
-    try command.writer.define(changes, in: command.database)
+    try command.writer.atomically(in: collection.namespace) { () throws(EngineError) in
+      try command.writer.define(changes, in: command.database)
+    }
     return reply
   }
 
@@ -187,12 +203,15 @@ enum Defining {
     guard let size = command["size"]?.integer, size > 0 else {
       throw .server(.invalidOptions, "Capped collection size must be greater than zero")
     }
+    try Writing.check(collection)
     let options = collection.options.setting("capped", true).setting("size", .integer(size))
-    try command.writer.define(
-      ["collMod": .string(collection.namespace.collection), "options": .document(options)],
-      in: command.database)
-    for record in collection.recordsBeyondCap() {
-      try command.writer.remove(record, from: collection)
+    try command.writer.atomically(in: collection.namespace) { () throws(EngineError) in
+      try command.writer.define(
+        ["collMod": .string(collection.namespace.collection), "options": .document(options)],
+        in: command.database)
+      for record in collection.recordsBeyondCap() {
+        try command.writer.remove(record, from: collection)
+      }
     }
     return [:]
   }
@@ -264,6 +283,7 @@ enum Defining {
     let collection = try command.existingCollection()
     try Writing.check(collection)
     var (errors, keys, details) = ([BSONValue](), BSONDocument(), BSONDocument())
+    if let broken = collection.records.checkInvariants() { errors.append(.string(broken)) }
     var list = KeyList()
     for index in collection.indexes {
       var (due, next) = (0, 0)

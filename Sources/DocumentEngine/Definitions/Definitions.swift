@@ -54,9 +54,12 @@ struct Definitions {
           named: changed["name"]?.text ?? "")
       {
         var index = try index(changed)
-        (index.tree, index.isMultikey) = (
-          found.indexes[place].tree, found.indexes[place].isMultikey
-        )
+        let old = found.indexes[place]
+        (index.tree, index.isMultikey) = (old.tree, old.isMultikey)
+        if context != nil, index.isUnique, !old.isUnique {
+          // Only building it tells whether the keys are unique.
+          try found.fill(&index, context)
+        }
         found.indexes[place] = index
       }
     default: throw .server(.commandNotFound, "no such definition: '\(name)'")
@@ -81,6 +84,8 @@ struct Definitions {
   func index(_ document: BSONDocument) throws(EngineError) -> Index {
     let definition = try IndexDefinition(document)
     let context = engine.context(for: "admin", catalog)
+    // Keys are made in the middle of a write, and during recovery.
+    context.isInterruptible = false
     let partial = try definition.partialFilter.map { (filter) throws(EngineError) in
       FilterCompiler(context).compile(try FilterParser(context).parse(filter))
     }
@@ -95,6 +100,9 @@ struct Definitions {
       return collection.setValidator(nil, nil)
     }
     let context = engine.context(for: collection.namespace.database, catalog)
+    // Recovery comes here too, also right after an interrupt.
+    context.isInterruptible = false
+    defer { context.isInterruptible = true }
     let filter = try FilterParser(context).parse(validator)
     var schema: JSONSchema?
     if case .schema(let found) = filter { schema = found }

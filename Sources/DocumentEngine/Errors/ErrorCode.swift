@@ -44,6 +44,7 @@ enum ErrorCode: Int, CaseIterable {
   case commandNotSupported = 115
   case documentValidationFailure = 121
   case notAReplicaSet = 123
+  case exceededMemoryLimit = 146
   case incompatibleCollationVersion = 161
   case commandNotSupportedOnView = 166
   case optionNotSupportedOnView = 167
@@ -101,13 +102,27 @@ extension EngineError {
     EngineError("Location\(code)", .usage, message, hint: hint)
   }
 
+  /// The statement has used up its time or memory.
+  static func stopped(_ stop: StatementBudget.Stop) -> EngineError {
+    switch stop {
+    case .interrupted(.statementTimeout):
+      .server(.maxTimeMSExpired, "operation exceeded time limit")
+    case .interrupted: .server(.interrupted, "operation was interrupted")
+    case .memory(let wanted, let free):
+      .server(
+        .queryExceededMemoryLimitNoDiskUseAllowed,
+        "the operation wanted \(wanted) bytes of memory, and \(max(0, free)) are free")
+    }
+  }
+
   private static func category(of code: ErrorCode) -> Category {
     switch code {
     case .failedToParse, .invalidPipelineOperator: .syntax
     case .namespaceNotFound, .indexNotFound, .cursorNotFound, .commandNotFound: .reference
     case .duplicateKey, .documentValidationFailure: .constraint
     case .writeConflict, .lockTimeout: .conflict
-    case .bsonObjectTooLarge, .overflow, .queryExceededMemoryLimitNoDiskUseAllowed: .limit
+    case .bsonObjectTooLarge, .overflow, .exceededMemoryLimit: .limit
+    case .queryExceededMemoryLimitNoDiskUseAllowed: .limit
     case .commandNotSupported: .unsupported
     case .interrupted, .maxTimeMSExpired: .interrupted
     default: .usage

@@ -42,9 +42,10 @@ final class ScanProducer: DocumentProducer {
       else { return false }
       next = isForward ? record + 1 : record - 1
       counts.documentsExamined += 1
-      untilPoll -= 1
-      if untilPoll == 0 {
-        try context.poll()
+      // A large document counts once for each KiB.
+      untilPoll -= 1 + BSONView(.document, document).sizeBytes >> 10
+      if untilPoll <= 0 {
+        try context.poll(taking: (Self.pollInterval - untilPoll) << 10)
         untilPoll = Self.pollInterval
       }
       if let test, try !test(document) { continue }
@@ -185,6 +186,8 @@ final class IndexProducer: DocumentProducer {
   ) throws(EngineError) -> Bool {
     guard let document = collection.records.document(metadata.record) else { return true }
     counts.documentsExamined += 1
+    let sizeBytes = BSONView(.document, document).sizeBytes
+    if sizeBytes > 1 << 10 { try context.spend(bytes: sizeBytes) }
     if !isSure, let test, try !test(document) { return true }
     counts.returned += 1
     return try stage.take(document, metadata)

@@ -22,6 +22,12 @@ final class CommandContext {
   let catalog: Catalog
   let stack: StackMeter
   var collation: Collation?
+  /// `bypassDocumentValidation`, for `$out` and `$merge`.
+  var bypassesValidation = false
+  /// False for work that must not stop halfway, such as making index keys.
+  var isInterruptible = true
+  /// Counted by ``spend(bytes:)`` since the last poll.
+  private var spentBytes = 0
   /// Functions that were compiled, by their sources.
   private var functions: [String: ScriptFunction] = [:]
 
@@ -41,18 +47,19 @@ final class CommandContext {
     stack = StackMeter(sizeBytes: stackSizeBytes)
   }
 
+  /// Counts one step of work and the memory that it takes. Cheap enough for every operator.
+  /// - Throws: if the command may not go on.
+  @inline(__always)
+  func spend(bytes: Int = 0) throws(EngineError) {
+    spentBytes &+= bytes &+ 32
+    guard spentBytes >= StatementBudget.batchSizeBytes || budget.interrupt.isSet else { return }
+    defer { spentBytes = 0 }
+    try poll(taking: spentBytes)
+  }
+
   /// - Throws: if the command may not go on.
   func poll(taking sizeBytes: Int = StatementBudget.batchSizeBytes) throws(EngineError) {
-    guard let stop = budget.poll(taking: sizeBytes) else { return }
-    switch stop {
-    case .interrupted(.statementTimeout):
-      throw .server(.maxTimeMSExpired, "operation exceeded time limit")
-    case .interrupted: throw .server(.interrupted, "operation was interrupted")
-    case .memory(let wanted, let free):
-      throw .server(
-        .queryExceededMemoryLimitNoDiskUseAllowed,
-        "the operation wanted \(wanted) bytes of memory, and \(max(0, free)) are free")
-    }
+    if isInterruptible, let stop = budget.poll(taking: sizeBytes) { throw .stopped(stop) }
   }
 
   /// - Throws: where what a user wrote is nested deeper than the stack reaches.

@@ -230,7 +230,11 @@ enum DateUnit: String {
       let start = zone.moment(local: Int64(reference) * Calendar.millisecondsPerDay)
       let (unit, isLarge) = milliseconds.multipliedReportingOverflow(by: Int64(size))
       if isLarge { throw .server(5_439_006, "$dateTrunc: 'binSize' of \(size) is too large") }
-      return start + Calendar.floorDivide(moment &- start, unit).quotient * unit
+      let (offset, isFar) = moment.subtractingReportingOverflow(start)
+      let rest = offset % unit
+      let (result, isEarly) = moment.subtractingReportingOverflow(rest < 0 ? rest + unit : rest)
+      if isFar || isEarly { throw .server(5_439_000, "dateTrunc overflowed") }
+      return result
     }
     let date = LocalTime(zone.local(moment)).date
     if months > 0 {

@@ -30,7 +30,9 @@ struct Expression {
   }
 
   static func field(_ path: FieldPath) -> Expression {
-    Expression(.field(path)) { (scope) throws(EngineError) in path.value(in: scope.current) }
+    Expression(.field(path)) { (scope) throws(EngineError) in
+      try scope.read(path, in: scope.current)
+    }
   }
 
   var isConstant: Bool { if case .constant = form { true } else { false } }
@@ -70,6 +72,24 @@ final class ExpressionScope {
   func enter(_ document: UnsafeRawPointer) {
     root = document
     current = document
+  }
+
+  /// Decodes the value at a path. That makes a copy, which counts against the budget.
+  @inline(__always)
+  func read(_ path: FieldPath, in document: UnsafeRawPointer) throws(EngineError) -> BSONValue? {
+    let value = path.value(in: document)
+    switch value {
+    case .array?: try context.spend(bytes: BSONView(.document, document).sizeBytes)
+    case .int32?, .int64?, .double?, .date?, .bool?, nil: break
+    case let value?: try context.spend(bytes: value.shallowSizeBytes)
+    }
+    return value
+  }
+
+  /// A copy of a whole document, which counts against the budget.
+  func read(_ document: UnsafeRawPointer) throws(EngineError) -> BSONValue {
+    try context.spend(bytes: BSONView(.document, document).sizeBytes)
+    return .document(BSONDocument(copying: document))
   }
 
   func set(_ slot: Int, _ value: BSONValue?) {

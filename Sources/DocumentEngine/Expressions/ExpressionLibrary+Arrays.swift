@@ -160,7 +160,8 @@ extension ExpressionLibrary {
     let step = numbers.count > 2 ? numbers[2] : 1
     guard step != 0 else { throw .server(34449, "$range requires a non-zero step value") }
     let count = max(0, (numbers[1] - numbers[0] + step - step.signum()) / step)
-    try scope.context.poll(taking: count * MemoryLayout<BSONValue>.stride)
+    try ValueLimits.check(sizeBytes: count * ValueLimits.elementSizeBytes)
+    try scope.context.spend(bytes: count * MemoryLayout<BSONValue>.stride)
     return .array((0..<count).map { .integer(numbers[0] + $0 * step) })
   }
 }
@@ -174,6 +175,7 @@ extension ExpressionLibrary {
       var set = ValueSet([], scope.context.collation)
       for operand in operands {
         if isNull(operand) { return .null }
+        try scope.context.admit(operand)
         for element in try elements(operand, "$setUnion", 17043) { set.insert(element) }
       }
       return .array(set.values)

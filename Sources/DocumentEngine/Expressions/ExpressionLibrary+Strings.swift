@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Texts: by their bytes, and by their characters (code points).
 extension ExpressionLibrary {
@@ -170,12 +171,9 @@ extension ExpressionLibrary {
     }
     let (whole, part) = (units(text), units(word))
     guard let bounds = try bounds(name, operands, count: whole.count) else { return .int32(-1) }
-    var place = bounds.lowerBound
-    while place + part.count <= bounds.upperBound {
-      if whole[place..<place + part.count].elementsEqual(part) { return .integer(place) }
-      place += 1
-    }
-    return .int32(-1)
+    let searched = Array(whole[..<bounds.upperBound])
+    return .integer(
+      SubstringSearch.firstIndex(of: part, in: searched, from: bounds.lowerBound) ?? -1)
   }
 
   /// The third and the fourth operand: where to begin and where to end.
@@ -227,21 +225,12 @@ enum Texts {
     let (whole, part) = (Array(text.utf8), Array(separator.utf8))
     var parts: [String] = []
     var start = 0
-    while let found = find(part, in: whole, from: start) {
+    while let found = SubstringSearch.firstIndex(of: part, in: whole, from: start) {
       parts.append(String(decoding: whole[start..<found], as: UTF8.self))
       start = found + part.count
     }
     parts.append(String(decoding: whole[start...], as: UTF8.self))
     return parts
-  }
-
-  static func find(_ part: [UInt8], in whole: [UInt8], from start: Int) -> Int? {
-    var place = start
-    while place + part.count <= whole.count {
-      if whole[place..<place + part.count].elementsEqual(part) { return place }
-      place += 1
-    }
-    return nil
   }
 
   /// - Parameter isEvery: not only the first place.
@@ -256,7 +245,7 @@ enum Texts {
     }
     if isEvery { return split(text, part).joined(separator: other) }
     let (whole, bytes) = (Array(text.utf8), Array(part.utf8))
-    guard let found = find(bytes, in: whole, from: 0) else { return text }
+    guard let found = SubstringSearch.firstIndex(of: bytes, in: whole, from: 0) else { return text }
     return String(decoding: whole[..<found], as: UTF8.self) + other
       + String(decoding: whole[(found + bytes.count)...], as: UTF8.self)
   }

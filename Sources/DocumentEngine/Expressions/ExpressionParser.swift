@@ -61,15 +61,23 @@ struct ExpressionParser {
     }
   }
 
-  /// Works out what has only constants in it.
+  /// Operators whose result is an operand, or part of one. Measuring it again would only cost time.
+  private static let selecting: Set<String> = ["$arrayElemAt", "$first", "$last", "$slice"]
+
+  /// An operator over its evaluated operands; with only constants, it is evaluated at once.
+  ///
+  /// Each evaluation polls the budget, and its result is checked against ``ValueLimits``.
   func folded(
-    _ parts: [Expression], _ body: @escaping OperatorBody
+    _ parts: [Expression], isSelecting: Bool = false, _ body: @escaping OperatorBody
   ) throws(EngineError) -> Expression {
     let result = Expression { (scope) throws(EngineError) in
       var values: [BSONValue?] = []
       values.reserveCapacity(parts.count)
       for part in parts { values.append(try part.evaluate(scope)) }
-      return try body(values, scope)
+      let value = try body(values, scope)
+      try isSelecting
+        ? scope.context.spend(bytes: value?.shallowSizeBytes ?? 0) : scope.context.admit(value)
+      return value
     }
     guard parts.allSatisfy(\.isConstant) else { return result }
     return .constant(try result.evaluate(ExpressionScope(context)))
@@ -91,9 +99,13 @@ struct ExpressionParser {
     if rest.isEmpty { return whole }
     let path = try FieldPath(String(rest.dropFirst()))
     if name == "ROOT" {
-      return Expression { (scope) throws(EngineError) in path.value(in: scope.root) }
+      return Expression { (scope) throws(EngineError) in try scope.read(path, in: scope.root) }
     }
-    return Expression { (scope) throws(EngineError) in path.value(in: try whole.evaluate(scope)) }
+    return Expression { (scope) throws(EngineError) in
+      let value = path.value(in: try whole.evaluate(scope))
+      try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
+      return value
+    }
   }
 
   private func variable(_ name: String) throws(EngineError) -> Expression {
@@ -102,13 +114,9 @@ struct ExpressionParser {
     }
     switch name {
     case "ROOT":
-      return Expression { (scope) throws(EngineError) in
-        .document(BSONDocument(copying: scope.root))
-      }
+      return Expression { (scope) throws(EngineError) in try scope.read(scope.root) }
     case "CURRENT":
-      return Expression { (scope) throws(EngineError) in
-        .document(BSONDocument(copying: scope.current))
-      }
+      return Expression { (scope) throws(EngineError) in try scope.read(scope.current) }
     case "NOW": return .constant(.date(context.nowMilliseconds))
     case "CLUSTER_TIME": return .constant(.timestamp(context.clusterTime))
     case "REMOVE": return .constant(nil)
@@ -172,10 +180,14 @@ struct ExpressionParser {
           + " \(found.arity.upperBound), but \(parts.count) were passed in.")
     }
     let body = found.body
+    let isSelecting = Self.selecting.contains(name)
     if parts.count == 2, let binary = found.binary {
       let (first, second) = (parts[0], parts[1])
       let result = Expression { (scope) throws(EngineError) in
-        try binary(try first.evaluate(scope), try second.evaluate(scope))
+        // No operator of this form nests its operands, or returns more than a multiple of them.
+        let value = try binary(try first.evaluate(scope), try second.evaluate(scope))
+        try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
+        return value
       }
       guard first.isConstant, second.isConstant else { return result }
       return .constant(try result.evaluate(ExpressionScope(context)))
@@ -187,7 +199,7 @@ struct ExpressionParser {
         return try body(values, scope)
       }
     }
-    return try folded(parts, body)
+    return try folded(parts, isSelecting: isSelecting, body)
   }
 
   /// `{x: "$a", y: 1}`; a field without a value is left out.
@@ -213,7 +225,9 @@ struct ExpressionParser {
       names.append(name)
       parts.append(try parse(value))
     }
-    return try folded(parts) { (values, _) throws(EngineError) in
+    return try folded(parts) { (values, scope) throws(EngineError) in
+      // Encoding multiplies what the values share. A few of them can't add up to much.
+      if values.count > 8 { try scope.context.admit(all: values) }
       var writer = BSONWriter()
       for (name, value) in zip(names, values) { writer.append(name, ifThere: value) }
       return .document(writer.finish())

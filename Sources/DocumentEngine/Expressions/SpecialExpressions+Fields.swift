@@ -77,7 +77,9 @@ extension SpecialExpressions {
             + ExpressionLibrary.typeName(source))
       }
       guard let value = try new.evaluate(scope) else { return .document(document.removing(field)) }
-      return .document(document.setting(field, value))
+      let result = BSONValue.document(document.setting(field, value))
+      try scope.context.admit(result)
+      return result
     }
   }
 
@@ -116,6 +118,7 @@ extension SpecialExpressions {
       let input = try parser.parse(quantiles.input)
       return Expression { (scope) throws(EngineError) in
         let found = try input.evaluate(scope) ?? .null
+        try scope.context.spend()
         return quantiles.of(found.array ?? [found])
       }
     }
@@ -134,7 +137,7 @@ extension SpecialExpressions {
   }
 
   @Sendable
-  private static func zip(_ operands: Operands, _: ExpressionScope) throws(EngineError)
+  private static func zip(_ operands: Operands, _ scope: ExpressionScope) throws(EngineError)
     -> BSONValue?
   {
     let given = operands["inputs"]
@@ -175,6 +178,7 @@ extension SpecialExpressions {
     }
     let counts = lists.map(\.count)
     let count = (isLong ? counts.max() : counts.min()) ?? 0
+    try scope.context.reserve(bytes: count * (lists.count + 1) * ValueLimits.elementSizeBytes)
     return .array(
       (0..<count).map { row in
         .array(
@@ -202,7 +206,9 @@ extension SpecialExpressions {
         guard let values = try arguments.evaluate(scope)?.array else {
           throw .server(31266, "The args field must be of type array")
         }
-        return try scope.context.function(source)(.null, values)
+        let result = try scope.context.function(source)(.null, values)
+        try scope.context.admit(result)
+        return result
       }
     }
   ]

@@ -61,7 +61,8 @@ extension SpecialExpressions {
   }
 
   private static func replacing(_ name: String, isEvery: Bool) -> Parse {
-    named(name, required: ["input", "find", "replacement"]) { (operands, _) throws(EngineError) in
+    named(name, required: ["input", "find", "replacement"]) {
+      (operands, scope) throws(EngineError) in
       var texts: [String] = []
       var hasNull = false
       for (place, field) in operands.names.enumerated() {
@@ -77,6 +78,12 @@ extension SpecialExpressions {
         }
       }
       if hasNull { return .null }
+      let (whole, part, other) = (texts[0].utf8.count, texts[1].utf8.count, texts[2].utf8.count)
+      if isEvery, (whole / max(part, 1) + 1) * other > StatementBudget.batchSizeBytes {
+        let count =
+          part == 0 ? texts[0].unicodeScalars.count + 1 : Texts.split(texts[0], texts[1]).count - 1
+        try scope.context.reserve(bytes: whole + count * (other - part))
+      }
       return .string(Texts.replace(texts[1], by: texts[2], in: texts[0], isEvery: isEvery))
     }
   }
@@ -96,17 +103,19 @@ extension SpecialExpressions {
         }
         if expression.isConstant, options?.isConstant ?? true {
           compiled = try pattern(
-            name, expression.constantValue, options?.constantValue, hasOptions: options != nil)
+            name, expression.constantValue, options?.constantValue, hasOptions: options != nil,
+            parser.context)
         }
       }
       let ready = compiled
       let read = namedWithoutSending(name, required: ["input", "regex"], optional: ["options"]) {
-        (operands, _) throws(EngineError) in
+        (operands, scope) throws(EngineError) in
         let input = operands["input"]
         var pattern = ready
         if pattern == nil {
           pattern = try Self.pattern(
-            name, operands["regex"], operands["options"], hasOptions: operands.has("options"))
+            name, operands["regex"], operands["options"], hasOptions: operands.has("options"),
+            scope.context)
         }
         guard ExpressionLibrary.isNull(input) || input?.text != nil else {
           throw .server(
@@ -149,7 +158,8 @@ extension SpecialExpressions {
 
   /// - Returns: nil where there is no expression to look for.
   private static func pattern(
-    _ name: String, _ regex: BSONValue?, _ options: BSONValue?, hasOptions: Bool
+    _ name: String, _ regex: BSONValue?, _ options: BSONValue?, hasOptions: Bool,
+    _ context: CommandContext
   ) throws(EngineError) -> Pattern? {
     var letters = ""
     if hasOptions, !ExpressionLibrary.isNull(options) {
@@ -164,8 +174,8 @@ extension SpecialExpressions {
         throw .server(
           51107, "\(name): found regex option(s) specified in both 'regex' and 'option' fields")
       }
-      return try Pattern(source, own + letters)
-    case .string(let source)?: return try Pattern(source, letters)
+      return try Pattern(source, own + letters, context)
+    case .string(let source)?: return try Pattern(source, letters, context)
     default:
       if ExpressionLibrary.isNull(regex) {
         // The options are looked at all the same.

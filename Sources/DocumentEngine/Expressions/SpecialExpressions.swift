@@ -224,9 +224,13 @@ extension SpecialExpressions {
         }
         var results: [BSONValue] = []
         results.reserveCapacity(elements.count)
+        var sizeBytes = elements.count * ValueLimits.elementSizeBytes
         for element in elements {
           scope.set(slot, element)
-          results.append(try body.evaluate(scope) ?? .null)
+          let result = try body.evaluate(scope) ?? .null
+          try ValueLimits.measure(result, levels: ValueLimits.depthMax - 1, adding: &sizeBytes)
+          try scope.context.spend()
+          results.append(result)
         }
         return .array(results)
       }
@@ -308,6 +312,7 @@ extension SpecialExpressions {
     guard let elements = value?.array else {
       throw .server(code, "\(what) must be an array not \(ExpressionLibrary.typeName(value))")
     }
+    try scope.context.spend(bytes: elements.count * MemoryLayout<BSONValue>.stride)
     return elements
   }
 }

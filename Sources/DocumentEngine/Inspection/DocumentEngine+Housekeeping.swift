@@ -12,7 +12,8 @@ extension DocumentEngine {
     }
     guard now >= nextExpiryMilliseconds else { return }
     nextExpiryMilliseconds = Self.nextMinute(now)
-    try removeExpired(now)
+    if let idleUntil = expiryIdleUntil, now < idleUntil { return }
+    try runExpiryMonitor(now)
   }
 
   var nextDeadlineMilliseconds: Int64? {
@@ -20,36 +21,9 @@ extension DocumentEngine {
       collection.indexes.contains { $0.definition.expireAfterSeconds != nil }
         || collection.options["expireAfterSeconds"] != nil
     }
+    let expiry = max(nextExpiryMilliseconds, expiryIdleUntil ?? .min)
     let sync = journal.log?.nextSync(everyMilliseconds: Journal.syncIntervalMilliseconds)
-    return [hasExpiry ? nextExpiryMilliseconds : nil, sync].compactMap { $0 }.min()
-  }
-
-  /// Removes the documents whose time has come, as MongoDB does once a minute.
-  private func removeExpired(_ now: Int64) throws(EngineError) {
-    guard journal.failure == nil else { return }
-    let context = context(for: "admin", catalog)
-    let writer = DocumentWriter(self, nil, context)
-    for collection in catalog.sorted {
-      var rules = collection.indexes.compactMap { index in
-        index.definition.expireAfterSeconds.map { (index.definition.fields[0].path, $0) }
-      }
-      if let field = collection.timeSeries?["timeField"]?.text,
-        let seconds = collection.options["expireAfterSeconds"]?.integer
-      {
-        rules.append((field, min(max(seconds, 0), Int(Int32.max))))
-      }
-      for (path, seconds) in rules {
-        let limit: BSONValue = ["$lte": .date(now - Int64(seconds) * 1000)]
-        let query = try PreparedQuery(
-          collection, BSONDocument([(path, limit)]), sort: [:], hint: nil, context,
-          try Query.scope([:], context))
-        for record in try query.records(limit: .max) {
-          // A document that a transaction has written waits for the next round.
-          do throws(EngineError) { try writer.remove(record, from: collection) } catch { continue }
-        }
-      }
-    }
-    try writer.finish(isDurable: false)
+    return [hasExpiry ? expiry : nil, sync].compactMap { $0 }.min()
   }
 
   func settle() throws(EngineError) {

@@ -53,6 +53,7 @@ extension DocumentEngine {
     operations = recovery.operations
     recoveryReport = recovery.report
     journal.log = log
+    expiryIdle = nil
   }
 
   /// A change could not be made durable and is not to be acknowledged: everything is read anew from

@@ -33,9 +33,9 @@ struct FilterCompiler {
   func compile(_ filter: Filter) -> DocumentTest {
     switch filter {
     case .constant(let value): return { (_) throws(EngineError) in value }
-    case .and(let parts): return all(parts.map(compile))
-    case .or(let parts): return any(parts.map(compile))
-    case .nor(let parts): return negated(any(parts.map(compile)))
+    case .and(let parts): return all(compile(list: parts))
+    case .or(let parts): return any(compile(list: parts))
+    case .nor(let parts): return negated(any(compile(list: parts)))
     case .not(let part): return negated(compile(part))
     case .path(let text, let condition): return compile(text, condition)
     case .schema(let schema): return { (document) throws(EngineError) in schema.accepts(document) }
@@ -52,6 +52,18 @@ struct FilterCompiler {
         let this = BSONValue.document(BSONDocument(copying: document))
         return try context.function(source)(this, []).isTrue
       }
+    }
+  }
+
+  /// Each test may go through a large array, so those of a long list poll the budget.
+  private func compile(list parts: [Filter]) -> [DocumentTest] {
+    parts.map { parts.count > 16 ? polling(compile($0)) : compile($0) }
+  }
+
+  private func polling(_ test: @escaping DocumentTest) -> DocumentTest {
+    { [context] (document) throws(EngineError) in
+      try context.spend()
+      return try test(document)
     }
   }
 

@@ -8,7 +8,7 @@ extension FilterParser {
     var patterns: [Pattern] = []
     for element in elements {
       if case .regex(let source, let options) = element {
-        patterns.append(try Pattern(source, options))
+        patterns.append(try Pattern(source, options, context))
         continue
       }
       if let document = element.document, Self.hasOperators(document) {
@@ -29,12 +29,12 @@ extension FilterParser {
       letters = text
     }
     switch value {
-    case .string(let source), .symbol(let source): return try Pattern(source, letters)
+    case .string(let source), .symbol(let source): return try Pattern(source, letters, context)
     case .regex(let source, let own):
       guard own.isEmpty || letters.isEmpty else {
         throw .server(51074, "options set in both $regex and $options")
       }
-      return try Pattern(source, own + letters)
+      return try Pattern(source, own + letters, context)
     default: throw .server(.badValue, "$regex has to be a string")
     }
   }
@@ -142,8 +142,7 @@ extension FilterParser {
       }
       return .elementMatches(try parse(document))
     }
-    return .elementMeets(
-      try conditions(document, path).map { $0.isNegated ? .not([$0.condition]) : $0.condition })
+    return .elementMeets(try conditions(document, path).map(\.condition))
   }
 
   func bits(_ name: String, _ value: BSONValue) throws(EngineError) -> [Int] {

@@ -114,19 +114,37 @@ struct FilterParser {
     case .document(let document) where Self.hasOperators(document):
       return try conditions(document, path).map { part in part.filter(path) }
     case .regex(let source, let options):
-      return [.path(path, .pattern(try Pattern(source, options)))]
+      return [.path(path, .pattern(try Pattern(source, options, context)))]
     case .undefined: throw .server(.badValue, "cannot compare to undefined")
     default: return [.path(path, .compare(.equal, value))]
     }
   }
 
-  /// A condition, or its opposite for all values of a path.
-  struct Part {
-    var condition: Condition
-    var isNegated = false
+  /// One operator on a path.
+  enum Part {
+    /// Some value of the path meets the condition.
+    case met(Condition)
+    /// At least one of the parts does not hold. Each of them looks at all values of the path.
+    case not([Part])
+
+    init(condition: Condition, isNegated: Bool = false) {
+      self = isNegated ? .not([.met(condition)]) : .met(condition)
+    }
 
     func filter(_ path: String) -> Filter {
-      isNegated ? .not(.path(path, condition)) : .path(path, condition)
+      switch self {
+      case .met(let condition): .path(path, condition)
+      case .not(let parts) where parts.count == 1: .not(parts[0].filter(path))
+      case .not(let parts): .not(.and(parts.map { $0.filter(path) }))
+      }
+    }
+
+    /// The same test of a single value, for `$elemMatch`.
+    var condition: Condition {
+      switch self {
+      case .met(let condition): condition
+      case .not(let parts): .not(parts.map(\.condition))
+      }
     }
   }
 
@@ -190,7 +208,7 @@ struct FilterParser {
 
   private func negated(_ value: BSONValue, _ path: String) throws(EngineError) -> [Part] {
     if case .regex(let source, let options) = value {
-      return [Part(condition: .pattern(try Pattern(source, options)), isNegated: true)]
+      return [Part(condition: .pattern(try Pattern(source, options, context)), isNegated: true)]
     }
     guard let document = value.document else {
       throw .server(.badValue, "$not needs a regex or a document")
@@ -199,12 +217,7 @@ struct FilterParser {
     guard Self.hasOperators(document) else {
       throw .server(.badValue, "unknown operator: \(document.firstName ?? "")")
     }
-    let inner = try conditions(document, path)
-    if inner.count == 1 {
-      return [Part(condition: inner[0].condition, isNegated: !inner[0].isNegated)]
-    }
-    // Each part may be met by another value of the path.
-    return [Part(condition: .not(inner.map { $0.isNegated ? .not([$0.condition]) : $0.condition }))]
+    return [.not(try conditions(document, path))]
   }
 
   private func all(_ value: BSONValue, _ path: String) throws(EngineError) -> [Part] {
@@ -214,7 +227,7 @@ struct FilterParser {
     var parts: [Part] = []
     for element in elements {
       if case .regex(let source, let options) = element {
-        parts.append(Part(condition: .pattern(try Pattern(source, options))))
+        parts.append(Part(condition: .pattern(try Pattern(source, options, context))))
       } else if let document = element.document, Self.hasOperators(document) || isMatching {
         guard isMatching, document.names == ["$elemMatch"] else {
           throw .server(

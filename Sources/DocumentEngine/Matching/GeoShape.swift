@@ -185,7 +185,7 @@ enum GeoShape {
     case .circle(let center, let radius, let isSphere):
       return (isSphere ? center.angle(to: point) : center.distance(to: point)) <= radius
     case .near(let query):
-      return (query.minimum...query.maximum).contains(query.distance(to: point))
+      return query.allows(query.distance(to: point))
     case .polygons(let polygons):
       return polygons.contains { rings in
         guard let outline = rings.first, Self.contains(outline, point) else { return false }

@@ -84,11 +84,8 @@ final class MatchPath {
     if next == names.count { return try test(element) }
     if element.type == .document, try any(in: element.start, next, test) { return true }
     guard numbers[next] == index else { return false }
-    if next == names.count - 1 {
-      // The element was named, so an array there is looked into as if it were a field's value.
-      return element.type == .array && looksIntoLast
-        ? try any(of: element, names.count, test) : try test(element)
-    }
+    // An element that is named by its position is tested as a whole, also if it is an array.
+    if next == names.count - 1 { return try test(element) }
     switch element.type {
     case .document: return try any(in: element.start, next + 1, test)
     case .array: return try any(of: element, next + 1, test)

@@ -12,9 +12,12 @@ struct Pattern {
   private let literal: [UInt8]
   private let isAnchored: Bool
   private let isLiteral: Bool
+  private let budget: StatementBudget?
 
+  /// - Parameter context: its budget can stop a search.
   /// - Throws: code 51091 if it can't be read.
-  init(_ source: String, _ options: String) throws(EngineError) {
+  init(_ source: String, _ options: String, _ context: CommandContext? = nil) throws(EngineError) {
+    budget = context?.isInterruptible == true ? context?.budget : nil
     self.source = source
     self.options = options
     guard let settings = RegularExpression.Options(perl: options) else {
@@ -59,9 +62,9 @@ struct Pattern {
     }
     if isAnchored, !literal.isEmpty, !Self.starts(text, at: 0, with: literal) { return false }
     let scalars = Array(String(decoding: text, as: UTF8.self).unicodeScalars)
-    do throws(RegularExpressionFault) { return try expression.matches(scalars) } catch {
-      throw Self.error(error)
-    }
+    do throws(RegularExpressionFault) {
+      return try expression.matches(scalars, budget: budget)
+    } catch { throw Self.error(error) }
   }
 
   /// All matches, or the first one.
@@ -69,14 +72,15 @@ struct Pattern {
     -> [RegularExpression.Match]
   {
     do throws(RegularExpressionFault) {
-      return try expression.matches(in: text, limit: limit)
+      return try expression.matches(in: text, limit: limit, budget: budget)
     } catch { throw Self.error(error) }
   }
 
   var groupCount: Int { expression.groupCount }
 
   private static func error(_ fault: RegularExpressionFault) -> EngineError {
-    .server(51156, "Error occurred while executing the regular expression: \(fault)")
+    if case .stopped(let stop) = fault { return .stopped(stop) }
+    return .server(51156, "Error occurred while executing the regular expression: \(fault)")
   }
 
   private static func starts(_ text: UnsafeRawBufferPointer, at start: Int, with word: [UInt8])
@@ -90,6 +94,9 @@ struct Pattern {
   private static func contains(_ text: UnsafeRawBufferPointer, _ word: [UInt8]) -> Bool {
     guard let first = word.first else { return true }
     guard text.count >= word.count else { return false }
+    if word.count > SubstringSearch.shortCountMax {
+      return SubstringSearch.firstIndex(of: word, in: Array(text), from: 0) != nil
+    }
     for start in 0...(text.count - word.count)
     where text[start] == first && starts(text, at: start, with: word) { return true }
     return false

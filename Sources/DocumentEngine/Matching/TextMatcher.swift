@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Answers a `$text` query: through the keys of the index, and for a single document.
 ///
@@ -58,7 +59,9 @@ final class TextMatcher {
     let texts = terms.texts(of: document).map { isCaseSensitive ? $0 : $0.lowercased() }
     func holds(_ phrase: String) -> Bool {
       let wanted = Array((isCaseSensitive ? phrase : phrase.lowercased()).utf8)
-      return texts.contains { Texts.find(wanted, in: Array($0.utf8), from: 0) != nil }
+      return texts.contains {
+        SubstringSearch.firstIndex(of: wanted, in: Array($0.utf8), from: 0) != nil
+      }
     }
     return phrases.allSatisfy(holds) && !excludedPhrases.contains(where: holds) ? total : 0
   }

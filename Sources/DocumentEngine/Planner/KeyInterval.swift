@@ -107,18 +107,17 @@ struct KeyInterval {
   /// What two lists of intervals have in common; each ascends and does not overlap.
   static func intersection(_ a: [KeyInterval], _ b: [KeyInterval]) -> [KeyInterval] {
     var result: [KeyInterval] = []
-    for first in a {
-      for second in b {
-        let (low, high) = (
-          first.lower.lexicographicallyPrecedes(second.lower) ? second : first,
-          first.upper.lexicographicallyPrecedes(second.upper) ? first : second
-        )
-        guard low.lower.lexicographicallyPrecedes(high.upper) else { continue }
-        result.append(
-          KeyInterval(
-            lower: low.lower, upper: high.upper, isPoint: first.isPoint || second.isPoint,
-            lowerEnd: low.lowerEnd, upperEnd: high.upperEnd))
-      }
+    var (left, right) = (a[...], b[...])
+    while let first = left.first, let second = right.first {
+      let endsFirst = first.upper.lexicographicallyPrecedes(second.upper)
+      if endsFirst { left.removeFirst() } else { right.removeFirst() }
+      let low = first.lower.lexicographicallyPrecedes(second.lower) ? second : first
+      let high = endsFirst ? first : second
+      guard low.lower.lexicographicallyPrecedes(high.upper) else { continue }
+      result.append(
+        KeyInterval(
+          lower: low.lower, upper: high.upper, isPoint: first.isPoint || second.isPoint,
+          lowerEnd: low.lowerEnd, upperEnd: high.upperEnd))
     }
     return result
   }
@@ -165,8 +164,8 @@ struct FieldBounds {
       return KeyInterval.union(found)
     case .pattern(let pattern): return interval(pattern).map { [$0] }
     case .elementMeets(let conditions):
-      // All of them are about one element.
-      let parts = conditions.compactMap(intervals)
+      // All of them are about one element. The elements of a nested array have no keys.
+      let parts = conditions.filter { !$0.isAboutArray }.compactMap(intervals)
       guard let first = parts.first else { return nil }
       return parts.dropFirst().reduce(first, KeyInterval.intersection)
     default: return nil

@@ -72,7 +72,9 @@ final class Projection {
       case .computed(let expression):
         // A computed field takes the place of the old one, but in an inclusion it comes last.
         if kind == .inclusion { continue }
-        if let value = try expression.evaluate(scope) { writer.append(element.nameBytes, value) }
+        guard let value = try expression.evaluate(scope) else { break }
+        try spend(on: value)
+        writer.append(element.nameBytes, value)
       case .inner(let inner): try write(inner, element)
       }
       seen |= 1 << UInt64(min(place, 63))
@@ -84,11 +86,20 @@ final class Projection {
     }
   }
 
+  /// Below an array, one computed value is written once for each element.
+  @inline(__always)
+  private func spend(on value: BSONValue) throws(EngineError) {
+    try ValueLimits.check(sizeBytes: writer.bytes.count)
+    try scope.context.spend(bytes: value.shallowSizeBytes)
+  }
+
   /// A field that the document does not have.
   private func writeNew(_ content: Node.Content, _ name: String) throws(EngineError) {
     switch content {
     case .computed(let expression):
-      if let value = try expression.evaluate(scope) { writer.append(name, value) }
+      guard let value = try expression.evaluate(scope) else { break }
+      try spend(on: value)
+      writer.append(name, value)
     case .inner(let inner) where inner.hasComputed:
       writer.begin(name, .document)
       for (place, content) in inner.contents.enumerated() {

@@ -94,10 +94,20 @@ struct ProjectionParser {
 
   // MARK: - Fields
 
+  /// The path of a field in a nested specification, whose depth is bounded as a whole.
+  private func joined(_ path: String, _ name: String) throws(EngineError) -> String {
+    try expressions.context.spend()
+    let whole = path.isEmpty ? name : path + "." + name
+    guard whole.utf8.count(where: { $0 == UInt8(ascii: ".") }) < ValueLimits.depthMax else {
+      throw .server(.overflow, "FieldPath is too long")
+    }
+    return whole
+  }
+
   private mutating func add(
     _ name: String, _ value: BSONValue, to node: Projection.Node, path: String
   ) throws(EngineError) {
-    let whole = path.isEmpty ? name : path + "." + name
+    let whole = try joined(path, name)
     if isFind, whole.hasSuffix(".$") {
       try note(.inclusion, whole)
       let field = String(whole.dropLast(2))
@@ -152,7 +162,7 @@ struct ProjectionParser {
   private func add(
     computed name: String, _ value: BSONValue, to node: Projection.Node, path: String
   ) throws(EngineError) {
-    let whole = path.isEmpty ? name : path + "." + name
+    let whole = try joined(path, name)
     let parts = try FieldPath(name).names.map(\.text)
     if let document = value.document, !FilterParser.hasOperators(document), !document.isEmpty {
       let inner = try Self.inner(parts, in: node, path: whole)

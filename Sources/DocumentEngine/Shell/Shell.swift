@@ -30,6 +30,8 @@ final class Shell {
   var files: [String: [UInt8]] = [:]
   /// How deep the value that is being turned into a document has been gone down.
   var nesting = 0
+  /// The size of that value so far.
+  var encodedSizeBytes = 0
   /// How many sessions `startSession()` has made, and those that are open.
   var sessionCount = 0
   var sessions: [Connection] = []

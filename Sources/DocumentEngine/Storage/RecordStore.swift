@@ -107,5 +107,27 @@ struct RecordStore {
     }
   }
 
+  /// What must hold between two calls.
+  /// - Returns: what does not, nil if all does.
+  func checkInvariants() -> String? {
+    var total = (count: 0, sizeBytes: 0)
+    for (index, page) in pages.enumerated() {
+      guard let page else { continue }
+      let sizes = (0..<RecordPage.countMax).compactMap(page.document).map {
+        BSONView(.document, $0).sizeBytes
+      }
+      guard !sizes.isEmpty else { return "page \(index) is empty" }
+      guard sizes.count == page.count else {
+        return "page \(index) holds \(sizes.count) documents and counts \(page.count)"
+      }
+      guard sizes.reduce(0, +) == page.liveSizeBytes, page.liveSizeBytes < page.usedSizeBytes else {
+        return "page \(index) miscounts its bytes"
+      }
+      total = (total.count + page.count, total.sizeBytes + page.liveSizeBytes)
+    }
+    if let last = pages.last, last == nil { return "the last page is empty" }
+    return total == (count, sizeBytes) ? nil : "\(total.count) documents, \(count) counted"
+  }
+
   var pageCount: Int { pages.count { $0 != nil } }
 }

@@ -135,6 +135,22 @@ final class DocumentWriter {
     batch.command(command, in: database)
   }
 
+  /// Makes changes to one collection that take effect together or not at all: after an error its
+  /// documents, indexes and options are as before, and the journal gets none of the changes.
+  func atomically<Result>(
+    in namespace: Namespace, _ body: () throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    // An error aborts a transaction, with all its changes.
+    guard transaction == nil else { return try body() }
+    let rollBack = engine.catalog.savepoint(of: namespace)
+    let saved = (batch, changeCount)
+    do throws(EngineError) { return try body() } catch {
+      rollBack()
+      (batch, changeCount) = saved
+      throw error
+    }
+  }
+
   // MARK: - The end
 
   /// Puts what was done into the journal.
@@ -150,34 +166,45 @@ final class DocumentWriter {
     guard !transaction.changes.isEmpty else { return }
     timestamp = engine.operations.next(atMilliseconds: context.nowMilliseconds)
     batch.begin(atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: true)
-    var undone: [(collection: Collection, record: Int, old: BSONDocument?)] = []
+    var undo: [Undo] = []
     do throws(EngineError) {
-      for change in transaction.changes { try redo(change, &undone) }
+      for change in transaction.changes { try redo(change, &undo) }
     } catch {
-      for (collection, record, old) in undone.reversed() {
-        // Each step goes back to a state that was there, so none of them can fail.
-        if let old {
-          try old.withView { (view) throws(EngineError) in
-            try collection.records.document(record) == nil
-              ? collection.insert(view.start, at: record)
-              : collection.replace(record, with: view.start)
-          }
-        } else {
-          try collection.remove(record)
-        }
-      }
+      // Each step goes back to a state that was there, so none of them can fail.
+      for step in undo.reversed() { try step.run() }
       _ = batch.take()
       throw error.code == ErrorCode.duplicateKey.name ? Self.conflict : error
     }
     changeCount = batch.count
   }
 
-  private func redo(
-    _ change: Transaction.Change,
-    _ undone: inout [(collection: Collection, record: Int, old: BSONDocument?)]
-  ) throws(EngineError) {
+  /// Takes back one change of a commit that fails.
+  private enum Undo {
+    case document(Collection, record: Int, old: BSONDocument?)
+    case definition(rollBack: () -> Void)
+
+    func run() throws(EngineError) {
+      switch self {
+      case .definition(let rollBack): rollBack()
+      case .document(let collection, let record, nil): try collection.remove(record)
+      case .document(let collection, let record, let old?):
+        try old.withView { (view) throws(EngineError) in
+          try collection.records.document(record) == nil
+            ? collection.insert(view.start, at: record)
+            : collection.replace(record, with: view.start)
+        }
+      }
+    }
+  }
+
+  private func redo(_ change: Transaction.Change, _ undo: inout [Undo]) throws(EngineError) {
     switch change {
     case .define(let command, let database):
+      let name = command.firstName ?? ""
+      let namespace = Namespace(database: database, collection: command[name]?.text ?? "")
+      // Creating it again would replace the collection that another session has created since.
+      if name == "create", engine.catalog.collection(namespace) != nil { throw Self.conflict }
+      undo.append(.definition(rollBack: engine.catalog.savepoint(of: namespace)))
       try Definitions(engine, engine.catalog).apply(command, in: database, context)
       batch.command(command, in: database)
     case .put(let id, let record, let document, let isReplacement):
@@ -194,11 +221,11 @@ final class DocumentWriter {
             record, from: $0.start, to: view.start, in: collection, isReplacement: isReplacement)
         }
       }
-      undone.append((collection, record, old))
+      undo.append(.document(collection, record: record, old: old))
     case .remove(let id, let record):
       guard let collection = engine.catalog.collection(id: id) else { throw Self.conflict }
       guard let old = collection.records.document(record) else { return }
-      undone.append((collection, record, BSONDocument(copying: old)))
+      undo.append(.document(collection, record: record, old: BSONDocument(copying: old)))
       batch.delete(record, old, from: collection)
       try collection.remove(record)
     }

@@ -70,12 +70,15 @@ struct DraftWalker {
 
   /// No array is filled up with more nulls than this.
   private static let paddingMax = 1_500_000
+  /// The memory that one of them takes.
+  private static let elementSizeBytes = 64
 
   /// What is missing on the way is made.
   let isCreating: Bool
   let matchedElement: Int?
   let filters: [String: ElementTest]
   let path: String
+  let context: CommandContext
 
   func change(
     _ draft: inout Draft?, _ parts: ArraySlice<UpdatePart>, _ body: Body
@@ -85,6 +88,7 @@ struct DraftWalker {
     guard var found = draft else {
       guard isCreating else { return }
       guard case .name(let name) = part else { throw notAnArray(nil) }
+      guard parts.count <= ValueLimits.depthMax else { throw ValueLimits.tooDeep }
       var inner: Draft?
       try change(&inner, rest, body)
       draft = .fields(inner.map { [(name, $0)] } ?? [])
@@ -173,6 +177,7 @@ struct DraftWalker {
     guard place - elements.count <= Self.paddingMax else {
       throw .server(.badValue, "can't backfill more than \(Self.paddingMax) elements")
     }
+    try context.spend(bytes: max(0, place - elements.count) * Self.elementSizeBytes)
     try change(&inner, rest, body)
     while elements.count <= place, inner != nil { elements.append(.value(.null)) }
     // An element that is taken away leaves its place.

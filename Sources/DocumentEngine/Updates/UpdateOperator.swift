@@ -31,6 +31,16 @@ enum UpdateOperator {
     }
   }
 
+  /// The values that it may put into a document.
+  var addedValues: [BSONValue] {
+    switch self {
+    case .set(let value), .least(let value), .greatest(let value): [value]
+    case .push(let options): options.values
+    case .addToSet(let values): values
+    default: []
+    }
+  }
+
   private static func collide(_ name: String, _ id: String, _ value: BSONValue) -> EngineError {
     .server(
       .typeMismatch,
@@ -68,8 +78,11 @@ enum UpdateOperator {
     case .push(let options): try push(&draft, options, id)
     case .addToSet(let values):
       var elements = try elements(draft, id, "must be an array but is of type")
-      for value in values where !elements.contains(where: { BSONOrder.compare($0, value) == 0 }) {
-        elements.append(value)
+      for value in values {
+        try context.spend()
+        if !elements.contains(where: { BSONOrder.compare($0, value) == 0 }) {
+          elements.append(value)
+        }
       }
       draft = .value(.array(elements))
     case .pop(let isFirst):
@@ -86,7 +99,10 @@ enum UpdateOperator {
         throw .server(.badValue, "Cannot apply $pull to a non-array value")
       }
       var kept: [BSONValue] = []
-      for element in elements where try !isPulled(element) { kept.append(element) }
+      for element in elements {
+        try context.spend()
+        if try !isPulled(element) { kept.append(element) }
+      }
       draft = .value(.array(kept))
     case .bits(let steps): draft = .value(try bits(draft?.value, steps, id))
     }

@@ -49,10 +49,11 @@ struct UpdateParser {
     }
   }
 
-  static func checkConflicts(_ paths: [String]) throws(EngineError) {
+  static func checkConflicts(_ paths: [String], _ context: CommandContext) throws(EngineError) {
     if paths.count < 2 { return }
     let sorted = paths.sorted { ($0.utf8.count, $0) < ($1.utf8.count, $1) }
     for (place, path) in sorted.enumerated() {
+      try context.spend()
       for other in sorted[(place + 1)...] where meet(path, other) {
         throw .server(
           .conflictingUpdateOperators,

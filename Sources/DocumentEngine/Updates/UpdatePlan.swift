@@ -97,7 +97,8 @@ final class UpdatePlan {
             action: try parser.action(name, value, path), isForInsert: name == "$setOnInsert"))
       }
     }
-    try UpdateParser.checkConflicts(steps.map(\.path) + renames.flatMap { [$0.from, $0.to] })
+    try UpdateParser.checkConflicts(
+      steps.map(\.path) + renames.flatMap { [$0.from, $0.to] }, parser.context)
     return (steps.count < 2 ? steps : steps.sorted { isBefore($0.path, $1.path) }, renames)
   }
 
@@ -147,15 +148,20 @@ final class UpdatePlan {
         break
       }
       var draft: Draft? = .value(.document(old))
+      // Through `$[]` one value is added once for each element.
+      var addedSizeBytes = 0
       for step in steps where isInsert || !step.isForInsert {
         let walker = DraftWalker(
           isCreating: step.action.isCreating, matchedElement: matched, filters: filters,
-          path: step.path)
+          path: step.path, context: context)
         try walker.change(&draft, step.parts[...]) { (draft) throws(EngineError) in
+          for value in step.action.addedValues {
+            try ValueLimits.measure(value, adding: &addedSizeBytes)
+          }
           try step.action.apply(&draft, context, id: id)
         }
       }
-      for (from, to) in renames { try rename(&draft, from, to) }
+      for (from, to) in renames { try rename(&draft, from, to, context) }
       new = draft?.value.document ?? [:]
     }
     if let before = old["_id"], new["_id"].map({ BSONOrder.compare($0, before) != 0 }) ?? true {
@@ -186,12 +192,15 @@ final class UpdatePlan {
     return document
   }
 
-  private func rename(_ draft: inout Draft?, _ from: String, _ to: String) throws(EngineError) {
+  private func rename(
+    _ draft: inout Draft?, _ from: String, _ to: String, _ context: CommandContext
+  ) throws(EngineError) {
     func parts(_ path: String) -> [UpdatePart] {
       path.split(separator: ".").map { .name(String($0)) }
     }
     func walker(_ path: String, isCreating: Bool) -> DraftWalker {
-      DraftWalker(isCreating: isCreating, matchedElement: nil, filters: [:], path: path)
+      DraftWalker(
+        isCreating: isCreating, matchedElement: nil, filters: [:], path: path, context: context)
     }
     if let document = draft?.value.document {
       for path in [from, to] where UpdateParser.goesThroughArray(path, document) {

@@ -96,6 +96,7 @@ extension Compiler {
           continue
         }
         try scope.realm.forEach(of: try part.value(scope)) { element throws(ScriptFault) in
+          try scope.realm.makeRoom(for: 1, in: values)
           values.append(element)
           return true
         }

@@ -122,9 +122,9 @@ extension Compiler {
       for (index, part) in parts.enumerated() {
         let value = try part.value(scope)
         if case .string(let text) = value {
-          result += text
+          try realm.append(text, to: &result)
         } else {
-          result += try realm.text(of: value)
+          try realm.append(try realm.text(of: value), to: &result)
         }
         result += texts[index + 1]
       }
@@ -189,6 +189,7 @@ extension Compiler {
       for part in parts {
         if part.isSpread {
           try scope.realm.forEach(of: try part.value(scope)) { element throws(ScriptFault) in
+            try scope.realm.makeRoom(for: 1, in: elements)
             elements.append(element)
             return true
           }

@@ -48,14 +48,17 @@ extension Realm {
       if value.isNothing { throw typeError("\(Self.nothing(value)) is not iterable") }
       return []
     }
-    if case .array = object.content { return object.elements.map(\.present) }
+    if case .array = object.content { return try values(of: value) }
     if case .plain = object.content, object.stored(.symbol(iteratorSymbol)) == nil,
       hasOwn(object, .name("length"))
     {
       let count = Int(max(0, min(try integer(of: try get(object, "length")), 1e9)))
       try take(bytes: count * 24)
       var elements: [ScriptValue] = []
-      for index in 0..<count { elements.append(try get(object, String(index))) }
+      for index in 0..<count {
+        try step()
+        elements.append(try get(object, String(index)))
+      }
       return elements
     }
     return try values(of: value)
@@ -76,7 +79,7 @@ extension Realm {
       throw call.realm.typeError(
         "Cannot add property \(array.elements.count), object is not extensible")
     }
-    try call.realm.take(bytes: 24 * call.count)
+    try call.realm.makeRoom(for: call.count, in: array.elements)
     return array
   }
 
@@ -101,8 +104,7 @@ extension Realm {
       },
       "splice": { call throws(ScriptFault) in
         let array = try array(call)
-        let (removed, _) = try spliced(&array.elements, call)
-        return .object(try call.realm.array(removed))
+        return .object(try call.realm.array(try splice(array, call)))
       },
       "reverse": { call throws(ScriptFault) in
         try array(call).elements.reverse()
@@ -118,7 +120,10 @@ extension Realm {
         let count = array.elements.count
         let start = try call.realm.place(of: call[1], in: count, default: 0)
         let end = try call.realm.place(of: call[2], in: count, default: count)
-        for index in start..<max(start, end) { array.elements[index] = call[0] }
+        // Converting an argument runs a script's `valueOf`, which may have shortened the array.
+        for index in (start..<max(start, end)).clamped(to: array.elements.indices) {
+          array.elements[index] = call[0]
+        }
         return call.this
       },
       "copyWithin": { call throws(ScriptFault) in
@@ -127,27 +132,30 @@ extension Realm {
         let target = try call.realm.place(of: call[0], in: count, default: 0)
         let start = try call.realm.place(of: call[1], in: count, default: 0)
         let end = try call.realm.place(of: call[2], in: count, default: count)
-        let piece = Array(array.elements[start..<max(start, end)].prefix(count - target))
+        guard target <= array.elements.count else { return call.this }
+        let source = (start..<max(start, end)).clamped(to: array.elements.indices)
+        let piece = Array(array.elements[source].prefix(array.elements.count - target))
         array.elements.replaceSubrange(target..<target + piece.count, with: piece)
         return call.this
       },
     ]
   }
 
-  private static func spliced(_ elements: inout [ScriptValue], _ call: Invocation)
-    throws(ScriptFault) -> (removed: [ScriptValue], start: Int)
+  /// - Returns: the removed elements.
+  private static func splice(_ array: ScriptObject, _ call: Invocation) throws(ScriptFault)
+    -> [ScriptValue]
   {
-    let count = elements.count
+    let count = array.elements.count
     let start = try call.realm.place(of: call[0], in: count, default: 0)
     var removedCount = call.count == 0 ? 0 : count - start
     if call.count > 1 {
       removedCount = Int(max(0, min(try call.realm.integer(of: call[1]), Double(count - start))))
     }
-    let range = start..<start + removedCount
-    let removed = Array(elements[range])
+    let range = (start..<start + removedCount).clamped(to: array.elements.indices)
+    let removed = Array(array.elements[range])
     try call.realm.take(bytes: 24 * call.count)
-    elements.replaceSubrange(range, with: call.arguments.dropFirst(2))
-    return (removed, start)
+    array.elements.replaceSubrange(range, with: call.arguments.dropFirst(2))
+    return removed
   }
 
   private static var arrayParts: KeyValuePairs<String, NativeFunction> {
@@ -162,6 +170,7 @@ extension Realm {
         var elements = try call.realm.elements(of: call.this)
         for argument in call.arguments {
           if case .object(let object) = argument, object.isArray {
+            try call.realm.take(bytes: 24 * (elements.count + object.elements.count))
             elements += object.elements
           } else {
             elements.append(argument)
@@ -191,7 +200,7 @@ extension Realm {
       "keys": { call throws(ScriptFault) in
         let object = try call.realm.object(from: call.this)
         var index = 0
-        return call.realm.iterator {
+        return call.realm.iterator(over: object) {
           guard index < object.elements.count else { return nil }
           defer { index += 1 }
           return .number(Double(index))
@@ -200,7 +209,7 @@ extension Realm {
       "values": { call throws(ScriptFault) in
         let object = try call.realm.object(from: call.this)
         var index = 0
-        return call.realm.iterator {
+        return call.realm.iterator(over: object) {
           guard index < object.elements.count else { return nil }
           defer { index += 1 }
           return object.elements[index].present
@@ -209,7 +218,7 @@ extension Realm {
       "entries": { call throws(ScriptFault) in
         let (object, realm) = (try call.realm.object(from: call.this), call.realm)
         var index = 0
-        return realm.iterator { [unowned realm] () throws(ScriptFault) in
+        return realm.iterator(over: object) { [unowned realm] () throws(ScriptFault) in
           guard index < object.elements.count else { return nil }
           defer { index += 1 }
           return .object(
@@ -224,6 +233,7 @@ extension Realm {
   {
     try checkDepth()
     for value in values {
+      try step()
       if depth >= 1, case .object(let object) = value, object.isArray {
         try flatten(object.elements, depth - 1, into: &result)
       } else if case .absent = value {
@@ -238,11 +248,9 @@ extension Realm {
     try checkDepth()
     var result = ""
     for (index, element) in try elements(of: value).enumerated() {
-      if index > 0 { result += separator }
-      if !element.isNothing { result += try text(of: element) }
-      if result.utf8.count & 0xFFFF > 0xFF00 { try step() }
+      if index > 0 { try append(separator, to: &result) }
+      if !element.isNothing { try append(try text(of: element), to: &result) }
     }
-    try checkTextLength(result.utf8.count)
     return result
   }
 
@@ -359,8 +367,9 @@ extension Realm {
       },
       "flatMap": { call throws(ScriptFault) in
         var result: [ScriptValue] = []
-        try each(call) { _, value in
+        try each(call) { _, value throws(ScriptFault) in
           if case .object(let object) = value, object.isArray {
+            try call.realm.take(bytes: 24 * object.elements.count)
             result += object.elements
           } else {
             result.append(value)

@@ -48,7 +48,7 @@ extension Realm {
       let made = function(method) { call throws(ScriptFault) in
         let (table, realm) = (try Self.table(call, name), call.realm)
         var index = 0
-        return realm.iterator { [unowned realm] () throws(ScriptFault) in
+        return realm.iterator(over: call.this.object) { [unowned realm] () throws(ScriptFault) in
           guard let entry = table.entry(from: &index) else { return nil }
           return try part(entry, realm)
         }
@@ -215,7 +215,7 @@ extension Realm {
       throw typeError("Method Promise.prototype.then called on incompatible receiver")
     }
     let (object, next) = newPromise()
-    observe(promise) { [unowned self] state throws(ScriptFault) in
+    observe(promise, for: next) { [unowned self] state throws(ScriptFault) in
       let (callback, value): (ScriptValue, ScriptValue) =
         switch state {
         case .fulfilled(let value): (fulfilled, value)

@@ -76,7 +76,8 @@ extension Realm {
         "valueOf": { call throws(ScriptFault) in .number(try Self.time(call)) },
         "getTimezoneOffset": { _ in .number(0) },
         "getYear": { call throws(ScriptFault) in
-          .number(Double(DateText.Parts(try Self.time(call)).year - 1900))
+          let time = try Self.time(call)
+          return .number(time.isNaN ? .nan : Double(DateText.Parts(time).year - 1900))
         },
         "setTime": { call throws(ScriptFault) in
           let time = DateText.clipped(try call.realm.number(of: call[0]))

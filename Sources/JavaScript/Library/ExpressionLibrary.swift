@@ -137,7 +137,7 @@ extension Realm {
       result.append(match)
       if isFirstOnly { break }
       start = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
-      try step()
+      try take(bytes: 32 + 24 * match.count)
     }
     return result
   }

@@ -12,6 +12,7 @@ public struct Inspector {
   private let realm: Realm
   private var open: [ScriptObject] = []
   private var circular: [ScriptObject] = []
+  private var sizeBytes = 0
 
   public init(_ realm: Realm) { self.realm = realm }
 
@@ -46,7 +47,14 @@ public struct Inspector {
     return result + String(mark)
   }
 
+  /// Counts output. A value that is referred to many times is written as many times.
+  private mutating func count(bytes: Int) throws(ScriptFault) {
+    try realm.checkGrowth(from: sizeBytes, by: bytes)
+    sizeBytes += bytes
+  }
+
   private mutating func piece(_ value: ScriptValue, indentation: Int) throws(ScriptFault) -> Piece {
+    try count(bytes: 16 + indentation + (value.string?.utf8.count ?? 0))
     switch value {
     case .string(let text): return Piece(text: Self.quoted(text))
     case .bigInteger(let number): return Piece(text: "\(number.text)n")
@@ -222,11 +230,12 @@ extension Realm {
 
   /// What `print` writes for some values: texts as they are, all else as an object's text.
   public func line(of values: [ScriptValue]) throws(ScriptFault) -> String {
-    var parts: [String] = []
-    for value in values {
+    var line = ""
+    for (index, value) in values.enumerated() {
       var inspector = Inspector(self)
-      parts.append(try inspector.text(of: value, isTop: true))
+      if index > 0 { line += " " }
+      try append(try inspector.text(of: value, isTop: true), to: &line)
     }
-    return parts.joined(separator: " ")
+    return line
   }
 }

@@ -188,6 +188,8 @@ private struct JSONText {
   private var indentation = ""
   private var currentIndentation = "\n"
   private var open: [ScriptObject] = []
+  /// The length of the output when it was last checked against the budget.
+  private var checkedCount = 0
 
   init(_ realm: Realm, replacer: ScriptValue, indentation: ScriptValue) throws(ScriptFault) {
     self.realm = realm
@@ -213,6 +215,8 @@ private struct JSONText {
     throws(ScriptFault) -> Bool
   {
     try realm.checkDepth()
+    try realm.checkGrowth(from: checkedCount, by: output.count - checkedCount)
+    checkedCount = output.count
     var value = value
     if case .object = value {
       let convert = try realm.get(value, "toJSON")

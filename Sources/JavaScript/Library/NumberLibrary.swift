@@ -221,8 +221,13 @@ extension Realm {
         let text = NumberText.trimmed(try call.realm.text(of: value))
         let digits =
           text.isEmpty ? "0" : value.typeName == "boolean" ? (value.isTrue ? "1" : "0") : text
-        guard let whole = BigDecimal(digits.utf8), whole.isInteger, !digits.contains("e") else {
+        guard !digits.lowercased().contains("e"), let whole = BigDecimal(digits.utf8),
+          whole.isInteger
+        else {
           throw call.realm.syntaxError("Cannot convert \(text) to a BigInt")
+        }
+        guard whole.leadingDecimalPosition <= Self.bigIntegerDigitCountMax else {
+          throw call.realm.rangeError("Maximum BigInt size exceeded")
         }
         return .bigInteger(BigInteger(whole))
       }

@@ -144,7 +144,12 @@ extension Realm {
         }
         return object.prototype.map { .object($0) } ?? .null
       },
-      "setPrototypeOf": { call in
+      "setPrototypeOf": { call throws(ScriptFault) in
+        var holder = call[1].object
+        while let current = holder {
+          if current === call[0].object { throw call.realm.typeError("Cyclic __proto__ value") }
+          holder = current.prototype
+        }
         call[0].object?.prototype = call[1].object
         return call[0]
       },
@@ -278,6 +283,7 @@ extension Realm {
         "bind": { call throws(ScriptFault) in
           guard case .object(let target) = call.this, case .function(let function) = target.content
           else { throw call.realm.typeError("Bind must be called on a function") }
+          try call.realm.take(bytes: 192 + function.name.utf8.count)
           let bound = ScriptFunction(
             name: "bound \(function.name)",
             .bound(target, this: call[0], Array(call.arguments.dropFirst())),

@@ -72,7 +72,7 @@ extension Realm {
       let replacement = Replacement(
         groups: groups, names: names, subject: subject,
         range: text.unit(at: whole.lowerBound)..<text.unit(at: whole.upperBound))
-      result += try realm.text(of: replacement, call[1])
+      try realm.append(try realm.text(of: replacement, call[1]), to: &result)
       end = whole.upperBound
     }
     result += text.piece(end..<text.scalars.count)
@@ -94,7 +94,9 @@ extension Realm {
       let unit = isPlain ? found : String(decoding: text[..<found], as: UTF8.self).unitCount
       let range = unit..<unit + wanted.unitCount
       let replacement = Replacement(groups: [wanted], names: [], subject: subject, range: range)
-      result += try call.realm.text(of: replacement, call[1]).utf8
+      let piece = try call.realm.text(of: replacement, call[1]).utf8
+      try call.realm.checkGrowth(from: result.count, by: piece.count)
+      result += piece
       end = found + pattern.count
       start = end
       if !isAll { break }
@@ -134,11 +136,11 @@ extension Realm {
     }
     let template = try text(of: replacement)
     guard template.utf8.contains(UInt8(ascii: "$")) else { return template }
-    return Self.filled(template, match)
+    return try filled(template, match)
   }
 
   /// `$1`, `$&` and their kin in the text that takes a match's place.
-  private static func filled(_ template: String, _ match: Replacement) -> String {
+  private func filled(_ template: String, _ match: Replacement) throws(ScriptFault) -> String {
     let signs = Array(template.unicodeScalars)
     var result = ""
     var index = 0
@@ -148,6 +150,7 @@ extension Realm {
         index += 1
         continue
       }
+      let before = result.utf8.count
       switch signs[index + 1] {
       case "$": result += "$"
       case "&": result += match.groups[0] ?? ""
@@ -175,6 +178,7 @@ extension Realm {
         result += "$"
         index -= 1
       }
+      try checkGrowth(from: before, by: result.utf8.count - before)
       index += 2
     }
     return result

@@ -45,9 +45,9 @@ extension Realm {
           var text = ""
           let pieces = try call.realm.elements(of: try call.realm.get(call[0], "raw"))
           for (index, piece) in pieces.enumerated() {
-            text += try call.realm.text(of: piece)
+            try call.realm.append(try call.realm.text(of: piece), to: &text)
             if index + 1 < pieces.count, index + 1 < call.count {
-              text += try call.realm.text(of: call[index + 1])
+              try call.realm.append(try call.realm.text(of: call[index + 1]), to: &text)
             }
           }
           return .string(text)
@@ -133,6 +133,7 @@ extension Realm {
       pieces = [.string(text)]
     } else {
       let separator = try call.realm.text(of: call[0])
+      if separator.isEmpty { try call.realm.take(bytes: text.utf8.count * 48) }
       pieces = text.pieces(between: separator).map { .string($0) }
     }
     if pieces.count > limit { pieces.removeLast(pieces.count - limit) }
@@ -215,7 +216,9 @@ extension Realm {
       },
       "concat": { call throws(ScriptFault) in
         var text = try subject(call)
-        for argument in call.arguments { text += try call.realm.text(of: argument) }
+        for argument in call.arguments {
+          try call.realm.append(try call.realm.text(of: argument), to: &text)
+        }
         return .string(text)
       },
       "normalize": { call throws(ScriptFault) in .string(try subject(call)) },

@@ -1,3 +1,5 @@
+import RegularExpressions
+
 /// Places in texts, counted in units of UTF-16 as the language does.
 extension String {
   var unitCount: Int { utf16.count }
@@ -34,26 +36,14 @@ extension String {
 
   /// Where another text begins last, at or before a place.
   func lastUnit(of other: String, upTo start: Int) -> Int? {
-    let (text, wanted) = (Array(utf16), Array(other.utf16))
-    guard wanted.count <= text.count else { return nil }
-    var place = Swift.min(start, text.count - wanted.count)
-    while place >= 0 {
-      if text[place..<place + wanted.count].elementsEqual(wanted) { return place }
-      place -= 1
-    }
-    return nil
+    let text = utf16.prefix(start + other.unitCount).reversed().map { UInt32($0) }
+    let wanted = other.utf16.reversed().map { UInt32($0) }
+    return SubstringSearch.firstIndex(of: wanted, in: text, from: 0)
+      .map { text.count - wanted.count - $0 }
   }
 
   static func search(_ wanted: [UInt8], in text: [UInt8], from start: Int) -> Int? {
-    guard let first = wanted.first else { return Swift.min(start, text.count) }
-    var place = start
-    while place + wanted.count <= text.count {
-      if text[place] == first, text[place..<place + wanted.count].elementsEqual(wanted) {
-        return place
-      }
-      place += 1
-    }
-    return nil
+    SubstringSearch.firstIndex(of: wanted, in: text, from: Swift.min(start, text.count))
   }
 
   /// The pieces between every place where another text stands.

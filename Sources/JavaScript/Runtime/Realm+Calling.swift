@@ -11,11 +11,10 @@ extension Realm {
     switch object.content {
     case .function(let function):
       switch function.kind {
-      case .native(let run):
-        try step()
-        try checkDepth()
-        return try run(Invocation(realm: self, this: this, arguments: arguments))
+      case .native(let native):
+        return try run(native: native, Invocation(realm: self, this: this, arguments: arguments))
       case .bound(let target, let this, let first):
+        try checkDepth()
         return try call(.object(target), this: this, first + arguments)
       case .script(let code):
         let scope = try enter(code, function, object, this: this, arguments)
@@ -90,11 +89,12 @@ extension Realm {
     else { throw typeError("\(shortText(of: callee)) is not a constructor") }
     let target = newTarget ?? object
     switch function.kind {
-    case .native(let run):
+    case .native(let native):
+      let call = Invocation(realm: self, this: .undefined, arguments: arguments, newTarget: target)
+      return try run(native: native, call)
+    case .bound(let bound, _, let first):
       try checkDepth()
-      return try run(
-        Invocation(realm: self, this: .undefined, arguments: arguments, newTarget: target))
-    case .bound(let bound, _, let first): return try construct(.object(bound), first + arguments)
+      return try construct(.object(bound), first + arguments)
     case .script(let code):
       var this = ScriptValue.absent
       let isDerived = if case .constructor(isDerived: true) = code.form { true } else { false }

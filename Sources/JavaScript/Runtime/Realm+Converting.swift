@@ -57,7 +57,8 @@ extension Realm {
     Self.int32(try number(of: value))
   }
 
-  static func int32(_ number: Double) -> Int32 {
+  /// A number modulo 2^32, as bit operators take it; 0 for NaN and the infinities.
+  public static func int32(_ number: Double) -> Int32 {
     if let whole = Int32(exactly: number) { return whole }
     guard number.isFinite else { return 0 }
     let rest = number.rounded(.towardZero).truncatingRemainder(dividingBy: 4_294_967_296)

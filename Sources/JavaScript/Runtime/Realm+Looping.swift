@@ -3,7 +3,13 @@ public final class ScriptIterator {
   /// nil after the last.
   let next: () throws(ScriptFault) -> ScriptValue?
 
-  init(_ next: @escaping () throws(ScriptFault) -> ScriptValue?) { self.next = next }
+  /// The object that `next` holds, so that ``Release`` can follow it.
+  let source: ScriptObject?
+
+  init(over source: ScriptObject?, _ next: @escaping () throws(ScriptFault) -> ScriptValue?) {
+    self.source = source
+    self.next = next
+  }
 }
 
 /// Going through the values and names of objects.
@@ -91,6 +97,7 @@ extension Realm {
   /// All values at once.
   public func values(of subject: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
     if case .object(let object) = subject, case .array = object.content {
+      try take(bytes: 24 * object.elements.count)
       return object.elements.map(\.present)
     }
     var result: [ScriptValue] = []
@@ -103,8 +110,10 @@ extension Realm {
   }
 
   /// An object that gives values one by one.
-  func iterator(_ next: @escaping () throws(ScriptFault) -> ScriptValue?) -> ScriptValue {
-    .object(object(.iterator(ScriptIterator(next)), .iterator))
+  func iterator(
+    over source: ScriptObject? = nil, _ next: @escaping () throws(ScriptFault) -> ScriptValue?
+  ) -> ScriptValue {
+    .object(object(.iterator(ScriptIterator(over: source, next)), .iterator))
   }
 
   // Names.

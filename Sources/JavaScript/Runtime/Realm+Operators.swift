@@ -82,12 +82,11 @@ extension Realm {
     -> ScriptValue
   {
     func result(_ value: BigDecimal) -> ScriptValue { .bigInteger(BigInteger(value)) }
+    try take(bytes: (x.digits.count + y.digits.count) * 4)
     switch sign {
     case .plus: return result(x + y)
     case .minus: return result(x - y)
-    case .times:
-      try take(bytes: (x.digits.count + y.digits.count) * 4)
-      return result(x * y)
+    case .times: return result(try product(x, y))
     case .divide, .remainder:
       if y.isZero { throw rangeError("Division by zero") }
       let rest = BigDecimal.remainder(x, y)
@@ -97,15 +96,11 @@ extension Realm {
       guard let exponent = y.int64, exponent >= 0 else {
         throw rangeError("Exponent must be non-negative")
       }
-      guard exponent * Int64(max(1, x.digits.count)) < 1 << 20 else {
-        throw rangeError("Maximum BigInt size exceeded")
-      }
       var (base, rest, product) = (x, exponent, BigDecimal.one)
       while rest > 0 {
-        try step()
-        if rest & 1 == 1 { product = product * base }
+        if rest & 1 == 1 { product = try self.product(product, base) }
         rest >>= 1
-        if rest > 0 { base = base * base }
+        if rest > 0 { base = try self.product(base, base) }
       }
       return result(product)
     default:
@@ -114,6 +109,25 @@ extension Realm {
       }
       return try bits(sign, a, b)
     }
+  }
+
+  /// Multiplies in pieces, so that the budget is polled on the way.
+  private func product(_ x: BigDecimal, _ y: BigDecimal) throws(ScriptFault) -> BigDecimal {
+    guard x.leadingDecimalPosition + y.leadingDecimalPosition <= Self.bigIntegerDigitCountMax else {
+      throw rangeError("Maximum BigInt size exceeded")
+    }
+    let pieceCount = 256
+    guard x.digits.count > pieceCount else { return x * y }
+    var sum = BigDecimal.zero
+    for start in stride(from: 0, to: x.digits.count, by: pieceCount) {
+      try take(bytes: StatementBudget.batchSizeBytes)
+      var piece = x
+      piece.digits = Array(x.digits[start...].prefix(pieceCount))
+      piece.weight -= start
+      piece.strip()
+      sum = sum + piece * y
+    }
+    return sum
   }
 
   private func bits(_ sign: ScriptSign, _ a: Int64, _ b: Int64) throws(ScriptFault) -> ScriptValue {
@@ -191,6 +205,7 @@ extension Realm {
     if case .function(let function) = constructor.content,
       case .bound(let target, _, _) = function.kind
     {
+      try checkDepth()
       return try isInstance(value, of: .object(target))
     }
     guard case .object(let prototype) = try get(constructor, "prototype") else {

@@ -15,6 +15,8 @@ public final class Realm {
   /// Between two polls of the budget.
   private static let pollStepCount = 1024
   static let textLengthMax = 0x1FFF_FFE8
+  /// About 2^20 bits, the limit of the JavaScript engine in MongoDB's server.
+  static let bigIntegerDigitCountMax = 315_654
   /// Beyond so many compiled scripts all are forgotten.
   static let scriptCountMax = 64
 
@@ -132,7 +134,38 @@ public final class Realm {
   @inline(__always)
   func step() throws(ScriptFault) {
     stepCount &+= 1
-    if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: 0) }
+    if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: takenBytes) }
+  }
+
+  /// Calls a function of the library. One such call may take as long as its arguments are large,
+  /// so each one looks for an interrupt, and a string that it returns counts as memory taken.
+  @inline(__always)
+  func run(native: NativeFunction, _ call: Invocation) throws(ScriptFault) -> ScriptValue {
+    if budget.interrupt.isSet { try poll(taking: takenBytes) }
+    try checkDepth()
+    let result = try native(call)
+    if case .string(let text) = result { try checkTextLength(text.utf8.count) }
+    return result
+  }
+
+  /// Counts elements that are about to be appended. A full array moves to twice its memory.
+  @inline(__always)
+  func makeRoom(for count: Int, in elements: [ScriptValue]) throws(ScriptFault) {
+    let needed = elements.count + count
+    try take(bytes: 24 * (needed > elements.capacity ? 2 * needed : count))
+  }
+
+  /// Appends to a string that is being built.
+  func append(_ piece: String, to text: inout String) throws(ScriptFault) {
+    try checkGrowth(from: text.utf8.count, by: piece.utf8.count)
+    text += piece
+  }
+
+  /// Checks that a string that is being built may grow.
+  func checkGrowth(from count: Int, by added: Int) throws(ScriptFault) {
+    try step()
+    // A string that grows may be copied as a whole.
+    if count >> 20 != (count + added) >> 20 { try checkTextLength(count + added) }
   }
 
   /// Counts memory that is about to be taken.

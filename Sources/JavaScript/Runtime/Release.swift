@@ -32,8 +32,23 @@ struct Release {
     guard object.deferred == nil else { return }
     take(&object.values)
     take(&object.elements)
+    if let prototype = object.prototype, prototype.prototype?.prototype != nil {
+      objects.append(prototype)
+      object.prototype = nil
+    }
     switch object.content {
-    case .function(let function): if let scope = function.takeScope() { scopes.append(scope) }
+    case .function(let function):
+      if let scope = function.takeScope() { scopes.append(scope) }
+      guard case .bound(let target, let this, let arguments) = function.kind else { break }
+      var values = [.object(target), this] + arguments
+      take(&values)
+      object.content = .plain
+    case .accessor(let accessor):
+      objects += [accessor.getter, accessor.setter].compactMap { $0 }
+      object.content = .plain
+    case .iterator(let iterator):
+      if let source = iterator.source { objects.append(source) }
+      object.content = .plain
     case .map(let table), .set(let table):
       var values = table.takeAll()
       take(&values)

@@ -98,6 +98,7 @@ public final class ScriptObject {
   private var mayHoldChains: Bool {
     for value in ownValues { if case .object = value { return true } }
     for value in ownElements { if case .object = value { return true } }
+    if prototype?.prototype?.prototype != nil { return true }
     switch content {
     case .plain, .array, .error, .date: return false
     default: return true

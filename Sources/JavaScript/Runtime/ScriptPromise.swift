@@ -16,6 +16,21 @@ public final class ScriptPromise {
   /// Somebody looks at what becomes of it.
   fileprivate(set) var isObserved = false
 
+  /// The promises that its reactions hold.
+  fileprivate var dependents: [ScriptPromise] = []
+
+  /// Frees a chain of pending promises without recursion.
+  deinit {
+    guard !dependents.isEmpty else { return }
+    var rest = dependents
+    (reactions, dependents) = ([], [])
+    while var next = rest.popLast() {
+      guard isKnownUniquelyReferenced(&next) else { continue }
+      rest += next.dependents
+      (next.reactions, next.dependents) = ([], [])
+    }
+  }
+
   func takeAll() -> [ScriptValue] {
     defer { state = .pending }
     switch state {
@@ -63,7 +78,7 @@ extension Realm {
     guard case .pending = promise.state else { return }
     guard case .object(let object) = value else { return settle(promise, .fulfilled(value)) }
     if case .promise(let inner) = object.content {
-      return observe(inner) { [unowned self] state in settle(promise, state) }
+      return observe(inner, for: promise) { [unowned self] state in settle(promise, state) }
     }
     guard case .plain = object.content, case .object(let then) = try get(object, "then"),
       then.isCallable
@@ -76,7 +91,7 @@ extension Realm {
     guard case .pending = promise.state else { return }
     promise.state = state
     let reactions = promise.reactions
-    promise.reactions = []
+    (promise.reactions, promise.dependents) = ([], [])
     for reaction in reactions { jobs.append(.react(reaction, state)) }
     if case .rejected(let reason) = state, !promise.isObserved {
       rejections.append((promise, reason))
@@ -97,10 +112,15 @@ extension Realm {
   }
 
   /// Does something once a promise is settled, behind all that runs now.
-  func observe(_ promise: ScriptPromise, _ reaction: @escaping ScriptPromise.Reaction) {
+  /// - Parameter dependent: the promise that the reaction settles.
+  func observe(
+    _ promise: ScriptPromise, for dependent: ScriptPromise? = nil,
+    _ reaction: @escaping ScriptPromise.Reaction
+  ) {
     promise.isObserved = true
     if case .pending = promise.state {
       promise.reactions.append(reaction)
+      if let dependent { promise.dependents.append(dependent) }
     } else {
       jobs.append(.react(reaction, promise.state))
     }
@@ -111,6 +131,8 @@ extension Realm {
     while jobsDone < jobs.count {
       let job = jobs[jobsDone]
       jobsDone += 1
+      // Jobs that have run stay in the list until its end.
+      try take(bytes: 256)
       try step()
       try job.run(in: self)
     }

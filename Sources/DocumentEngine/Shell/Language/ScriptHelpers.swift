@@ -84,7 +84,7 @@ struct MapReduce {
 
   private final class Groups {
     var all: [Group] = []
-    var places: [String: Int] = [:]
+    var places: [[UInt8]: Int] = [:]
   }
 
   private var shell: Shell { collection.shell }
@@ -134,11 +134,11 @@ struct MapReduce {
     defer { shell.realm.setGlobal("emit", known) }
     let emit = shell.realm.function("emit", 2) { [unowned shell] call throws(ScriptFault) in
       let key = try shell.bson(call[0])
-      let text = ExtendedJSONWriter.text(of: key, .canonical)
-      if let place = groups.places[text] {
+      let encoded = KeyInterval.key(key, nil)
+      if let place = groups.places[encoded] {
         groups.all[place].values.append(call[1])
       } else {
-        groups.places[text] = groups.all.count
+        groups.places[encoded] = groups.all.count
         groups.all.append(Group(key: key, values: [call[1]]))
       }
       return .undefined
@@ -175,31 +175,30 @@ struct MapReduce {
         ] as BSONDocument
       ).asValue
     }
-    let form = out.document?.names.first ?? "replace"
-    guard let name = out.text ?? out.document?[form]?.text,
-      ["replace", "merge", "reduce"].contains(form)
-    else { throw shell.invalid("'out' is a collection's name, or {inline: 1}") }
-    if form == "replace" {
-      _ = try collection.database.run([
-        "delete": .string(name), "deletes": [["q": [:], "limit": 0]],
-      ])
+    let form = ["merge", "reduce"].first { out.document?[$0] != nil } ?? "replace"
+    guard let name = out.text ?? out.document?[form]?.text else {
+      throw shell.invalid("'out' is a collection's name, or {inline: 1}")
     }
+    let source = collection.database
+    let database = out.document?["db"]?.text ?? source.name
+    var documents: [BSONValue] = []
     for var result in results {
-      let filter: BSONDocument = ["_id": result["_id"] ?? .null]
-      if form == "reduce",
-        let old = try collection.database.list(["find": .string(name), "filter": .document(filter)])
-          .first?["value"], let new = result["value"], let key = result["_id"]
-      {
-        let value = try reduced(key, [try shell.script(old), try shell.script(new)])
-        result = ["_id": key, "value": try shell.bson(value)]
+      if form == "reduce", let key = result["_id"], let new = result["value"] {
+        let find: BSONDocument = ["find": .string(name), "filter": ["_id": ["$eq": key]]]
+        let found = try DatabaseObject(shell, name: database, source.connection).list(find)
+        if let old = found.first?["value"] {
+          let value = try reduced(key, [try shell.script(old), try shell.script(new)])
+          result = ["_id": key, "value": try shell.bson(value)]
+        }
       }
-      let update: BSONDocument = [
-        "q": .document(filter), "u": .document(result), "upsert": true, "multi": false,
-      ]
-      _ = try collection.database.run([
-        "update": .string(name), "updates": .array([.document(update)]),
-      ])
+      documents.append(.document(result))
     }
+    // One command writes all results, after the last function has run: an error leaves the target.
+    let target: BSONValue = ["db": .string(database), "coll": .string(name)]
+    let stage: BSONValue =
+      form == "replace" ? ["$out": target] : ["$merge": ["into": target, "whenMatched": "replace"]]
+    let given: BSONValue = ["$documents": ["$literal": .array(documents)]]
+    _ = try source.run(["aggregate": 1, "pipeline": [given, stage], "cursor": [:]])
     return try shell.script(["result": .string(name), "ok": 1] as BSONDocument).asValue
   }
 }

@@ -163,7 +163,7 @@ extension Shell {
       return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
         let address = try call.realm.text(of: call[0])
         let path =
-          address.split(separator: "?")[0].split(separator: "/").last.map(String.init) ?? "test"
+          address.prefix { $0 != "?" }.split(separator: "/").last.map(String.init) ?? "test"
         return .object(database(path.contains(":") ? "test" : path, connection))
       }
     case "version": return realm.function(name) { _ in .string("2.3.0") }

@@ -87,8 +87,9 @@ extension Shell {
       },
       "createFromTime": { [unowned self] call throws(ScriptFault) in
         let seconds = try call.realm.number(of: call[0])
-        return scalar(
-          .objectID(ObjectID(high: UInt64(UInt32(clamping: Int64(seconds))) << 32, low: 0)))
+        // As in the driver, the seconds are taken modulo 2^32, and NaN is 0.
+        let time = UInt32(bitPattern: Realm.int32(seconds))
+        return scalar(.objectID(ObjectID(high: UInt64(time) << 32, low: 0)))
       },
     ]
   }

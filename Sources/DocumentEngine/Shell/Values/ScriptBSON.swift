@@ -18,7 +18,9 @@ extension Shell {
     case .undefined, .null, .absent: return .null
     case .boolean(let flag): return .bool(flag)
     case .number(let number): return Self.number(number)
-    case .string(let text): return .string(text)
+    case .string(let text):
+      if nesting > 0 { try noteEncoded(bytes: text.utf8.count) }
+      return .string(text)
     case .bigInteger(let number):
       guard let whole = number.value.int64 else {
         throw realm.rangeError("a BigInt beyond 64 bits can't be stored")
@@ -38,12 +40,16 @@ extension Shell {
   }
 
   private func bson(_ object: ScriptObject) throws(ScriptFault) -> BSONValue {
-    if let encoded = encoded(object) { return encoded.value }
+    if let encoded = encoded(object) {
+      if nesting > 0 { try noteEncoded(bytes: encoded.withView { $0.sizeBytes }) }
+      return encoded.value
+    }
     switch object.content {
     case .array:
       try enterNesting()
       defer { nesting -= 1 }
       var elements: [BSONValue] = []
+      try noteEncoded(bytes: object.elements.count * MemoryLayout<BSONValue>.stride)
       elements.reserveCapacity(object.elements.count)
       for element in object.elements { elements.append(try bson(element)) }
       return .array(elements)
@@ -89,7 +95,22 @@ extension Shell {
         .server(
           .overflow, "document exceeds maximum nested object depth: \(BSONChecker.depthMax)"))
     }
+    if nesting == 0 { encodedSizeBytes = 0 }
     nesting += 1
+  }
+
+  /// Counts bytes of the value that is being converted. A script may refer to one string or array
+  /// many times, and each reference becomes a copy.
+  @inline(__always)
+  private func noteEncoded(bytes count: Int) throws(ScriptFault) {
+    let before = encodedSizeBytes
+    encodedSizeBytes += count
+    guard before >> 20 != encodedSizeBytes >> 20 else { return }
+    guard encodedSizeBytes < 1 << 30 else {
+      throw realm.rangeError("the value is too large to be converted to BSON")
+    }
+    // Arrays are encoded in one piece at the end, so the whole must fit.
+    try realm.take(bytes: encodedSizeBytes)
   }
 
   private func write(_ object: ScriptObject, to writer: inout BSONWriter) throws(ScriptFault) {
@@ -110,13 +131,17 @@ extension Shell {
   private func write(_ name: String, _ value: ScriptValue, to writer: inout BSONWriter)
     throws(ScriptFault)
   {
+    try noteEncoded(bytes: name.utf8.count + 8)
     if name.utf8.contains(0) {
       throw realm.throwing(
         EngineError("BSONError", .usage, "key \(name) must not contain null bytes"),
         named: "BSONError")
     }
     if case .object(let object) = value {
-      if let encoded = encoded(object) { return encoded.withView { writer.append(name, $0) } }
+      if let encoded = encoded(object) {
+        try noteEncoded(bytes: encoded.withView { $0.sizeBytes })
+        return encoded.withView { writer.append(name, $0) }
+      }
       switch object.content {
       case .plain, .map:
         writer.begin(name, .document)

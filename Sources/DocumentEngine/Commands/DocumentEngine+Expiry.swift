@@ -1,0 +1,79 @@
+import Core
+
+/// A period in which the TTL monitor would find nothing, unless the data changes.
+struct ExpiryIdlePeriod {
+  var endMilliseconds: Int64
+  var lengthMilliseconds: Int64
+  /// The engine's change counter when this was found.
+  var changeCounter: Int
+}
+
+/// The TTL monitor. It runs once a minute, as MongoDB's does, but skips minutes without work: each
+/// pass looks twice as far ahead as the one before, so a century takes a few dozen passes.
+extension DocumentEngine {
+  private static let minuteMilliseconds: Int64 = 60_000
+
+  /// Before this minute no document expires; nil if that is not known.
+  var expiryIdleUntil: Int64? {
+    expiryIdle.flatMap { $0.changeCounter == changeCounter ? $0.endMilliseconds : nil }
+  }
+
+  func runExpiryMonitor(_ now: Int64) throws(EngineError) {
+    guard journal.failure == nil else { return }
+    let context = context(for: "admin", catalog)
+    // An interrupt is meant for a statement, and would leave deletes out of the journal.
+    context.isInterruptible = false
+    let wasIdle = expiryIdleUntil != nil
+    let writer = DocumentWriter(self, nil, context)
+    for collection in catalog.sorted {
+      for record in try expired(in: collection, at: now, limit: .max, context) {
+        // A document that a transaction has written waits for the next round.
+        do throws(EngineError) { try writer.remove(record, from: collection) } catch { continue }
+      }
+    }
+    try writer.finish(isDurable: false)
+    let before = expiryIdle?.lengthMilliseconds ?? 0
+    var length: Int64 = 0
+    // Looking ahead pays only while nothing is being written.
+    if wasIdle, writer.changeCount == 0 {
+      length = min(max(before * 2, Self.minuteMilliseconds), Self.minuteMilliseconds << 30)
+      let last = Self.nextMinute(now) + length - 1
+      for collection in catalog.sorted where length > 0 {
+        if try !expired(in: collection, at: last, limit: 1, context).isEmpty { length = 0 }
+      }
+    }
+    expiryIdle = ExpiryIdlePeriod(
+      endMilliseconds: Self.nextMinute(now) + length, lengthMilliseconds: length,
+      changeCounter: changeCounter)
+  }
+
+  /// The records that have expired at a time. One that several indexes expire is listed for each.
+  private func expired(
+    in collection: Collection, at time: Int64, limit: Int, _ context: CommandContext
+  ) throws(EngineError) -> [Int] {
+    func filter(_ path: String, _ seconds: Int) -> BSONDocument {
+      let condition: BSONValue = ["$lte": .date(time - Int64(seconds) * 1000)]
+      return BSONDocument([(path, condition)])
+    }
+    var filters: [BSONDocument] = []
+    for definition in collection.indexes.map(\.definition) {
+      guard let seconds = definition.expireAfterSeconds else { continue }
+      var due = filter(definition.fields[0].path, seconds)
+      // A partial index expires only the documents that are in it.
+      if let partial = definition.partialFilter { due.append("$and", [.document(partial)]) }
+      filters.append(due)
+    }
+    if let field = collection.timeSeries?["timeField"]?.text,
+      let seconds = collection.options["expireAfterSeconds"]?.integer
+    {
+      filters.append(filter(field, min(max(seconds, 0), Int(Int32.max))))
+    }
+    var records: [Int] = []
+    for filter in filters {
+      let query = try PreparedQuery(
+        collection, filter, sort: [:], hint: nil, context, try Query.scope([:], context))
+      records += try query.records(limit: limit)
+    }
+    return records
+  }
+}
