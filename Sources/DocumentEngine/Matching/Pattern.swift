@@ -5,6 +5,9 @@ import RegularExpressions
 ///
 /// **Source:** PCRE's options as MongoDB 7.0 takes them: `i`, `m`, `s`, `x`, `u`.
 struct Pattern {
+  /// Compiling does not poll the budget, so its work is bounded. MongoDB's limit is lower.
+  private static let sourceSizeBytesMax = 1 << 16
+
   let source: String
   let options: String
   private let expression: RegularExpression
@@ -25,6 +28,9 @@ struct Pattern {
     }
     if source.utf8.contains(0) {
       throw .server(51109, "Regular expression cannot contain an embedded null byte")
+    }
+    guard source.utf8.count <= Self.sourceSizeBytesMax else {
+      throw .server(51091, "Regular expression is invalid: pattern string is longer than the limit")
     }
     do throws(RegularExpressionFault) {
       expression = try RegularExpression(Array(source.utf8), settings)
