@@ -341,6 +341,7 @@ extension Binder {
           continue
         }
         try lock(relation, .rowShare)
+        firstRowLockStrength = firstRowLockStrength ?? clause.strength
         locks.append(
           RowLock(
             relation: relation, version: version, strength: clause.strength.rowLock,

@@ -28,6 +28,8 @@ final class Binder {
   var dependencies: [ObjectID] = []
   /// Tables that were locked, and how.
   private(set) var locks: [(relation: ObjectID, mode: LockMode)] = []
+  /// Of the first FOR UPDATE or similar clause that locks rows.
+  var firstRowLockStrength: LockingClause.Strength?
   /// Of the view whose query is being bound: what names mean there.
   var keptNames: NameTable?
   /// What the names of the statement itself meant, for a view that is being made.

@@ -12,6 +12,7 @@ final class StatementPlan {
   let parameterTypes: [SQLType?]
   /// What a run that does not begin with binding has to lock.
   let locks: [(relation: ObjectID, mode: LockMode)]
+  let write: PlannedWrite?
   /// Of the catalog that it was made from.
   let catalogVersion: Int
   private let settings: Settings
@@ -60,6 +61,7 @@ final class StatementPlan {
     columns = bound.columns
     columnCount = planner.columnCount
     locks = binder.locks
+    write = PlannedWrite(statement, binder)
     catalogVersion = session.catalogVersion
     settings = session.settings
     definers = session.definers
@@ -107,6 +109,7 @@ final class StatementPlan {
 
   /// Runs it to its end, or to the first rows of a long result; see ``PulledRows``.
   func run(_ parameters: [SQLValue], _ session: SQLSession) throws(EngineError) -> Outcome {
+    try write?.check(in: session)
     let context = context(parameters, session)
     context.meter = session.meterIfMeasured()
     let start = session.runStart()

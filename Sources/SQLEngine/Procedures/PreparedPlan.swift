@@ -19,6 +19,7 @@ final class PreparedPlan {
   private let places: [Int]
   private let columnCount: Int
   private let locks: [(relation: ObjectID, mode: LockMode)]
+  private let write: PlannedWrite?
 
   /// - Parameter shaping: changes the bound query before it is planned: to coerce its columns.
   init(
@@ -47,6 +48,7 @@ final class PreparedPlan {
     isQuery = statement.isQuery
     columnCount = planner.columnCount
     locks = binder.locks
+    write = PlannedWrite(statement, binder)
     named = binder.foundNames.objects.union(binder.foundNames.relations.values)
   }
 
@@ -54,6 +56,7 @@ final class PreparedPlan {
   func open(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     throws(EngineError) -> Cursor
   {
+    try write?.check(in: session)
     for lock in locks { try session.lock(lock.relation, lock.mode) }
     let context = ExecutionContext(
       session: session, visibility: visibility, parameters: parameters, columnCount: columnCount)

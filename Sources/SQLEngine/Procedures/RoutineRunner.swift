@@ -147,6 +147,9 @@ final class RoutineRunner {
     }
     let before = session.settings
     defer { if !routine.settings.isEmpty { session.settings = before } }
+    let setsMode = routine.settings.contains { $0.variableName == "transaction_read_only" }
+    let wasReadOnly = setsMode && session.transaction?.isReadOnly == true
+    defer { if setsMode { session.transaction?.isReadOnly = wasReadOnly } }
     if routine.isSecurityDefiner {
       session.definers.append(session.owner(of: routine.id))
     }

@@ -8,6 +8,7 @@ extension SQLSession {
     fileprivate var transaction: Transaction
     fileprivate var undo: Undo
     fileprivate var outerWriter: UInt32
+    fileprivate var isReadOnly: Bool
   }
 
   /// What is written from here on can be rolled back to here.
@@ -28,12 +29,14 @@ extension SQLSession {
     // A run after a wait finds the parts that the one before it began.
     undo.liveCount = transaction.liveIDs.lastIndex(of: id) ?? undo.liveCount
     transaction.writerID = id
-    return SubtransactionMark(transaction: transaction, undo: undo, outerWriter: outer)
+    return SubtransactionMark(
+      transaction: transaction, undo: undo, outerWriter: outer, isReadOnly: transaction.isReadOnly)
   }
 
   func endSubtransaction(_ mark: SubtransactionMark?) {
     guard let mark else { return }
     mark.transaction.writerID = mark.outerWriter
+    mark.transaction.isReadOnly = mark.isReadOnly
     mark.transaction.commandID += 1
   }
 

@@ -96,6 +96,7 @@ extension SQLSession {
     }
     let relation = try copiedRelation(name, isIntoServer: true)
     let columns = try copiedColumns(relation, names)
+    if !isTemporary(relation.id) { try requireReadWrite("COPY FROM") }
     guard let data = copyData else {
       throw .sql(
         "0A000", "COPY FROM STDIN found no data",

@@ -48,6 +48,7 @@ extension SQLSession {
   {
     let binder = Binder(session: self, parameterTypes: parameterTypes(of: values))
     let bound = try binder.bindQuery(statement.query, parent: nil)
+    try PlannedWrite(.query(statement.query), binder)?.check(in: self)
     // Beside what is asked for, the cursor knows where its rows are, for WHERE CURRENT OF.
     let tables = Cursor.tables(in: bound)
     let outputs = bound.columns.map(\.id) + tables.map(\.version)

@@ -34,6 +34,25 @@ extension SQLSession {
     }
   }
 
+  /// The mode that a setting such as `transaction_read_only` gives the running transaction.
+  /// - Parameter values: none for the default.
+  /// - Returns: nil for any other setting.
+  func modeSet(by name: String, _ values: [String]) throws(EngineError) -> TransactionMode? {
+    guard transactionMode(named: name) != nil else { return nil }
+    let text =
+      values.isEmpty
+      ? SettingNames.defaults[name] : try SettingRules.canonical(name, values, current: nil)
+    switch name {
+    case "transaction_read_only": return text == "on" ? .readOnly : .readWrite
+    case "transaction_deferrable": return text == "on" ? .deferrable : .notDeferrable
+    default:
+      guard let text, let level = SQLSyntax.IsolationLevel(rawValue: text.lowercased()) else {
+        throw .invalidParameter("invalid value for parameter \"\(name)\": \"\(text ?? "")\"")
+      }
+      return .isolation(level)
+    }
+  }
+
   /// A setting that is a length of time; 0 if it is not one.
   func milliseconds(of name: String) -> Int64 {
     let text = (setting(name) ?? "").filter { $0 != " " && $0 != "'" }

@@ -33,6 +33,7 @@ extension SQLSession {
   /// - Throws: 22023, 55P02.
   func change(_ key: String, _ values: [String], isLocal: Bool) throws(EngineError) {
     try SettingNames.requireChangeable(key)
+    if let mode = try modeSet(by: key, values) { return try apply([mode]) }
     if isLocal, transaction?.isExplicit != true {
       notices.append("WARNING:  SET LOCAL can only be used in transaction blocks")
       return

@@ -120,11 +120,8 @@ extension SQLSession {
   // LOCK TABLE.
 
   private func lockTables(_ statement: LockStatement) throws(EngineError) {
-    let transaction = try requireBlock("LOCK TABLE")
+    _ = try requireBlock("LOCK TABLE")
     let mode = LockMode(words: statement.mode.rawValue) ?? .accessExclusive
-    if transaction.isReadOnly, mode > .rowShare {
-      throw .sql("25006", "cannot execute LOCK TABLE in a read-only transaction")
-    }
     for table in statement.tables {
       let relation = try relation(named: table.name)
       guard relation.kind == .table || relation.kind == .view else {

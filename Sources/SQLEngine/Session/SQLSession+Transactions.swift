@@ -14,6 +14,7 @@ extension SQLSession {
         return .tag("BEGIN", notices: [])
       }
       if transaction != nil {
+        try apply(modes)
         return .tag("BEGIN", notices: ["WARNING:  there is already a transaction in progress"])
       }
       try begin(isExplicit: true)
@@ -73,6 +74,12 @@ extension SQLSession {
         transaction.isolation = wanted
       case .readOnly: transaction.isReadOnly = true
       case .readWrite:
+        if transaction.isReadOnly,
+          !transaction.savepoints.isEmpty || routines.subtransactionCount > 0
+        {
+          throw .sql(
+            "25001", "cannot set transaction read-write mode inside a read-only transaction")
+        }
         if transaction.isReadOnly, transaction.hasQueried {
           throw .sql("25001", "transaction read-write mode must be set before any query")
         }
@@ -116,7 +123,8 @@ extension SQLSession {
       Transaction.Savepoint(
         name: name.text, id: id, liveCount: transaction.liveIDs.count,
         catalogCount: transaction.catalogChanges.count,
-        deferredCount: transaction.deferredChecks.count, settings: settings))
+        deferredCount: transaction.deferredChecks.count, settings: settings,
+        isReadOnly: transaction.isReadOnly))
     transaction.liveIDs.append(id)
     transaction.writerID = id
     return .tag("SAVEPOINT", notices: [])
@@ -128,6 +136,7 @@ extension SQLSession {
     guard let index = transaction.savepoints.lastIndex(where: { $0.name == name.text }) else {
       throw noSavepoint(name)
     }
+    transaction.isReadOnly = transaction.savepoints[index].isReadOnly
     transaction.savepoints.removeSubrange(index...)
     transaction.writerID = transaction.savepoints.last?.id ?? transaction.id
     return .tag("RELEASE", notices: [])
@@ -142,6 +151,7 @@ extension SQLSession {
     transaction.savepoints.removeSubrange((index + 1)...)
     let id = database.transactions.begin(under: transaction.id)
     transaction.savepoints[index].id = id
+    transaction.isReadOnly = transaction.savepoints[index].isReadOnly
     transaction.liveIDs.append(id)
     transaction.writerID = id
     transaction.isFailed = false

@@ -133,6 +133,7 @@ final class SessionAccess: CatalogAccess {
   func nextSequenceValue(_ id: UInt32) throws(EngineError) -> Int64 {
     if let relation = catalog.relation(id), relation.sequence != nil {
       try require(.usage, .update, on: relation)
+      if !session.isTemporary(id) { try session.requireReadWrite("nextval()") }
     }
     try session.lock(id, .rowExclusive)
     let entry = try session.once { () throws(EngineError) in .number(try advanceSequence(id)) }
@@ -201,6 +202,7 @@ final class SessionAccess: CatalogAccess {
       throw notSequence(id)
     }
     try require(.update, on: relation)
+    if !session.isTemporary(id) { try session.requireReadWrite("setval()") }
     guard value >= parameters.minimum, value <= parameters.maximum else {
       throw .sql(
         "22003",
@@ -228,7 +230,9 @@ final class SessionAccess: CatalogAccess {
     }
   }
 
-  func setting(_ name: String) -> String? { session.setting(name) }
+  func setting(_ name: String) -> String? {
+    session.transactionMode(named: name) ?? session.setting(name)
+  }
 
   func changeSetting(_ name: String, to value: String, isLocal: Bool) throws(EngineError)
     -> SQLSettings

@@ -65,6 +65,8 @@ final class Transaction {
     var deferredCount: Int
     /// Settings when it was set.
     var settings: Settings
+    /// The access mode when it was set. RELEASE restores this too.
+    var isReadOnly: Bool
   }
 
   let id: TransactionID

@@ -32,10 +32,6 @@ final class LockRun {
     input = try node.open(context)
     isStepwise = locks.contains(where: \.isStepwise)
     recheck = RowRecheck(node, context, locks.flatMap { [$0.version] + $0.others })
-    if context.session.transaction?.isReadOnly == true, let first = locks.first {
-      throw .sql(
-        "25006", "cannot execute SELECT \(first.strength.words) in a read-only transaction")
-    }
     self.locks = locks
     session = context.session
   }

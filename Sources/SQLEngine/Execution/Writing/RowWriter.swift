@@ -48,9 +48,6 @@ final class RowWriter {
     triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, context)
     partition = plan.isPlain ? nil : PartitionGuard(plan.relation, context)
     tracker = transaction.serializable == nil ? nil : SerializableWrites(session, plan.heap)
-    if transaction.isReadOnly {
-      throw .sql("25006", "cannot execute this statement in a read-only transaction")
-    }
   }
 
   var relation: Relation { plan.relation }

@@ -11,7 +11,7 @@ extension SystemTables {
         + " sourceline int4=null, pending_restart bool=f"
     ) { reader in
       SettingNames.defaults.keys.sorted().map { name in
-        let value = CatalogReader.optional(reader.session.setting(name))
+        let value = CatalogReader.optional(reader.session.access.setting(name))
         let initial = CatalogReader.optional(SettingNames.defaults[name])
         let isSet = reader.session.settings.values[name] != nil
         return [

@@ -1,0 +1,37 @@
+import Core
+import SQLSyntax
+
+/// Says that a plan changes or locks rows of a relation that is not temporary.
+///
+/// Every run of a plan checks this before it starts. So a read-only transaction refuses a cached
+/// plan too, and refuses a statement before its triggers fire and whether or not it finds rows.
+///
+/// **Source:** PostgreSQL 15, `ExecCheckXactReadOnly`.
+struct PlannedWrite {
+  /// The command tag for the error message.
+  private let command: String
+
+  /// - Returns: nil if the bound statement only reads, or writes only temporary relations.
+  init?(_ statement: Statement, _ binder: Binder) {
+    let session = binder.session
+    guard
+      binder.locks.contains(where: { $0.mode >= .rowShare && !session.isTemporary($0.relation) })
+    else { return nil }
+    if statement.isQuery, let strength = binder.firstRowLockStrength {
+      command = "SELECT \(strength.words)"
+    } else {
+      command = statement.words
+    }
+  }
+
+  /// - Throws: 25006 in a read-only transaction.
+  func check(in session: SQLSession) throws(EngineError) { try session.requireReadWrite(command) }
+}
+
+extension SQLSession {
+  /// - Throws: 25006 in a read-only transaction.
+  func requireReadWrite(_ command: String) throws(EngineError) {
+    guard transaction?.isReadOnly == true else { return }
+    throw .sql("25006", "cannot execute \(command) in a read-only transaction")
+  }
+}
