@@ -42,7 +42,7 @@ extension Broker {
     var oldCount = 0
     if isForAge, age >= 0 {
       oldCount =
-        summaries.prefix { $0.sizeBytes > 0 && now - $0.maxTimestamp > age }.count
+        summaries.prefix { $0.sizeBytes > 0 && now.subtractingClamped($0.maxTimestamp) > age }.count
     }
     let closed = summaries.dropLast()
     func countBeyond(_ limit: Int64, _ measure: (SegmentSummary) -> Int) -> Int {
@@ -101,7 +101,9 @@ extension Broker {
   var retentionDeadline: Int64? {
     guard let earliestExpiry else { return nil }
     let interval = Self.retentionIntervalMilliseconds
-    return (earliestExpiry / interval + 1) * interval
+    let (deadline, overflows) = (earliestExpiry / interval + 1).multipliedReportingOverflow(
+      by: interval)
+    return overflows ? nil : deadline
   }
 
   /// Lets go of what is due.
@@ -125,17 +127,17 @@ extension Broker {
   }
 
   /// When the offsets of a group are too old, if no consumer comes: `offsets.retention.minutes`
-  /// after its last commit. Queries keep theirs.
+  /// after its last commit. Queries keep theirs, and so does a group that has members.
   private func expiry(of group: ConsumerGroup) -> Int64? {
-    guard !group.name.hasPrefix(RunningQuery.groupPrefix),
+    guard group.members.isEmpty, !group.name.hasPrefix(RunningQuery.groupPrefix),
       let last = group.offsets.values.map(\.commitMilliseconds).max()
     else { return nil }
-    return last + configuration.number(BrokerKeys.offsetsRetention) * 60_000
+    return last.later(by: configuration.number(BrokerKeys.offsetsRetention) * 60_000)
   }
 
   private func forgetOldGroups() throws(EngineError) {
     for group in groups.sorted
-    where group.members.isEmpty && expiry(of: group).map({ $0 < now }) == true {
+    where expiry(of: group).map({ $0 < now }) == true {
       var set = ChangeSet()
       let offsets = group.offsets.keys.sorted().map {
         OffsetRecord.offset(group: group.name, $0, nil).message(now: now)
@@ -149,6 +151,12 @@ extension Broker {
   /// A group has committed.
   func noteOffsets() {
     let expiry = now + configuration.number(BrokerKeys.offsetsRetention) * 60_000
+    earliestExpiry = min(earliestExpiry ?? expiry, expiry)
+  }
+
+  /// A group may have lost its last member, so that its offsets can expire.
+  func noteExpiry(of group: ConsumerGroup) {
+    guard let expiry = expiry(of: group).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 

@@ -42,6 +42,24 @@ struct Arguments {
       }
       words.append(word)
     }
+    try check(for: command)
+  }
+
+  /// Refuses what a command would otherwise ignore, or notice only after it has changed something.
+  private func check(for command: Command) throws(EngineError) {
+    if !command.takesText,
+      let word = words.first(where: { !$0.isQuoted && $0.bytes.starts(with: "--".utf8) })
+    {
+      throw Self.unknown(word.text, word, nil, command)
+    }
+    var seen: [String: [UInt8]] = [:]
+    for option in options where !option.name.hasPrefix("header.") {
+      if command.flags.contains(option.name) { _ = try flag(option.name) }
+      guard let other = seen.updateValue(option.value, forKey: option.name), other != option.value,
+        !command.repeatable.contains(option.name)
+      else { continue }
+      throw .usage("'\(option.name)' is given twice, with different values")
+    }
   }
 
   private static func unknown(

@@ -15,6 +15,8 @@ struct Command: Sendable {
   var settings: [ConfigurationKey] = []
   /// Options that may stand alone and are true then.
   var flags: [String] = []
+  /// Options that may be given several times.
+  var repeatable: [String] = []
   /// What is no option is a text, also one with `=` in it.
   var takesText = false
   /// All words are taken as they are.

@@ -39,7 +39,9 @@ enum ConsumeCommands {
     let fetched = try log.fetch(
       from: try call.arguments.number("offset") ?? log.startOffset,
       isCommittedOnly: try isCommittedOnly(call),
-      limit: .init(recordCount: try call.arguments.number("max") ?? Int.max))
+      limit: .init(
+        recordCount: try call.arguments.number("max") ?? Int.max,
+        budget: call.engine.environment.budget))
     return .records([["offsets": .array(fetched.messages.map { .number($0.offset) })]])
   }
 
@@ -84,22 +86,26 @@ enum ConsumeCommands {
       configuration.set(
         ClientKeys.offsetReset.name, choice == .beginning ? "earliest" : "latest")
     }
+    let level = try isCommittedOnly(call) ? "read_committed" : "read_uncommitted"
+    configuration.set(ClientKeys.isolation.name, level)
+    let showsHeaders = try call.arguments.flag("headers")
     if call.arguments.option("partition") != nil {
       throw .usage("the group says which partitions are read")
     }
     let countMax =
       try call.arguments.number("max", atLeast: 1)
       ?? Int(configuration.number(ClientKeys.maxPollRecords))
+    let commits = call.arguments.text(ClientKeys.autoCommit.name)?.lowercased() != "false"
     let session = call.session
     let consumer = try session.subscribe(to: [topic.name], group: group, configuration)
     return { () throws(EngineError) in
       let polled = try session.engine.poll(consumer, session: session, countMax: countMax)
-      try session.engine.commitPositions(of: consumer)
+      if commits { try session.engine.commitPositions(of: consumer) }
       session.path = .polled(group, polled.map { ($0.partition, $0.message.offset) })
       guard !polled.isEmpty else { return nil }
       let notices =
         polled.count == countMax ? ["there may be more: say it again, or max=N"] : []
-      return .rows(try LogRows(RecordFeed(polled), notices: notices))
+      return .rows(try LogRows(RecordFeed(polled), showsHeaders: showsHeaders, notices: notices))
     }
   }
 

@@ -68,7 +68,9 @@ enum ConsumerCommands {
 
   /// The group that a statement names, else the one that the session is in.
   static func groupName(_ call: Call) throws(EngineError) -> String {
-    if let group = call.arguments.text("group") { return group }
+    if let group = call.arguments.text("group") ?? call.arguments.text(ClientKeys.groupID.name) {
+      return group
+    }
     if let group = call.session.currentGroup { return group }
     let group = call.session.configuration.text(ClientKeys.groupID)
     guard !group.isEmpty else { throw .notSubscribed(call.command.spokenName) }
@@ -103,6 +105,8 @@ enum ConsumerCommands {
       try ClientKeys.offsetReset.check(reset)
       configuration.set(ClientKeys.offsetReset.name, reset)
     }
+    let timeout = try call.arguments.number("timeout", as: Int64.self) ?? 0
+    let limit = try call.arguments.number("max", as: Int.self, atLeast: 1)
     let consumer: Consumer
     if let topic = call.arguments[0]?.text {
       // A consumer that is polled by hand commits by hand.
@@ -113,11 +117,14 @@ enum ConsumerCommands {
         to: [topic], group: try groupName(call), configuration)
     } else {
       consumer = try self.consumer(call)
-      if call.arguments.text("reset") != nil { consumer.configuration = configuration }
+      for key in ClientKeys.consumer where call.arguments.option(key.name) != nil {
+        consumer.configuration.set(key.name, configuration.text(key))
+      }
+      if let reset = call.arguments.text("reset") {
+        consumer.configuration.set(ClientKeys.offsetReset.name, reset)
+      }
     }
-    let countMax =
-      try call.arguments.number("max", as: Int.self, atLeast: 1)
-      ?? Int(consumer.configuration.number(ClientKeys.maxPollRecords))
+    let countMax = limit ?? Int(consumer.configuration.number(ClientKeys.maxPollRecords))
     let session = call.session
     let attempt = { () throws(EngineError) -> Outcome? in
       let polled = try session.engine.poll(consumer, session: session, countMax: countMax)
@@ -126,9 +133,7 @@ enum ConsumerCommands {
       return polled.isEmpty ? nil : .records(polled.map { record($0, isOneTopic) })
     }
     if let outcome = try attempt() { return outcome }
-    guard let timeout = try call.arguments.number("timeout", as: Int64.self), timeout > 0 else {
-      return .records([])
-    }
+    guard timeout > 0 else { return .records([]) }
     call.engine.waits.append(
       PollWait(
         session, deadline: call.now.later(by: timeout), ending: .records([]),

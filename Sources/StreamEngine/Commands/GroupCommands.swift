@@ -27,14 +27,14 @@ enum GroupCommands {
       syntax: "NAME topic=TOPIC[:PARTITION] to=WHERE [dry-run]",
       summary: "Moves a group without members; it goes on from there.", group: "groups",
       options: ["topic"] + places, flags: ["to-earliest", "to-latest", "to-current", "dry-run"],
-      wordCount: 1...1, run: resetOffsets),
+      repeatable: ["topic"], wordCount: 1...1, run: resetOffsets),
     Command(
       name: "group.delete", syntax: "NAME", summary: "Forgets a group without members.",
       group: "groups", wordCount: 1...1, run: delete),
     Command(
       name: "group.delete-offsets", syntax: "NAME topic=TOPIC",
       summary: "Forgets how far a group has read a topic.", group: "groups", options: ["topic"],
-      wordCount: 1...1, run: deleteOffsets),
+      repeatable: ["topic"], wordCount: 1...1, run: deleteOffsets),
     Command(
       name: "group.step", syntax: "NAME",
       summary:
@@ -74,7 +74,7 @@ enum GroupCommands {
     var end: Int64
     var consumer: ConsumerGroup.Member?
 
-    var lag: Int64? { committed.map { max(0, end - $0) } }
+    var lag: Int64? { committed.map { max(0, end.subtractingClamped($0)) } }
   }
 
   static func standings(of group: ConsumerGroup, _ broker: Broker) -> [Standing] {
@@ -142,7 +142,11 @@ enum GroupCommands {
   /// Where a reset goes to, in the words of this shell or of Kafka's.
   private static func choice(_ call: Call) throws(EngineError) -> OffsetChoice? {
     let arguments = call.arguments
-    let given = arguments.options.filter { places.contains($0.name) }
+    var given: [Arguments.Option] = []
+    for option in arguments.options where places.contains(option.name) {
+      if call.command.flags.contains(option.name), try !arguments.flag(option.name) { continue }
+      given.append(option)
+    }
     guard let option = given.first, given.count == 1 else {
       throw .usage("it needs one place to go to", syntax: "to=\(OffsetChoice.syntax)")
     }
@@ -150,11 +154,19 @@ enum GroupCommands {
       switch option.name {
       case "to-earliest": "earliest"
       case "to-latest": "latest"
-      case "shift-by": option.text.hasPrefix("-") ? option.text : "+\(option.text)"
+      case "shift-by": option.text.first?.isNumber == true ? "+\(option.text)" : option.text
       default: option.text
       }
     if option.name == "to-current" || text == "current" { return nil }
-    guard let choice = OffsetChoice(text, now: call.now) else {
+    let isOfKind =
+      switch option.name {
+      case "to-offset", "shift-by": Int64(text) != nil
+      case "to-datetime": OffsetChoice.moment(text) != nil
+      case "by-duration": OffsetChoice.duration(text) != nil
+      default: true
+      }
+    if option.name == "to-offset", let offset = Int64(text) { return .offset(offset) }
+    guard isOfKind, let choice = OffsetChoice(text, now: call.now) else {
       throw .usage("'\(text)' is no place to go to", syntax: "to=\(OffsetChoice.syntax)")
     }
     return choice
@@ -187,13 +199,20 @@ enum GroupCommands {
   private static func logs(_ call: Call, _ group: ConsumerGroup?) throws(EngineError)
     -> [PartitionLog]
   {
-    guard let text = call.arguments.text("topic") else {
+    let selected = call.arguments.options.filter { $0.name == "topic" }
+    guard !selected.isEmpty else {
       let known = (group?.partitions ?? []).compactMap(call.broker.existingPartition)
       guard !known.isEmpty else {
         throw .usage("the group has read nothing yet: topic=NAME says what it is about")
       }
       return known
     }
+    var found: [PartitionLog] = []
+    for option in selected { found += try logs(named: option.text, call) }
+    return found
+  }
+
+  private static func logs(named text: String, _ call: Call) throws(EngineError) -> [PartitionLog] {
     let parts = text.split(separator: ":", maxSplits: 1)
     let topic = try call.broker.topic(String(parts.first ?? ""))
     guard parts.count == 2 else { return topic.partitions }
@@ -212,11 +231,12 @@ enum GroupCommands {
 
   private static func deleteOffsets(_ call: Call) throws(EngineError) -> Outcome {
     let group = try group(call)
-    guard let topic = call.arguments.text("topic") else {
+    guard call.arguments.option("topic") != nil else {
       throw .usage("it needs topic=NAME", syntax: call.command.usage)
     }
-    try group.checkUnread(topic)
-    let partitions = group.offsets.keys.sorted().filter { $0.topic == topic }
+    let selected = Set(try logs(call, group).map(\.name))
+    for topic in Set(selected.map(\.topic)).sorted() { try group.checkUnread(topic) }
+    let partitions = group.offsets.keys.sorted().filter(selected.contains)
     try call.engine.commitOffsets(partitions.map { ($0, nil) }, group: group.name)
     return call.done("")
   }

@@ -113,7 +113,8 @@ enum LogCommands {
     let start = try call.arguments.number("from", as: Int64.self) ?? log.startOffset
     let countMax = try call.arguments.number("max", as: Int.self, atLeast: 1) ?? 100
     var records: [Record] = []
-    try log.visitBatches(from: max(start, log.startOffset)) { batch, header in
+    try log.visitBatches(from: max(start, log.startOffset)) { (batch, header) throws(EngineError) in
+      try call.engine.environment.budget.charge(1024)
       let type: String =
         header.isControl
         ? TransactionMarker(batch: batch, header).map { $0.isCommit ? "COMMIT" : "ABORT" } ?? "-"
@@ -220,6 +221,7 @@ enum LogCommands {
     let log = try call.partition()
     var offsets: [Value] = []
     try log.visitBatches(from: log.startOffset) { (batch, header) throws(EngineError) in
+      try call.engine.environment.budget.charge(Int(header.recordCount) * 128)
       try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
         while let record = try cursor.next() {
           if record.offset >= log.startOffset { offsets.append(.number(record.offset)) }

@@ -68,7 +68,7 @@ enum OffsetChoice: Equatable, Sendable {
           return nil
         }
         let (part, isBeyond) = number.multipliedReportingOverflow(by: unit.2)
-        guard !isBeyond, part < 1 << 60 else { return nil }
+        guard !isBeyond, part < 1 << 60, total < 1 << 60 else { return nil }
         total += part
         (number, hasDigits) = (0, false)
       }

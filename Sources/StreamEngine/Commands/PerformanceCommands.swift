@@ -96,8 +96,8 @@ enum PerformanceCommands {
       var next = 0
       var turn = 0
       while next < count {
-        if engine.environment.budget.interrupt.isSet { throw .interrupted() }
         next = fill(&builder, from: next, to: count)
+        try engine.environment.budget.charge(builder.sizeBytes)
         builder.compress(delivery.compression)
         let log = topic.partitions[turn % topic.partitions.count]
         turn += 1

@@ -116,3 +116,21 @@ extension EngineError {
       "IllegalArgumentException", .usage, message, hint: syntax.map { "Usage: \($0)" })
   }
 }
+
+extension EngineError {
+  /// The statement ran out of time or memory. It may have done part of its work, which a replay
+  /// could not reproduce, so both cases count as interruptions.
+  static func stopped(_ stop: StatementBudget.Stop) -> EngineError {
+    guard case .memory(let wanted, let free) = stop else { return .interrupted() }
+    return .kafka(
+      "OutOfMemoryError", .interrupted,
+      "out of memory: \(wanted) more bytes are needed, and \(free) are free")
+  }
+}
+
+extension StatementBudget {
+  /// - Throws: if the statement must stop, or cannot allocate this much memory.
+  func charge(_ sizeBytes: Int) throws(EngineError) {
+    if let stop = poll(taking: sizeBytes) { throw .stopped(stop) }
+  }
+}

@@ -102,6 +102,7 @@ extension StreamEngine {
   // MARK: - Rebalancing
 
   func beginRebalance(_ group: ConsumerGroup, _ cause: String) throws(EngineError) {
+    broker.noteExpiry(of: group)
     group.cause = cause
     group.state = .preparingRebalance
     let now = now

@@ -25,14 +25,17 @@ extension StreamEngine {
     guard !owned.isEmpty else { return [] }
     try resolvePositions(of: consumer, owned, group)
     var polled: [Polled] = []
+    // A poll that fails must not skip the records that it had read so far.
+    var positions = consumer.positions
     let start = max(0, consumer.turn) % owned.count
     for index in 0..<owned.count where polled.count < countMax {
       let partition = owned[(start + index) % owned.count]
       let fetched = try fetch(partition, for: consumer, countMax: countMax - polled.count)
-      consumer.positions[partition] = fetched.nextOffset
+      positions[partition] = fetched.nextOffset
       polled += fetched.messages.map { Polled(partition: partition, message: $0) }
       if polled.count >= countMax { consumer.turn = (start + index + 1) % owned.count }
     }
+    consumer.positions = positions
     return polled
   }
 
@@ -84,7 +87,7 @@ extension StreamEngine {
     }
     return try log.fetch(
       from: position, isCommittedOnly: consumer.isCommittedOnly,
-      limit: PartitionLog.FetchLimit(recordCount: countMax))
+      limit: PartitionLog.FetchLimit(recordCount: countMax, budget: environment.budget))
   }
 
   // MARK: - Committing

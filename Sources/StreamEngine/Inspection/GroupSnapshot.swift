@@ -207,14 +207,14 @@ extension GroupSnapshot {
         from: committed, isCommittedOnly: false, limit: .init(recordCount: 1)
       ).messages.first
     {
-      partition.oldestMilliseconds = max(0, now - oldest.timestamp)
+      partition.oldestMilliseconds = max(0, now.subtractingClamped(oldest.timestamp))
     }
     let past = now - trendMilliseconds
     if let before = group.progress[standing.partition]?.last(where: {
       $0.commitMilliseconds <= past
     }), let lag = standing.lag {
       let end = try log.find(timestamp: past)?.offset ?? log.endOffset
-      partition.trend = lag - max(0, end - before.offset)
+      partition.trend = lag - max(0, end.subtractingClamped(before.offset))
     }
     return partition
   }

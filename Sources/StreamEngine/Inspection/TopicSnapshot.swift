@@ -107,7 +107,7 @@ extension TopicSnapshot {
         broker.existingPartition(partition).map { log in
           Reader(
             group: group.name, partition: partition.partition, committed: offset.offset,
-            lag: max(0, log.endOffset - offset.offset))
+            lag: max(0, log.endOffset.subtractingClamped(offset.offset)))
         }
       }
     }

@@ -12,6 +12,8 @@ extension PartitionLog {
     var recordCount = Int.max
     /// The first batch is given whatever its size.
     var sizeBytes = 50 << 20
+    /// Charged for the records; nil where the limits are small.
+    var budget: StatementBudget?
   }
 
   /// What a reader was given, and where it goes on.
@@ -46,6 +48,7 @@ extension PartitionLog {
         while let record = try cursor.next() {
           guard record.offset >= offset else { continue }
           guard fetched.messages.count < limit.recordCount else { return false }
+          try limit.budget?.charge(256 + (record.value?.count ?? 0))
           fetched.messages.append(record.message)
           fetched.nextOffset = record.offset + 1
         }

@@ -110,7 +110,7 @@ final class PartitionLog {
     let summary = active.summary
     guard summary.sizeBytes > 0 else { return false }
     return summary.sizeBytes + size > settings.segmentSizeBytes
-      || timestamp - summary.firstTimestamp > settings.segmentMilliseconds
+      || timestamp.subtractingClamped(summary.firstTimestamp) > settings.segmentMilliseconds
       || summary.endOffset - summary.baseOffset > Int64(Int32.max) - 1_000_000
   }
 

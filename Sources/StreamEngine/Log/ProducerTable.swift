@@ -55,7 +55,8 @@ struct ProducerTable: Equatable, Sendable {
   func entry(of producerID: Int64, now: Int64) -> Entry? {
     guard let entry = entries[producerID] else { return nil }
     let isExpired =
-      entry.transactionStart == nil && entry.lastTimestamp + Self.expirationMilliseconds <= now
+      entry.transactionStart == nil
+      && entry.lastTimestamp.later(by: Self.expirationMilliseconds) <= now
     return isExpired ? nil : entry
   }
 

@@ -6,7 +6,7 @@ extension StreamManual {
     ManualPage(
       "kafka-topics.sh", group: "pasted lines",
       syntax: "--create|--list|--describe|--alter|--delete [--topic NAME] [--partitions N]",
-      summary: "Does what it says, here; options that tell where a broker is mean nothing.",
+      summary: "Manages topics. Connection options are ignored; unsupported options are errors.",
       examples: [
         .init("kafka-topics.sh --create --topic orders --partitions 3", "Created topic orders."),
         .init("kafka-topics.sh --list --bootstrap-server localhost:9092", "orders"),

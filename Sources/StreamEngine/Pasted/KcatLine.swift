@@ -4,45 +4,35 @@ import Core
 ///
 /// **Source:** kcat's manual page, version 1.7.
 struct KcatLine {
-  private enum Mode { case consume, produce, list, query }
+  let shell: PastedShell
 
-  /// Options with a value, which may stand in the same word.
-  private static let valued: Set<Character> = [
-    "b", "t", "p", "o", "c", "f", "k", "K", "D", "H", "X", "F", "z", "G", "d", "s", "m", "r", "l",
-  ]
+  private var session: StreamSession { shell.session }
+  private var options: PastedOptions { shell.options }
 
-  private let session: StreamSession
-  private let input: [[UInt8]]
-  private var options: [Character: [String]] = [:]
-  private var rest: [String] = []
+  private func value(_ letter: Character) -> String? { options["-\(letter)"] }
+  private func has(_ letter: Character) -> Bool { value(letter) != nil }
 
-  init(_ words: [String], _ input: [[UInt8]], _ session: StreamSession) {
-    self.session = session
-    self.input = input
-    var words = words[...]
-    while let word = words.popFirst() {
-      guard word.hasPrefix("-"), word.count > 1 else {
-        rest.append(word)
-        continue
-      }
-      var letters = word.dropFirst()
-      while let letter = letters.popFirst() {
-        if Self.valued.contains(letter) {
-          options[letter, default: []].append(
-            letters.isEmpty ? words.popFirst() ?? "" : String(letters))
-          break
-        }
-        options[letter, default: []].append("")
-      }
+  /// The settings of `-X`, under the names that Kafka's own clients use.
+  private func settings(among keys: [ConfigurationKey]) throws(EngineError) -> [String: String] {
+    let names = [
+      "request.required.acks": "acks", "compression.codec": "compression.type",
+      "queue.buffering.max.ms": "linger.ms",
+    ]
+    var settings: [String: String] = [:]
+    for (name, value) in try options.pairs("-X").sorted(by: { $0.key < $1.key }) {
+      let plain = name.replacingPrefix("topic.", with: "")
+      settings[names[plain] ?? plain] = value
     }
+    if let codec = value("z") { settings["compression.type"] = codec }
+    return try PastedShell.honored(settings, among: keys)
   }
 
-  private func value(_ letter: Character) -> String? { options[letter]?.last }
-  private func has(_ letter: Character) -> Bool { options[letter] != nil }
-
-  private var shell: PastedShell {
-    PastedShell(session: session, options: PastedOptions([]), input: input)
+  /// The partition of `-p`; nil for any.
+  private func partition() throws(EngineError) -> Int? {
+    try options.number("-p", atLeast: -1).flatMap { $0 < 0 ? nil : $0 }
   }
+
+  private func countMax() throws(EngineError) -> Int { try options.number("-c") ?? Int.max }
 
   private func topicName() throws(EngineError) -> String {
     if let name = value("t"), !name.isEmpty { return name }
@@ -50,11 +40,14 @@ struct KcatLine {
   }
 
   func run() throws(EngineError) -> Outcome {
-    if has("L") { return try list() }
-    if has("Q") { return try query() }
-    if has("P") { return try produce() }
-    if let group = value("G") { return try consume(as: group) }
-    return try consume()
+    if ["-L", "-Q"].contains(options.action) { _ = try settings(among: []) }
+    switch options.action {
+    case "-L": return try list()
+    case "-Q": return try query()
+    case "-P": return try produce()
+    case "-G": return try consume(as: try options.required("-G"))
+    default: return try consume()
+    }
   }
 
   // MARK: - Writing
@@ -64,32 +57,30 @@ struct KcatLine {
       throw PastedShell.unsupported(
         "files are not read by such a line", hint: #"\import FILE into TOPIC"#)
     }
-    let headers = (options["H"] ?? []).map { text in
+    let headers = options.all("-H").map { text in
       let sides = text.split(separator: "=", maxSplits: 1)
       return Message.Header(
         name: String(sides.first ?? ""), value: sides.count > 1 ? Array(sides[1].utf8) : nil)
     }
-    let messages = try input.map { (line) throws(EngineError) in
+    let messages = try shell.input.prefix(try countMax()).map { (line) throws(EngineError) in
       var message = Message(
         timestamp: session.engine.now, key: value("k").map { Array($0.utf8) }, value: line,
         headers: headers)
       if let separator = value("K") {
-        let (key, value) = try PastedShell.split(line, at: Array(separator.utf8), what: "key")
+        guard let (key, value) = ConsoleReader.split(line, at: Array(separator.utf8)) else {
+          throw ConsoleReader.noSeparator("key", in: line)
+        }
         message.key = key
         message.value = value
       }
       if has("Z"), message.value?.isEmpty == true { message.value = nil }
+      if has("Z"), message.key?.isEmpty == true { message.key = nil }
       return message
     }
-    var settings: [String: String] = [:]
-    if let codec = value("z") { settings["compression.type"] = codec }
-    for pair in options["X"] ?? [] {
-      let sides = pair.split(separator: "=", maxSplits: 1)
-      if sides.count == 2 { settings[String(sides[0])] = String(sides[1]) }
-    }
     try session.send(
-      messages, to: try topicName(), settings, partition: value("p").flatMap { Int($0) })
-    return .tag("", notices: [])
+      messages, to: try topicName(), try settings(among: ProduceCommands.settings),
+      partition: try partition())
+    return .tag("", notices: shell.fileNotices)
   }
 
   // MARK: - Reading
@@ -98,10 +89,12 @@ struct KcatLine {
     let broker = session.engine.broker
     let topic = try broker.topic(try topicName())
     var logs = topic.partitions
-    if let number = value("p").flatMap({ Int($0) }), number >= 0 {
+    if let number = try partition() {
       logs = [try broker.partition(TopicPartition(topic.name, number))]
     }
     let from = value("o") ?? "beginning"
+    let level = try settings(among: [ClientKeys.isolation])[ClientKeys.isolation.name]
+    let isCommittedOnly = level == "read_committed"
     var stretches: [RecordFeed.Stretch] = []
     for log in logs {
       let start: Int64
@@ -114,24 +107,27 @@ struct KcatLine {
       } else {
         throw .usage("-o takes beginning, end, an offset, -N or s@MS, not '\(from)'")
       }
-      if start < log.endOffset {
-        stretches.append(RecordFeed.Stretch(log: log, offset: start, end: log.endOffset))
-      }
+      let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
+      if start < end { stretches.append(RecordFeed.Stretch(log: log, offset: start, end: end)) }
     }
-    let countMax = value("c").flatMap { Int($0) } ?? Int.max
-    return .rows(
-      LineRows(
-        RecordFeed(stretches, isCommittedOnly: false, countMax: max(0, countMax)), line))
+    let feed = RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: try countMax())
+    return .rows(LineRows(feed, notices: shell.fileNotices, line))
   }
 
   private func consume(as group: String) throws(EngineError) -> Outcome {
-    guard let topic = rest.first else { throw .usage("-G <group> needs a topic") }
-    let words = ["--topic", topic, "--group", group, "--from-beginning"]
-    return try PastedShell(
-      session: session, options: PastedOptions(words.map { Word(bytes: Array($0.utf8)) }[...]),
-      input: []
-    ).consume()
+    guard !options.words.isEmpty else { throw .usage("-G <group> needs a topic") }
+    guard value("o") ?? "stored" == "stored" else {
+      throw PastedShell.unsupported(
+        "Option -o is not supported with -G", hint: "`group reset-offsets` moves a group.")
+    }
+    var settings = try settings(among: ClientKeys.consumer)
+    settings["auto.offset.reset"] = settings["auto.offset.reset"] ?? "earliest"
+    let feed = try shell.poll(options.words, as: group, try countMax(), settings)
+    return .rows(LineRows(feed, notices: shell.fileNotices, line))
   }
+
+  /// What is printed for a missing key or value.
+  private var null: [UInt8] { has("Z") ? Array("NULL".utf8) : [] }
 
   private func line(_ polled: StreamEngine.Polled) -> [UInt8] {
     let message = polled.message
@@ -147,8 +143,8 @@ struct KcatLine {
       return Array(json.serialized().utf8)
     }
     guard let format = value("f") else {
-      guard let separator = value("K") else { return message.value ?? [] }
-      return (message.key ?? []) + Array(separator.utf8) + (message.value ?? [])
+      guard let separator = value("K") else { return message.value ?? null }
+      return (message.key ?? null) + Array(separator.utf8) + (message.value ?? null)
     }
     return formatted(format, polled)
   }
@@ -170,9 +166,9 @@ struct KcatLine {
         continue
       }
       switch next {
-      case UInt8(ascii: "s"): output += message.value ?? []
+      case UInt8(ascii: "s"): output += message.value ?? null
       case UInt8(ascii: "S"): output += "\(message.value?.count ?? -1)".utf8
-      case UInt8(ascii: "k"): output += message.key ?? []
+      case UInt8(ascii: "k"): output += message.key ?? null
       case UInt8(ascii: "K"): output += "\(message.key?.count ?? -1)".utf8
       case UInt8(ascii: "T"): output += "\(message.timestamp)".utf8
       case UInt8(ascii: "o"): output += "\(message.offset)".utf8

@@ -31,6 +31,8 @@ struct PastedLine {
     case kcat
     case kafkacat
 
+    var isKcat: Bool { self == .kcat || self == .kafkacat }
+
     /// The tool of a word: `/opt/kafka/bin/kafka-topics.sh`.
     init?(_ word: String) {
       let name = word.split(separator: "/").last.map(String.init) ?? word
@@ -67,7 +69,22 @@ struct PastedLine {
     while input.last?.isEmpty == true { input.removeLast() }
     self.tool = tool
     self.input = input
-    options = PastedOptions(words[(place + 1)...])
+    options = try PastedOptions(
+      try Self.arguments(words[(place + 1)...], of: tool), for: tool,
+      default: tool.isKcat ? input.isEmpty ? "-C" : "-P" : nil)
+  }
+
+  /// The words that a shell would pass to the tool.
+  private static func arguments(_ words: ArraySlice<Word>, of tool: Tool) throws(EngineError)
+    -> [String]
+  {
+    let arguments = words.prefix { $0.isQuoted || !$0.text.hasPrefix("#") }
+      .filter { $0.isQuoted || !["2>/dev/null", "2>&1", "&"].contains($0.text) }.map(\.text)
+    guard tool == .runClass else { return arguments }
+    guard arguments.first?.hasSuffix("GetOffsetShell") == true else {
+      throw PastedShell.unsupported("kafka-run-class runs GetOffsetShell here, and nothing else")
+    }
+    return Array(arguments.dropFirst())
   }
 
   /// A quick look: most lines are commands of this shell.
@@ -99,6 +116,9 @@ struct PastedLine {
       return text.split(separator: 0x0A).map { Array($0) }
     case "seq":
       let numbers = arguments.compactMap { Int($0.text) }
+      guard numbers.count == arguments.count, numbers.count <= 2 else {
+        throw .usage("seq takes only a first and a last number here")
+      }
       let (first, last) = numbers.count > 1 ? (numbers[0], numbers[1]) : (1, numbers.first ?? 0)
       guard last >= first, Double(last) - Double(first) < 1e6 else {
         throw .usage("seq prints up to a million numbers here")
@@ -163,61 +183,5 @@ struct PastedLine {
       place += 1
     }
     return text.endIndex
-  }
-}
-
-/// The options of a tool: `--topic orders`, `--topic=orders`, `-t orders`, `-torders`.
-struct PastedOptions {
-  /// Those that are followed by no value.
-  private static let flags: Set<String> = [
-    "create", "list", "describe", "delete", "alter", "if-exists", "if-not-exists",
-    "from-beginning", "reset-offsets", "execute", "dry-run", "to-earliest", "to-latest",
-    "to-current", "all-topics", "all-groups", "members", "verbose", "state", "offsets", "sync",
-    "delete-offsets", "print-data-log", "deep-iteration", "exclude-internal", "export",
-    "skip-message-on-error", "under-replicated-partitions", "unavailable-partitions",
-    "topics-with-overrides", "print-metrics", "show-detailed-stats", "hide-header",
-  ]
-
-  private(set) var values: [(name: String, value: String)] = []
-  /// What stands without a name.
-  private(set) var words: [String] = []
-
-  init(_ all: ArraySlice<Word>) {
-    var rest = all
-    while let word = rest.popFirst() {
-      let text = word.text
-      guard text.hasPrefix("--"), !word.isQuoted else {
-        words.append(text)
-        continue
-      }
-      let parts = text.dropFirst(2).split(separator: "=", maxSplits: 1)
-      let name = parts.first.map(String.init) ?? ""
-      if parts.count == 2 {
-        values.append((name, String(parts[1])))
-      } else if Self.flags.contains(name) {
-        values.append((name, "true"))
-      } else {
-        values.append((name, rest.popFirst()?.text ?? ""))
-      }
-    }
-  }
-
-  subscript(name: String) -> String? { values.last { $0.name == name }?.value }
-
-  func has(_ name: String) -> Bool { self[name] != nil }
-
-  /// All values of an option that may be repeated.
-  func all(_ name: String) -> [String] { values.filter { $0.name == name }.map(\.value) }
-
-  /// `--property a=b` and its like.
-  func pairs(_ names: String...) -> [String: String] {
-    var pairs: [String: String] = [:]
-    for text in names.flatMap(all) {
-      for part in text.split(separator: ",") {
-        let sides = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-        if sides.count == 2 { pairs[String(sides[0])] = String(sides[1]) }
-      }
-    }
-    return pairs
   }
 }

@@ -2,86 +2,90 @@ import Core
 
 /// The console tools, and `kafka-consumer-groups`.
 extension PastedShell {
+  /// Client settings that only affect the connection, or how long a client waits and retries.
+  private static let connectionSettings = [
+    "bootstrap.servers", "metadata.", "security.", "ssl.", "sasl.", "socket.", "client.", "retries",
+    "retry.", "reconnect.", "request.timeout.ms", "delivery.timeout.ms", "message.timeout.ms",
+    "max.block.ms", "max.in.flight", "buffer.memory", "api.version.", "broker.", "heartbeat.",
+    "connections.", "enable.ssl.", "fetch.",
+  ]
+
+  /// Checks client settings, and drops those of the connection.
+  /// - Throws: for a setting that would not be honored.
+  static func honored(_ settings: [String: String], among keys: [ConfigurationKey])
+    throws(EngineError) -> [String: String]
+  {
+    var honored: [String: String] = [:]
+    for (name, value) in settings.sorted(by: { $0.key < $1.key }) {
+      if let key = keys.first(where: { $0.name == name }) {
+        try key.check(value)
+        honored[name] = value
+      } else if !connectionSettings.contains(where: { name.hasPrefix($0) }),
+        !ConsoleProperties.leavesBytesUnchanged(name, value)
+      {
+        throw unsupported(
+          "Setting \(name) is not supported", hint: NearestName.hint(name, among: keys.map(\.name)))
+      }
+    }
+    return honored
+  }
+
   // MARK: - kafka-console-producer
 
   func produce() throws(EngineError) -> Outcome {
-    let properties = options.pairs("property")
-    let hasKeys = properties["parse.key"] == "true"
-    let hasHeaders = properties["parse.headers"] == "true"
-    let separator = Array((properties["key.separator"] ?? "\t").utf8)
+    let reader = try ConsoleReader(try options.pairs("--property"))
     let messages = try input.map { (line) throws(EngineError) in
-      var rest = line
-      var headers: [Message.Header] = []
-      if hasHeaders {
-        let (text, value) = try Self.split(rest, at: [0x09], what: "headers")
-        headers = text.split(separator: UInt8(ascii: ",")).map { pair in
-          let sides = pair.split(separator: UInt8(ascii: ":"), maxSplits: 1)
-          return Message.Header(
-            name: String(decoding: sides.first ?? [], as: UTF8.self),
-            value: sides.count > 1 ? Array(sides[1]) : nil)
-        }
-        rest = value
-      }
-      var message = Message(timestamp: session.engine.now, value: rest, headers: headers)
-      if hasKeys {
-        let (key, value) = try Self.split(rest, at: separator, what: "key")
-        message.key = key
-        message.value = value
-      }
-      if let null = properties["null.marker"], message.value == Array(null.utf8) {
-        message.value = nil
-      }
-      return message
+      try reader.message(line, at: session.engine.now)
     }
-    var settings = options.pairs("producer-property")
-    settings["acks"] = options["request-required-acks"] ?? settings["acks"]
-    settings["compression.type"] = options["compression-codec"] ?? settings["compression.type"]
-    try session.send(messages, to: try required("topic"), settings)
-    return .tag("", notices: [])
-  }
-
-  static func split(
-    _ line: [UInt8], at separator: [UInt8], what: String
-  ) throws(EngineError) -> ([UInt8], [UInt8]) {
-    let places = line.indices.first { line[$0...].starts(with: separator) }
-    guard let place = places, !separator.isEmpty else {
-      throw .kafka(
-        "KafkaException", .usage,
-        "No \(what) separator found on line: '\(String(decoding: line, as: UTF8.self))'")
+    var settings = try options.pairs("--producer-property")
+    settings["acks"] = options["--request-required-acks"] ?? settings["acks"]
+    settings["batch.size"] =
+      options["--max-partition-memory-bytes"] ?? options["--batch-size"] ?? settings["batch.size"]
+    if let codec = options["--compression-codec"] {
+      settings["compression.type"] = codec.isEmpty ? "gzip" : codec
     }
-    return (Array(line[..<place]), Array(line[(place + separator.count)...]))
+    try session.send(
+      messages, to: try options.required("--topic"),
+      try Self.honored(settings, among: ProduceCommands.settings))
+    return .tag("", notices: fileNotices)
   }
 
   // MARK: - kafka-console-consumer
 
   func consume() throws(EngineError) -> Outcome {
-    let topic = try broker.topic(try required("topic"))
-    let properties = options.pairs("property", "formatter-property")
-    let settings = options.pairs("consumer-property")
-    let format = ConsoleFormat(properties)
-    let countMax = options["max-messages"].flatMap { Int($0) } ?? Int.max
-    let group = options["group"] ?? settings["group.id"]
-    let level = options["isolation-level"] ?? settings["isolation.level"]
-    if let group {
-      return try consume(topic, as: group, countMax, format, settings)
+    let topic = try broker.topic(try options.required("--topic"))
+    var properties = try options.pairs("--property", "--formatter-property")
+    for part in ["key", "value"] {
+      if let type = options["--\(part)-deserializer"] { properties["\(part).deserializer"] = type }
+    }
+    let format = try ConsoleFormat(properties)
+    let limit = try options.number("--max-messages", atLeast: -1) ?? -1
+    let countMax = limit < 0 ? Int.max : limit
+    let settings = try consumerSettings()
+    if let group = settings["group.id"] {
+      if let name = ["--partition", "--offset"].first(where: options.has) {
+        throw .usage("Option \(name) can't be used with a group")
+      }
+      let feed = try poll([topic.name], as: group, countMax, settings)
+      return .rows(LineRows(feed, notices: fileNotices, format.line))
     }
     var logs = topic.partitions
-    if let number = options["partition"].flatMap({ Int($0) }) {
+    if let number = try options.number("--partition") {
       logs = [try broker.partition(TopicPartition(topic.name, number))]
     }
-    let isFromStart =
-      options.has("from-beginning") || settings["auto.offset.reset"] == "earliest"
-      || options["offset"] == "earliest"
-    let offset = options["offset"].flatMap { Int64($0) }
-    let isCommittedOnly = level == "read_committed"
+    let from = options["--offset"] ?? settings["auto.offset.reset"] ?? "latest"
+    guard let offset = ["earliest": 0, "latest": Int64.max][from] ?? Int64(from), offset >= 0 else {
+      throw .usage("The offset must be earliest, latest or a number of at least 0, not '\(from)'")
+    }
+    let isCommittedOnly = settings["isolation.level"] == "read_committed"
     let stretches = logs.compactMap { log -> RecordFeed.Stretch? in
       let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
-      let start = offset.map { max($0, log.startOffset) } ?? (isFromStart ? log.startOffset : end)
+      let start = max(offset, log.startOffset)
       return start < end ? RecordFeed.Stretch(log: log, offset: start, end: end) : nil
     }
-    var notices: [String] = []
-    if stretches.isEmpty, !isFromStart, offset == nil {
-      notices = ["it begins at the end and does not wait here: --from-beginning reads all"]
+    var notices = fileNotices
+    if from == "latest" {
+      notices.append("it begins at the end and does not wait here: --from-beginning reads all")
     }
     return .rows(
       LineRows(
@@ -89,70 +93,106 @@ extension PastedShell {
         notices: notices, format.line))
   }
 
-  /// As a consumer that comes, reads, commits and goes.
-  private func consume(
-    _ topic: StreamTopic, as group: String, _ countMax: Int, _ format: ConsoleFormat,
-    _ settings: [String: String]
-  ) throws(EngineError) -> Outcome {
+  /// `--consumer-property`, together with the options that stand for a setting.
+  private func consumerSettings() throws(EngineError) -> [String: String] {
+    var settings = try options.pairs("--consumer-property")
+    let names: KeyValuePairs<String, String> = [
+      "--group": "group.id", "--isolation-level": "isolation.level",
+      "--from-beginning": "auto.offset.reset",
+    ]
+    for (option, name) in names {
+      guard let given = options[option] else { continue }
+      let value = option == "--from-beginning" ? "earliest" : given
+      if let other = settings.updateValue(value, forKey: name), other != value {
+        throw .usage("Option \(option) conflicts with \(name)=\(other)")
+      }
+    }
+    return try Self.honored(settings, among: ClientKeys.consumer)
+  }
+
+  /// Joins a group, reads, commits and leaves.
+  /// - Parameter settings: checked by ``honored(_:among:)``.
+  func poll(_ topics: [String], as group: String, _ countMax: Int, _ settings: [String: String])
+    throws(EngineError) -> RecordFeed
+  {
     var configuration = session.configuration
-    for (name, value) in settings.sorted(by: { $0.key < $1.key }) {
-      guard let key = ClientKeys.key(named: name) else { continue }
-      try key.check(value)
-      configuration.set(name, value)
-    }
-    if options.has("from-beginning") {
-      configuration.set(ClientKeys.offsetReset.name, "earliest")
-    }
-    let consumer = try session.subscribe(to: [topic.name], group: group, configuration)
+    for (name, value) in settings { configuration.set(name, value) }
+    let consumer = try session.subscribe(to: topics, group: group, configuration)
     var polled: [StreamEngine.Polled] = []
-    while polled.count < countMax {
-      let more = try session.engine.poll(
-        consumer, session: session, countMax: min(10_000, countMax - polled.count))
-      if more.isEmpty { break }
-      polled += more
+    do throws(EngineError) {
+      while polled.count < countMax {
+        let more = try session.engine.poll(
+          consumer, session: session, countMax: min(10_000, countMax - polled.count))
+        if more.isEmpty { break }
+        polled += more
+      }
+    } catch {
+      // No record is printed, so no offset may be committed.
+      try session.unsubscribe(from: group, isCommitting: false)
+      throw error
     }
     try session.unsubscribe(from: group)
-    return .rows(LineRows(RecordFeed(polled), format.line))
+    return RecordFeed(polled)
   }
 
   // MARK: - kafka-consumer-groups
 
   func groups() throws(EngineError) -> Outcome {
-    if options.has("list") { return lines(broker.groups.sorted.map(\.name)) }
-    if options.has("describe") { return try describeGroups() }
-    let group = try required("group")
-    if options.has("reset-offsets") {
-      let places = [
-        "to-earliest", "to-latest", "to-current", "to-offset", "to-datetime", "by-duration",
-        "shift-by",
-      ]
-      let place = places.first(where: options.has)
+    switch options.action {
+    case "--list": return try listGroups()
+    case "--describe": return try describeGroups()
+    case "--delete":
+      let groups = try selectedGroups()
+      if let group = groups.first(where: { !$0.members.isEmpty }) {
+        throw .groupNotEmpty(group.name)
+      }
+      for group in groups { try session.engine.delete(group) }
+      let deleted = groups.map { "Deleted group \($0.name)." }
+      return .tag(deleted.joined(separator: " "), notices: [])
+    case "--delete-offsets":
       return try run(
-        "group.reset-offsets", group, options["topic"].map { "topic=\($0)" },
-        place.map { "\($0)=\(options[$0] ?? "true")" },
-        options.has("execute") ? nil : "dry-run")
+        "group.delete-offsets", on: try options.required("--group"), renamed("--topic", to: "topic")
+      )
+    default:
+      let group = try options.required("--group")
+      guard options.has("--topic") || options.has("--all-topics") else {
+        throw .usage("One of the reset scopes should be defined: --all-topics, --topic.")
+      }
+      let target = ToolSyntax.resetTargets.flatMap { renamed($0, to: String($0.dropFirst(2))) }
+      return try run(
+        "group.reset-offsets", on: group,
+        renamed("--topic", to: "topic") + target + (options.has("--execute") ? [] : ["dry-run"]))
     }
-    if options.has("delete") { return try run("group.delete", group) }
-    if options.has("delete-offsets") {
-      return try run("group.delete-offsets", group, options["topic"].map { "topic=\($0)" })
-    }
-    throw .usage(
-      "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, "
-        + "--delete-offsets"
-    )
   }
 
-  private func describeGroups() throws(EngineError) -> Outcome {
-    let names =
-      options.has("all-groups") ? broker.groups.sorted.map(\.name) : [try required("group")]
-    let groups = try names.map { (name) throws(EngineError) in
+  private func listGroups() throws(EngineError) -> Outcome {
+    let groups = broker.groups.sorted
+    guard let text = options["--state"] else { return lines(groups.map(\.name)) }
+    let states = text.lowercased().split(separator: ",").map(String.init)
+    let known = ["preparingrebalance", "completingrebalance", "stable", "dead", "empty"]
+    if let state = states.first(where: { !known.contains($0) }) {
+      throw .usage("Invalid state '\(state)' for option --state")
+    }
+    let listed = groups.filter { states.isEmpty || states.contains($0.state.rawValue.lowercased()) }
+    return table(["GROUP", "STATE"], listed.map { [$0.name, $0.state.rawValue] })
+  }
+
+  /// The groups that `--group` or `--all-groups` selects.
+  private func selectedGroups() throws(EngineError) -> [ConsumerGroup] {
+    if options.has("--all-groups") { return broker.groups.sorted }
+    _ = try options.required("--group")
+    return try Set(options.all("--group")).sorted().map { (name) throws(EngineError) in
       guard let group = broker.groups[name] else {
         throw .unknownGroup(name, among: broker.groups.sorted.map(\.name))
       }
       return group
     }
-    if options.has("members") { return members(of: groups) }
-    if options.has("state") {
+  }
+
+  private func describeGroups() throws(EngineError) -> Outcome {
+    let groups = try selectedGroups()
+    if options.has("--members") { return members(of: groups) }
+    if options.has("--state") {
       return table(
         ["GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"],
         groups.map { group in
@@ -202,34 +242,6 @@ extension PastedShell {
       columns: names.map { Column($0, type: "string", kind: .text) }, batch: batch)
     list.notices = notices
     return .rows(list)
-  }
-}
-
-/// How `kafka-console-consumer` prints a record: its properties say what stands in front of the
-/// value.
-struct ConsoleFormat {
-  private let properties: [String: String]
-
-  init(_ properties: [String: String]) { self.properties = properties }
-
-  private func shows(_ what: String) -> Bool { properties["print.\(what)"] == "true" }
-
-  func line(_ polled: StreamEngine.Polled) -> [UInt8] {
-    let message = polled.message
-    let null = Array((properties["null.literal"] ?? "null").utf8)
-    var parts: [[UInt8]] = []
-    if shows("timestamp") { parts.append(Array("CreateTime:\(message.timestamp)".utf8)) }
-    if shows("partition") { parts.append(Array("Partition:\(polled.partition.partition)".utf8)) }
-    if shows("offset") { parts.append(Array("Offset:\(message.offset)".utf8)) }
-    if shows("headers") {
-      let headers = message.headers.map { header in
-        "\(header.name):\(header.value.map { String(decoding: $0, as: UTF8.self) } ?? "null")"
-      }
-      parts.append(Array((headers.isEmpty ? "NO_HEADERS" : headers.joined(separator: ",")).utf8))
-    }
-    if shows("key") { parts.append(message.key ?? null) }
-    if properties["print.value"] != "false" { parts.append(message.value ?? null) }
-    return Array(parts.joined(separator: Array((properties["key.separator"] ?? "\t").utf8)))
   }
 }
 

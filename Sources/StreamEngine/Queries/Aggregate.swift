@@ -28,9 +28,12 @@ struct Aggregate: Equatable, Sendable {
 
   var initial: State { name == "COUNT" ? [.integer(0)] : [] }
 
-  func add(_ row: [QueryValue], to state: inout State) {
+  func add(_ row: [QueryValue], to state: inout State, _ meter: QueryMeter) {
     guard let argument else { return Self.add(.integer(1), to: &state) }
-    let value = argument.value(row)
+    collect(argument.value(row, meter), into: &state)
+  }
+
+  private func collect(_ value: QueryValue, into state: inout State) {
     guard !value.isNull else { return }
     switch name {
     case "COUNT": Self.add(.integer(1), to: &state)
@@ -92,9 +95,7 @@ struct Aggregate: Equatable, Sendable {
         count(other[place], other[place + 1], &state)
       }
     case "EARLIEST_BY_OFFSET": if state.isEmpty { state = other }
-    default:
-      let rest = Aggregate(name: name, argument: .slot(0), countMax: countMax)
-      for value in other { rest.add([value], to: &state) }
+    default: for value in other { collect(value, into: &state) }
     }
   }
 

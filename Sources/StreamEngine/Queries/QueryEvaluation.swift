@@ -2,31 +2,35 @@ import Core
 
 /// Working out expressions whose names have become slots.
 extension QueryExpression {
-  func value(_ row: [QueryValue]) -> QueryValue {
+  func value(_ row: [QueryValue], _ meter: QueryMeter) -> QueryValue {
     switch self {
     case .literal(let value): return value
     case .slot(let index): return index < row.count ? row[index] : .null
     case .column: return .null
     case .call(let name, let arguments):
-      return QueryFunction.all[name]?(arguments.map { $0.value(row) }) ?? .null
-    case .unary(let sign, let inner): return Self.unary(sign, inner.value(row))
-    case .binary(let sign, let left, let right): return Self.binary(sign, left, right, row)
-    case .isNull(let inner, let isNegated): return .boolean(inner.value(row).isNull != isNegated)
+      return QueryFunction.all[name]?(arguments.map { $0.value(row, meter) }, meter) ?? .null
+    case .unary(let sign, let inner): return Self.unary(sign, inner.value(row, meter))
+    case .binary(let sign, let left, let right): return Self.binary(sign, left, right, row, meter)
+    case .isNull(let inner, let isNegated):
+      return .boolean(inner.value(row, meter).isNull != isNegated)
     case .isIn(let inner, let list, let isNegated):
-      let value = inner.value(row)
-      return .boolean(list.contains { $0.value(row).compare(value) == 0 } != isNegated)
+      let value = inner.value(row, meter)
+      return .boolean(list.contains { $0.value(row, meter).compare(value) == 0 } != isNegated)
     case .between(let inner, let low, let high, let isNegated):
-      let value = inner.value(row)
-      guard let below = value.compare(low.value(row)), let above = value.compare(high.value(row))
+      let value = inner.value(row, meter)
+      guard let below = value.compare(low.value(row, meter)),
+        let above = value.compare(high.value(row, meter))
       else { return .null }
       return .boolean((below >= 0 && above <= 0) != isNegated)
     case .choice(let cases, let otherwise):
-      for item in cases where item.condition.value(row).isTrue { return item.value.value(row) }
-      return otherwise?.value(row) ?? .null
-    case .cast(let inner, let type): return type.convert(inner.value(row))
-    case .field(let inner, let name): return Self.field(name, of: inner.value(row))
+      for item in cases where item.condition.value(row, meter).isTrue {
+        return item.value.value(row, meter)
+      }
+      return otherwise?.value(row, meter) ?? .null
+    case .cast(let inner, let type): return type.convert(inner.value(row, meter))
+    case .field(let inner, let name): return Self.field(name, of: inner.value(row, meter))
     case .element(let inner, let index):
-      return Self.element(index.value(row), of: inner.value(row))
+      return Self.element(index.value(row, meter), of: inner.value(row, meter))
     }
   }
 
@@ -58,12 +62,14 @@ extension QueryExpression {
   }
 
   private static func binary(
-    _ sign: String, _ left: QueryExpression, _ right: QueryExpression, _ row: [QueryValue]
+    _ sign: String, _ left: QueryExpression, _ right: QueryExpression, _ row: [QueryValue],
+    _ meter: QueryMeter
   ) -> QueryValue {
-    let a = left.value(row)
+    let a = left.value(row, meter)
     if sign == "AND", a == .boolean(false) { return a }
     if sign == "OR", a.isTrue { return a }
-    let b = right.value(row)
+    let b = right.value(row, meter)
+    guard meter.allowsText(a.textSizeBytes + b.textSizeBytes) else { return .null }
     switch sign {
     case "AND": return b == .boolean(false) ? b : a.isNull || b.isNull ? .null : .boolean(true)
     case "OR": return b.isTrue ? b : a.isNull || b.isNull ? .null : .boolean(false)
@@ -72,7 +78,7 @@ extension QueryExpression {
       return .text(first + second)
     case "LIKE":
       guard case .text(let text) = a, case .text(let pattern) = b else { return .null }
-      return .boolean(LikePattern.matches(Array(text.utf8), Array(pattern.utf8)))
+      return .boolean(LikePattern.matches(Array(text.utf8), Array(pattern.utf8), meter))
     case "+", "-", "*", "/", "%": return arithmetic(sign, a, b)
     default:
       guard let order = a.compare(b) else { return .null }
@@ -115,7 +121,7 @@ extension QueryExpression {
 
 /// `%` stands for any letters, `_` for one.
 enum LikePattern {
-  static func matches(_ text: [UInt8], _ pattern: [UInt8]) -> Bool {
+  static func matches(_ text: [UInt8], _ pattern: [UInt8], _ meter: QueryMeter) -> Bool {
     var (place, next) = (0, 0)
     // Where to go back to: behind the last `%`, and how much of the text that has taken.
     var back: (pattern: Int, text: Int)?
@@ -129,6 +135,7 @@ enum LikePattern {
         next += 1
         place += 1
       } else if let start = back {
+        if start.text & 0xFF == 0xFF, !meter.allows() { return false }
         back = (start.pattern, start.text + 1)
         (next, place) = (start.pattern, start.text + 1)
       } else {

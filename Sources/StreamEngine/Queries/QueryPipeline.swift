@@ -33,6 +33,7 @@ final class QueryPipeline {
   }
 
   let plan: QueryPlan
+  private let meter: QueryMeter
   private(set) var groups: [GroupKey: Group] = [:]
   /// Where the sessions of a key begin.
   private var sessions: [String: Set<Int64>] = [:]
@@ -48,10 +49,12 @@ final class QueryPipeline {
   /// Records that could not be read.
   private(set) var errorCount = 0
 
-  init(_ plan: QueryPlan) {
+  init(_ plan: QueryPlan, budget: StatementBudget) {
+    let meter = QueryMeter(budget)
+    self.meter = meter
     self.plan = plan
-    streams = StreamJoiner(plan)
-    tables = TableJoiner(plan)
+    streams = StreamJoiner(plan, meter)
+    tables = TableJoiner(plan, meter)
   }
 
   // MARK: - Steps
@@ -89,14 +92,21 @@ final class QueryPipeline {
 
   /// Forgets what joins remember.
   func forgetJoins() {
-    streams = StreamJoiner(plan)
-    tables = TableJoiner(plan)
+    streams = StreamJoiner(plan, meter)
+    tables = TableJoiner(plan, meter)
   }
 
   // MARK: - Records
 
   /// - Parameter input: 0 for the source, then what is joined to it.
-  func process(_ message: Message, partition: Int, input: Int) -> [Row] {
+  /// - Throws: if time or memory runs out. The step must then be undone.
+  func process(_ message: Message, partition: Int, input: Int) throws(EngineError) -> [Row] {
+    let made = rows(of: message, partition: partition, input: input)
+    try meter.check(taking: (made.count + 1) * (message.sizeBytes + 256))
+    return made
+  }
+
+  private func rows(of message: Message, partition: Int, input: Int) -> [Row] {
     if plan.source.isTable {
       guard let changes = tables.update(message, partition: partition, input: input) else {
         errorCount += 1
@@ -132,20 +142,20 @@ final class QueryPipeline {
   /// The row of a table: one that WHERE leaves out is gone.
   private func row(_ change: TableJoiner.Change, _ time: Int64, _ partition: Int) -> Row {
     let row = change.row.flatMap { row in
-      plan.condition.map { $0.value(row).isTrue } ?? true ? row : nil
+      plan.condition.map { $0.value(row, meter).isTrue } ?? true ? row : nil
     }
     return Row(
       keys: plan.outputs.compactMap(\.keyIndex).map { change.keys[$0] },
-      values: row.map { row in plan.outputs.map { $0.expression.value(row) } },
+      values: row.map { row in plan.outputs.map { $0.expression.value(row, meter) } },
       timestamp: time, partition: partition)
   }
 
   private func row(_ joined: StreamJoiner.Joined, _ partition: Int) -> [Row] {
-    if let condition = plan.condition, !condition.value(joined.row).isTrue { return [] }
+    if let condition = plan.condition, !condition.value(joined.row, meter).isTrue { return [] }
     if let grouping = plan.grouping {
       return group(joined.row, grouping, joined.time, partition)
     }
-    let values = plan.outputs.map { $0.expression.value(joined.row) }
+    let values = plan.outputs.map { $0.expression.value(joined.row, meter) }
     return [
       Row(
         keys: zip(plan.outputs, values).filter(\.0.isKey).map(\.1), values: values,
@@ -158,7 +168,7 @@ final class QueryPipeline {
   private func group(
     _ row: [QueryValue], _ grouping: QueryPlan.Grouping, _ time: Int64, _ partition: Int
   ) -> [Row] {
-    let keys = grouping.keys.map { $0.value(row) }
+    let keys = grouping.keys.map { $0.value(row, meter) }
     // What can't be named is in no group.
     guard keys.contains(where: { !$0.isNull }) else { return [] }
     let text = keys.map { $0.plainText ?? "null" }.joined(separator: "|+|")
@@ -169,7 +179,7 @@ final class QueryPipeline {
     case .session(let gap)?: rows = addToSession(row, text, keys, gap, grouping, time)
     case let window?:
       rows = starts(of: window, time).compactMap { start, end in
-        guard end + grouping.graceMilliseconds > streamTime else { return nil }
+        guard end.later(by: grouping.graceMilliseconds) > streamTime else { return nil }
         return add(row, to: GroupKey(text: text, start: start), keys, end: end, grouping)
       }
     }
@@ -190,10 +200,12 @@ final class QueryPipeline {
       case .hopping(let size, let advance): (size, advance)
       case .session(let gap): (gap, gap)
       }
-    let last = Calendar.floorDivide(time, advance).quotient * advance
-    // No window begins before 1970.
-    let first = time >= 0 ? max(-1, time - size) : time - size
-    return stride(from: last, to: first, by: Int(-advance)).reversed().map { ($0, $0 + size) }
+    let nearest = Calendar.floorDivide(time, advance).remainder
+    return stride(from: nearest, to: size, by: Int(advance)).reversed().compactMap { distance in
+      let (start, overflows) = time.subtractingReportingOverflow(distance)
+      // No window of a later time begins before 1970.
+      return overflows || start < 0 && time >= 0 ? nil : (start, start.later(by: size))
+    }
   }
 
   private func add(
@@ -204,7 +216,7 @@ final class QueryPipeline {
       groups[key] ?? Group(keys: keys, states: grouping.aggregates.map(\.initial), end: end)
     group.end = max(group.end, end)
     for (index, aggregate) in grouping.aggregates.enumerated() {
-      aggregate.add(row, to: &group.states[index])
+      aggregate.add(row, to: &group.states[index], meter)
     }
     change(key, group)
     return (key, group)
@@ -216,13 +228,15 @@ final class QueryPipeline {
     _ row: [QueryValue], _ text: String, _ keys: [QueryValue], _ gap: Int64,
     _ grouping: QueryPlan.Grouping, _ time: Int64
   ) -> [(GroupKey, Group?)] {
-    guard time + gap + grouping.graceMilliseconds > streamTime else { return [] }
+    guard time.later(by: gap + grouping.graceMilliseconds) > streamTime else { return [] }
     var joined = GroupKey(text: text, start: time)
     var group = Group(keys: keys, states: grouping.aggregates.map(\.initial), end: time)
     var gone: [(GroupKey, Group?)] = []
     for start in (sessions[text] ?? []).sorted() {
       let key = GroupKey(text: text, start: start)
-      guard let other = groups[key], start <= time + gap, other.end >= time - gap else { continue }
+      guard let other = groups[key], start <= time.later(by: gap),
+        other.end >= time.subtractingClamped(gap)
+      else { continue }
       for (index, aggregate) in grouping.aggregates.enumerated() {
         aggregate.merge(other.states[index], into: &group.states[index])
       }
@@ -232,7 +246,7 @@ final class QueryPipeline {
       gone.append((key, Group(keys: keys, states: [], end: other.end)))
     }
     for (index, aggregate) in grouping.aggregates.enumerated() {
-      aggregate.add(row, to: &group.states[index])
+      aggregate.add(row, to: &group.states[index], meter)
     }
     change(joined, group)
     // What stays under its name need not go first.
@@ -251,7 +265,8 @@ final class QueryPipeline {
       if closing <= streamTime { closed.append((key, group)) } else { next = min(next, closing) }
     }
     // Only `EMIT FINAL` needs to know the moment.
-    nextClosing = grouping.emitsFinal ? next : streamTime + grouping.graceMilliseconds / 8 + 1
+    nextClosing =
+      grouping.emitsFinal ? next : streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
     closed.sort { ($0.1?.end ?? 0, $0.0) < ($1.1?.end ?? 0, $1.0) }
     for (key, _) in closed { change(key, nil) }
     return closed
@@ -260,7 +275,7 @@ final class QueryPipeline {
   /// From when on a window takes nothing more.
   private func closing(of group: Group?, _ grouping: QueryPlan.Grouping) -> Int64 {
     let gap: Int64 = if case .session(let gap)? = grouping.window { gap } else { 0 }
-    return (group?.end ?? 0) + gap + grouping.graceMilliseconds
+    return (group?.end ?? 0).later(by: gap + grouping.graceMilliseconds)
   }
 
   private func result(
@@ -272,10 +287,10 @@ final class QueryPipeline {
     let isGone = group?.states.isEmpty != false
     let results = zip(grouping.aggregates, group?.states ?? []).map { $0.result($1) }
     let row = keys + results + [.integer(key.start), .integer(end)]
-    let isIn = !isGone && grouping.having?.value(row).isTrue != false
+    let isIn = !isGone && grouping.having?.value(row, meter).isTrue != false
     return Row(
-      keys: plan.outputs.filter(\.isKey).map { $0.expression.value(keys) },
-      values: isIn ? plan.outputs.map { $0.expression.value(row) } : nil,
+      keys: plan.outputs.filter(\.isKey).map { $0.expression.value(keys, meter) },
+      values: isIn ? plan.outputs.map { $0.expression.value(row, meter) } : nil,
       window: grouping.window == nil ? nil : QueryKey.Span(start: key.start, end: end),
       timestamp: time, partition: partition)
   }

@@ -5,7 +5,7 @@ extension QueryRunner {
   /// Rows of a query that reads everything that is there.
   func select(_ select: QuerySelect) throws(EngineError) -> Outcome {
     let plan = try QueryPlan(select) { (name) throws(EngineError) in try source(name) }
-    let pipeline = QueryPipeline(plan)
+    let pipeline = QueryPipeline(plan, budget: engine.environment.budget)
     var reader = SourceReader()
     for (index, source) in plan.sources.enumerated() {
       for log in try broker.topic(source.topic).partitions {
@@ -17,10 +17,7 @@ extension QueryRunner {
     var batch = RowBatch(columnCount: plan.outputs.count)
     let limit = select.limit ?? Int.max
     while batch.rowCount < limit, let item = try reader.next() {
-      if engine.environment.budget.poll(taking: item.message.sizeBytes) != nil {
-        throw .interrupted()
-      }
-      for row in pipeline.process(item.message, partition: item.partition, input: item.input) {
+      for row in try pipeline.process(item.message, partition: item.partition, input: item.input) {
         if plan.isTable, !select.emitsChanges {
           table.take(row)
         } else if let values = row.values, batch.rowCount < limit {

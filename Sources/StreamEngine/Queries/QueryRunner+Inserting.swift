@@ -30,8 +30,10 @@ extension QueryRunner {
     scope.now = engine.now
     var values: [String: QueryValue] = [:]
     var time = engine.now
+    let meter = QueryMeter(engine.environment.budget)
     for (name, expression) in zip(names, expressions) {
-      let value = try scope.bind(expression).value([])
+      let value = try scope.bind(expression).value([], meter)
+      try meter.check()
       guard let column = source.columns.first(where: { $0.name == name }) else {
         guard name == "ROWTIME", case .integer(let given) = value else {
           throw .query(

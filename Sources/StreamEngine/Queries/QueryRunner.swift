@@ -87,7 +87,8 @@ final class QueryRunner {
     guard sink.format != .kafka || sink.valueColumns.count <= 1 else {
       throw .query("The 'KAFKA' format only supports a single field.", hint: "VALUE_FORMAT='JSON'")
     }
-    return RunningQuery(id: id, statement: statement, sink: sink, plan: plan)
+    return RunningQuery(
+      id: id, statement: statement, sink: sink, plan: plan, budget: broker.environment.budget)
   }
 
   /// Puts a query together that writes into a stream that is there.
@@ -109,7 +110,8 @@ final class QueryRunner {
           + sink.columns.map { "`\($0.name)`" }.joined(separator: ", "))
     }
     return RunningQuery(
-      id: id, statement: statement, sink: sink, plan: plan, insertedOutputs: outputs)
+      id: id, statement: statement, sink: sink, plan: plan, budget: broker.environment.budget,
+      insertedOutputs: outputs)
   }
 
   private func plan(_ select: QuerySelect) throws(EngineError) -> QueryPlan {

@@ -25,13 +25,13 @@ final class RunningQuery {
 
   init(
     id: String, statement: String, sink: QuerySource, plan: QueryPlan,
-    insertedOutputs: [Int]? = nil
+    budget: StatementBudget, insertedOutputs: [Int]? = nil
   ) {
     self.id = id
     self.statement = statement
     self.sink = sink
     self.insertedOutputs = insertedOutputs
-    pipeline = QueryPipeline(plan)
+    pipeline = QueryPipeline(plan, budget: budget)
   }
 
   /// The consumer group that keeps its offsets.
@@ -51,14 +51,17 @@ final class RunningQuery {
     pipeline.beginStep()
     var rows: [QueryPipeline.Row] = []
     var (count, size) = (0, 0)
-    while count < Self.recordsPerStep, size < Self.sizeBytesPerStep, let item = try source.next() {
-      count += 1
-      let made = pipeline.process(item.message, partition: item.partition, input: item.input)
-      size += made.count * item.message.sizeBytes
-      rows += made
-    }
-    guard count > 0 else { return false }
-    do throws(EngineError) { try commit(rows, source, broker) } catch {
+    do throws(EngineError) {
+      while count < Self.recordsPerStep, size < Self.sizeBytesPerStep, let item = try source.next()
+      {
+        count += 1
+        let made = try pipeline.process(item.message, partition: item.partition, input: item.input)
+        size += made.count * item.message.sizeBytes
+        rows += made
+      }
+      guard count > 0 else { return false }
+      try commit(rows, source, broker)
+    } catch {
       pipeline.undoStep()
       isMemoryStale = !plan.joins.isEmpty
       throw error

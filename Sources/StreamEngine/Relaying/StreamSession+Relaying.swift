@@ -39,6 +39,15 @@ extension StreamSession: Relaying {
     guard let handler = Self.handlers.first(where: { $0.key == call.command.name })?.value else {
       throw Self.notRelayed("'\(call.command.spokenName)'")
     }
+    if ["produce", "consume"].contains(call.command.name) {
+      let honored = [ClientKeys.offsetReset.name, ClientKeys.isolation.name]
+      for key in call.command.settings where !honored.contains(key.name) {
+        guard let value = call.arguments.text(key.name) else { continue }
+        // A real broker is always asked to wait for all replicas.
+        if key.name == ClientKeys.acks.name, ["all", "-1"].contains(value) { continue }
+        throw .onlyHere("\(key.name)=")
+      }
+    }
     return try handler(try RelayedCluster(server), call)
   }
 

@@ -88,13 +88,13 @@ extension StreamSession {
     let first = shipment.log.endOffset
     var start = 0
     while start < shipment.messages.count {
-      if broker.environment.budget.interrupt.isSet { throw .interrupted() }
       var end = start
       var size = 0
       while end < shipment.messages.count, end == start || size < delivery.batchSizeBytes {
         size += shipment.messages[end].sizeBytes
         end += 1
       }
+      try broker.environment.budget.charge(size)
       let batch = try broker.batch(
         outgoing(shipment.messages[start..<end], shipment.log, delivery, producer),
         for: shipment.log)

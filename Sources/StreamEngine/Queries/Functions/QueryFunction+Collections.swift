@@ -27,15 +27,13 @@ extension QueryFunction {
     QueryFunction("ARRAY_MIN", 1...1, element, "the least element") {
       extreme($0[0].elements ?? [], sign: -1)
     },
-    QueryFunction("ARRAY_DISTINCT", 1...1, first, "each element once") { values in
-      var kept: [QueryValue] = []
-      for value in values[0].elements ?? [] where !kept.contains(value) { kept.append(value) }
-      return .list(kept)
-    },
-    QueryFunction("ARRAY_JOIN", 1...2, always(.text), "the elements as a text, joined by a sign") {
-      let sign = $0.count > 1 ? $0[1].plainText ?? "" : ","
-      return .text(($0[0].elements ?? []).map { $0.plainText ?? "null" }.joined(separator: sign))
-    },
+    QueryFunction("ARRAY_DISTINCT", 1...1, first, "each element once", metered: distinct),
+    QueryFunction(
+      "ARRAY_JOIN", 1...2, always(.text), "the elements as a text, joined by a sign",
+      metered: {
+        let sign = $0.count > 1 ? $0[1].plainText ?? "" : ","
+        return joined(($0[0].elements ?? []).map { $0.plainText ?? "null" }, by: sign, $1)
+      }),
     QueryFunction("MAP_KEYS", 1...1, always(.array(.text)), "the names of a map") {
       guard case .nested(.object(let members)) = $0[0] else { return .null }
       return .list(members.map { .text($0.name) })
@@ -46,6 +44,15 @@ extension QueryFunction {
       return .list(members.map { QueryValue($0.value) })
     },
   ]
+
+  private static let distinct: MeteredBody = { values, meter in
+    var kept: [QueryValue] = []
+    for value in values[0].elements ?? [] {
+      guard meter.allows() else { return .null }
+      if !kept.contains(value) { kept.append(value) }
+    }
+    return .list(kept)
+  }
 
   /// Names and values in turns.
   private static let members: Body = { values in

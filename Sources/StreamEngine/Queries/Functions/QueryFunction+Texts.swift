@@ -22,17 +22,19 @@ extension QueryFunction {
     QueryFunction("CONCAT", 1...99, always(.text), "one behind the other", takesNull: true) {
       .text($0.compactMap(\.plainText).joined())
     },
-    QueryFunction("CONCAT_WS", 2...99, always(.text), "joined by the first") {
-      .text($0.dropFirst().compactMap(\.plainText).joined(separator: $0[0].plainText ?? ""))
-    },
+    QueryFunction(
+      "CONCAT_WS", 2...99, always(.text), "joined by the first",
+      metered: {
+        joined($0.dropFirst().compactMap(\.plainText), by: $0[0].plainText ?? "", $1)
+      }),
     QueryFunction("SUBSTRING", 2...3, always(.text), "from a place on, so many letters", substring),
-    QueryFunction("INSTR", 2...2, always(.integer), "where a part begins, from 1; or 0", place),
-    QueryFunction("REPLACE", 3...3, always(.text), "with one part in the place of another") {
-      values in
-      guard let old = values[1].plainText, let new = values[2].plainText else { return .null }
-      return text(values) { replacing(Array(old.utf8), with: Array(new.utf8), in: Array($0.utf8)) }
-    },
-    QueryFunction("SPLIT", 2...2, always(.array(.text)), "the parts between a separator", split),
+    QueryFunction(
+      "INSTR", 2...2, always(.integer), "where a part begins, from 1; or 0", metered: place),
+    QueryFunction(
+      "REPLACE", 3...3, always(.text), "with one part in the place of another", metered: replacement
+    ),
+    QueryFunction(
+      "SPLIT", 2...2, always(.array(.text)), "the parts between a separator", metered: split),
     QueryFunction("LPAD", 3...3, always(.text), "filled at its front up to a length") {
       padded($0, isInFront: true)
     },
@@ -61,44 +63,47 @@ extension QueryFunction {
     return .text(String(rest.prefix(Int(max(0, min(count, Int64(rest.count)))))))
   }
 
-  private static let place: Body = { values in
-    guard let part = values[1].plainText else { return .null }
-    let (whole, piece) = (Array((values[0].plainText ?? "").utf8), Array(part.utf8))
-    return .integer(Int64(whole.indices.first { whole[$0...].starts(with: piece) } ?? -1) + 1)
-  }
-
-  private static func replacing(_ old: [UInt8], with new: [UInt8], in text: [UInt8]) -> String {
-    guard !old.isEmpty else { return String(decoding: text, as: UTF8.self) }
-    var output: [UInt8] = []
-    var place = 0
-    while place < text.count {
-      if text[place...].starts(with: old) {
-        output += new
-        place += old.count
-      } else {
-        output.append(text[place])
-        place += 1
-      }
+  static func joined(_ parts: [String], by separator: String, _ meter: QueryMeter) -> QueryValue {
+    guard meter.allowsText(parts.reduce(0) { $0 + $1.utf8.count + separator.utf8.count }) else {
+      return .null
     }
-    return String(decoding: output, as: UTF8.self)
+    return .text(parts.joined(separator: separator))
   }
 
-  private static let split: Body = { values in
-    guard let text = values[0].plainText, let separator = values[1].plainText else { return .null }
-    guard !separator.isEmpty else { return .list(text.map { .text(String($0)) }) }
+  private static let place: MeteredBody = { values, meter in
+    guard let text = values[0].plainText, let part = values[1].plainText,
+      let found = meter.positions(of: Array(part.utf8), in: Array(text.utf8), limit: 1)
+    else { return .null }
+    return .integer(Int64(found.first ?? -1) + 1)
+  }
+
+  /// The parts of a text between the occurrences of a separator; nil if the budget refuses.
+  private static func parts(of text: String, between separator: String, _ meter: QueryMeter)
+    -> [String]?
+  {
     let (bytes, sign) = (Array(text.utf8), Array(separator.utf8))
-    var parts: [QueryValue] = []
-    var (start, place) = (0, 0)
-    while place <= bytes.count - sign.count {
-      guard bytes[place...].starts(with: sign) else {
-        place += 1
-        continue
-      }
-      parts.append(.text(String(decoding: bytes[start..<place], as: UTF8.self)))
-      place += sign.count
-      start = place
+    guard let ends = meter.positions(of: sign, in: bytes), meter.allows(ends.count * 128) else {
+      return nil
     }
-    return .list(parts + [.text(String(decoding: bytes[start...], as: UTF8.self))])
+    return zip([0] + ends.map { $0 + sign.count }, ends + [bytes.count]).map {
+      String(decoding: bytes[$0..<$1], as: UTF8.self)
+    }
+  }
+
+  private static let replacement: MeteredBody = { values, meter in
+    guard let text = values[0].plainText, let old = values[1].plainText,
+      let new = values[2].plainText
+    else { return .null }
+    guard !old.isEmpty else { return .text(text) }
+    return parts(of: text, between: old, meter).map { joined($0, by: new, meter) } ?? .null
+  }
+
+  private static let split: MeteredBody = { values, meter in
+    guard let text = values[0].plainText, let separator = values[1].plainText else { return .null }
+    guard !separator.isEmpty else {
+      return meter.allows(text.utf8.count * 128) ? .list(text.map { .text(String($0)) }) : .null
+    }
+    return parts(of: text, between: separator, meter).map { .list($0.map { .text($0) }) } ?? .null
   }
 
   private static func padded(_ values: [QueryValue], isInFront: Bool) -> QueryValue {
@@ -126,31 +131,47 @@ extension QueryFunction {
   // MARK: - Masks
 
   static let masks: [QueryFunction] = [
-    QueryFunction("MASK", 1...5, always(.text), "with X, x and n for letters and digits") {
-      mask($0, signsFrom: 1) { _, _ in true }
+    QueryFunction(
+      "MASK", 1...5, always(.text), "with X, x and n for letters and digits",
+      metered: {
+        mask($0, signsFrom: 1, $1) { _, _ in true }
+      }),
+    partialMask("MASK_LEFT", "the first letters masked") { index, _, length in index < length },
+    partialMask("MASK_RIGHT", "the last letters masked") { index, count, length in
+      count - index <= length
     },
-    QueryFunction("MASK_LEFT", 2...6, always(.text), "the first letters masked") { values in
-      mask(values, signsFrom: 2) { index, _ in index < values[1].wholeNumber ?? 0 }
+    partialMask("MASK_KEEP_LEFT", "all but the first masked") { index, _, length in index >= length
     },
-    QueryFunction("MASK_RIGHT", 2...6, always(.text), "the last letters masked") { values in
-      mask(values, signsFrom: 2) { index, count in index >= count - (values[1].wholeNumber ?? 0) }
-    },
-    QueryFunction("MASK_KEEP_LEFT", 2...6, always(.text), "all but the first masked") { values in
-      mask(values, signsFrom: 2) { index, _ in index >= values[1].wholeNumber ?? 0 }
-    },
-    QueryFunction("MASK_KEEP_RIGHT", 2...6, always(.text), "all but the last masked") { values in
-      mask(values, signsFrom: 2) { index, count in index < count - (values[1].wholeNumber ?? 0) }
+    partialMask("MASK_KEEP_RIGHT", "all but the last masked") { index, count, length in
+      count - index > length
     },
   ]
+
+  /// - Parameter isMasked: gets a character's index, the count of characters, and the length that
+  ///   the second argument gives.
+  private static func partialMask(
+    _ name: String, _ summary: String, _ isMasked: @escaping @Sendable (Int64, Int64, Int64) -> Bool
+  ) -> QueryFunction {
+    QueryFunction(
+      name, 2...6, always(.text), summary,
+      metered: { values, meter in
+        mask(values, signsFrom: 2, meter) { isMasked($0, $1, values[1].wholeNumber ?? 0) }
+      })
+  }
 
   /// - Parameter signsFrom: where the arguments are that name other signs: for capitals, small
   ///   letters, digits and all others.
   private static func mask(
-    _ values: [QueryValue], signsFrom first: Int, _ isMasked: (Int64, Int64) -> Bool
+    _ values: [QueryValue], signsFrom first: Int, _ meter: QueryMeter,
+    _ isMasked: (Int64, Int64) -> Bool
   ) -> QueryValue {
     var signs = ["X", "x", "n", "-"]
     for (index, value) in values.dropFirst(first).enumerated() {
       signs[index] = value.plainText ?? ""
+    }
+    let widest = signs.map(\.utf8.count).max() ?? 0
+    guard meter.allowsText((values[0].plainText?.utf8.count ?? 0) * (widest + 4)) else {
+      return .null
     }
     return text(values) { text in
       let count = Int64(text.count)

@@ -5,6 +5,8 @@ import Core
 /// **Source:** ksqlDB's reference, "Scalar functions" (version 0.29).
 struct QueryFunction: Sendable {
   typealias Body = @Sendable ([QueryValue]) -> QueryValue
+  /// For a function whose time or result can be far larger than its arguments.
+  typealias MeteredBody = @Sendable ([QueryValue], QueryMeter) -> QueryValue
   /// The type of the result, from those of the arguments.
   typealias Typing = @Sendable ([QueryType]) -> QueryType
 
@@ -15,11 +17,19 @@ struct QueryFunction: Sendable {
   let summary: String
   /// Others give null where the first argument is null.
   private let takesNull: Bool
-  private let body: Body
+  private let body: MeteredBody
 
   init(
     _ name: String, _ arguments: ClosedRange<Int>, _ type: @escaping Typing, _ summary: String,
     takesNull: Bool = false, _ body: @escaping Body
+  ) {
+    self.init(
+      name, arguments, type, summary, takesNull: takesNull, metered: { values, _ in body(values) })
+  }
+
+  init(
+    _ name: String, _ arguments: ClosedRange<Int>, _ type: @escaping Typing, _ summary: String,
+    takesNull: Bool = false, metered body: @escaping MeteredBody
   ) {
     self.name = name
     self.arguments = arguments
@@ -29,9 +39,10 @@ struct QueryFunction: Sendable {
     self.body = body
   }
 
-  func callAsFunction(_ values: [QueryValue]) -> QueryValue {
+  func callAsFunction(_ values: [QueryValue], _ meter: QueryMeter) -> QueryValue {
     guard takesNull || values.first?.isNull != true else { return .null }
-    return body(values)
+    guard meter.allowsText(values.reduce(0) { $0 + $1.textSizeBytes }) else { return .null }
+    return body(values, meter)
   }
 
   static let all = Dictionary(

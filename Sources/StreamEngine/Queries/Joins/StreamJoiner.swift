@@ -8,13 +8,15 @@ struct StreamJoiner {
   }
 
   private let plan: QueryPlan
+  private let meter: QueryMeter
   /// Rows of the joined tables, by key.
   private var tables: [[String: [QueryValue]]]
   private var left = StreamWindow()
   private var right = StreamWindow()
   private var time: Int64 = .min
 
-  init(_ plan: QueryPlan) {
+  init(_ plan: QueryPlan, _ meter: QueryMeter) {
+    self.meter = meter
     self.plan = plan
     tables = plan.joins.map { _ in [:] }
   }
@@ -38,7 +40,7 @@ struct StreamJoiner {
     for index in next..<max(next, plan.joins.count) {
       let join = plan.joins[index]
       rows = rows.compactMap { item in
-        let found = join.leftKey.value(item.row).plainText.flatMap { tables[index][$0] }
+        let found = join.leftKey.value(item.row, meter).plainText.flatMap { tables[index][$0] }
         guard found != nil || join.keepsLeft else { return nil }
         return Joined(
           row: item.row + (found ?? Self.nothing(join.source)), time: item.time)
@@ -54,7 +56,7 @@ struct StreamJoiner {
   /// Takes a record up that has been joined before.
   mutating func remember(_ row: [QueryValue], at time: Int64, isRight: Bool) {
     guard let join = plan.joins.first, case .stream(let span) = join.kind, isInTime(time, span),
-      let key = (isRight ? join.rightKey : join.leftKey).value(row).plainText
+      let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     else { return }
     add(row, at: time, for: key, isRight: isRight)
   }
@@ -71,22 +73,27 @@ struct StreamJoiner {
     let kept = span.beforeMilliseconds.later(by: span.afterMilliseconds)
       .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
     self.time = max(self.time, time)
-    left.forget(before: self.time - kept, every: kept / 4)
-    right.forget(before: self.time - kept, every: kept / 4)
-    return time >= self.time - kept
+    let oldest = self.time.subtractingClamped(kept)
+    left.forget(before: oldest, every: kept / 4)
+    right.forget(before: oldest, every: kept / 4)
+    return time >= oldest
   }
 
   private mutating func pair(
     _ row: [QueryValue], at time: Int64, isRight: Bool, _ join: JoinPlan, _ span: QuerySelect.Span
   ) -> [Joined] {
     guard isInTime(time, span) else { return [] }
-    let key = (isRight ? join.rightKey : join.leftKey).value(row).plainText
+    let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     let partners = key.map { key in
       isRight
         ? left.entries(
-          of: key, in: (time - span.afterMilliseconds)...(time + span.beforeMilliseconds))
+          of: key,
+          in: time.subtractingClamped(
+            span.afterMilliseconds)...time.later(by: span.beforeMilliseconds))
         : right.entries(
-          of: key, in: (time - span.beforeMilliseconds)...(time + span.afterMilliseconds))
+          of: key,
+          in: time.subtractingClamped(
+            span.beforeMilliseconds)...time.later(by: span.afterMilliseconds))
     }
     if let key { add(row, at: time, for: key, isRight: isRight) }
     if let partners, !partners.isEmpty {

@@ -19,7 +19,7 @@ struct StreamWindow {
 
   /// Forgets what is too old; not each time, so that it costs little.
   mutating func forget(before time: Int64, every interval: Int64) {
-    guard tidied == .min || time - tidied > interval else { return }
+    guard tidied == .min || time.subtractingClamped(tidied) > interval else { return }
     tidied = time
     entries = entries.compactMapValues { list in
       let rest = list.filter { $0.time >= time }

@@ -18,12 +18,14 @@ struct TableJoiner {
   }
 
   private let plan: QueryPlan
+  private let meter: QueryMeter
   private var rows: [String: Left] = [:]
   private var tables: [[String: [QueryValue]]]
   /// For each joined table the rows that look up a key.
   private var readers: [[String: Set<String>]]
 
-  init(_ plan: QueryPlan) {
+  init(_ plan: QueryPlan, _ meter: QueryMeter) {
+    self.meter = meter
     self.plan = plan
     tables = plan.joins.map { _ in [:] }
     readers = plan.joins.map { _ in [:] }
@@ -72,7 +74,7 @@ struct TableJoiner {
     var joined: [QueryValue]? = left.row
     for (index, join) in plan.joins.enumerated() {
       guard let row = joined else { break }
-      let key = join.leftKey.value(row).plainText
+      let key = join.leftKey.value(row, meter).plainText
       left.lookups.append(key)
       if let key { readers[index][key, default: []].insert(name) }
       let found = key.flatMap { tables[index][$0] }
