@@ -53,6 +53,7 @@ enum BitCommands {
   /// The blob of a key, made or grown to a size.
   static func blobForWriting(_ call: Call, _ key: Word, size: Int) throws(EngineError) -> Blob {
     let present = try call.findString(key, forWriting: true)
+    try call.reserveIfLarge(size - (present?.stringSize ?? 0))
     let entry =
       present
       ?? call.insert(key, kind: .blobString, payload: Blob(capacity: size, heap: call.heap).payload)
@@ -176,10 +177,13 @@ enum BitCommands {
     }
     var sources: [[UInt8]] = []
     for key in call.words(from: 3) {
-      sources.append(try call.findString(key).map { $0.withString(\.copied) } ?? [])
+      let entry = try call.findString(key)
+      try call.reserveIfLarge(entry?.stringSize ?? 0)
+      sources.append(entry.map { $0.withString(\.copied) } ?? [])
     }
     var result = [UInt8](repeating: 0, count: sources.map(\.count).max() ?? 0)
     for index in result.indices {
+      if index & 0xFFFF == 0xFFFF { try call.reserve(0) }
       var byte = byte(sources[0], index)
       if isNot { byte = ~byte }
       for source in sources.dropFirst() {

@@ -53,18 +53,19 @@ enum HashReads {
     if withValues, count.magnitude > UInt(Int.max / 2) { throw .valueOutOfRange }
     guard let hash = try call.findHash(call[1]), count != 0 else { return .array([]) }
     guard count >= -SetDraws.repeatedCountMax else { throw .valueOutOfRange }
-    return reply(draw(hash, count, call), withValues, call)
+    return reply(try draw(hash, count, call), withValues, call)
   }
 
   /// `count` different fields, or, negative, so many fields that may repeat.
   private static func draw(
     _ hash: HashValue, _ count: Int, _ call: Call
-  ) -> [Pair] {
+  ) throws(EngineError) -> [Pair] {
     let keyspace = call.keyspace
     var pairs: [Pair] = []
     guard count > 0 else {
-      while pairs.count < count.magnitude, !call.isInterrupted {
+      while pairs.count < count.magnitude {
         let (field, value) = hash.randomField(&keyspace.random)
+        try call.reserveElement(field.count + value.count + 64)
         pairs.append((.bulk(field.copied), .bulk(value.copied)))
       }
       return pairs

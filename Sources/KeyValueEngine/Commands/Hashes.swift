@@ -34,10 +34,14 @@ extension CommandTable {
     },
     Command("hmget", -3, [.readOnly, .fast], .one) { (call) throws(EngineError) in
       let hash = try call.findHash(call[1])
-      return .array(
-        call.words(from: 2).map { field in
-          hash?.value(of: field).map { .bulk($0.copied) } ?? .null
-        })
+      var values: [Reply] = []
+      values.reserveCapacity(call.count - 2)
+      for field in call.words(from: 2) {
+        let value = hash?.value(of: field)
+        try call.reserveIfLarge(value?.count ?? 0)
+        values.append(value.map { .bulk($0.copied) } ?? .null)
+      }
+      return .array(values)
     },
     Command("hgetall", 2, .readOnly, .one) { (call) throws(EngineError) in
       let elements = try HashReads.elements(call, fields: true, values: true)

@@ -70,6 +70,7 @@ enum KeyMoves {
     let target = call.keyspace.databases[Int(index)]
     let present = call.keyspace.find(call[2], in: target, now: call.now, isRead: false)
     if present != nil, !replaces { return .integer(0) }
+    try call.reserveIfLarge(source.memoryBytes(sampleCount: 16))
     if let present { target.pointee.remove(present) }
     let isInline = source.kind == .inlineString
     let copy = target.pointee.insert(

@@ -72,7 +72,7 @@ enum KeyCommands {
     var keys: [Reply] = []
     for (number, entry) in call.database.pointee.table.entries.enumerated() {
       if number % 1024 == 0 { try call.stopIfInterrupted() }
-      if Glob.matches(call[1], entry.key), !isDue(entry, call) {
+      if Glob.matches(call[1], entry.key, interrupt: call.keyspace.interrupt), !isDue(entry, call) {
         keys.append(.bulk(entry.key.copied))
       }
     }

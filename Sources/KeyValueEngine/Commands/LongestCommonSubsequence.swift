@@ -29,6 +29,7 @@ enum LongestCommonSubsequence {
       throw .reply(
         "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len", .limit)
     }
+    try call.reserveIfLarge(cells * 2)
     var table = [UInt32](repeating: 0, count: cells)
     for i in 0..<first.count {
       try call.stopIfInterrupted()

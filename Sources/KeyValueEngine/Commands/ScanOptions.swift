@@ -9,9 +9,11 @@ struct ScanOptions {
   private(set) var count = 10
   /// SCAN's TYPE.
   private(set) var typeName: Word?
+  private let interrupt: InterruptFlag
 
   /// - Parameter index: where the options begin.
   init(_ call: Call, from index: Int, takesType: Bool = false) throws(EngineError) {
+    interrupt = call.keyspace.interrupt
     var index = index
     while index < call.count {
       guard index + 1 < call.count else { throw .syntax }
@@ -53,7 +55,7 @@ struct ScanOptions {
   @inline(__always)
   func matches(_ word: Word) -> Bool {
     guard let pattern else { return true }
-    return Glob.matches(pattern, word)
+    return Glob.matches(pattern, word, interrupt: interrupt)
   }
 
   /// Walks a table from a cursor until about ``count`` entries were met, matching or not.

@@ -156,6 +156,7 @@ enum DebugCommand {
     guard count <= populatedSizeBytesMax / max(size, 64) else {
       throw .reply("ERR that is too much for one command", .limit)
     }
+    try call.reserveIfLarge(Int(count) * (Int(size) + 32 + (call.count > 3 ? call[3].count : 0)))
     if !call.keyspace.isReplaying { try call.client.engine.prepareLog() }
     let prefix = call.count > 3 ? call[3].copied : Array("key".utf8)
     for number in 0..<count {

@@ -63,8 +63,10 @@ enum SetDraws {
     guard count >= -repeatedCountMax else { throw .valueOutOfRange }
     if count < 0 {
       var replies: [Reply] = []
-      while replies.count < count.magnitude, !call.isInterrupted {
-        replies.append(.bulk(set.randomMember(&call.keyspace.random)))
+      while replies.count < count.magnitude {
+        let member = set.randomMember(&call.keyspace.random)
+        try call.reserveElement(member.count)
+        replies.append(.bulk(member))
       }
       return .array(replies)
     }

@@ -15,12 +15,17 @@ struct SortOrder {
   /// - Throws: `ERR One or more scores can't be converted into double`.
   func sorted(_ elements: [[UInt8]], _ call: Call) throws(EngineError) -> [[UInt8]] {
     isAlphabetic
-      ? sortedByText(elements, call) : try sortedByNumber(elements, call)
+      ? try sortedByText(elements, call) : try sortedByNumber(elements, call)
   }
 
-  private func sortedByText(_ elements: [[UInt8]], _ call: Call) -> [[UInt8]] {
+  private func sortedByText(_ elements: [[UInt8]], _ call: Call) throws(EngineError) -> [[UInt8]] {
     guard let pattern else { return sorted(elements, by: elements) { Self.compare($0, $1) } }
-    let keys = elements.map { call.lookup(pattern, $0) }
+    var keys: [[UInt8]?] = []
+    for element in elements {
+      let key = call.lookup(pattern, element)
+      try call.reserveIfLarge(key?.count ?? 0)
+      keys.append(key)
+    }
     return sorted(elements, by: keys) { left, right in
       guard let left else { return right == nil ? 0 : -1 }
       guard let right else { return 1 }

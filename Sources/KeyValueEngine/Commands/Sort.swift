@@ -58,9 +58,9 @@ enum SortCommand {
     try call.stopIfInterrupted()
     let slice = elements[range(options, count: elements.count)]
     guard let destination = options.destination else {
-      return .array(answers(slice, options, call))
+      return .array(try answers(slice, options, call))
     }
-    return store(answers(slice, options, call), in: destination, call)
+    return store(try answers(slice, options, call), in: destination, call)
   }
 
   // MARK: - Options
@@ -110,13 +110,14 @@ enum SortCommand {
   /// The elements, or what the GET patterns give for each.
   private static func answers(
     _ elements: ArraySlice<[UInt8]>, _ options: Options, _ call: Call
-  ) -> [Reply] {
+  ) throws(EngineError) -> [Reply] {
     guard !options.getPatterns.isEmpty else { return elements.map { .bulk($0) } }
     var replies: [Reply] = []
-    replies.reserveCapacity(elements.count * options.getPatterns.count)
     for element in elements {
       for pattern in options.getPatterns {
-        replies.append(call.lookup(pattern, element).map { .bulk($0) } ?? .null)
+        let value = call.lookup(pattern, element)
+        try call.reserveElement(value?.count ?? 0)
+        replies.append(value.map { .bulk($0) } ?? .null)
       }
     }
     return replies

@@ -25,9 +25,14 @@ enum SortedSetSampling {
     if count < 0 {
       guard count >= -Int64(SetDraws.repeatedCountMax) else { throw .valueOutOfRange }
       var drawnCount = 0
-      while drawnCount < count.magnitude, !call.isInterrupted {
+      while drawnCount < count.magnitude {
         drawnCount += 1
-        visit(set, rank: call.keyspace.random.below(set.count), add)
+        var sizeBytes = 64
+        visit(set, rank: call.keyspace.random.below(set.count)) { member, score in
+          sizeBytes += member.count
+          add(member, score)
+        }
+        try call.reserveElement(sizeBytes)
       }
     } else if count >= set.count {
       set.forEach(0..<set.count, reversed: true, add)

@@ -34,6 +34,10 @@ enum StreamReading {
       guard let entries = try read(call, request, stream, key, start) else { continue }
       replies.append(.bulk(key.copied))
       replies.append(.array(entries))
+      // XREADGROUP has changed the group by now, so it must not fail.
+      if request.group == nil, starts.count > 1 {
+        try call.reserveIfLarge(Reply.array(entries).sizeBytes)
+      }
     }
     if !replies.isEmpty { return reply(call, replies) }
     guard let timeout = request.timeoutMilliseconds else { return .nullArray }

@@ -54,6 +54,7 @@ enum StringRanges {
       throw .stringTooLong
     }
     let end = Int(offset) + value.count
+    try call.reserveIfLarge(end - (present?.stringSize ?? 0))
     let entry =
       present
       ?? call.insert(

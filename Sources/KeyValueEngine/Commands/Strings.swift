@@ -72,6 +72,7 @@ enum StringCommands {
         values.append(.null)
         continue
       }
+      try call.reserveIfLarge(entry.stringSize)
       values.append(entry.withString { .bulk($0.copied) })
     }
     return .array(values)

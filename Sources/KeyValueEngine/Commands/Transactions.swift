@@ -113,7 +113,14 @@ extension KeyValueEngine {
   {
     guard let index = CommandTable.shared.index(of: words[0]) else { return .null }
     do throws(EngineError) {
-      return try perform(CommandTable.shared.commands[index], index, words, for: session)
+      let command = CommandTable.shared.commands[index]
+      let reply = try perform(command, index, words, for: session)
+      // EXEC holds all of its replies at once.
+      if command.flags.contains(.readOnly), command.flags.isDisjoint(with: .step) {
+        try Call(keyspace: keyspace, client: session, words: words, now: 0).reserveIfLarge(
+          reply.sizeBytes)
+      }
+      return reply
     } catch {
       // A script was ended, and all that EXEC had done was taken back.
       guard transactionRecord != nil else { throw error }

@@ -6,7 +6,10 @@ import Core
 /// **Source:** Redis, util.c, stringmatchlen. **Differs:** a star never tries again after a later
 /// star has matched, so the work is O(pattern · text) and no pattern can be made slow.
 enum Glob {
-  static func matches(_ pattern: Word, _ text: Word, ignoringCase: Bool = false) -> Bool {
+  /// - Parameter interrupt: once it is set, the result is false and must be discarded.
+  static func matches(
+    _ pattern: Word, _ text: Word, ignoringCase: Bool = false, interrupt: InterruptFlag? = nil
+  ) -> Bool {
     var patternIndex = 0
     var textIndex = 0
     var starPattern = -1
@@ -27,6 +30,7 @@ enum Glob {
       }
       guard starPattern >= 0 else { return false }
       starText += 1
+      if starText & 0xFF == 0, interrupt?.isSet == true { return false }
       textIndex = starText
       patternIndex = starPattern + 1
     }

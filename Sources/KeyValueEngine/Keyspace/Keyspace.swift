@@ -32,6 +32,7 @@ final class Keyspace {
   var scriptRandom: SeededRandom
   /// Set by Ctrl-C; polled by commands that may take long.
   let interrupt: InterruptFlag
+  let budget: StatementBudget
   let hashSeed: UInt64
   var slowlog: Slowlog
   var latency: LatencyMonitor
@@ -52,6 +53,7 @@ final class Keyspace {
     evictionRandom = previous?.evictionRandom ?? environment.random(for: "kv.eviction")
     scriptRandom = previous?.scriptRandom ?? environment.random(for: "kv.scripts")
     interrupt = environment.interrupt
+    budget = environment.budget
     slowlog = previous?.slowlog ?? Slowlog()
     latency = previous?.latency ?? LatencyMonitor()
     departures = previous?.departures ?? EventLog(countMax: Self.departuresMax)

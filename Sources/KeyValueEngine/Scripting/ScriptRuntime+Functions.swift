@@ -165,7 +165,15 @@ extension ScriptRuntime {
       guard let words = words.read(arguments) else {
         throw .reply("ERR Lua redis lib command arguments must be strings or integers")
       }
+      let usedBytes = engine.keyspace.heap.usedBytes
       answer.append(session.inProtocol(try engine.runScripted(words, in: self)))
+      // The keyspace and the script's log record grow outside of Lua's allocator.
+      let growth = max(0, engine.keyspace.heap.usedBytes - usedBytes)
+      if let stop = engine.environment.budget.poll(
+        taking: words.reduce(growth) { $0 + $1.count + 64 })
+      {
+        end(stop)
+      }
       return ScriptAnswerValues
     } catch {
       if error.category == .interrupted {
