@@ -204,7 +204,7 @@ final class WideColumnEngine: Engine {
       evaluation: EvaluationContext(
         keyspace: session.keyspace, markers: markers,
         nowMilliseconds: environment.time.nowMilliseconds, sources: sources,
-        userType: { [self] in catalog.userType($0, $1) }))
+        userType: { [self] in catalog.userType($0, $1) }, budget: environment.budget))
   }
 
   // MARK: - Writing

@@ -48,6 +48,12 @@ struct EvaluationContext {
   var userType: CQLType.UserTypeLookup
   /// The types that `token()` takes: of the table's partition key.
   var partitionKeyTypes: [CQLType] = []
+  var budget: StatementBudget?
+
+  /// Asks for the memory to turn values of this size into text, which takes several copies.
+  func reserve(_ sizeBytes: Int) throws(EngineError) {
+    if sizeBytes > 1 << 16 { try budget?.mayGoOn(taking: 8 * sizeBytes) }
+  }
 }
 
 extension Term {

@@ -19,7 +19,9 @@ extension Expression {
       return try function(try Self.values(arguments, in: row), row.context)
     case .token(let parts): return try Self.token(parts, in: row)
     case .toJSON(let operand, let type):
-      return Array(type.json(try operand.value(in: row)).serialized(spaced: true).utf8)
+      let value = try operand.value(in: row)
+      try row.context.reserve(value?.count ?? 0)
+      return Array(type.json(value).serialized(spaced: true).utf8)
     case .fromJSON(let operand, let receiver):
       return try Self.fromJSON(try operand.value(in: row), receiver)
     case .cast(let operand, let source, let target):
@@ -47,7 +49,13 @@ extension Expression {
   static func values(_ expressions: [Expression], in row: ComputedRow) throws(EngineError)
     -> [[UInt8]?]
   {
-    try expressions.map { (expression) throws(EngineError) in try expression.value(in: row) }
+    var sizeBytes = 0
+    return try expressions.map { (expression) throws(EngineError) in
+      let value = try expression.value(in: row)
+      sizeBytes += value?.count ?? 0
+      try row.context.reserve(sizeBytes)
+      return value
+    }
   }
 
   private static func token(_ parts: [Expression], in row: ComputedRow) throws(EngineError)

@@ -78,7 +78,7 @@ extension CQLParser {
   /// Reads the next token as a name, whatever it is.
   mutating func takeIdentifier() -> Identifier {
     let token = token
-    position += 1
+    if token.kind != .end { position += 1 }
     let name =
       token.kind == .quotedName
       ? QuotedText.content(of: text[token.range])

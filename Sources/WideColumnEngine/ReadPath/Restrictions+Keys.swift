@@ -18,6 +18,7 @@ extension Restrictions {
       default: return nil
       }
       values = Self.sortedOnce(values, column.type)
+      if values.count > 1 { try Self.checkProduct(rows.map(\.sizeBytes), values.map(\.count)) }
       rows = rows.flatMap { row in values.map { row + [$0] } }
     }
     if table.partitionCount == 1, rows.contains(where: { $0[0].isEmpty }) {
@@ -27,6 +28,23 @@ extension Restrictions {
     keys.reserveCapacity(rows.count)
     for row in rows { keys.append(try PartitionKey(checked: row)) }
     return token.map { slice in keys.filter { slice.contains($0.token) } } ?? keys
+  }
+
+  private static let keyCountMax = 1_000_000
+  private static let keySizeBytesMax = 256 << 20
+
+  /// Refuses IN lists whose combinations are too many to hold in memory.
+  /// - Parameters:
+  ///   - prefixes: the size of each key so far.
+  ///   - values: the size of each value that extends them.
+  static func checkProduct(_ prefixes: [Int], _ values: [Int]) throws(EngineError) {
+    let sizeBytes = prefixes.reduce(0, +) * values.count + values.reduce(0, +) * prefixes.count
+    let count = prefixes.count * values.count
+    guard prefixes.count > 1, count > keyCountMax || sizeBytes > keySizeBytesMax else { return }
+    throw .invalidRequest(
+      "The cartesian product of the IN restrictions is too large: "
+        + "\(count) keys of \(sizeBytes) bytes",
+      hint: "Split the statement into several with shorter lists.")
   }
 
   private static func notNull(
@@ -62,6 +80,7 @@ extension Restrictions {
         try checkRows(rows, of: restriction)
         var forms: [[UInt8]] = []
         for row in rows { forms.append(try ordered(row, restriction.slots)) }
+        try Self.checkProduct(prefixes.map(\.count), forms.map(\.count))
         prefixes = prefixes.flatMap { prefix in forms.map { prefix + $0 } }
       case .slice(let start, let end):
         var ranges: [KeyRange] = []
@@ -139,4 +158,9 @@ extension Restrictions {
 
   /// The keys of all partitions that are searched.
   var scannedRange: KeyRange { (token ?? TokenSlice()).range }
+}
+
+extension [[UInt8]] {
+  /// The size of all values together.
+  var sizeBytes: Int { reduce(0) { $0 + $1.count } }
 }

@@ -4,6 +4,8 @@ import Core
 final class SelectRows: RowSource {
   /// So many rows come in one batch.
   static let batchRowCount = 1000
+  /// A batch of large rows ends earlier.
+  private static let batchSizeBytes = 4 << 20
   /// Rows of several partitions are sorted in memory; not more than this.
   static let sortedRowCountMax = 1_000_000
 
@@ -66,9 +68,13 @@ final class SelectRows: RowSource {
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: columns.count)
-    while batch.rowCount < Self.batchRowCount, let row = try nextRow() {
+    var sizeBytes = 0
+    while batch.rowCount < Self.batchRowCount, sizeBytes < Self.batchSizeBytes,
+      let row = try nextRow()
+    {
       trace.resultCount += 1
       for (value, output) in zip(row, plan.selection.outputs) {
+        sizeBytes += value?.count ?? 0
         batch.append(value.map { output.type.cellText($0) })
       }
       if columns.isEmpty { batch.appendEmptyRow() }
@@ -121,6 +127,7 @@ final class SelectRows: RowSource {
       guard rows.count < Self.sortedRowCountMax else {
         throw .invalidRequest("Too many rows to be sorted: \(Self.sortedRowCountMax)")
       }
+      try context.budget?.mayGoOn(taking: 4096)
       let keys = plan.sorting.map { view.value(ofSlot: $0.slot) }
       rows.append((keys, try plan.selection.row(from: input(of: view), context: context)))
     }

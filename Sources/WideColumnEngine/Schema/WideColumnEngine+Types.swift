@@ -23,6 +23,7 @@ extension WideColumnEngine {
       }
       type.fields.append(try self.field(field, schema))
     }
+    try type.checkSize()
     schema.types[name] = type
     schema.typeOrder.append(name)
     try replace(schema)
@@ -84,6 +85,7 @@ extension WideColumnEngine {
       for renaming in renamings { try rename(renaming, in: &type) }
     }
     schema.replace(type)
+    for name in schema.typeOrder { try schema.types[name]?.checkSize() }
     try replace(schema)
   }
 

@@ -77,6 +77,7 @@ struct CopyStatement {
     if let term = parser.constant(), case .constant(let constant) = term.kind {
       value = constant.text
     } else {
+      guard parser.token.kind != .end else { throw parser.mismatch(expecting: "a value") }
       value = parser.takeIdentifier().text
     }
     let option = name.text.uppercased()

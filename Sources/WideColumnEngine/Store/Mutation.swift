@@ -26,9 +26,7 @@ struct Mutation: Equatable, Sendable {
   var isEmpty: Bool { parts.allSatisfy(\.changes.isEmpty) }
 
   /// What its keys and cells take.
-  var sizeBytes: Int {
-    parts.reduce(0) { size, part in part.changes.reduce(size) { $0 + $1.sizeBytes } }
-  }
+  private(set) var sizeBytes = 0
 
   /// Whether it writes to, or deletes from, a key of more than some bytes.
   func hasKey(longerThan size: Int) -> Bool {
@@ -43,6 +41,7 @@ struct Mutation: Equatable, Sendable {
   }
 
   mutating func add(_ change: Change, to table: UInt32) {
+    sizeBytes += change.sizeBytes
     if let index = parts.firstIndex(where: { $0.table == table }) {
       parts[index].changes.append(change)
     } else {

@@ -9,12 +9,24 @@ struct RowWriter {
   /// The row being written, as the statement sees it so far; nil if that does not matter.
   private var present: Row?
 
+  /// The size of the mutation at which the budget is asked for memory next.
+  private var nextPollBytes = StatementBudget.batchSizeBytes
+
   init(engine: WideColumnEngine) { self.engine = engine }
+
+  /// - Throws: if the statement is canceled, or there is no memory to log and apply the mutation.
+  private mutating func poll() throws(EngineError) {
+    if engine.environment.interrupt.isSet { throw .interrupted() }
+    guard mutation.sizeBytes >= nextPollBytes else { return }
+    nextPollBytes = mutation.sizeBytes + StatementBudget.batchSizeBytes
+    try engine.environment.budget.mayGoOn(taking: 4 * mutation.sizeBytes)
+  }
 
   /// Adds what a statement does to one partition.
   mutating func write(
     _ plan: ModificationPlan, to partition: PartitionKey, at time: WriteTime
   ) throws(EngineError) {
+    try poll()
     let prefix = partition.prefix
     let staticChanges = plan.changes.filter { plan.table.columns[$0.slot].isStatic }
     if !staticChanges.isEmpty {
@@ -59,7 +71,7 @@ struct RowWriter {
     let table = plan.table
     let changes = plan.changes.filter { !table.columns[$0.slot].isStatic }
     for clustering in try plan.restrictions.clusteringKeys() {
-      if engine.environment.interrupt.isSet { throw .interrupted() }
+      try poll()
       let row = table.rowPrefix(in: prefix, clustering: clustering)
       if plan.writesMarker {
         let cell = Cell(timestamp: time.timestamp, expiry: time.expiry, value: [])
@@ -82,7 +94,7 @@ struct RowWriter {
       return
     }
     for range in try plan.restrictions.rowRanges(in: prefix) {
-      if engine.environment.interrupt.isSet { throw .interrupted() }
+      try poll()
       delete(range, in: plan.table, at: time)
     }
   }
@@ -251,6 +263,9 @@ extension Restrictions {
           row.append(value)
         }
         checked.append(row)
+      }
+      if checked.count > 1 {
+        try Self.checkProduct(rows.map(\.sizeBytes), checked.map(\.sizeBytes))
       }
       rows = rows.flatMap { row in checked.map { row + $0 } }
     }

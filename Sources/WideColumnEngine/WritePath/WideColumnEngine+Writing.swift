@@ -56,7 +56,6 @@ extension WideColumnEngine {
     let time = try WriteTime(
       plan.attributes, table: plan.table, timestamp: timestamp, context: plan.context)
     for key in try plan.restrictions.partitionKeys() ?? [] {
-      if environment.interrupt.isSet { throw .interrupted() }
       try writer.write(plan, to: key, at: time)
     }
   }
