@@ -268,7 +268,9 @@ extension Binder {
     return .call(
       BoundCall(
         name: "array_assign",
-        body: .scalar { (values, _) throws(EngineError) in try assignment.apply(values) },
+        body: .scalar { (values, context) throws(EngineError) in
+          try assignment.apply(values, context.budget)
+        },
         arguments: arguments,
         types: CallTypes(arguments: arguments.map(\.type), result: type), isStrict: false,
         volatility: .immutable))

@@ -39,6 +39,9 @@ enum TypeModifiers {
       guard first >= 1 else {
         throw .sql("22023", "length for type \(typeName) must be at least 1", at: span)
       }
+      guard first <= 83_886_080 else {
+        throw .sql("22023", "length for type \(typeName) cannot exceed 83886080", at: span)
+      }
       return Int32(first)
     default:
       throw .sql("42601", "type modifier is not allowed for type \"\(typeName)\"", at: span)

@@ -28,8 +28,10 @@ enum CaseInsensitiveText {
   private static let patterns: [OperatorDefinition] =
     ["citext", "text"].flatMap { right in
       [("~~", false), ("!~~", true), ("~~*", false), ("!~~*", true)].map { name, negates in
-        operation("citext \(name) \(right) = bool") { a, _ throws(EngineError) in
-          .bool(try LikePattern.matches(a[0].bytes, a[1].bytes, ignoresCase: true) != negates)
+        operation("citext \(name) \(right) = bool") { a, context throws(EngineError) in
+          .bool(
+            try LikePattern.matches(
+              a[0].bytes, a[1].bytes, ignoresCase: true, budget: context.budget) != negates)
         }
       }
         + [("~", false), ("!~", true), ("~*", false), ("!~*", true)].map { name, negates in

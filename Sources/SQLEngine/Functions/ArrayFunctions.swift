@@ -163,7 +163,7 @@ enum ArrayFunctions {
         detail: "Low bound array has different size than dimensions array.")
     }
     let sizes = counts.elements.map(\.position)
-    let total = sizes.reduce(1) { $0 * max(0, $1) }
+    let total = LargeValues.elementCount(sizes)
     guard total <= ArrayText.elementCountMax else {
       throw .sql("54000", "array size exceeds the maximum allowed (134217727)")
     }
@@ -208,16 +208,10 @@ enum ArrayFunctions {
     },
   ]
 
-  private static func split(_ a: [SQLValue], null: [UInt8]?) -> [SQLValue] {
-    let text = a[0].bytes
-    let parts: [[UInt8]]
-    if text.isEmpty {
-      parts = []
-    } else if case .text(let separator) = a[1] {
-      parts = StringFunctions.split(text, by: separator)
-    } else {
-      parts = UTF8Text.scalars(text).map { UTF8Text.bytes([$0]) }
-    }
+  static func split(_ a: [SQLValue], _ budget: StatementBudget) throws(EngineError) -> [SQLValue] {
+    if a[0].isNull || a[0].bytes.isEmpty { return [] }
+    let parts = try StringFunctions.split(a[0].bytes, by: a[1].isNull ? nil : a[1].bytes, budget)
+    let null = a.count > 2 && !a[2].isNull ? a[2].bytes : nil
     return parts.map { $0 == null ? .null : .text($0) }
   }
 
@@ -232,16 +226,17 @@ enum ArrayFunctions {
         parts.append(null)
       }
     }
-    return .text(Array(parts.joined(separator: separator)))
+    return .text(try LargeValues.joined(parts, by: separator, context.budget))
   }
 
   private static let texts: [FunctionDefinition] = [
-    function("string_to_array(text, text) text[]", strict: false) { a, _ in
-      a[0].isNull ? .null : .array(SQLArray(split(a, null: nil), of: .text))
+    function("string_to_array(text, text) text[]", strict: false) {
+      a, context throws(EngineError) in
+      a[0].isNull ? .null : .array(SQLArray(try split(a, context.budget), of: .text))
     },
-    function("string_to_array(text, text, text) text[]", strict: false) { a, _ in
-      if a[0].isNull { return .null }
-      return .array(SQLArray(split(a, null: a[2].isNull ? nil : a[2].bytes), of: .text))
+    function("string_to_array(text, text, text) text[]", strict: false) {
+      a, context throws(EngineError) in
+      a[0].isNull ? .null : .array(SQLArray(try split(a, context.budget), of: .text))
     },
     function("array_to_string(anyarray, text) text", .stable) { a, context throws(EngineError) in
       try joined(a[0].array, a[1].bytes, nil, &context)
@@ -251,8 +246,9 @@ enum ArrayFunctions {
       if a[0].isNull || a[1].isNull { return .null }
       return try joined(a[0].array, a[1].bytes, a[2].isNull ? nil : a[2].bytes, &context)
     },
-    setFunction("string_to_table(text, text) setof text", strict: false) { a, _, _ in
-      ListProducer(a[0].isNull ? [] : split(a, null: nil).map { [$0] })
+    setFunction("string_to_table(text, text) setof text", strict: false) {
+      a, _, context throws(EngineError) in
+      ListProducer(try split(a, context.budget).map { [$0] })
     },
     setFunction("unnest(anyarray) setof anyelement") { a, _, _ in
       ListProducer(a[0].array.elements.map { [$0] })

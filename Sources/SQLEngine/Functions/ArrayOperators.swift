@@ -2,13 +2,21 @@ import Core
 
 /// `||`, `@>`, `<@`, `&&` of arrays and ranges.
 enum ArrayOperators {
-  private static func contains(_ a: SQLArray, _ b: SQLArray) -> Bool {
-    b.elements.allSatisfy { wanted in
-      !wanted.isNull
-        && a.elements.contains {
-          !$0.isNull && ValueOrder.compare($0, wanted, as: a.elementType) == 0
-        }
-    }
+  private static func has(_ array: SQLArray, _ wanted: SQLValue, _ budget: StatementBudget)
+    throws(EngineError) -> Bool
+  {
+    if array.elements.count > 64 { try budget.check(taking: 0) }
+    return !wanted.isNull
+      && array.elements.contains {
+        !$0.isNull && ValueOrder.compare($0, wanted, as: array.elementType) == 0
+      }
+  }
+
+  private static func contains(_ a: SQLArray, _ b: SQLArray, _ budget: StatementBudget)
+    throws(EngineError) -> SQLValue
+  {
+    for wanted in b.elements where try !has(a, wanted, budget) { return .bool(false) }
+    return .bool(true)
   }
 
   static let operators: [OperatorDefinition] = [
@@ -28,17 +36,18 @@ enum ArrayOperators {
       if a[0].isNull { return a[1] }
       return a[1].isNull ? a[0] : .array(try ArrayFunctions.concatenate(a[0].array, a[1].array))
     },
-    operation("anyarray @> anyarray = bool") { a, _ in .bool(contains(a[0].array, a[1].array)) },
-    operation("anyarray <@ anyarray = bool") { a, _ in .bool(contains(a[1].array, a[0].array)) },
-    operation("anyarray && anyarray = bool") { a, _ in
-      let (x, y) = (a[0].array, a[1].array)
-      return .bool(
-        x.elements.contains { one in
-          !one.isNull
-            && y.elements.contains {
-              !$0.isNull && ValueOrder.compare(one, $0, as: x.elementType) == 0
-            }
-        })
+    operation("anyarray @> anyarray = bool") { a, context throws(EngineError) in
+      try contains(a[0].array, a[1].array, context.budget)
+    },
+    operation("anyarray <@ anyarray = bool") { a, context throws(EngineError) in
+      try contains(a[1].array, a[0].array, context.budget)
+    },
+    operation("anyarray && anyarray = bool") { a, context throws(EngineError) in
+      let other = a[1].array
+      for wanted in a[0].array.elements where try has(other, wanted, context.budget) {
+        return .bool(true)
+      }
+      return .bool(false)
     },
     operation("anyrange && anyrange = bool") { a, _ in
       .bool(SQLRange.overlaps(a[0].range, a[1].range, .none))

@@ -35,8 +35,30 @@ enum LargeValues {
   static func check(_ result: SQLValue, _ budget: StatementBudget) throws(EngineError) {
     switch result {
     case .text(let text): if text.count > smallSizeBytes { try check(text.count, budget) }
-    case .array(let array): try check(elementCount: array.elements.count, budget)
+    case .array(let array):
+      try check(elementCount: array.elements.count, budget)
+      switch array.elements.first {
+      case .int, .double, .bool, nil: break
+      default: try ExpandedSize(checking: result, budget)
+      }
+    case .record, .jsonb(.array), .jsonb(.object): try ExpandedSize(checking: result, budget)
     default: break
+    }
+  }
+
+  /// Joins parts, if the result may be as large.
+  static func joined(_ parts: [[UInt8]], by separator: [UInt8], _ budget: StatementBudget)
+    throws(EngineError) -> [UInt8]
+  {
+    try check(parts.reduce(-separator.count) { $0 + $1.count + separator.count }, budget)
+    return Array(parts.joined(separator: separator))
+  }
+
+  /// The number of elements of an array with these dimensions; `Int.max` if that overflows.
+  static func elementCount(_ dimensions: [Int]) -> Int {
+    dimensions.reduce(1) { total, count in
+      let (product, overflows) = total.multipliedReportingOverflow(by: max(0, count))
+      return overflows ? .max : product
     }
   }
 }

@@ -74,6 +74,8 @@ struct SimplePattern {
     guard parts.count > 1 else { return }
     suffix = Array(parts[parts.count - 1])
     middle = parts[1..<(parts.count - 1)].filter { !$0.isEmpty }.map { Array($0) }
+    // Searching for a long part can take long, and only the general matcher can be interrupted.
+    if middle.contains(where: { $0.count > 256 }) { return nil }
   }
 
   func matches(_ buffer: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Bool {

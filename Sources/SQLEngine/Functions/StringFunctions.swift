@@ -41,6 +41,9 @@ enum StringFunctions {
   static func offset(of needle: [UInt8], in text: [UInt8], from start: Int) -> Int? {
     if needle.isEmpty { return start }
     guard text.count >= needle.count, start <= text.count - needle.count else { return nil }
+    if needle.count >= TextSearcher.needleSizeBytesMin {
+      return TextSearcher.offset(of: needle, in: text, from: start)
+    }
     for offset in start...(text.count - needle.count)
     where text[offset] == needle[0] && text[offset..<(offset + needle.count)] == needle[...] {
       return offset
@@ -104,8 +107,8 @@ enum StringFunctions {
     function("overlay(text, text, int4, int4) text") { a, _ throws(EngineError) in
       .text(try overlay(a[0].bytes, a[1].bytes, a[2].position, a[3].position))
     },
-    function("split_part(text, text, int4) text") { a, _ throws(EngineError) in
-      .text(try splitPart(a[0].bytes, a[1].bytes, a[2].position))
+    function("split_part(text, text, int4) text") { a, context throws(EngineError) in
+      .text(try splitPart(a[0].bytes, a[1].bytes, a[2].position, context.budget))
     },
     function("reverse(text) text") { a, _ in
       .text(UTF8Text.bytes(UTF8Text.scalars(a[0].bytes).reversed()))
@@ -120,24 +123,34 @@ enum StringFunctions {
     return head + new + (try substring(text, from: start + count, count: nil))
   }
 
-  static func split(_ text: [UInt8], by separator: [UInt8]) -> [[UInt8]] {
+  /// - Parameter separator: nil splits the text into characters.
+  static func split(_ text: [UInt8], by separator: [UInt8]?, _ budget: StatementBudget)
+    throws(EngineError) -> [[UInt8]]
+  {
+    guard let separator else {
+      try LargeValues.check(elementCount: 2 * text.count, budget)
+      return UTF8Text.scalars(text).map { UTF8Text.bytes([$0]) }
+    }
     if separator.isEmpty { return [text] }
     var parts: [[UInt8]] = []
     var start = 0
     while let found = offset(of: separator, in: text, from: start) {
       parts.append(Array(text[start..<found]))
       start = found + separator.count
+      if parts.count & 0xFFFF == 0 { try LargeValues.check(elementCount: 2 * parts.count, budget) }
     }
     parts.append(Array(text[start...]))
     return parts
   }
 
-  private static func splitPart(_ text: [UInt8], _ separator: [UInt8], _ index: Int)
+  private static func splitPart(
+    _ text: [UInt8], _ separator: [UInt8], _ index: Int, _ budget: StatementBudget
+  )
     throws(EngineError) -> [UInt8]
   {
     if index == 0 { throw .invalidParameter("field position must not be zero") }
     if text.isEmpty { return [] }
-    let parts = split(text, by: separator)
+    let parts = try split(text, by: separator, budget)
     let place = index > 0 ? index - 1 : parts.count + index
     return parts.indices.contains(place) ? parts[place] : []
   }
@@ -210,16 +223,18 @@ enum StringFunctions {
     },
     function("replace(text, text, text) text") { a, context throws(EngineError) in
       if a[1].bytes.isEmpty { return a[0] }
-      let parts = split(a[0].bytes, by: a[1].bytes)
-      let growth = (parts.count - 1) * (a[2].bytes.count - a[1].bytes.count)
-      try LargeValues.check(a[0].bytes.count + growth, context.budget)
-      return .text(Array(parts.joined(separator: a[2].bytes)))
+      let parts = try split(a[0].bytes, by: a[1].bytes, context.budget)
+      return .text(try LargeValues.joined(parts, by: a[2].bytes, context.budget))
     },
     function("translate(text, text, text) text") { a, _ in
       let from = UTF8Text.scalars(a[1].bytes)
       let to = UTF8Text.scalars(a[2].bytes)
+      let indexes =
+        from.count > 32 ? Dictionary(zip(from, 0...), uniquingKeysWith: { first, _ in first }) : nil
       let result = UTF8Text.scalars(a[0].bytes).compactMap { scalar -> Unicode.Scalar? in
-        guard let index = from.firstIndex(of: scalar) else { return scalar }
+        guard let index = indexes.map({ $0[scalar] }) ?? from.firstIndex(of: scalar) else {
+          return scalar
+        }
         return index < to.count ? to[index] : nil
       }
       return .text(UTF8Text.bytes(result))
@@ -263,7 +278,7 @@ enum StringFunctions {
         parts.append(try TextForm.printed(value, as: types.arguments[start + index], &context))
       }
     }
-    return .text(Array(parts.joined(separator: separator)))
+    return .text(try LargeValues.joined(parts, by: separator, context.budget))
   }
 
   private static let codes: [FunctionDefinition] = [

@@ -90,9 +90,9 @@ enum StringOperators {
           operation(
             "\(type) \(name) \(right) = bool",
             vector: ignoresCase ? nil : LikeVectors.body(isNegated: negates)
-          ) { a, _ throws(EngineError) in
+          ) { a, context throws(EngineError) in
             let matched = try LikePattern.matches(
-              a[0].bytes, a[1].bytes, ignoresCase: ignoresCase)
+              a[0].bytes, a[1].bytes, ignoresCase: ignoresCase, budget: context.budget)
             return .bool(matched != negates)
           })
       }

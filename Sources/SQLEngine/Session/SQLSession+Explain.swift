@@ -17,7 +17,6 @@ extension SQLSession {
     let context = plan.context(parameters, self)
     context.meter = meter
     if options.isRun {
-      if let command = plan.statement.commandRefusedIfReadOnly { try requireReadWrite(command) }
       try plan.write?.check(in: self)
       let stream = try plan.node.open(context)
       while try stream.next() != nil { try context.checkInterrupt() }

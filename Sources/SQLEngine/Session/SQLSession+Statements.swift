@@ -5,9 +5,7 @@ import SQLSyntax
 extension SQLSession {
   /// - Parameter plan: of a statement that was planned before.
   func perform(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
-    if transaction?.isReadOnly == true, let command = statement.commandRefusedIfReadOnly {
-      try requireReadWrite(command)
-    }
+    try refuseIfReadOnly(statement)
     try requireOwnership(for: statement)
     try takeLocks(for: statement)
     switch statement {

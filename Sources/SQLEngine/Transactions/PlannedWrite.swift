@@ -29,6 +29,14 @@ struct PlannedWrite {
 }
 
 extension SQLSession {
+  /// - Throws: 25006 for a kind of statement that a read-only transaction never runs.
+  func refuseIfReadOnly(_ statement: Statement) throws(EngineError) {
+    guard transaction?.isReadOnly == true, let command = statement.commandRefusedIfReadOnly else {
+      return
+    }
+    try requireReadWrite(command)
+  }
+
   /// - Throws: 25006 in a read-only transaction.
   func requireReadWrite(_ command: String) throws(EngineError) {
     guard transaction?.isReadOnly == true else { return }

@@ -17,7 +17,7 @@ struct ArrayAssignment: Sendable {
   static let elementCountMax = 134_217_727
 
   /// - Parameter values: the array, the subscripts, the new element or array.
-  func apply(_ values: [SQLValue]) throws(EngineError) -> SQLValue {
+  func apply(_ values: [SQLValue], _ budget: StatementBudget) throws(EngineError) -> SQLValue {
     guard let new = values.last else { return .null }
     var indices: [Int] = []
     for value in values.dropFirst().dropLast() {
@@ -28,10 +28,12 @@ struct ArrayAssignment: Sendable {
     }
     let old: SQLArray
     if case .array(let array) = values[0] { old = array } else { old = SQLArray([], of: element) }
-    return isSlice ? try setSlice(old, indices, new, values[0]) : try set(old, indices, new)
+    return isSlice
+      ? try setSlice(old, indices, new, values[0], budget) : try set(old, indices, new, budget)
   }
 
-  private func set(_ old: SQLArray, _ indices: [Int], _ new: SQLValue) throws(EngineError)
+  private func set(_ old: SQLArray, _ indices: [Int], _ new: SQLValue, _ budget: StatementBudget)
+    throws(EngineError)
     -> SQLValue
   {
     guard !old.dimensions.isEmpty else {
@@ -43,7 +45,7 @@ struct ArrayAssignment: Sendable {
     }
     var array = old
     if indices.count == 1 {
-      try extend(&array, from: indices[0], to: indices[0])
+      try extend(&array, from: indices[0], to: indices[0], budget)
       array.elements[indices[0] - array.dimensions[0].lowerBound] = new
       return .array(array)
     }
@@ -59,7 +61,9 @@ struct ArrayAssignment: Sendable {
   }
 
   /// Makes a one-dimensional array reach from one subscript to another, filled up with NULL.
-  private func extend(_ array: inout SQLArray, from low: Int, to high: Int) throws(EngineError) {
+  private func extend(
+    _ array: inout SQLArray, from low: Int, to high: Int, _ budget: StatementBudget
+  ) throws(EngineError) {
     let first = array.dimensions[0].lowerBound
     let last = first + array.dimensions[0].count - 1
     let (span, overflow) = max(high, last).subtractingReportingOverflow(min(low, first))
@@ -67,6 +71,7 @@ struct ArrayAssignment: Sendable {
       throw .sql(
         "54000", "array size exceeds the maximum allowed (\(Self.elementCountMax))")
     }
+    try LargeValues.check(elementCount: span + 1, budget)
     if low < first {
       array.elements.insert(
         contentsOf: Array(repeating: .null, count: first - low), at: 0)
@@ -79,12 +84,13 @@ struct ArrayAssignment: Sendable {
   }
 
   private func setSlice(
-    _ old: SQLArray, _ indices: [Int], _ new: SQLValue, _ original: SQLValue
+    _ old: SQLArray, _ indices: [Int], _ new: SQLValue, _ original: SQLValue,
+    _ budget: StatementBudget
   ) throws(EngineError) -> SQLValue {
     guard case .array(let source) = new else { return original }
     let bounds = try bounds(old, indices, source)
     let counts = bounds.map { $0.high - $0.low + 1 }
-    guard source.elements.count >= counts.reduce(1, *) else {
+    guard source.elements.count >= LargeValues.elementCount(counts) else {
       throw .sql("2202E", "source array too small")
     }
     guard !old.dimensions.isEmpty else {
@@ -97,7 +103,7 @@ struct ArrayAssignment: Sendable {
     }
     var array = old
     if bounds.count == 1 {
-      try extend(&array, from: bounds[0].low, to: bounds[0].high)
+      try extend(&array, from: bounds[0].low, to: bounds[0].high, budget)
       for offset in 0..<counts[0] {
         array.elements[bounds[0].low - array.dimensions[0].lowerBound + offset] =
           source.elements[offset]

@@ -15,7 +15,11 @@ final class OnceEvaluator: Evaluator {
     }
     guard batch.count > 0 else { return try inner.evaluate(batch, context) }
     let value = try inner.value([], context)
-    let count = max(batch.count, batch.count > 1 ? ColumnVector.batchRowCountMax : 1)
+    var count = max(batch.count, batch.count > 1 ? ColumnVector.batchRowCountMax : 1)
+    if case .text(let text) = value, text.count > 1024 {
+      count = batch.count
+      try context.budget.check(taking: 2 * count * text.count)
+    }
     var column = ColumnVector(after: 0, nullsThen: value)
     if count > 1 { column = column.gathering(Array(repeating: 0, count: count)) }
     context.notes.constants[key] = column
@@ -172,5 +176,17 @@ extension BoundExpression {
       })
     else { return nil }
     return (quantified.left, elements, quantified.isAll)
+  }
+}
+
+extension ExecutionContext {
+  /// A column with one value in every row. A text is copied for each, so a long one needs memory.
+  func column(repeating value: SQLValue, count: Int, type: SQLType) throws(EngineError)
+    -> ColumnVector
+  {
+    if case .text(let text) = value, text.count > 1024 {
+      try budget.check(taking: 2 * count * text.count)
+    }
+    return ColumnVector(repeating: value, count: count, type: type)
   }
 }

@@ -24,7 +24,9 @@ final class RowwiseEvaluator: Evaluator {
     results.reserveCapacity(batch.count)
     for row in 0..<batch.count {
       if row & 0xFFF == 0xFFF { try context.checkInterrupt() }
-      results.append(try compute(columns.map { $0[row] }, context))
+      let result = try compute(columns.map { $0[row] }, context)
+      if case .record = result { try ExpandedSize(checking: result, context.budget) }
+      results.append(result)
     }
     return ColumnVector(results, type: type)
   }

@@ -59,9 +59,9 @@ final class ConstantEvaluator: Evaluator {
     self.type = type
   }
 
-  func evaluate(_ batch: Batch, _ context: ExecutionContext) -> ColumnVector {
+  func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {
     if let last, last.count == batch.count { return last }
-    let column = ColumnVector(repeating: value, count: batch.count, type: type)
+    let column = try context.column(repeating: value, count: batch.count, type: type)
     last = column
     return column
   }
@@ -93,8 +93,8 @@ final class OuterEvaluator: Evaluator {
     self.type = type
   }
 
-  func evaluate(_ batch: Batch, _ context: ExecutionContext) -> ColumnVector {
-    ColumnVector(repeating: value([], context), count: batch.count, type: type)
+  func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {
+    try context.column(repeating: value([], context), count: batch.count, type: type)
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) -> SQLValue {
@@ -111,8 +111,8 @@ final class ParameterEvaluator: Evaluator {
     self.type = type
   }
 
-  func evaluate(_ batch: Batch, _ context: ExecutionContext) -> ColumnVector {
-    ColumnVector(repeating: value([], context), count: batch.count, type: type)
+  func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {
+    try context.column(repeating: value([], context), count: batch.count, type: type)
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) -> SQLValue {
@@ -190,6 +190,8 @@ extension BoundCall {
   /// The call's value for values that are not to be skipped.
   func value(_ values: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
     let result = try run(values, context)
+    // A part of a jsonb value is no larger than the whole.
+    if case .jsonb = result, isOperator, name == "->" || name == "#>" { return result }
     try LargeValues.check(result, context.budget)
     return result
   }
@@ -269,8 +271,10 @@ final class CastEvaluator: Evaluator {
   {
     if value.isNull { return .null }
     if let result = kernel?.cast(value) { return result }
-    return try CastRegistry.cast(
+    let result = try CastRegistry.cast(
       value, from: source, to: target, isExplicit: isExplicit, &evaluation)
+    if case .text(let text) = result { try LargeValues.check(text.count, evaluation.budget) }
+    return result
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {

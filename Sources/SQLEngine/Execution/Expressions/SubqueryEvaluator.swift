@@ -45,7 +45,7 @@ final class SubqueryEvaluator: Evaluator {
     let local = free.filter { $0.place != nil }
     if local.isEmpty, !isVolatile {
       let value = try answer(context)
-      return ColumnVector(repeating: value, count: batch.count, type: subquery.type)
+      return try context.column(repeating: value, count: batch.count, type: subquery.type)
     }
     var results: [SQLValue] = []
     var remembered: [String: SQLValue] = [:]

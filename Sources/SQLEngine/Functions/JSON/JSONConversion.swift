@@ -8,7 +8,10 @@ enum JSONConversion {
     switch value {
     case .null: return .null
     case .bool(let flag): return .bool(flag)
-    case .jsonb(let node): return node
+    case .jsonb(let node):
+      // Aggregates nest their input, too.
+      try ExpandedSize(checking: value, context.budget)
+      return node
     case .text(let text) where type.id == .json: return try JSONText.parse(text)
     case .array, .record: return try JSONText.parse(try text(value, type, &context))
     default: break
@@ -66,6 +69,7 @@ enum JSONConversion {
       } else {
         result += try text(array.elements[index], SQLType(array.elementType), &context)
         index += 1
+        if index & 0xFF == 0 { try LargeValues.check(result.count, context.budget) }
       }
     }
     return result + [93]

@@ -119,8 +119,14 @@ enum JSONFunctions {
       case .scalar: throw .invalidParameter("cannot get array length of a scalar")
       }
     },
-    function("jsonb_pretty(jsonb) text") { a, _ in .text(JSONText.pretty(a[0].json)) },
-    function("jsonb_contains(jsonb, jsonb) bool") { a, _ in .bool(a[0].json.contains(a[1].json)) },
+    function("jsonb_pretty(jsonb) text") { a, context throws(EngineError) in
+      let size = try ExpandedSize(checking: a[0], context.budget)
+      try LargeValues.check(size.sizeBytes + 4 * size.depthTotal, context.budget)
+      return .text(JSONText.pretty(a[0].json))
+    },
+    function("jsonb_contains(jsonb, jsonb) bool") { a, context throws(EngineError) in
+      .bool(try a[0].json.contains(a[1].json, context.budget))
+    },
     function("jsonb_extract_path(jsonb, variadic text[]) jsonb") { a, _ in
       a[0].json.descend(a[1].array).map { .jsonb($0) } ?? .null
     },

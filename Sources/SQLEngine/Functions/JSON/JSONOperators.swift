@@ -54,15 +54,32 @@ enum JSONOperators {
     }
   }
 
+  /// - Parameter a: a jsonb value and an array of keys.
+  private static func hasKey(
+    _ a: [SQLValue], whoseExistenceIs wanted: Bool, _ budget: StatementBudget
+  )
+    throws(EngineError) -> Bool
+  {
+    for key in a[1].array.elements where !key.isNull {
+      try budget.check(taking: 0)
+      if exists(a[0].json, key.bytes) == wanted { return true }
+    }
+    return false
+  }
+
   private static let tests: [OperatorDefinition] = [
-    operation("jsonb @> jsonb = bool") { a, _ in .bool(a[0].json.contains(a[1].json)) },
-    operation("jsonb <@ jsonb = bool") { a, _ in .bool(a[1].json.contains(a[0].json)) },
-    operation("jsonb ? text = bool") { a, _ in .bool(exists(a[0].json, a[1].bytes)) },
-    operation("jsonb ?| text[] = bool") { a, _ in
-      .bool(a[1].array.elements.contains { !$0.isNull && exists(a[0].json, $0.bytes) })
+    operation("jsonb @> jsonb = bool") { a, context throws(EngineError) in
+      .bool(try a[0].json.contains(a[1].json, context.budget))
     },
-    operation("jsonb ?& text[] = bool") { a, _ in
-      .bool(a[1].array.elements.allSatisfy { $0.isNull || exists(a[0].json, $0.bytes) })
+    operation("jsonb <@ jsonb = bool") { a, context throws(EngineError) in
+      .bool(try a[1].json.contains(a[0].json, context.budget))
+    },
+    operation("jsonb ? text = bool") { a, _ in .bool(exists(a[0].json, a[1].bytes)) },
+    operation("jsonb ?| text[] = bool") { a, context throws(EngineError) in
+      .bool(try hasKey(a, whoseExistenceIs: true, context.budget))
+    },
+    operation("jsonb ?& text[] = bool") { a, context throws(EngineError) in
+      .bool(try !hasKey(a, whoseExistenceIs: false, context.budget))
     },
   ]
 
@@ -79,6 +96,7 @@ enum JSONOperators {
   static func removing(_ node: JSONNode, _ keys: [[UInt8]]) throws(EngineError)
     -> JSONNode
   {
+    let keys = Set(keys)
     switch node {
     case .object(let members): return .object(members.filter { !keys.contains($0.key) })
     case .array(let elements):

@@ -169,14 +169,23 @@ extension JSONNode {
   }
 
   /// `@>`: whether the other's structure and values are in it.
-  func contains(_ other: JSONNode, isTop: Bool = true) -> Bool {
+  func contains(_ other: JSONNode, _ budget: StatementBudget, isTop: Bool = true)
+    throws(EngineError) -> Bool
+  {
     switch (self, other) {
     case (.object, .object(let members)):
-      return members.allSatisfy { self[$0.key]?.contains($0.value, isTop: false) == true }
-    case (.array(let mine), .array(let wanted)):
-      return wanted.allSatisfy { element in
-        mine.contains { $0.contains(element, isTop: false) }
+      for member in members
+      where try self[member.key]?.contains(member.value, budget, isTop: false) != true {
+        return false
       }
+      return true
+    case (.array(let mine), .array(let wanted)):
+      search: for element in wanted {
+        try budget.check(taking: 0)
+        for own in mine where try own.contains(element, budget, isTop: false) { continue search }
+        return false
+      }
+      return true
     case (.array, .object): return false
     case (.array(let mine), _) where isTop:
       return mine.contains { JSONNode.compare($0, other) == 0 }

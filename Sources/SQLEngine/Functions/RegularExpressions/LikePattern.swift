@@ -6,7 +6,7 @@ enum LikePattern {
   /// - Throws: 22025.
   static func matches(
     _ text: [UInt8], _ pattern: [UInt8], escape: UInt8? = UInt8(ascii: "\\"),
-    ignoresCase: Bool = false
+    ignoresCase: Bool = false, budget: StatementBudget? = nil
   ) throws(EngineError) -> Bool {
     func fold(_ byte: UInt8) -> UInt8 {
       ignoresCase && (65...90).contains(byte) ? byte + 32 : byte
@@ -49,6 +49,7 @@ enum LikePattern {
       }
       guard let star = starPattern, starText < text.count else { return false }
       starText += 1
+      if t - starText > 256 || starText & 0x3FF == 0 { try budget?.check(taking: 0) }
       t = starText
       p = star + 1
     }

@@ -26,11 +26,11 @@ enum PatternFunctions {
 
   private static let likes: [FunctionDefinition] = ["text", "bytea"].flatMap { type in
     [
-      function("like(\(type), \(type)) bool") { a, _ throws(EngineError) in
-        .bool(try LikePattern.matches(a[0].bytes, a[1].bytes))
+      function("like(\(type), \(type)) bool") { a, context throws(EngineError) in
+        .bool(try LikePattern.matches(a[0].bytes, a[1].bytes, budget: context.budget))
       },
-      function("notlike(\(type), \(type)) bool") { a, _ throws(EngineError) in
-        .bool(try !LikePattern.matches(a[0].bytes, a[1].bytes))
+      function("notlike(\(type), \(type)) bool") { a, context throws(EngineError) in
+        .bool(try !LikePattern.matches(a[0].bytes, a[1].bytes, budget: context.budget))
       },
     ]
   }

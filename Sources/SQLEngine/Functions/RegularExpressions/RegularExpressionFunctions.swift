@@ -163,6 +163,8 @@ enum RegularExpressionFunctions {
     _ a: [SQLValue], _ function: String, _ context: inout EvaluationContext
   ) throws(EngineError) -> [SQLValue] {
     let search = try Search(a[0], a[1], optional(a, 2), globalRefusedBy: function, &context)
+    // At worst, every character is a part.
+    try LargeValues.check(elementCount: search.text.count, context.budget)
     var parts: [SQLValue] = []
     var start = 0
     var lastEnd = 0

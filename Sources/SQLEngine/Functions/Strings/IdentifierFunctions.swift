@@ -124,24 +124,15 @@ enum IdentifierFunctions {
     "42601", "invalid Unicode escape",
     hint: "Unicode escapes must be \\XXXX, \\+XXXXXX, \\uXXXX, or \\UXXXXXXXX.")
 
-  private static func split(_ a: [SQLValue]) -> any RowProducer {
-    if a[0].isNull || a[0].bytes.isEmpty { return ListProducer([]) }
-    let parts: [[UInt8]] =
-      a[1].isNull
-      ? UTF8Text.scalars(a[0].bytes).map { UTF8Text.bytes([$0]) }
-      : StringFunctions.split(a[0].bytes, by: a[1].bytes)
-    let null = a.count > 2 && !a[2].isNull ? a[2].bytes : nil
-    return ListProducer(parts.map { [$0 == null ? .null : .text($0)] })
-  }
-
   private static let names: [FunctionDefinition] = [
     function("parse_ident(str:text, strict:bool) text[]", defaults: [.bool(true)]) {
       a, _ throws(EngineError) in
       .array(SQLArray(try parsed(a[0].bytes, isStrict: a[1].boolean), of: .text))
     },
     function("unistr(text) text") { a, _ throws(EngineError) in .text(try unescaped(a[0].bytes)) },
-    setFunction("string_to_table(text, text, text) setof text", strict: false) { a, _, _ in
-      split(a)
+    setFunction("string_to_table(text, text, text) setof text", strict: false) {
+      a, _, context throws(EngineError) in
+      ListProducer(try ArrayFunctions.split(a, context.budget).map { [$0] })
     },
     function("to_ascii(text) text") { _, _ throws(EngineError) in
       throw .sql("0A000", "encoding conversion from UTF8 to ASCII not supported")

@@ -70,6 +70,9 @@ extension PLpgSQLFrame {
         SQLRecord(
           type: .record, fields: fields,
           values: row ?? Array(repeating: .null, count: fields.count)))
+      if columns.contains(where: { $0.type.id == .record || $0.type.id == .recordArray }) {
+        try ExpandedSize(checking: self[index], session.evaluation.budget)
+      }
       return
     }
     guard let row else {

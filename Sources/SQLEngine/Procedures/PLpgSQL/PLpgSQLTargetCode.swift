@@ -75,7 +75,7 @@ struct PLpgSQLTargetCode {
     if case .array(let given) = base { array = given }
     base = .null
     defer { frame[variable] = .array(array) }
-    try array.replace(new, at: indices)
+    try array.replace(new, at: indices, frame.session)
     return true
   }
 
@@ -146,12 +146,12 @@ struct PLpgSQLTargetCode {
     if case .slice(let lower, let upper)? = rest.first, indices.isEmpty {
       return .array(
         try array.replacingSlice(
-          lower, upper, try frame.converted(value, from: valueType, to: actual)))
+          lower, upper, try frame.converted(value, from: valueType, to: actual), frame.session))
     }
     let before = Composing.element(of: array, at: indices.map { .int($0) })
     let new = try changed(
       before, SQLType(element, modifier: actual.modifier), rest, value, valueType, name, frame)
-    try array.replace(new, at: indices)
+    try array.replace(new, at: indices, frame.session)
     return .array(array)
   }
 }
@@ -161,7 +161,9 @@ extension SQLArray {
   static let elementCountMax = 134_217_727
 
   /// Replaces one element; one dimension grows as needed, with NULLs between.
-  mutating func replace(_ value: SQLValue, at indices: [Int]) throws(EngineError) {
+  mutating func replace(_ value: SQLValue, at indices: [Int], _ session: SQLSession)
+    throws(EngineError)
+  {
     if dimensions.isEmpty {
       dimensions = indices.map { Dimension(lowerBound: $0, count: 1) }
       elements = [value]
@@ -171,7 +173,7 @@ extension SQLArray {
       throw .sql("2202E", "wrong number of array subscripts")
     }
     if indices.count == 1 {
-      try extend(to: indices[0])
+      try extend(to: indices[0], session)
       elements[indices[0] - dimensions[0].lowerBound] = value
       return
     }
@@ -186,11 +188,14 @@ extension SQLArray {
     elements[place] = value
   }
 
-  private mutating func extend(to index: Int) throws(EngineError) {
+  private mutating func extend(to index: Int, _ session: SQLSession) throws(EngineError) {
     let first = min(dimensions[0].lowerBound, index)
     let last = max(dimensions[0].lowerBound + dimensions[0].count - 1, index)
     guard last - first < Self.elementCountMax else {
       throw .sql("54000", "array size exceeds the maximum allowed (\(Self.elementCountMax))")
+    }
+    if last - first >= elements.capacity {
+      try LargeValues.check(elementCount: last - first + 1, session.evaluation.budget)
     }
     let before = dimensions[0].lowerBound - first
     if before > 0 { elements.insert(contentsOf: repeatElement(.null, count: before), at: 0) }
@@ -200,7 +205,8 @@ extension SQLArray {
   }
 
   /// The array with a slice of its one dimension replaced.
-  func replacingSlice(_ lower: Int?, _ upper: Int?, _ value: SQLValue) throws(EngineError)
+  func replacingSlice(_ lower: Int?, _ upper: Int?, _ value: SQLValue, _ session: SQLSession)
+    throws(EngineError)
     -> SQLArray
   {
     guard case .array(let source) = value else {
@@ -215,7 +221,7 @@ extension SQLArray {
     }
     var result = self
     for (offset, index) in (first...last).enumerated() {
-      try result.replace(source.elements[offset], at: [index])
+      try result.replace(source.elements[offset], at: [index], session)
     }
     return result
   }
