@@ -46,6 +46,7 @@ enum HTTPAnswer {
     case 200: "OK"
     case 201: "Created"
     case 400: "Bad Request"
+    case 403: "Forbidden"
     case 404: "Not Found"
     case 405: "Method Not Allowed"
     case 406: "Not Acceptable"

@@ -106,11 +106,9 @@ final class HTTPDialogue: Dialogue {
   private func answer() {
     part = .head
     guard let request else { return }
-    if let type = unsupportedType(of: request) {
-      return write(
-        HTTPAnswer.error(
-          406, "status_exception", "Content-Type header [\(type)] is not supported"))
-    }
+    let refusal = BrowserGuard.refusal(
+      of: request, hasBody: !body.isEmpty, serverAddress: connection.serverAddress)
+    if let refusal { return write(refusal) }
     let session: ClientSession
     do throws(EngineError) { session = try connection.client.session() } catch {
       return write(HTTPAnswer.error(503, "unavailable", error.message))
@@ -124,14 +122,6 @@ final class HTTPDialogue: Dialogue {
       case .failure(let error): write(HTTPAnswer.error(400, error.code, error.message))
       }
     }
-  }
-
-  /// A page that a browser shows must not be able to send documents here unasked: what it may send
-  /// without asking has one of the types that are refused.
-  private func unsupportedType(of request: HTTPRequest) -> String? {
-    guard !body.isEmpty else { return nil }
-    let type = request.headers["content-type"] ?? ""
-    return type.lowercased().contains("json") ? nil : type
   }
 
   /// Answers what can't be read, behind which nothing can be either.
