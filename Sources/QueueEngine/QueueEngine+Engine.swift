@@ -6,10 +6,15 @@ extension QueueEngine {
   func advance() throws(EngineError) {
     let now = environment.time.nowMilliseconds
     if let due = broker.timers.nextDue, due <= now {
-      try broker.advance(to: now)
+      var failure: EngineError?
+      do throws(EngineError) { try broker.advance(to: now) } catch {
+        failure = error
+        try broker.finishErrands()
+      }
       try broker.onDisk { () throws(StorageError) in
         try broker.journal.commit(at: now)
       }
+      if let failure { throw failure }
     }
     if let due = broker.journal.nextSync, due <= now {
       try broker.onDisk { () throws(StorageError) in try broker.journal.syncIfDue(now) }
@@ -17,8 +22,12 @@ extension QueueEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    [broker.timers.nextDue, broker.journal.nextSync].compactMap { $0 }.min()
+    let next = [broker.timers.nextDue, broker.journal.nextSync].compactMap { $0 }.min()
+    return next.flatMap { $0 < Self.horizonMilliseconds ? $0 : nil }
   }
+
+  /// The year 10000. A policy can set a later expiry, which no clock reaches.
+  private static let horizonMilliseconds: Int64 = 253_402_300_800_000
 
   func settle() throws(EngineError) {
     try broker.onDisk { () throws(StorageError) in try broker.journal.settle() }

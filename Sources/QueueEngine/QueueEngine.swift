@@ -23,7 +23,10 @@ final class QueueEngine: Engine {
     set { broker.events = newValue }
   }
 
-  func openSession(named name: String) -> any Session { QueueSession(name: name, engine: self) }
+  func openSession(named name: String) -> any Session {
+    broker.sessions.add(name)
+    return QueueSession(name: name, engine: self)
+  }
 
   /// Runs one command.
   /// - Parameter attachment: what stands behind its line: a file.
@@ -62,6 +65,10 @@ final class QueueEngine: Engine {
     if name == Continuation.command {
       return try Continuation.resume(words.dropFirst().first ?? [], broker)
     }
+    if name == SessionDirectory.remoteCommand {
+      broker.sessions.markRemote(session.name)
+      return .tag("", notices: [])
+    }
     guard let (tool, arguments) = ToolLine.find(words) else { throw QueueManual.unknown(name) }
     switch tool {
     case AdminTool.name: return try AdminTool.run(arguments, session)
@@ -81,16 +88,17 @@ final class QueueEngine: Engine {
     if error.category == .device || error.category == .corruption { return restart() }
     (session.lastTrace, session.lastRefusal) = (nil, nil)
     // Where nobody may log in there is nothing to close.
-    guard let channel = try? broker.channel(of: session.name) else { return }
-    session.lastRefusal = RefusalSnapshot(error, channel)
-    // Nobody is logged in here any more than before.
-    let isNobodys = channel.connection.user.name.isEmpty
-    switch isNobodys ? .connection : error.scope {
-    case .channel: try broker.close(channel)
-    case .connection: try broker.close(channel.connection)
-    case nil: break
+    if let channel = try? broker.channel(of: session.name) {
+      session.lastRefusal = RefusalSnapshot(error, channel)
+      // Nobody is logged in here any more than before.
+      let isNobodys = channel.connection.user.name.isEmpty
+      switch isNobodys ? .connection : error.scope {
+      case .channel: try broker.close(channel)
+      case .connection: try broker.close(channel.connection)
+      case nil: break
+      }
     }
-    try broker.runErrands()
+    try broker.finishErrands()
     try commit()
   }
 
@@ -123,28 +131,27 @@ final class QueueEngine: Engine {
       // Reading it tells more.
     }
     var events = broker.events
+    let sessions = broker.sessions
+    let closure = Broker.forcedClosure("the disk refused a write, and the broker began anew")
     for connection in broker.sortedConnections {
-      for channel in connection.sortedChannels where channel.isOpen {
-        events.append(
-          .record([
-            "close": .int32(Int32(ReplyCode.connectionForced.rawValue)),
-            "text": "CONNECTION_FORCED - the disk refused a write, and the broker began anew",
-          ]), to: channel.session)
-      }
+      let names =
+        sessions.isRemote(connection.name)
+        ? [connection.name] : connection.sortedChannels.filter(\.isOpen).map(\.session)
+      for name in names { events.append(.record(Record(closure)), to: name) }
     }
     do throws(EngineError) {
       (broker, recoveryReport) = try Broker.opened(environment)
     } catch {
       // As long as the disk can't be read, every command fails where it wants to write.
     }
-    broker.events = events
+    (broker.events, broker.sessions) = (events, sessions)
     broker.changeCount += 1
   }
 
   func close(_ session: QueueSession) {
     do throws(EngineError) {
       try broker.endSession(session.name)
-      try broker.runErrands()
+      try broker.finishErrands()
       try commit()
     } catch { restart() }
   }

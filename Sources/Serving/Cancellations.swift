@@ -1,4 +1,5 @@
 import Core
+import Secrecy
 import Synchronization
 
 /// Which statement a request to stop is about, for protocols where it comes on a connection of its
@@ -14,11 +15,13 @@ public final class Cancellations: Sendable {
   }
 
   private let secret: UInt64
+  /// Separate from ``secret``, which the keys that clients are given could reveal.
+  private let nonceSecret: UInt128
   private let offersTLS: Bool
   private let state = Mutex(State())
 
-  init(secret: UInt64, offersTLS: Bool = false) {
-    (self.secret, self.offersTLS) = (secret, offersTLS)
+  init(secret: UInt64, nonceSecret: UInt128 = 0, offersTLS: Bool = false) {
+    (self.secret, self.nonceSecret, self.offersTLS) = (secret, nonceSecret, offersTLS)
   }
 
   /// - Returns: the key by which the statement can be stopped.
@@ -27,6 +30,11 @@ public final class Cancellations: Sendable {
     let key = BigEndian.bytes(process) + BigEndian.bytes(UInt32(truncatingIfNeeded: hash))
     state.withLock { $0.holders[key] = (holder, client) }
     return key
+  }
+
+  /// 32 bytes for a client's login, which are different for every client and cannot be predicted.
+  func nonce(for client: Int) throws(EngineError) -> [UInt8] {
+    try Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
   }
 
   func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }

@@ -22,10 +22,13 @@ public final class Reception {
 
   /// - Parameters:
   ///   - secret: what the keys are made of by which clients may stop their statements.
+  ///   - nonceSecret: what the nonces of password authentication are derived from.
   ///   - offersTLS: clients that ask are told that they may begin a handshake.
-  public init(_ workbench: Workbench, secret: UInt64 = 0, offersTLS: Bool = false) {
+  public init(
+    _ workbench: Workbench, secret: UInt64 = 0, nonceSecret: UInt128 = 0, offersTLS: Bool = false
+  ) {
     self.workbench = workbench
-    cancellations = Cancellations(secret: secret, offersTLS: offersTLS)
+    cancellations = Cancellations(secret: secret, nonceSecret: nonceSecret, offersTLS: offersTLS)
   }
 
   /// A client has come.
@@ -135,7 +138,7 @@ public final class Reception {
   private func tellAll() {
     var isGoingOn = true
     while isGoingOn {
-      workbench.tellClients()
+      workbench.tellClients(lastNumber: clientCount)
       isGoingOn = false
       for connection in stirred {
         connection.lookAgain()

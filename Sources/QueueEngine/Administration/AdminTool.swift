@@ -4,20 +4,13 @@ import Core
 enum AdminTool {
   static let name = "rabbitmqadmin"
 
-  /// What is declared, deleted and listed, with the names of its parts.
-  private static let kinds = [
-    "exchange", "queue", "binding", "vhost", "user", "permission", "policy",
-  ]
-
   static func run(_ parts: ArraySlice<[UInt8]>, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
-    let line = ToolArguments(parts, isAdmin: true)
-    guard let verb = line.words.first else {
-      throw .usage("rabbitmqadmin needs a command", hint: "rabbitmqadmin list queues")
-    }
+    let line = try AdminLine(parts)
     let broker = session.engine.broker
-    let host = line.option("-V", "--vhost") ?? line.named("vhost") ?? VirtualHost.defaultName
+    let host = line.named("vhost") ?? VirtualHost.defaultName
+    let user = line.arguments.option("--username") ?? User.guestName
     func disconnect() throws(EngineError) {
       let count = broker.changeCount
       let holdsNothing =
@@ -29,10 +22,17 @@ enum AdminTool {
       if holdsNothing { broker.changeCount = count }
     }
     do throws(EngineError) {
-      try broker.connect(
-        name, user: line.option("-u", "--username") ?? User.guestName, host: host)
-      let outcome = try run(verb, line, QueueSession(name: name, engine: session.engine))
+      if let password = line.loginPassword,
+        !Password.isRight(password, for: broker.users[user]?.passwordHash ?? [])
+      {
+        throw Broker.loginRefused
+      }
+      try broker.connect(name, user: user, host: host)
+      let outcome = try run(line, QueueSession(name: name, engine: session.engine))
       try disconnect()
+      if line.arguments.isSet("--quiet"), case .tag(_, let notices) = outcome {
+        return .tag("", notices: notices)
+      }
       return outcome
     } catch {
       try disconnect()
@@ -43,16 +43,13 @@ enum AdminTool {
     }
   }
 
-  private static func run(_ verb: String, _ line: ToolArguments, _ session: QueueSession)
+  private static func run(_ line: AdminLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
-    let kind = line.words.count > 1 ? line.words[1] : ""
-    switch verb {
+    let kind = line.kind
+    switch line.verb {
     case "declare": return try declare(kind, line, session)
     case "delete": return try delete(kind, line, session)
-    case "list", "show":
-      let columns = line.words.dropFirst(2)
-      return try control(["list_\(kind)"] + columns, line, session)
     case "publish": return try publish(line, session)
     case "get": return try get(line, session)
     case "purge":
@@ -60,39 +57,29 @@ enum AdminTool {
       return .tag("queue purged", notices: [])
     case "close":
       return try control(["close_connection", try needed("name", line)], line, session)
-    case "export", "import":
-      let word = verb == "export" ? "to" : "from"
-      throw .usage(
-        "lines at this prompt open no files",
-        hint: "\\copy definitions \(word) \(kind.isEmpty ? "definitions.json" : kind)")
-    default:
-      throw .usage(
-        "rabbitmqadmin has no command '\(verb)'",
-        hint: NearestName.hint(
-          verb, among: ["declare", "list", "publish", "get"], prefix: "rabbitmqadmin "))
+    default: return try control(["list_\(kind)"] + line.columns, line, session)
     }
   }
 
-  private static func needed(_ name: String, _ line: ToolArguments) throws(EngineError) -> String {
+  private static func needed(_ name: String, _ line: AdminLine) throws(EngineError) -> String {
     if let value = line.named(name) { return value }
     throw .usage("mandatory argument \"\(name)\" required", hint: "\(name)=…")
   }
 
   /// `name=value` words that are there, handed on under the same names.
-  private static func passed(_ names: [String], _ line: ToolArguments) -> [String] {
+  private static func passed(_ names: [String], _ line: AdminLine) -> [String] {
     names.compactMap { name in line.named(name).map { "\(name)=\($0)" } }
   }
 
   private static func control(
-    _ words: [String], _ line: ToolArguments, _ session: QueueSession
+    _ words: [String], options: [String] = [], _ line: AdminLine, _ session: QueueSession
   ) throws(EngineError) -> Outcome {
-    let host = line.option("-V", "--vhost") ?? line.named("vhost")
-    let options = host.map { ["-p", $0] } ?? []
-    let parts = (words + options).map { Array($0.utf8) }
+    let host = line.named("vhost").map { ["-p", $0] } ?? []
+    let parts = (options + host + ["--"] + words).map { Array($0.utf8) }
     return try ControlTool.run(parts[...], [], session)
   }
 
-  private static func declare(_ kind: String, _ line: ToolArguments, _ session: QueueSession)
+  private static func declare(_ kind: String, _ line: AdminLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
     // What is made with this tool is durable, unless it says otherwise.
@@ -105,7 +92,8 @@ enum AdminTool {
     case "queue":
       _ = try session.perform(
         ["queue.declare", try needed("name", line), durable]
-          + passed(["auto_delete", "arguments"], line))
+          + passed(["auto_delete", "arguments"], line)
+          + (line.named("queue_type").map { ["x-queue-type=\($0)"] } ?? []))
     case "binding":
       let isExchange = line.named("destination_type") == "exchange"
       _ = try session.perform(
@@ -125,19 +113,21 @@ enum AdminTool {
           "set_permissions", try needed("user", line), try needed("configure", line),
           try needed("write", line), try needed("read", line),
         ], line, session)
-    case "policy":
+    default:
       _ = try control(
         [
           "set_policy", try needed("name", line), try needed("pattern", line),
-          try needed("definition", line), "--priority", line.named("priority") ?? "0", "--apply-to",
+          try needed("definition", line),
+        ],
+        options: [
+          "--priority", line.named("priority") ?? "0", "--apply-to",
           line.named("apply-to") ?? "all",
         ], line, session)
-    default: throw unknown(kind)
     }
     return .tag("\(kind) declared", notices: [])
   }
 
-  private static func delete(_ kind: String, _ line: ToolArguments, _ session: QueueSession)
+  private static func delete(_ kind: String, _ line: AdminLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
     switch kind {
@@ -154,19 +144,12 @@ enum AdminTool {
       _ = try control(["delete_\(kind)", try needed("name", line)], line, session)
     case "permission":
       _ = try control(["clear_permissions", try needed("user", line)], line, session)
-    case "policy": _ = try control(["clear_policy", try needed("name", line)], line, session)
-    default: throw unknown(kind)
+    default: _ = try control(["clear_policy", try needed("name", line)], line, session)
     }
     return .tag("\(kind) deleted", notices: [])
   }
 
-  private static func unknown(_ kind: String) -> EngineError {
-    .usage(
-      "rabbitmqadmin knows no '\(kind)'",
-      hint: NearestName.hint(kind, among: kinds) ?? "there is \(kinds.joined(separator: ", "))")
-  }
-
-  private static func publish(_ line: ToolArguments, _ session: QueueSession) throws(EngineError)
+  private static func publish(_ line: AdminLine, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
     let exchange = line.named("exchange") ?? "amq.default"
@@ -183,23 +166,18 @@ enum AdminTool {
   }
 
   /// Fetches messages; they go back to the queue unless `ackmode` says otherwise.
-  private static func get(_ line: ToolArguments, _ session: QueueSession) throws(EngineError)
+  private static func get(_ line: AdminLine, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
     let queue = try needed("queue", line)
     let mode = line.named("ackmode") ?? "ack_requeue_true"
-    let modes = [
-      "ack_requeue_true", "ack_requeue_false", "reject_requeue_true", "reject_requeue_false",
-    ]
-    guard modes.contains(mode) else {
-      throw .usage("ackmode is one of \(modes.joined(separator: ", "))")
-    }
     guard let count = Int(line.named("count") ?? "1"), count >= 0 else {
       throw .usage("count is a number of messages")
     }
     _ = try session.perform(["queue.declare", queue, "passive"])
     var records: [Record] = []
-    while records.count < min(count, 10_000) {
+    while records.count < count {
+      try session.engine.broker.pollBudget()
       guard case .records(let found) = try session.perform(["basic.get", queue]),
         let record = found.first, record.fields.first?.name != "empty"
       else { break }

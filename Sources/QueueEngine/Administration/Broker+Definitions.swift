@@ -192,7 +192,9 @@ extension Broker {
 /// Removing what is no queue and no exchange.
 extension Broker {
   func delete(_ host: VirtualHost) throws(EngineError) {
-    for connection in sortedConnections where connection.host === host { try close(connection) }
+    for connection in sortedConnections where connection.host === host {
+      try forceClose(connection, reason: "vhost '\(host.name)' is deleted")
+    }
     for queue in host.sortedQueues { delete(queue) }
     for exchange in host.sortedExchanges { delete(exchange, of: host) }
     for user in sortedUsers { user.permissions[host.name] = nil }
@@ -205,7 +207,9 @@ extension Broker {
     guard let user = users.removeValue(forKey: name) else { return }
     journal.drop(.user(user))
     changeCount += 1
-    for connection in sortedConnections where connection.user === user { try close(connection) }
+    for connection in sortedConnections where connection.user === user {
+      try forceClose(connection, reason: "user '\(name)' is deleted")
+    }
   }
 
   func clearPermissions(of name: String, in host: String) {

@@ -17,7 +17,8 @@ extension ControlTool {
       syntax: "[-p VHOST] [--priority N] [--apply-to queues|exchanges|all] NAME PATTERN DEFINITION",
       summary: isOperators
         ? "Bounds what queues may be set to, whatever their arguments and policies say."
-        : "Settings for all queues and exchanges whose names match a pattern."
+        : "Settings for all queues and exchanges whose names match a pattern.",
+      options: [ToolOption("--priority"), ToolOption("--apply-to")]
     ) { (call) throws(EngineError) in
       let host = try call.host()
       guard let definition = try? JSON(parsing: call.words[2]), case .object = definition else {
@@ -75,6 +76,9 @@ extension ControlTool {
     }
   }
 
+  private static let definitionsFormat = ToolOption(
+    "--format", nil, .oneOf(["json"], hint: "Definitions are read and written as JSON."))
+
   /// Queues from outside, and definitions as a file.
   static let queueTasks: [Order] = [
     Order(
@@ -87,14 +91,15 @@ extension ControlTool {
     },
     Order(
       name: "delete_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE [--if-empty] [--if-unused]",
-      summary: "Removes a queue with its messages."
+      summary: "Removes a queue with its messages.",
+      options: [ToolOption("--if-empty", "-e", .flag), ToolOption("--if-unused", "-u", .flag)]
     ) { (call) throws(EngineError) in
       let host = try call.host()
       let queue = try host.queue(call.words[0])
-      if call.arguments.isSet("--if-empty", "-e"), queue.readyCount > 0 {
+      if call.arguments.isSet("--if-empty"), queue.readyCount > 0 {
         throw refused("Queue is not empty")
       }
-      if call.arguments.isSet("--if-unused", "-u"), queue.consumerCount > 0 {
+      if call.arguments.isSet("--if-unused"), queue.consumerCount > 0 {
         throw refused("Queue is in use")
       }
       let count = queue.readyCount
@@ -105,18 +110,21 @@ extension ControlTool {
     },
     Order(
       name: "close_connection", wordCount: 1, syntax: "NAME [REASON]",
-      summary: "Closes the connection of a session, as a network that breaks does."
+      summary: "Closes the connection of a session, as a network that breaks does.",
+      optionalCount: 1
     ) { (call) throws(EngineError) in
       guard let connection = call.broker.connections[call.words[0]] else {
         throw refused(
           "there is no connection '\(call.words[0])'", hint: "rabbitmqctl list_connections")
       }
-      try call.broker.close(connection)
+      try call.broker.forceClose(
+        connection, reason: call.words.dropFirst().first ?? "closed by rabbitmqctl")
       return .tag("Closing connection \(connection.name) ...", notices: [])
     },
     Order(
       name: "export_definitions", wordCount: 0, syntax: "[-]",
-      summary: "Everything that is defined, as a broker's definitions.json."
+      summary: "Everything that is defined, as a broker's definitions.json.", optionalCount: 1,
+      options: [definitionsFormat]
     ) { (call) throws(EngineError) in
       if let file = call.words.first, file != "-" {
         throw .usage("lines at this prompt open no files", hint: "\\copy definitions to \(file)")
@@ -125,7 +133,8 @@ extension ControlTool {
     },
     Order(
       name: "import_definitions", wordCount: 0, syntax: "[JSON]",
-      summary: "Takes up a broker's definitions.json; what is there already stays."
+      summary: "Takes up a broker's definitions.json; what is there already stays.",
+      optionalCount: 1, options: [definitionsFormat]
     ) { (call) throws(EngineError) in
       let bytes =
         call.arguments.attachment.isEmpty

@@ -11,28 +11,68 @@ enum ControlTool {
     var wordCount: Int
     var syntax: String
     var summary: String
+    /// How many more words may follow.
+    var optionalCount = 0
+    /// Besides ``ToolOption/control``.
+    var options: [ToolOption] = []
     var run: @Sendable (ToolCall) throws(EngineError) -> Outcome
   }
 
   static let tasks: [Order] = listTasks + userTasks + hostTasks + policyTasks + queueTasks
+  private static let knownOptions = ToolOption.control + tasks.flatMap(\.options)
 
   static func run(_ parts: ArraySlice<[UInt8]>, _ attachment: [UInt8], _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
-    var arguments = ToolArguments(parts, isAdmin: false)
+    var arguments = try ToolArguments(parts, of: Self.name, known: knownOptions)
     arguments.attachment = attachment
     guard let name = arguments.words.first else {
       throw .usage("rabbitmqctl needs a command", hint: "\\help rabbitmqctl lists them")
     }
     guard let task = tasks.first(where: { $0.name == name }) else { throw unknown(name) }
-    let words = Array(arguments.words.dropFirst())
+    try arguments.requireOptions(
+      among: ToolOption.control + task.options, for: "rabbitmqctl \(name)")
+    // A pasted line may end with a comment.
+    let given = arguments.words.dropFirst()
+    let words = Array(
+      given.prefix(task.wordCount) + given.dropFirst(task.wordCount).prefix { $0 != "#" })
     guard words.count >= task.wordCount else {
       throw .usage(
         "rabbitmqctl \(name) needs more arguments", hint: "rabbitmqctl \(name) \(task.syntax)")
     }
-    let hostName = arguments.option("-p", "--vhost") ?? VirtualHost.defaultName
-    return try task.run(
+    guard words.count - task.wordCount <= task.optionalCount else {
+      throw .usage(
+        "rabbitmqctl \(name) has too many arguments", hint: "rabbitmqctl \(name) \(task.syntax)")
+    }
+    let hostName = arguments.option("--vhost") ?? VirtualHost.defaultName
+    let outcome = try task.run(
       ToolCall(session: session, words: words, arguments: arguments, hostName: hostName))
+    return try quieted(outcome, by: arguments)
+  }
+
+  /// Applies `--quiet`, `--silent` and `--no-table-headers`.
+  private static func quieted(_ outcome: Outcome, by arguments: ToolArguments) throws(EngineError)
+    -> Outcome
+  {
+    let isSilent = arguments.isSet("--silent")
+    switch outcome {
+    case .tag(let text, let notices) where isSilent || arguments.isSet("--quiet"):
+      // Progress messages end with an ellipsis.
+      let lines = text.split(separator: "\n").filter { !$0.hasSuffix(" ...") }
+      return .tag(lines.joined(separator: "\n"), notices: notices)
+    case .rows(let rows) where isSilent || arguments.isSet("--no-table-headers"):
+      var lines = RowBatch(columnCount: 1)
+      while let batch = try rows.nextBatch() {
+        for row in 0..<batch.rowCount {
+          let cells = (0..<batch.columnCount).map { column in
+            batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) } ?? ""
+          }
+          lines.append(cells.joined(separator: "\t"))
+        }
+      }
+      return .rows(RowList(columns: [Column("line", type: "text", kind: .line)], batch: lines))
+    default: return outcome
+    }
   }
 
   private static func unknown(_ name: String) -> EngineError {
@@ -60,76 +100,47 @@ enum ControlTool {
   }
 }
 
-/// One line for a tool, ready to be done.
-struct ToolCall {
-  let session: QueueSession
-  /// Behind the command's name.
-  let words: [String]
-  let arguments: ToolArguments
-  let hostName: String
-
-  var broker: Broker { session.engine.broker }
-
-  func host() throws(EngineError) -> VirtualHost {
-    if let host = broker.hosts[hostName] { return host }
-    throw ControlTool.refused(
-      "Virtual host '\(hostName)' does not exist",
-      hint: NearestName.hint(hostName, among: broker.hosts.keys.sorted()))
-  }
-
-  func user(_ name: String) throws(EngineError) -> User {
-    if let user = broker.users[name] { return user }
-    throw ControlTool.refused("User \"\(name)\" does not exist")
-  }
-
-  /// The columns that were asked for, or those that are shown otherwise.
-  func columns(_ known: [String], _ shown: [String]) throws(EngineError) -> [String] {
-    for word in words where !known.contains(word) {
-      throw .usage(
-        "there is no column '\(word)'",
-        hint: NearestName.hint(word, among: known) ?? "columns are \(known.joined(separator: ", "))"
-      )
-    }
-    return words.isEmpty ? shown : words
-  }
-}
-
 extension ControlTool {
   /// What there is.
   private static let listTasks: [Order] = [
     Order(
       name: "list_queues", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
-      summary: "Queues, with what is asked for of each."
+      summary: "Queues, with what is asked for of each.", optionalCount: .max,
+      // Every queue is online, and on this node.
+      options: [ToolOption("--online", nil, .flag), ToolOption("--local", nil, .flag)]
     ) { (call) throws(EngineError) in
       .rows(
         queues(
           try call.host(), try call.columns(queueColumns, ["name", "messages"]), call.broker))
     },
     Order(
-      name: "list_exchanges", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]", summary: "Exchanges."
+      name: "list_exchanges", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]", summary: "Exchanges.",
+      optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(exchanges(try call.host(), try call.columns(exchangeColumns, ["name", "type"])))
     },
     Order(
       name: "list_bindings", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
-      summary: "Bindings, the implied ones too."
+      summary: "Bindings, the implied ones too.", optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(bindings(try call.host(), try call.columns(bindingColumns, bindingColumns)))
     },
     Order(
-      name: "list_consumers", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]", summary: "Consumers."
+      name: "list_consumers", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]", summary: "Consumers.",
+      optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(consumers(try call.host(), try call.columns(consumerColumns, consumerColumns)))
     },
     Order(
-      name: "list_connections", wordCount: 0, syntax: "[COLUMN …]", summary: "Connections."
+      name: "list_connections", wordCount: 0, syntax: "[COLUMN …]", summary: "Connections.",
+      optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(
         connections(call.broker, try call.columns(connectionColumns, ["name", "user", "state"])))
     },
     Order(
       name: "list_channels", wordCount: 0, syntax: "[COLUMN …]",
-      summary: "Channels, and what they hold."
+      summary: "Channels, and what they hold.", optionalCount: .max
     ) { (call) throws(EngineError) in
       let shown = ["name", "user", "consumer_count", "messages_unacknowledged"]
       return .rows(channels(call.broker, try call.columns(channelColumns, shown)))
@@ -153,7 +164,7 @@ extension ControlTool {
   private static let userTasks: [Order] = [
     Order(
       name: "add_user", wordCount: 1, syntax: "USER [PASSWORD]",
-      summary: "Lets somebody in by name; permissions come separately."
+      summary: "Lets somebody in by name; permissions come separately.", optionalCount: 1
     ) { (call) throws(EngineError) in
       let name = call.words[0]
       guard call.broker.users[name] == nil else {
@@ -195,7 +206,7 @@ extension ControlTool {
     },
     Order(
       name: "set_user_tags", wordCount: 1, syntax: "USER [TAG …]",
-      summary: "Says what a user is: administrator, monitoring and so on."
+      summary: "Says what a user is: administrator, monitoring and so on.", optionalCount: .max
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
       user.tags = Array(call.words.dropFirst())
@@ -216,13 +227,20 @@ extension ControlTool {
 
   /// Virtual hosts, and who may do what in them.
   private static let hostTasks: [Order] = [
-    Order(name: "add_vhost", wordCount: 1, syntax: "VHOST", summary: "Makes a virtual host.") {
-      (call) throws(EngineError) in
+    Order(
+      name: "add_vhost", wordCount: 1, syntax: "VHOST [--description TEXT] [--tags TAG,…]",
+      summary: "Makes a virtual host.",
+      options: [ToolOption("--description"), ToolOption("--tags")]
+    ) { (call) throws(EngineError) in
       let name = call.words[0]
       guard call.broker.hosts[name] == nil else {
         throw refused("Virtual host '\(name)' already exists")
       }
-      try call.broker.add(Definition(.host, ["name": .string(name)]))
+      let metadata: JSON = [
+        "description": .string(call.arguments.option("--description") ?? ""),
+        "tags": .string(call.arguments.option("--tags") ?? ""),
+      ]
+      try call.broker.add(Definition(.host, ["name": .string(name), "metadata": metadata]))
       return .tag("Adding vhost \"\(name)\" ...", notices: [])
     },
     Order(
@@ -235,11 +253,19 @@ extension ControlTool {
       try call.broker.delete(host)
       return .tag("Deleting vhost \"\(host.name)\" ...", notices: [])
     },
-    Order(name: "list_vhosts", wordCount: 0, syntax: "", summary: "Virtual hosts.") {
-      (call) throws(EngineError) in
+    Order(
+      name: "list_vhosts", wordCount: 0, syntax: "[COLUMN …]", summary: "Virtual hosts.",
+      optionalCount: .max
+    ) { (call) throws(EngineError) in
       var rows = ListRows()
-      for host in call.broker.sortedHosts { rows.add([("name", host.name)]) }
-      return .rows(rows.list(["name"]))
+      for host in call.broker.sortedHosts {
+        rows.add([
+          ("name", host.name), ("description", host.description), ("tracing", "false"),
+          ("tags", "[\(host.tags.joined(separator: ", "))]"),
+        ])
+      }
+      return .rows(
+        rows.list(try call.columns(["name", "description", "tags", "tracing"], ["name"])))
     },
     Order(
       name: "set_permissions", wordCount: 4, syntax: "[-p VHOST] USER CONFIGURE WRITE READ",

@@ -6,8 +6,9 @@ enum Password {
     salt + SHA256.digest(of: salt + Array(password.utf8))
   }
 
+  /// As in RabbitMQ, a blank password is never right: a user without a password cannot log in.
   static func isRight(_ password: String, for hash: [UInt8]) -> Bool {
-    hash.count == 36 && self.hash(password, salt: Array(hash[..<4])) == hash
+    !password.isEmpty && hash.count == 36 && self.hash(password, salt: Array(hash[..<4])) == hash
   }
 }
 

@@ -1,46 +1,59 @@
 import Core
 
-/// The words of a line for one of RabbitMQ's own tools, its options taken out.
+/// A line for one of RabbitMQ's own tools, split into words and options.
+///
+/// An option that is not known is refused here, before the command does anything.
 struct ToolArguments {
   private(set) var words: [String] = []
-  private(set) var options: [String: String] = [:]
+  /// By long name, in the order in which they were given.
+  private var options: [(name: String, value: String)] = []
   /// Behind the line: the file that `\copy` brings.
   var attachment: [UInt8] = []
 
-  /// Options that stand alone.
-  private static let flags: Set<String> = [
-    "-q", "--quiet", "--silent", "-s", "--no-table-headers", "--longnames", "-l", "--online",
-    "--offline", "--local", "--if-empty", "--if-unused", "-e", "-u", "-S", "--ssl", "-d", "--depth",
-    "--bash-completion", "-k", "--erlang-cookie-file",
-  ]
-
-  /// - Parameter admin: `-u` and `-e` take a value for `rabbitmqadmin` only.
-  init(_ parts: ArraySlice<[UInt8]>, isAdmin: Bool) {
-    var iterator = parts.makeIterator()
-    while let part = iterator.next() {
-      let text = String(decoding: part, as: UTF8.self)
+  /// - Parameter known: the options of all of the tool's commands; see ``requireOptions``.
+  init(_ parts: ArraySlice<[UInt8]>, of tool: String, known: [ToolOption]) throws(EngineError) {
+    var rest = parts.map { String(decoding: $0, as: UTF8.self) }[...]
+    while let text = rest.popFirst() {
+      if text == "--" {
+        words += rest
+        return
+      }
       guard text.hasPrefix("-"), text.count > 1, Int(text) == nil else {
         words.append(text)
         continue
       }
-      if let equals = text.firstIndex(of: "=") {
-        options[String(text[..<equals])] = String(text[text.index(after: equals)...])
-      } else if Self.flags.contains(text), !(isAdmin && ["-u", "-d"].contains(text)) {
-        options[text] = "true"
-      } else {
-        options[text] = iterator.next().map { String(decoding: $0, as: UTF8.self) } ?? ""
+      let name = String(text.prefix { $0 != "=" })
+      guard let option = known.first(where: { $0.name == name || $0.shortName == name }) else {
+        throw Self.unsupported(name, by: tool, among: known)
       }
+      let attached = name == text ? nil : String(text.dropFirst(name.count + 1))
+      guard let value = attached ?? (option.isFlag ? "true" : rest.popFirst()) else {
+        throw .usage("\(name) needs a value")
+      }
+      try option.check(value)
+      if let earlier = self.option(option.name), earlier != value {
+        throw .usage("\(option.name) is given twice, with different values")
+      }
+      options.append((option.name, value))
     }
   }
 
-  func option(_ names: String...) -> String? { names.lazy.compactMap { options[$0] }.first }
-
-  func isSet(_ names: String...) -> Bool { names.contains { options[$0] != nil } }
-
-  /// `name=value` among the words, as `rabbitmqadmin` takes them; newer ones say `--name value`.
-  func named(_ name: String) -> String? {
-    let prefix = name + "="
-    return words.first { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
-      ?? options["--" + String(name.map { $0 == "_" ? "-" : $0 })]
+  private static func unsupported(_ name: String, by command: String, among known: [ToolOption])
+    -> EngineError
+  {
+    .usage(
+      "\(command) does not support the option \(name)",
+      hint: NearestName.hint(name, among: known.map(\.name)) ?? "Nothing was done.")
   }
+
+  /// Refuses options that belong to other commands of the tool.
+  func requireOptions(among allowed: [ToolOption], for command: String) throws(EngineError) {
+    for (name, _) in options where !allowed.contains(where: { $0.name == name }) {
+      throw Self.unsupported(name, by: command, among: allowed)
+    }
+  }
+
+  func option(_ name: String) -> String? { options.first { $0.name == name }?.value }
+
+  func isSet(_ name: String) -> Bool { option(name) == "true" }
 }

@@ -1,6 +1,7 @@
 import Core
 
-/// Connections and channels open when they are first used, and anew after they were closed.
+/// At the prompt, connections and channels open when they are first used, and again after they were
+/// closed. An AMQP client has only the connection that it logged in to.
 extension Broker {
   /// The channel of a session.
   /// - Parameter isLoggingIn: the session is about to say whose it is; until then it is nobody's.
@@ -14,6 +15,8 @@ extension Broker {
         name: place.connection, user: User(name: "", passwordHash: []),
         host: hosts[VirtualHost.defaultName] ?? VirtualHost(name: VirtualHost.defaultName))
       connections[place.connection] = connection
+    } else if sessions.isRemote(session) {
+      throw Self.connectionLost
     } else {
       connection = try connect(
         place.connection, user: User.guestName, host: VirtualHost.defaultName)
@@ -43,6 +46,15 @@ extension Broker {
     return connection
   }
 
+  static var connectionLost: EngineError {
+    // Not of the category `device`, which would restart the broker.
+    var error = EngineError(
+      String(ReplyCode.connectionForced.rawValue), .reference,
+      "CONNECTION_FORCED - the broker no longer has this connection")
+    error.scope = .connection
+    return error
+  }
+
   static var loginRefused: EngineError {
     var error = EngineError.amqp(
       .accessRefused,
@@ -66,16 +78,36 @@ extension Broker {
     connection.isOpen = false
     connections[connection.name] = nil
     changeCount += 1
+    // Messages that one channel returns must not be delivered to another one that is closing.
+    for channel in connection.sortedChannels { channel.isClosing = true }
     for queue in connection.exclusiveQueues { delete(queue) }
     for channel in connection.sortedChannels { try close(channel) }
   }
 
-  /// A session ends. The last one takes its connection along.
+  /// Closes a connection that did not ask for it, and notifies its AMQP client if it has one.
+  func forceClose(_ connection: Connection, reason: String) throws(EngineError) {
+    if sessions.isRemote(connection.name) {
+      push(Self.forcedClosure(reason), to: connection.name)
+    }
+    try close(connection)
+  }
+
+  static func forcedClosure(_ reason: String) -> FieldTable {
+    [
+      Value.Field("close", .int32(Int32(ReplyCode.connectionForced.rawValue))),
+      Value.Field("text", .text("CONNECTION_FORCED - \(reason)")),
+    ]
+  }
+
+  /// Ends a session. The connection closes with its last session, or with the session through
+  /// which an AMQP client logged in.
   func endSession(_ name: String) throws(EngineError) {
     let place = Connection.place(ofSession: name)
+    let isLogin = place.channel == 0 && sessions.isRemote(name)
+    sessions.remove(name)
     guard let connection = connections[place.connection] else { return }
+    if isLogin || !sessions.hasSessions(of: place.connection) { return try close(connection) }
     if let channel = connection.channels[name] { try close(channel) }
-    if connection.channels.isEmpty { try close(connection) }
   }
 }
 

@@ -11,7 +11,7 @@ extension Broker {
       case .messages(let number):
         guard let queue = queuesByNumber[number] else { continue }
         queue.expiryTimer = QueuedMessage.never
-        try dropExpired(in: queue)
+        try dropExpired(in: queue, isInterruptible: true)
       case .idleness(let number):
         guard let queue = queuesByNumber[number] else { continue }
         queue.hasIdleTimer = false
@@ -20,12 +20,14 @@ extension Broker {
       case .acknowledgement(let session): try endIfLate(session)
       }
       try runErrands()
+      if let next = timers.nextDue, next <= end { try pollBudget() }
     }
     now = max(now, end)
   }
 
   /// Removes messages from the front that are dead, and sets a timer for the next.
-  func dropExpired(in queue: Queue) throws(EngineError) {
+  /// - Parameter isInterruptible: false where the caller is in the middle of moving other messages.
+  func dropExpired(in queue: Queue, isInterruptible: Bool = false) throws(EngineError) {
     while let first = try firstReady(of: queue) {
       if first.expiry > now {
         if first.expiry < queue.expiryTimer {
@@ -39,13 +41,20 @@ extension Broker {
       queue.traffic.note(.expired, at: now)
       forget(entry, of: queue)
       bury(entry.message, .expired, from: queue)
-      try pollBudget()
+      guard isInterruptible else { continue }
+      do throws(EngineError) { try pollBudget() } catch {
+        // The remaining messages expire when time next advances.
+        queue.expiryTimer = now
+        timers.add(.messages(queue: queue.number), due: now)
+        throw error
+      }
     }
   }
 
   /// Removes messages from the front while there are more than there may be.
+  /// - Parameter isInterruptible: false where the caller is in the middle of moving other messages.
   /// - Returns: whether there were.
-  func dropExcess(of queue: Queue) throws(EngineError) -> Bool {
+  func dropExcess(of queue: Queue, isInterruptible: Bool = false) throws(EngineError) -> Bool {
     guard queue.settings.hasBound, queue.settings.overflow == .dropHead else { return false }
     var hasDropped = false
     while isOverBound(queue), let entry = try takeFirst(of: queue) {
@@ -53,7 +62,7 @@ extension Broker {
       forget(entry, of: queue)
       bury(entry.message, .maxLength, from: queue)
       trace.note(queue, .droppedHead)
-      try pollBudget()
+      if isInterruptible { try pollBudget() }
     }
     return hasDropped
   }
@@ -74,9 +83,10 @@ extension Broker {
 
   private func deleteIfIdle(_ queue: Queue) {
     guard let lifetime = queue.settings.idleLifetime, queue.consumerCount == 0 else { return }
-    guard queue.lastUse + lifetime > now else { return delete(queue) }
+    let due = queue.lastUse.later(by: lifetime)
+    guard due > now else { return delete(queue) }
     queue.hasIdleTimer = true
-    timers.add(.idleness(queue: queue.number), due: queue.lastUse + lifetime)
+    timers.add(.idleness(queue: queue.number), due: due)
   }
 
   /// Closes a channel that has held a message for too long.

@@ -19,6 +19,7 @@ final class Broker {
   var hosts: [String: VirtualHost] = [:]
   var users: [String: User] = [:]
   var connections: [String: Connection] = [:]
+  var sessions = SessionDirectory()
   var queuesByNumber: [UInt64: Queue] = [:]
   var lastQueueNumber: UInt64 = 0
   /// Messages that wait in exchanges, by number.
@@ -31,6 +32,8 @@ final class Broker {
   /// Draws names.
   var random: SeededRandom
   var errands = Deque<DeadLetter>()
+  /// A dead letter is being published, so any further one is ``DeadLetter/isChained``.
+  var isRunningErrands = false
   var routingMark = 0
   var lastBlockNumber: UInt64 = 0
   /// Changes of anything that a later command may notice.
@@ -100,16 +103,13 @@ final class Broker {
     do throws(StorageError) { return try work() } catch { throw error.engineError }
   }
 
-  /// - Throws: `interrupted` if the statement may not go on.
+  /// Call this only where no message is in transit, other than in ``errands``.
+  /// - Throws: `interrupted` or `memory` if the statement may not go on.
   func pollBudget() throws(EngineError) {
     switch environment.budget.poll(taking: 4096) {
     case nil: return
-    case .interrupted:
-      errands.removeAll()
-      throw .interrupted()
-    case .memory:
-      errands.removeAll()
-      throw EngineError("memory", .limit, "there is no memory left for this statement")
+    case .interrupted: throw .interrupted()
+    case .memory: throw EngineError("memory", .limit, "there is no memory left for this statement")
     }
   }
 }

@@ -16,6 +16,8 @@ struct DeadLetter {
   var exchange: Exchange
   /// Takes the place of the message's own.
   var routingKey: String?
+  /// It was displaced or refused while another dead letter was being published.
+  var isChained = false
 
   /// The message as it is published anew.
   /// - Parameter seconds: the time of its death, since 1970.
@@ -86,19 +88,40 @@ extension Broker {
     errands.append(
       DeadLetter(
         message: message, reason: reason, queue: queue.name, host: queue.host, exchange: exchange,
-        routingKey: queue.settings.deadLetterKey))
+        routingKey: queue.settings.deadLetterKey, isChained: isRunningErrands))
   }
 
   /// Publishes dead letters, and those that follow from them.
   func runErrands() throws(EngineError) {
     while let letter = errands.popFirst() {
-      let message = letter.revived(at: now / 1000)
-      var route = route(message, from: letter.exchange, in: letter.host)
-      if letter.reason != .rejected {
-        route.queues.removeAll { DeadLetter.isCycle(message, to: $0) }
-      }
-      _ = try deliver(message, by: route, in: letter.host)
-      try pollBudget()
+      try publish(letter)
+      if !errands.isEmpty { try pollBudget() }
     }
+  }
+
+  /// Queues that dead-letter into each other can multiply one message without practical limit.
+  private static let chainedCountMax = 10_000
+
+  /// Publishes the pending dead letters of a statement that has failed or was interrupted. They
+  /// have left their queues, so dropping them would lose them. Only a runaway chain is cut off.
+  func finishErrands() throws(EngineError) {
+    var chainedCount = 0
+    var directCount = 0
+    while let letter = errands.popFirst() {
+      if letter.isChained { chainedCount += 1 } else { directCount += 1 }
+      if letter.isChained, chainedCount > directCount + Self.chainedCountMax { continue }
+      try publish(letter)
+    }
+  }
+
+  private func publish(_ letter: DeadLetter) throws(EngineError) {
+    isRunningErrands = true
+    defer { isRunningErrands = false }
+    let message = letter.revived(at: now / 1000)
+    var route = route(message, from: letter.exchange, in: letter.host)
+    if letter.reason != .rejected {
+      route.queues.removeAll { DeadLetter.isCycle(message, to: $0) }
+    }
+    _ = try deliver(message, by: route, in: letter.host)
   }
 }

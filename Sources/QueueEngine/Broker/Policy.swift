@@ -131,14 +131,18 @@ extension Broker {
   func applyPolicies(in host: VirtualHost) throws(EngineError) {
     changeCount += 1
     for exchange in host.sortedExchanges { applyPolicies(to: exchange, in: host) }
+    var changed: [Queue] = []
     for queue in host.sortedQueues {
       let before = queue.settings
       applyPolicies(to: queue)
       // What a policy did is in the journal by itself.
       guard queue.settings != before, !journal.isReplaying else { continue }
       touch(queue)
-      _ = try dropExcess(of: queue)
-      try dropExpired(in: queue)
+      changed.append(queue)
+    }
+    for queue in changed {
+      _ = try dropExcess(of: queue, isInterruptible: true)
+      try dropExpired(in: queue, isInterruptible: true)
     }
   }
 }

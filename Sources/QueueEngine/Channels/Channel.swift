@@ -28,6 +28,8 @@ final class Channel {
   /// Gets answers without a queue.
   var replyConsumer: ReplyConsumer?
   var isOpen = true
+  /// Its connection is closing, so its consumers get no more messages.
+  var isClosing = false
   var hasTimer = false
   private var madeNameCount = 0
 
@@ -40,6 +42,7 @@ final class Channel {
   /// All consumers may be given no more: by `basic.qos global`, or as nobody reads.
   var isFull: Bool {
     sharedPrefetchCount > 0 && sharedCount >= sharedPrefetchCount || sentCount >= Self.sentCountMax
+      || isClosing
   }
 
   /// How many messages a session is sent that says nothing. More would be piled up unread.

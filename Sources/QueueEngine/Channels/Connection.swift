@@ -1,6 +1,9 @@
 import Core
 
 /// A client: a user in a virtual host, with channels. Queues may be its own.
+///
+/// The user, the virtual host and the exclusive queues outlast any channel; ``SessionDirectory``
+/// determines when the connection ends.
 final class Connection {
   let name: String
   let user: User

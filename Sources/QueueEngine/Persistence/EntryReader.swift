@@ -88,7 +88,10 @@ struct EntryReader {
     if kind == .page {
       let page = try page(file: sequence, &reader)
       pages.adopt(page)
-      return { found?.levels[level].append(page) }
+      return { () throws(StorageError) in
+        guard let found, found.levels.indices.contains(level) else { return }
+        try found.levels[level].append(page, found.limits, pages)
+      }
     }
     var entry: QueuedMessage?
     if kind == .place {

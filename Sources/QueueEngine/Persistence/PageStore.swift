@@ -73,7 +73,8 @@ final class PageStore {
     do throws(DiskError) { try disk.remove(Self.name(number)) } catch {}
   }
 
-  func write(_ entries: [QueuedMessage]) throws(StorageError) -> Page {
+  /// - Parameter keepsAll: messages that are not persistent survive a restart, too.
+  func write(_ entries: [QueuedMessage], keepsAll: Bool) throws(StorageError) -> Page {
     var body: [UInt8] = [Self.format]
     body.append(list: entries) { bytes, entry in
       bytes.append(number: entry.sequence)
@@ -88,7 +89,7 @@ final class PageStore {
     try onDisk { () throws(DiskError) in try file.write(bytes, at: offset) }
     current?.sizeBytes += bytes.count
     files[number, default: File()].liveCount += 1
-    let persistent = entries.filter { $0.message.isPersistent }
+    let persistent = entries.filter { keepsAll || $0.message.isPersistent }
     return Page(
       file: number, offset: offset, sizeBytes: bytes.count, count: entries.count,
       bodySizeBytes: entries.reduce(0) { $0 + $1.sizeBytes }, persistentCount: persistent.count,
@@ -99,6 +100,8 @@ final class PageStore {
     if let current, current.sizeBytes < Self.fileSizeBytesMax {
       return (current.number, current.file, current.sizeBytes)
     }
+    // The next checkpoint may name pages of this file, and syncs only the current one.
+    try sync()
     let old = current?.number
     lastNumber += 1
     let name = Self.name(lastNumber)
@@ -149,6 +152,9 @@ final class PageStore {
         deliveryCount: deliveryCount)
     }
   }
+
+  /// How many pages are in use, in all files together.
+  var livePageCount: Int { files.values.reduce(0) { $0 + $1.liveCount } }
 
   /// A page is needed no more.
   func release(_ page: Page) {

@@ -19,6 +19,8 @@ struct MessageList {
     var sizeBytesMax = 32 << 20
     /// Messages of a page.
     var pageCountMax = 4096
+    /// Every message survives a restart, persistent or not, as in a quorum queue.
+    var keepsAll = false
 
     static let standard = Limits()
     /// Pages come early: what `x-queue-mode=lazy` asks for.
@@ -30,7 +32,7 @@ struct MessageList {
   private var back = Deque<QueuedMessage>()
   private(set) var count = 0
   private(set) var sizeBytes = 0
-  private var sizeBytesInMemory = 0
+  private(set) var sizeBytesInMemory = 0
 
   var isEmpty: Bool { count == 0 }
 
@@ -54,15 +56,19 @@ struct MessageList {
   /// Writes what came last to pages. If the disk refuses, the messages stay in memory.
   mutating func writePages(_ limits: Limits, to store: PageStore) throws(StorageError) {
     while back.count >= limits.pageCountMax || back.count > 0 && isLong(limits) {
-      var entries: [QueuedMessage] = []
-      for index in 0..<min(back.count, limits.pageCountMax) {
-        if let entry = back[index] { entries.append(entry) }
-      }
-      let page = try store.write(entries)
-      for _ in entries { _ = back.popFirst() }
-      sizeBytesInMemory -= page.bodySizeBytes
-      pages.append(page)
+      try writePage(limits, to: store)
     }
+  }
+
+  private mutating func writePage(_ limits: Limits, to store: PageStore) throws(StorageError) {
+    var entries: [QueuedMessage] = []
+    for index in 0..<min(back.count, limits.pageCountMax) {
+      if let entry = back[index] { entries.append(entry) }
+    }
+    let page = try store.write(entries, keepsAll: limits.keepsAll)
+    for _ in entries { _ = back.popFirst() }
+    sizeBytesInMemory -= page.bodySizeBytes
+    pages.append(page)
   }
 
   /// The message that is next.
@@ -155,8 +161,10 @@ struct MessageList {
   }
 
   /// Takes up a page that a checkpoint names.
-  mutating func append(_ page: Page) {
+  mutating func append(_ page: Page, _ limits: Limits, _ store: PageStore) throws(StorageError) {
     if pages.isEmpty, front.isEmpty { swap(&front, &back) }
+    // Messages that were loaded before the page must stay before it.
+    while !back.isEmpty { try writePage(limits, to: store) }
     count += page.count
     sizeBytes += page.bodySizeBytes
     pages.append(page)

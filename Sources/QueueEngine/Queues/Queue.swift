@@ -113,7 +113,11 @@ final class Queue {
     levels.count == 1 ? 0 : min(max(0, message.properties.priority), levels.count - 1)
   }
 
-  var limits: MessageList.Limits { settings.isLazy ? .lazy : .standard }
+  var limits: MessageList.Limits {
+    var limits: MessageList.Limits = settings.isLazy ? .lazy : .standard
+    limits.keepsAll = kind == .quorum
+    return limits
+  }
 }
 
 /// What is asked for when a queue is declared.

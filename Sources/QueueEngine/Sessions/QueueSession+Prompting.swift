@@ -155,7 +155,8 @@ extension QueueSession: Prompting {
 
   func isSensitive(_ statement: String) -> Bool {
     let words = statement.lowercased()
-    return words.contains("password=")
+    return words.contains("password=") || words.contains("--password")
+      || words.contains(AdminTool.name) && words.contains(" -p")
       || ["add_user", "change_password", "authenticate_user"].contains { words.contains($0) }
   }
 }

@@ -88,6 +88,10 @@ final class QueueSession: Session {
     return try command.run(try Call(command, words.dropFirst(count), engine, self))
   }
 
+  var preamble: [String]? {
+    engine.broker.sessions.isRemote(name) ? [SessionDirectory.remoteCommand] : []
+  }
+
   func close() { engine.close(self) }
 
   func why() -> (any Snapshot)? { lastTrace }

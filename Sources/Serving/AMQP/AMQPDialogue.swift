@@ -5,7 +5,8 @@ import Shell
 ///
 ///     frame: type 1 │ channel 2 │ size 4 │ payload │ 0xCE
 ///
-/// Each channel is a session of the family: `client3.1` is channel 1 of client 3.
+/// The connection and each channel are sessions of the family: `client3` is the connection of
+/// client 3, and `client3.1` its channel 1.
 final class AMQPDialogue: Dialogue {
   static let frameSizeMax = 128 << 10
   private static let channelCountMax = 2047
@@ -18,7 +19,8 @@ final class AMQPDialogue: Dialogue {
 
   private unowned let connection: Connection
   private var isGreeted = false
-  private var channels: [Int: AMQPChannel] = [:]
+  /// Nil until the client has logged in.
+  private var opened: AMQPConnection?
   private var frameSize = AMQPDialogue.frameSizeMax
   /// Between two signs of life; 0 for none.
   private var heartbeatMilliseconds: Int64 = 0
@@ -79,7 +81,7 @@ final class AMQPDialogue: Dialogue {
     throws(AMQPReader.Fault)
   {
     var reader = AMQPReader(payload)
-    let channel = channels[number]
+    let channel = opened?.channels[number]
     switch type {
     case .heartbeat: break
     case .method:
@@ -158,6 +160,7 @@ final class AMQPDialogue: Dialogue {
       planHeartbeat()
     case 40: open(try reader.shortText())
     case 50:
+      opened?.close()
       send(AMQPWriter(10, 51), on: 0)
       connection.end()
     case 51: connection.end()
@@ -165,14 +168,19 @@ final class AMQPDialogue: Dialogue {
     }
   }
 
-  /// Logs in, which a session of no channel does.
+  /// Logs in.
   private func open(_ host: String) {
-    let words = ["connection.open", "vhost=\(host)"] + (login?.options ?? [])
+    guard let login, opened == nil else {
+      _ = fail(503, "COMMAND_INVALID - unexpected 'connection.open'", 0, 10, 40)
+      return
+    }
+    let words = ["connection.open", "vhost=\(host)"] + login.options
     do throws(EngineError) {
-      let session = try connection.client.session()
-      session.run(words: words.map { Array($0.utf8) }) { [unowned self] answer in
+      let candidate = try AMQPConnection(of: connection.client)
+      candidate.session.run(words: words.map { Array($0.utf8) }) { [unowned self] answer in
         switch answer {
         case .success:
+          opened = candidate
           var writer = AMQPWriter(10, 41)
           writer.short("")
           send(writer, on: 0)
@@ -183,15 +191,18 @@ final class AMQPDialogue: Dialogue {
   }
 
   private func takeChannel(_ methodID: Int, _ number: Int) {
+    guard let opened else {
+      _ = fail(503, "COMMAND_INVALID - expected 'connection.open'", 0, 20, methodID)
+      return
+    }
     switch methodID {
     case 10:
-      guard channels[number] == nil, (1...Self.channelCountMax).contains(number) else {
+      guard opened.channels[number] == nil, (1...Self.channelCountMax).contains(number) else {
         _ = fail(504, "CHANNEL_ERROR - second 'channel.open' seen", 0)
         return
       }
       do throws(EngineError) {
-        let session = try connection.client.session(named: ".\(number)")
-        channels[number] = AMQPChannel(number, session, self)
+        try opened.openChannel(number, of: self)
         var writer = AMQPWriter(20, 11)
         writer.long([])
         send(writer, on: number)
@@ -201,16 +212,11 @@ final class AMQPDialogue: Dialogue {
       writer.number(1, 1)
       send(writer, on: number)
     case 40:
-      forget(number)
+      opened.closeChannel(number)
       send(AMQPWriter(20, 41), on: number)
-    case 41: forget(number)
+    case 41: opened.closeChannel(number)
     default: break
     }
-  }
-
-  private func forget(_ number: Int) {
-    guard let channel = channels.removeValue(forKey: number) else { return }
-    connection.client.close(channel.session)
   }
 
   // Errors.
@@ -251,8 +257,12 @@ final class AMQPDialogue: Dialogue {
   // Frames out.
 
   func take(_ push: Push, for session: ClientSession) {
-    guard case .record(let record) = push else { return }
-    channels.values.first { $0.session === session }?.take(record)
+    guard case .record(let record) = push, let opened else { return }
+    if session === opened.session, record[field: "close"] != nil {
+      _ = fail(record.number("close"), record.text("text"), 0)
+      return
+    }
+    opened.channels.values.first { $0.session === session }?.take(record)
   }
 
   func lookAgain() {
@@ -311,29 +321,4 @@ final class AMQPDialogue: Dialogue {
     output += payload
     output.append(frameEnd)
   }
-}
-
-/// Who a client says it is.
-struct AMQPLogin {
-  private var user = ""
-  private var password = ""
-
-  init(_ mechanism: String, _ response: [UInt8]) {
-    if mechanism == "AMQPLAIN" {
-      // A table without its size.
-      var sized = AMQPWriter()
-      sized.long(response)
-      var reader = AMQPReader(sized.bytes)
-      let table = try? reader.table()
-      user = table?["LOGIN"]?.stringValue ?? ""
-      password = table?["PASSWORD"]?.stringValue ?? ""
-    } else {
-      let parts = response.split(separator: 0, omittingEmptySubsequences: false)
-      guard parts.count == 3 else { return }
-      user = String(decoding: parts[1], as: UTF8.self)
-      password = String(decoding: parts[2], as: UTF8.self)
-    }
-  }
-
-  var options: [String] { ["user=\(user)", "password=\(password)"] }
 }

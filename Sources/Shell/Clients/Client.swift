@@ -35,6 +35,13 @@ public final class Client {
   private(set) var sessions: [ClientSession] = []
 
   private static let statementSizeMax = 200
+  private static let sessionPrefix = "client"
+
+  /// The number of the client that a session is named after; nil for any other name.
+  static func number(ofSession name: String) -> Int? {
+    guard name.hasPrefix(sessionPrefix) else { return nil }
+    return Int(name.dropFirst(sessionPrefix.count).prefix { $0 != "." })
+  }
 
   /// - Parameter address: as people write it.
   public init(number: Int, address: String, familyIndex: Int, of workbench: Workbench) {
@@ -67,7 +74,7 @@ public final class Client {
 
   /// One of the client's sessions; most protocols have one a connection.
   public func session(named suffix: String = "") throws(EngineError) -> ClientSession {
-    let name = "client\(number)\(suffix)"
+    let name = "\(Self.sessionPrefix)\(number)\(suffix)"
     if let open = sessions.first(where: { $0.name == name && $0.copyName == copyName }) {
       return open
     }
@@ -75,6 +82,18 @@ public final class Client {
     let session = try ClientSession(named: name, of: self, at: host)
     sessions.append(session)
     return session
+  }
+
+  /// Whether the family's own data, rather than a copy, has a database of exactly this name.
+  public func hasDatabase(named name: String) throws(EngineError) -> Bool {
+    let host = try workbench.host(of: familyIndex, copy: nil)
+    let conversation = try host.conversation(named: "\(Self.sessionPrefix)\(number).lookup")
+    defer { host.close(conversation) }
+    let words = ["has", "database", name].map { Array($0.utf8) }
+    guard case .value(.boolean(true))? = try conversation.session.peek(words: words) else {
+      return false
+    }
+    return true
   }
 
   public func close(_ session: ClientSession) {

@@ -74,6 +74,15 @@ public final class ClientSession {
     }
   }
 
+  /// Runs a command that the protocol needs and the client did not send, and that never waits.
+  /// It is not counted, recorded, or subject to `\fault`.
+  public func runUnlisted(words: [String]) throws(EngineError) -> Outcome {
+    let conversation = try present()
+    client.workbench.interrupt.clear()
+    defer { conversation.interrupt.end() }
+    return try host.execute(words: words.map { Array($0.utf8) }, in: conversation)
+  }
+
   /// Writes a request down where `\record` is on.
   private func record(_ line: () -> String?) {
     guard let record = client.workbench.recordClient else { return }

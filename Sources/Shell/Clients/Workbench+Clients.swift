@@ -44,8 +44,24 @@ extension Workbench {
   var liveHosts: [EngineHost] { copies.isEmpty ? openHosts : openHosts + copies.map(\.host) }
 
   /// Hands what happened to clients to them.
-  public func tellClients() {
+  /// - Parameter lastNumber: of the newest client that has connected; nil to leave abandoned
+  ///   sessions open for now.
+  public func tellClients(lastNumber: Int? = nil) {
     for client in clients { client.keepUp() }
-    for host in liveHosts { host.tellListeners() }
+    for host in liveHosts {
+      if let lastNumber { closeAbandonedSessions(at: host, lastNumber) }
+      host.tellListeners()
+    }
+  }
+
+  /// `\undo` can bring back the sessions of clients that have since disconnected. They would hold
+  /// their locks and exclusive queues forever, and their consumers would swallow messages.
+  private func closeAbandonedSessions(at host: EngineHost, _ lastNumber: Int) {
+    for conversation in host.conversations where conversation.listener == nil {
+      guard let number = Client.number(ofSession: conversation.name), number > 0,
+        number <= lastNumber
+      else { continue }
+      host.close(conversation)
+    }
   }
 }
