@@ -1,3 +1,6 @@
+import Core
+import Shell
+
 /// A database as a client's address names it: `shop`, or `shop@test-17` for a copy of all that the
 /// family has, made for those who give that name and gone with the last of them.
 struct DatabaseName: Equatable {
@@ -11,6 +14,12 @@ struct DatabaseName: Equatable {
     }
     name = String(text[..<at])
     copy = String(text[text.index(after: at)...])
+  }
+
+  /// For a family whose database names may contain `@`: a database that exists is not a copy.
+  init(_ text: String, for client: Client) throws(EngineError) {
+    self.init(text)
+    if copy != nil, try client.hasDatabase(named: text) { (name, copy) = (text, nil) }
   }
 
   /// As addresses have it.

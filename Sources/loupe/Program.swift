@@ -256,14 +256,15 @@ struct Program {
     let address = options.listeningAddress
     if !["127.0.0.1", "::1", "localhost"].contains(address) {
       errors.write(
-        "loupe: whoever reaches \(address) can read and change everything: nobody is asked for a "
-          + "password\n")
+        "loupe: whoever reaches \(address) can read and change everything that no password "
+          + "protects\n")
     }
     let tls = try options.certificatePath.map { (path) throws(EngineError) in
       try TLSContext(certificatePath: path, keyPath: options.keyPath ?? path)
     }
     let gateway = Gateway(workbench, host: address, tls: tls)
     try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
+    errors.write("loupe: \(Gateway.passwordNotice)\n")
     errors.flush()
     return gateway
   }

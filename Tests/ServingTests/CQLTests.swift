@@ -191,6 +191,11 @@ import Testing
     #expect(try run("USE shop", from: socket) == "use shop")
     #expect(try run("SELECT a FROM t", from: socket) == "rows")
     #expect(try run("SELECT a FROM \"shop@test-17\".t", from: socket) == "rows | a=1")
+    _ = try run("USE \"shop@test-17\"", from: socket)
+    #expect(try run("/* back */ USE shop", from: socket) == "use shop")
+    let batch =
+      #"BEGIN BATCH DELETE FROM "shop@x".t WHERE a = 1; DELETE FROM "shop@y".t WHERE a = 1;"#
+    #expect(try run(batch + " APPLY BATCH", from: socket).contains("only one copy"))
   }
 
   @Test(arguments: [

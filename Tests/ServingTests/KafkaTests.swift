@@ -246,5 +246,10 @@ import Testing
     #expect(try produce(["a"], to: "t", from: copy).integer("offset") == 0)
     #expect(try produce(["a"], to: "t", from: copy).integer("offset") == 1)
     #expect(try produce(["a"], to: "t", from: other).integer("offset") == 0)
+    let byEmail = harness.connect()
+    let email: Value = ["token": .bytes([0] + Array("ann@example.com".utf8) + [0, 1])]
+    #expect(try ask("SaslAuthenticate", 1, email, from: byEmail).integer("error") == 0)
+    #expect(try produce(["a"], to: "t", from: byEmail).integer("offset") == 1)
+    #expect(try produce(["a"], to: "t", from: other).integer("offset") == 2)
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import Hosting
 import TestKit
 import Testing
 
@@ -180,6 +181,26 @@ import Testing
     let undone = try harness.workbench.undo(in: nil)
     #expect(undone.map(\.description) == ["update t.c"])
     #expect(run(find, from: socket) == #"{"values":[0]}"#)
+  }
+
+  @Test func `a database that exists is not a copy, even with @ in its name`() throws {
+    let prompt = try harness.workbench.currentConversation().session
+    _ = try prompt.execute("db.getSiblingDB('t@x').c.insertOne({})")
+    let socket = harness.connect()
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t@x"], from: socket)
+    harness.leave(socket)
+    #expect(run(["count": "c", "$db": "t@x"], from: harness.connect()) == #"{"n":2}"#)
+    #expect(run(["count": "c", "$db": "t"], from: harness.connect()) == #"{"n":0}"#)
+  }
+
+  @Test func `a transaction outside of a copy commits on a connection that has used one`() {
+    let (socket, other) = (harness.connect(), harness.connect())
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: socket)
+    _ = run(["find": "c", "$db": "t@x"], from: other)
+    let insert: BSONDocument = ["insert": "c", "documents": [["_id": 2]], "$db": "t"]
+    _ = run(Self.inTransaction(insert, isFirst: true), from: socket)
+    #expect(run(Self.inTransaction(["commitTransaction": 1, "$db": "admin"]), from: other) == "{}")
+    #expect(run(["count": "c", "$db": "t"], from: socket) == #"{"n":2}"#)
   }
 
   @Test func `a name with @ is a copy, and its transactions end there`() {

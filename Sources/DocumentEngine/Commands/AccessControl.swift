@@ -140,7 +140,12 @@ enum AccessControl {
     try document.withView { (view) throws(EngineError) in
       try Writing.insert(view.start, into: collection, command)
     }
-    return [:]
+    return reply(to: command)
+  }
+
+  /// Warns that a password protects nothing.
+  private static func reply(to command: Command) -> BSONDocument {
+    command["pwd"] == nil ? [:] : ["note": "the password has no effect: Loupe does not check it"]
   }
 
   private static func change(
@@ -160,7 +165,7 @@ enum AccessControl {
     if new != old {
       try command.writer.replace(record, old, with: new, in: collection, isReplacement: false)
     }
-    return [:]
+    return reply(to: command)
   }
 
   private static func missing(_ kind: Kind, _ name: String, _ command: Command) -> EngineError {

@@ -17,6 +17,13 @@ extension DocumentSession {
     }
   }
 
+  /// Answers `has database NAME`, which tells a name that contains `@` from that of a copy.
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
+    let name = String(decoding: words[2], as: UTF8.self)
+    return .value(.boolean(engine.catalog.databases.contains(name)))
+  }
+
   private func answer(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
     guard let database = command["$db"]?.text else {
       throw .server(40571, "OP_MSG requests require a $db argument")
@@ -76,7 +83,9 @@ extension DocumentSession {
     client.places = own.places
     client.demands = []
     defer { (own.demands, own.trace) = (client.demands, client.trace) }
-    let at = database.lastIndex(of: "@")
+    let at = database.dropLast().lastIndex(of: "@").flatMap {
+      engine.catalog.databases.contains(database) ? nil : $0
+    }
     let asked = at.map { command.setting("$db", .string(String(database[..<$0]))) } ?? command
     let reply = withConcern(of: command, try engine.run(asked, in: database, session: client))
     let snapshot = Self.wantsSnapshot(command) ? client.snapshot : nil

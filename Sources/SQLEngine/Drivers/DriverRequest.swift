@@ -57,15 +57,15 @@ extension SQLSession {
     return .tag("", notices: [])
   }
 
-  /// What a driver says of itself when it comes. Who has no role of his own is the superuser, and
-  /// who has no database of his name gets the first one: so drivers come in that say nothing.
+  /// Applies a driver's startup message. Drivers name the database after the user by default; if
+  /// there is no such database, they get the first one.
   private func connect(
     driverTo database: String, as user: String, _ given: [(name: String, value: String)]
   ) throws(EngineError) {
     let isOwnName = database == user && catalog.find(.entry(.database), database, in: 0) == nil
-    _ = try connect(
-      to: isOwnName ? Self.databaseName : database,
-      as: role(named: user) == nil ? Self.superuser : user)
+    let role = try loginRole(named: user)
+    _ = try connect(to: isOwnName ? Self.databaseName : database, as: role.name)
+    try requireConnectPrivilege(of: role)
     settings.put(Self.clientSetting, "on", isLocal: false)
     for (name, value) in given {
       let key = name.lowercased()

@@ -81,12 +81,11 @@ enum Digests {
     return BigDecimal.compare(power, limit) > 0
   }
 
-  private static let roundConstants: [UInt64] = primes.map { fraction(ofRoot: 3, $0) }
+  static let roundConstants: [UInt64] = primes.map { fraction(ofRoot: 3, $0) }
 
-  static func sha256(_ message: [UInt8]) -> [UInt8] {
-    let initial = primes.prefix(8).map { UInt32(fraction(ofRoot: 2, $0) >> 32) }
-    return sha2Short(message, initial)
-  }
+  static let sha256InitialState = primes.prefix(8).map { UInt32(fraction(ofRoot: 2, $0) >> 32) }
+
+  static func sha256(_ message: [UInt8]) -> [UInt8] { sha2Short(message, sha256InitialState) }
 
   static func sha224(_ message: [UInt8]) -> [UInt8] {
     let initial = primes[8..<16].map { UInt32(truncatingIfNeeded: fraction(ofRoot: 2, $0)) }

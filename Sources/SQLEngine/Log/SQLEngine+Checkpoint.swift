@@ -161,6 +161,7 @@ extension CatalogObject {
   var isLogged: Bool {
     if id < Catalog.firstUserID {
       return id == Catalog.publicSchema || id == Catalog.proceduralLanguage
+        || id == Role.superuserID
     }
     if case .relation(let relation) = self, relation.isTemporary { return false }
     if case .schema = self { return !Catalog.isTemporary(id) }
@@ -169,5 +170,5 @@ extension CatalogObject {
 }
 
 extension CatalogChange {
-  var isLogged: Bool { before?.isLogged ?? (id >= Catalog.firstUserID) }
+  var isLogged: Bool { before?.isLogged ?? (id >= Catalog.firstUserID || id == Role.superuserID) }
 }

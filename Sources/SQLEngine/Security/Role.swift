@@ -17,7 +17,10 @@ struct Role {
   var attributes: Set<Attribute> = [.inherit]
   /// -1 for none.
   var connectionLimit = -1
+  /// When the password expires.
   var validUntil: String?
+  /// See ``PasswordVerifier``; nil if the role has no password.
+  var passwordVerifier: String?
   var memberships: [Membership] = []
   var comment: String?
 
@@ -55,6 +58,7 @@ struct Role {
     attributes = Set(entry[all: "attributes"].compactMap(Attribute.init))
     connectionLimit = entry["connection limit"].flatMap { Int($0) } ?? -1
     validUntil = entry["valid until"]
+    passwordVerifier = entry["password"]
     memberships = entry[all: "member of"].compactMap { text in
       let parts = text.split(separator: " ")
       return parts.first.flatMap { ObjectID($0) }.map {
@@ -69,6 +73,7 @@ struct Role {
     entry[all: "attributes"] = Attribute.allCases.filter(attributes.contains).map(\.rawValue)
     if connectionLimit >= 0 { entry["connection limit"] = String(connectionLimit) }
     entry["valid until"] = validUntil
+    entry["password"] = passwordVerifier
     entry[all: "member of"] = memberships.map { "\($0.role)\($0.isAdmin ? " admin" : "")" }
     return entry
   }

@@ -27,6 +27,7 @@ extension SQLSession {
       throw .sql("42501", "must be superuser to create \(word)")
     }
     put(.entry(role.entry))
+    warnOfOpenLogin(as: role)
     for option in statement.options where ["role", "user", "admin"].contains(option.name.text) {
       for member in Self.names(of: option) {
         try add(role, to: Identifier(member), isAdmin: option.name.text == "admin")
@@ -77,14 +78,14 @@ extension SQLSession {
       }
       switch option.name.text {
       case "connection limit": role.connectionLimit = option.value.flatMap { Int($0.text) } ?? -1
-      case "valid until": role.validUntil = option.value?.text
+      case "valid until": role.validUntil = try canonicalTimestamp(option.value?.text ?? "")
+      case "password": role.passwordVerifier = passwordVerifier(for: option.value?.text, of: role)
       case "in role":
         for name in Self.names(of: option) {
           let group = try requireRole(Identifier(name))
           try requireAdmin(of: group)
           role.memberships.append(Role.Membership(role: group.id, isAdmin: false))
         }
-      // Nobody logs in here: a password is not kept.
       default: break
       }
     }
@@ -107,9 +108,20 @@ extension SQLSession {
     }
     guard var role else { throw .syntax("ALTER ROLE ALL only takes a setting") }
     try requireChange(of: role, by: statement.options)
+    if role.id == Role.superuserID { role = storedSuperuser }
+    let before = role
     try apply(statement.options, to: &role)
-    // The first role stays what it is, whatever a dump of a cluster says of it.
-    if role.id != Role.superuserID { put(.entry(role.entry)) }
+    if role.id == Role.superuserID {
+      // The first role keeps its attributes, whatever a dump of a cluster says of it.
+      if role.attributes != before.attributes {
+        notices.append("the attributes of role \"\(role.name)\" cannot be changed, and were kept")
+      }
+      (role.attributes, role.memberships) = (before.attributes, before.memberships)
+    }
+    put(.entry(role.entry))
+    if role.passwordVerifier != before.passwordVerifier || role.has(.login) && !before.has(.login) {
+      warnOfOpenLogin(as: role, hadPassword: before.passwordVerifier != nil)
+    }
     return tag("ALTER ROLE")
   }
 
@@ -150,6 +162,12 @@ extension SQLSession {
     // The first one is no entry of the catalog.
     guard role.id != Role.superuserID else { throw .unsupported("renaming this role") }
     role.name = new
+    // The name is the salt of an MD5 verifier.
+    if role.passwordVerifier.map(PasswordVerifier.isMD5) == true {
+      role.passwordVerifier = nil
+      notices.append("MD5 password cleared because of role rename")
+      warnOfOpenLogin(as: role, hadPassword: true)
+    }
     put(.entry(role.entry))
   }
 

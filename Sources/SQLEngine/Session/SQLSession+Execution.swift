@@ -56,7 +56,8 @@ extension SQLSession {
     engine.isAttended = false
     do throws(EngineError) {
       copyData = nil
-      if let words = Self.connectWords(statement) {
+      // A driver must not change its role without logging in.
+      if let words = Self.connectWords(statement), settings.values[Self.clientSetting] == nil {
         return .success(try connect(to: words.first, as: words.dropFirst().first))
       }
       if case .none = parameters,

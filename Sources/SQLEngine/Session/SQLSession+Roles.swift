@@ -54,8 +54,11 @@ extension SQLSession {
     return currentRole.has(.superuser)
   }
 
+  /// ``Role/superuser`` with its password, which is in the catalog once it has been set.
+  var storedSuperuser: Role { role(named: Self.superuser) ?? Role.superuser }
+
   var roles: [Role] {
-    [Role.superuser] + Role.predefined
+    [storedSuperuser] + Role.predefined
       + catalog.entries(of: .role).map(Role.init).filter { $0.id != Role.superuserID }
   }
 

@@ -47,7 +47,7 @@ enum SettingNames {
   /// which number it knows the role that SET ROLE has looked up.
   private static let fixed: Set<String> = [
     "server_version", "server_version_num", "server_encoding", "loupe.database", "loupe.user",
-    "loupe.role", "loupe.session_authorization",
+    "loupe.role", "loupe.session_authorization", SQLSession.clientSetting,
   ]
   private static let decidedAtStart: Set<String> = [
     "max_connections", "max_locks_per_transaction", "max_pred_locks_per_transaction",

@@ -109,6 +109,11 @@ extension Router {
   private static func changeSettings(_ call: Call) throws(SearchFault) -> Response {
     let body = try call.body()
     for kind in ["persistent", "transient"] {
+      let names = IndexSettings(body[kind] ?? .object([]), prefix: "").values.keys.sorted()
+      guard let name = names.first(where: { $0.hasPrefix("xpack.security.") }) else { continue }
+      throw .unsupported("the security setting [\(name)]")
+    }
+    for kind in ["persistent", "transient"] {
       let settings = IndexSettings(body[kind] ?? .object([]), prefix: "")
       for (name, value) in settings.values.sorted(by: { $0.key < $1.key }) {
         try call.change(.entry(kind: "setting", name: kind + "." + name, value))

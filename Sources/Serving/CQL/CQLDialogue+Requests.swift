@@ -14,6 +14,7 @@ extension CQLDialogue {
     let statement = CQLStatementText(try reader.sized(by: Int32.self))
     let options = reader.rest()
     let asked = try CQLOptions(options, version)
+    guard isOneCopy(statement.copies, exchange) else { return }
     let keyspace = keyspace(asked.keyspace, statement)
     var request = head(.statement, keyspace, exchange)
     request.append([], sizedBy: UInt16.self)
@@ -30,6 +31,7 @@ extension CQLDialogue {
       named = try reader.text(sizedBy: UInt16.self)
     }
     let statement = CQLStatementText(text)
+    guard isOneCopy(statement.copies, exchange) else { return }
     let keyspace = keyspace(named, statement)
     var request = head(.preparation, keyspace, exchange)
     request.append(statement.text, sizedBy: Int32.self)
@@ -71,7 +73,7 @@ extension CQLDialogue {
     var parts: [UInt8] = [type]
     parts.append(bigEndian: count)
     var texts: [[UInt8]] = []
-    var keyspace = keyspace
+    var copies: [String] = []
     for _ in 0..<count {
       let statement: CQLStatementText
       var name = ""
@@ -84,9 +86,9 @@ extension CQLDialogue {
         }
         statement = CQLStatementText(prepared.text)
         name = prepared.keyspace.name
-        keyspace.copy = prepared.keyspace.copy ?? keyspace.copy
+        if let copy = prepared.keyspace.copy { copies.append(copy) }
       }
-      keyspace.copy = statement.copy ?? keyspace.copy
+      copies += statement.copies
       texts.append(statement.text)
       parts.append(name.utf8, sizedBy: UInt16.self)
       parts.append(statement.text, sizedBy: Int32.self)
@@ -96,7 +98,9 @@ extension CQLDialogue {
     }
     let options = reader.rest()
     let asked = try CQLOptions(options, version, isBatch: true)
-    if let name = asked.keyspace { keyspace = DatabaseName(name) }
+    guard isOneCopy(copies, exchange) else { return }
+    var keyspace = asked.keyspace.map { DatabaseName($0) } ?? keyspace
+    keyspace.copy = copies.first ?? keyspace.copy
     let text = Self.text(ofBatch: type, texts)
     run(
       [text, head(.batch, keyspace, exchange) + parts + options], keyspace,
@@ -133,10 +137,21 @@ extension CQLDialogue {
   /// text may choose another copy.
   private func keyspace(_ named: String?, _ statement: CQLStatementText) -> DatabaseName {
     var keyspace = named.map { DatabaseName($0) } ?? keyspace
-    // `USE shop` leaves a copy.
-    let isUse = CQLStatementText.firstWord(of: statement.text) == "USE"
-    if let copy = statement.copy { keyspace.copy = copy } else if isUse { keyspace.copy = nil }
+    if let copy = statement.copy {
+      keyspace.copy = copy
+    } else if keyspace.copy != nil, statement.isUse {
+      // `USE shop` leaves a copy.
+      keyspace.copy = nil
+    }
     return keyspace
+  }
+
+  /// Refuses a request that names different copies, since all of its writes would go to one.
+  private func isOneCopy(_ copies: [String], _ exchange: Exchange) -> Bool {
+    guard let other = copies.first(where: { $0 != copies[0] }) else { return true }
+    let message = "A request can use only one copy, but this one names \(copies[0]) and \(other)"
+    fail(EngineError("InvalidRequest", .usage, message), CQLFailure.Request(), exchange)
+    return false
   }
 
   /// What the engine is told of every request.

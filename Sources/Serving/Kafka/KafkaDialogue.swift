@@ -61,9 +61,12 @@ final class KafkaDialogue: Dialogue {
     return [Array(request.title.utf8), request.fields, Array(context.utf8)]
   }
 
-  /// A name says which copy is meant, as a database does elsewhere.
+  /// A name says which copy is meant, as a database does elsewhere. An email address does not.
   private func logIn(_ user: String) throws(EngineError) {
-    guard let copy = DatabaseName(user).copy, copy != client.copyName else { return }
+    let name = DatabaseName(user)
+    guard let copy = name.copy, copy != client.copyName,
+      name.name == "anyone" || !copy.contains(".")
+    else { return }
     if let session { client.close(session) }
     session = nil
     try client.useCopy(named: copy)

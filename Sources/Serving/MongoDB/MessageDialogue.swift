@@ -19,6 +19,8 @@ final class MessageDialogue: Dialogue {
   private var answerCount: Int32 = 0
   private var session: ClientSession?
   private var held: HeldAnswer?
+  /// The database of the last command.
+  private var database = DatabaseName("")
 
   /// An answer that waits for a reason to be given.
   private struct HeldAnswer {
@@ -122,14 +124,17 @@ final class MessageDialogue: Dialogue {
 
   /// The session of the copy that a command is about.
   private func openSession(for command: BSONFields) throws(EngineError) -> ClientSession {
-    let database = DatabaseName(command["$db"]?.text ?? "")
+    let text = command["$db"]?.text ?? ""
+    if text != database.text { database = try DatabaseName(text, for: client) }
     let id = command["lsid"]?.fields?["id"]?.content
     var copy = database.copy
     if copy == nil, Self.serverDatabases.contains(database.name) {
       // A transaction is committed in `admin`, wherever it has written.
       copy = id.flatMap { connection.notes[$0] } ?? client.copyName
-    } else if let id, connection.notes[id] != copy {
-      connection.notes[id] = copy
+      if copy == "" { copy = nil }
+    } else if let id, connection.notes[id] != copy ?? "" {
+      // An empty note stands for the data itself: a pooled connection may have last used a copy.
+      connection.notes[id] = copy ?? ""
     }
     if let session, copy == client.copyName { return session }
     try client.useCopy(named: copy)

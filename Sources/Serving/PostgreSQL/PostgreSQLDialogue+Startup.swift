@@ -44,15 +44,25 @@ extension PostgreSQLDialogue {
 
   private func open(_ request: StartupRequest) throws(EngineError) {
     let client = connection.client
-    let place = DatabaseName(request.database)
+    var place = try DatabaseName(request.database, for: client)
+    // Drivers name the database after the user by default, and `ann@example.com` is not a copy.
+    if request.database == request.user { (place.name, place.copy) = (request.database, nil) }
     if let copy = place.copy { try client.useCopy(named: copy) }
     let opened = try client.session()
     guard opened.session.preparing != nil else {
       throw EngineError("0A000", .unsupported, "this family has no statements that can be prepared")
     }
+    try authenticate(request, in: place.name, opened)
+  }
+
+  /// Begins the session of a client that has passed authentication.
+  func admit(_ request: StartupRequest, to database: String, _ opened: ClientSession)
+    throws(EngineError)
+  {
+    let client = connection.client
     session = opened
     let settings = request.settings.flatMap { [$0.name, $0.value] }
-    let words = ["connect", place.name, request.user] + settings
+    let words = ["connect", database, request.user] + settings
     if case .failure(let error)? = ask(words: words.map { Array($0.utf8) }).result {
       client.close(opened)
       session = nil

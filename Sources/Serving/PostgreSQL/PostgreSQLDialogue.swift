@@ -12,8 +12,9 @@ import Shell
 /// **Source:** PostgreSQL 15, manual, "Frontend/Backend Protocol".
 final class PostgreSQLDialogue: Dialogue {
   unowned let connection: Connection
-  /// Nil until the client has said who it is.
+  /// Nil until the client has logged in.
   var session: ClientSession?
+  var login: PendingLogin?
   var activity: (any Activity)?
   /// An error has come behind which nothing is heard up to Sync.
   var isSkipping = false
@@ -49,7 +50,9 @@ final class PostgreSQLDialogue: Dialogue {
   // Messages.
 
   func receive(_ input: Span<UInt8>) -> Int {
-    guard session != nil else { return receiveStartup(input) }
+    guard session != nil else {
+      return login == nil ? receiveStartup(input) : receivePassword(input)
+    }
     guard input.count >= 5 else { return 0 }
     let size = (1..<5).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard let kind = MessageKind(rawValue: input[0]) else {

@@ -28,7 +28,9 @@ final class Gateway {
 
   /// - Parameter tls: nil if there is no certificate.
   init(_ workbench: Workbench, host: String, tls: TLSContext?) {
-    reception = Reception(workbench, secret: .random(in: 0...UInt64.max), offersTLS: tls != nil)
+    reception = Reception(
+      workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
+      offersTLS: tls != nil)
     self.host = host
     let cancellations = reception.cancellations
     TerminalSignals.install()
@@ -97,6 +99,11 @@ final class Gateway {
     reception.closeAll()
     server.close()
   }
+
+  /// Which ports check passwords. It is true of any data, so no engine has to be opened for it.
+  static let passwordNotice =
+    "passwords are checked only by queue, and by sql for roles that have one; "
+    + "doc, kv, cql, cypher, search and stream accept any client"
 
   /// A line for each family: what speaks there, and where.
   var summary: [String] {

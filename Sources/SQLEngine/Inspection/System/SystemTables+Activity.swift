@@ -65,11 +65,12 @@ extension SystemTables {
     },
   ]
 
-  @Sendable private static func users(_ reader: CatalogReader) -> [[SQLValue]] {
+  private static func users(_ reader: CatalogReader, password: (Role) -> SQLValue) -> [[SQLValue]] {
     reader.session.roles.filter { $0.has(.login) }.map { role in
       [
         .text(role.name), CatalogReader.id(role.id), .bool(role.has(.createdb)),
         .bool(role.has(.superuser)), .bool(role.has(.replication)), .bool(role.has(.bypassrls)),
+        password(role), reader.session.validUntil(of: role),
       ]
     }
   }
@@ -150,13 +151,13 @@ extension SystemTables {
     SystemTable(
       12_025, "pg_user", isView: true,
       "usename name, usesysid oid, usecreatedb bool, usesuper bool, userepl bool,"
-        + " usebypassrls bool, passwd text=********, valuntil timestamptz=null,"
-        + " useconfig _text=null", rows: users),
+        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text=null"
+    ) { reader in users(reader) { _ in .text("********") } },
     SystemTable(
       12_026, "pg_shadow", isView: true,
       "usename name, usesysid oid, usecreatedb bool, usesuper bool, userepl bool,"
-        + " usebypassrls bool, passwd text=null, valuntil timestamptz=null, useconfig _text=null",
-      rows: users),
+        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text=null"
+    ) { reader in users(reader, password: reader.session.shownPassword(of:)) },
     SystemTable(12_027, "pg_group", isView: true, "groname name, grosysid oid, grolist _oid") {
       reader in
       let roles = reader.session.roles

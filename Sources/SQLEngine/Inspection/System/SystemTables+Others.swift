@@ -32,14 +32,14 @@ extension SystemTables {
       1260, "pg_authid",
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
         + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"
-        + " rolpassword text=null, rolvaliduntil timestamptz=null",
-      rows: roles),
+        + " rolpassword text, rolvaliduntil timestamptz"
+    ) { reader in roles(reader, password: reader.session.shownPassword(of:)) },
     SystemTable(
       12_001, "pg_roles", isView: true,
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
         + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"
-        + " rolpassword text=********, rolvaliduntil timestamptz=null, rolconfig _text=null",
-      rows: roles),
+        + " rolpassword text, rolvaliduntil timestamptz, rolconfig _text=null"
+    ) { reader in roles(reader) { _ in .text("********") } },
     SystemTable(1261, "pg_auth_members", "roleid oid, member oid, grantor oid, admin_option bool") {
       reader in
       reader.session.roles.flatMap { role in
@@ -129,13 +129,13 @@ extension SystemTables {
     },
   ]
 
-  @Sendable private static func roles(_ reader: CatalogReader) -> [[SQLValue]] {
+  private static func roles(_ reader: CatalogReader, password: (Role) -> SQLValue) -> [[SQLValue]] {
     reader.session.roles.map { role in
       [
         CatalogReader.id(role.id), .text(role.name), .bool(role.has(.superuser)),
         .bool(role.has(.inherit)), .bool(role.has(.createrole)), .bool(role.has(.createdb)),
         .bool(role.has(.login)), .bool(role.has(.replication)), .bool(role.has(.bypassrls)),
-        .int(role.connectionLimit),
+        .int(role.connectionLimit), password(role), reader.session.validUntil(of: role),
       ]
     }
   }

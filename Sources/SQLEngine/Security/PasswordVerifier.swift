@@ -1,0 +1,55 @@
+import Core
+
+/// What the catalog stores in place of a password, in the formats of `pg_authid.rolpassword`.
+///
+///     SCRAM-SHA-256$<iterations>:<salt>$<StoredKey>:<ServerKey>
+///     md5<MD5 of the password and the role's name>
+///
+/// **Source:** PostgreSQL 15, manual, "pg_authid"; RFC 5802, 3. **Differs:** of SASLprep, only the
+/// mapping of spaces is applied, not Unicode normalization.
+enum PasswordVerifier {
+  private static let iterationCount = 4096
+  private static let scramPrefix = "SCRAM-SHA-256$"
+
+  static func scram(_ password: String, salt: [UInt8]) -> String {
+    var prepared = ""
+    for scalar in password.unicodeScalars {
+      prepared.unicodeScalars.append(isSpace(scalar) ? " " : scalar)
+    }
+    let salted = PBKDF2.key(from: Array(prepared.utf8), salt: salt, rounds: iterationCount)
+    let storedKey = Digests.sha256(PBKDF2.authenticate(Array("Client Key".utf8), key: salted))
+    let serverKey = PBKDF2.authenticate(Array("Server Key".utf8), key: salted)
+    return "\(scramPrefix)\(iterationCount):\(Base64.text(of: salt))"
+      + "$\(Base64.text(of: storedKey)):\(Base64.text(of: serverKey))"
+  }
+
+  static func md5(_ password: String, role: String) -> String {
+    "md5" + Hexadecimal.text(of: Digests.md5(Array((password + role).utf8)))
+  }
+
+  static func isMD5(_ text: String) -> Bool {
+    text.utf8.count == 35 && text.hasPrefix("md5")
+      && text.utf8.dropFirst(3).allSatisfy { "0123456789abcdef".utf8.contains($0) }
+  }
+
+  static func isSCRAM(_ text: String) -> Bool {
+    guard text.hasPrefix(scramPrefix) else { return false }
+    let parts = text.dropFirst(scramPrefix.count).split { $0 == ":" || $0 == "$" }.map(String.init)
+    return parts.count == 4 && Int32(parts[0]) != nil && Base64.bytes(of: parts[1]) != nil
+      && parts[2...].allSatisfy { Base64.bytes(of: $0)?.count == 32 }
+  }
+
+  /// Whether a client's SASLprep may change the password in a way that ``scram`` does not.
+  static func mayNeedNormalization(_ password: String) -> Bool {
+    password.unicodeScalars.contains { scalar in
+      guard !scalar.isASCII, !isSpace(scalar) else { return false }
+      let properties = scalar.properties
+      return properties.canonicalCombiningClass != .notReordered
+        || properties.changesWhenNFKCCaseFolded && !properties.changesWhenCaseFolded
+    }
+  }
+
+  private static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
+    scalar.properties.generalCategory == .spaceSeparator
+  }
+}

@@ -1,0 +1,63 @@
+import Core
+
+/// The server's side of SCRAM-SHA-256. It needs only a verifier, not the password.
+///
+///     client-first ─► challenge(for:) ─► client ─► client-final ─► signature(for:) ─► client
+///
+/// **Source:** RFC 5802 and RFC 7677. **Differs:** channel binding is not offered.
+public struct SCRAMServer {
+  /// The name of the SASL mechanism.
+  public static let mechanism = "SCRAM-SHA-256"
+
+  private let iterations: String
+  private let salt: String
+  private let storedKey: [UInt8]
+  private let serverKey: [UInt8]
+  /// The first two messages, which both sides sign.
+  private var transcript = ""
+  /// How the client's final message must begin; nil before the challenge.
+  private var expectedPrefix: String?
+
+  /// - Parameter verifier: `SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`, as in RFC 5803.
+  public init?(verifier: String) {
+    let parts = verifier.split { $0 == ":" || $0 == "$" }.map(String.init)
+    guard parts.count == 5, parts[0] == Self.mechanism, let storedKey = Base64.bytes(of: parts[3]),
+      let serverKey = Base64.bytes(of: parts[4])
+    else { return nil }
+    (iterations, salt, self.storedKey, self.serverKey) = (parts[1], parts[2], storedKey, serverKey)
+  }
+
+  /// Whether the challenge has been sent.
+  public var hasChallenged: Bool { expectedPrefix != nil }
+
+  /// The reply to the client's first message; nil if that is malformed.
+  /// - Parameter nonce: unpredictable, and without a comma.
+  public mutating func challenge(for message: [UInt8], nonce: String) -> [UInt8]? {
+    let parts = Self.attributes(of: message)
+    guard parts.count >= 4, ["n", "y"].contains(parts[0]), parts[1].isEmpty,
+      parts[2].hasPrefix("n="), parts[3].hasPrefix("r=")
+    else { return nil }
+    let challenge = "\(parts[3])\(nonce),s=\(salt),i=\(iterations)"
+    transcript = (parts[2...] + [challenge]).joined(separator: ",")
+    expectedPrefix = "c=\(Base64.text(of: Array("\(parts[0]),,".utf8))),\(parts[3])\(nonce),"
+    return Array(challenge.utf8)
+  }
+
+  /// The reply to the client's final message; nil unless that proves knowledge of the password.
+  public func signature(for message: [UInt8]) throws(EngineError) -> [UInt8]? {
+    let parts = Self.attributes(of: message)
+    guard let expectedPrefix, message.starts(with: expectedPrefix.utf8), let last = parts.last,
+      last.hasPrefix("p="), let proof = Base64.bytes(of: String(last.dropFirst(2))),
+      proof.count == storedKey.count
+    else { return nil }
+    let signed = ([transcript] + parts.dropLast()).joined(separator: ",")
+    let mask = try Digest.sha256.hmac(signed, key: storedKey)
+    guard try Digest.sha256.hash(zip(proof, mask).map { $0 ^ $1 }) == storedKey else { return nil }
+    return Array("v=\(Base64.text(of: try Digest.sha256.hmac(signed, key: serverKey)))".utf8)
+  }
+
+  private static func attributes(of message: [UInt8]) -> [String] {
+    message.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
+  }
+}
