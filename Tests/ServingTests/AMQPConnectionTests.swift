@@ -156,6 +156,19 @@ struct AMQPConnectionTests {
     #expect(send(open(1) + declare("q"), from: id) == ["20.11", "connection 320"])
   }
 
+  @Test func `undoing confirm mode closes the channel instead of leaving it waiting`() throws {
+    let id = connect()
+    #expect(send(frame(1, [0, 85, 0, 10, 0]), from: id) == ["85.11"])
+    _ = try harness.workbench.undo(in: nil)
+    #expect(send(publish("one", to: "ann.q"), from: id) == ["channel 406"])
+  }
+
+  @Test func `the list of clients does not show a password`() {
+    _ = connect()
+    let shown = harness.workbench.clients.map(\.lastStatementText)
+    #expect(shown == ["connection.open vhost=shop user=ann …"])
+  }
+
   @Test func `undo does not bring back a client that has left`() throws {
     let id = connect()
     _ = send(declare("ann.q", isExclusive: true) + publish("one", to: "ann.q"), from: id)

@@ -48,6 +48,14 @@ struct BrowserGuardTests {
     #expect(isKept == (status != 200))
   }
 
+  @Test func `security cannot appear to be switched on`() {
+    let harness = Harness()
+    let body = #"{"persistent": {"xpack.security.enabled": true}}"#
+    let head = "PUT /_cluster/settings HTTP/1.1\r\nContent-Type: application/json\r\n"
+    let request = head + "Content-Length: \(body.utf8.count)\r\n\r\n" + body
+    #expect(harness.send(request, from: harness.connect("search")).hasPrefix("HTTP/1.1 501 "))
+  }
+
   @Test(arguments: [("curl/8", true), ("Mozilla/5.0", false)])
   func `on other interfaces only browsers need a local name`(agent: String, isAllowed: Bool) throws
   {

@@ -100,7 +100,7 @@ extension Broker {
   }
 
   /// Queues that dead-letter into each other can multiply one message without practical limit.
-  private static let chainedCountMax = 10_000
+  private static let chainedCountMax = 1000
 
   /// Publishes the pending dead letters of a statement that has failed or was interrupted. They
   /// have left their queues, so dropping them would lose them. Only a runaway chain is cut off.

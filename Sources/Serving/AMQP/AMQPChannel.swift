@@ -62,6 +62,10 @@ final class AMQPChannel {
         writer.number(tag, 8)
         writer.number(0, 1)
         dialogue.send(writer, on: number)
+      case .success where isConfirming:
+        // `\undo` has taken back `confirm.select`; the client would wait forever for its confirm.
+        let text = "PRECONDITION_FAILED - the channel is no longer in confirm mode"
+        dialogue.close(self, code: 406, text: text, 60, 40)
       case .success: break
       case .failure(let error): dialogue.refuse(error, 60, 40, on: self)
       }

@@ -130,7 +130,10 @@ public final class Client {
     let bytes = lastStatement.map { (0x20..<0x7F).contains($0) || $0 >= 0x80 ? $0 : 0x20 }
     let words = String(decoding: bytes, as: UTF8.self).split(separator: " ")
       .filter { lastStatement.first != UInt8(ascii: "*") || !"*$".contains($0.first ?? " ") }
-    return String(words.joined(separator: " ").prefix(60))
+    // `\clients` shows this, so it ends where a password begins.
+    let secret = words.firstIndex { $0.lowercased().hasPrefix("password") }
+    let shown = secret.map { words[..<$0] + ["…"] } ?? words[...]
+    return String(shown.joined(separator: " ").prefix(60))
   }
 
   /// The path that the last statement of the first session took.
