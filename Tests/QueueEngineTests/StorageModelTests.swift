@@ -20,11 +20,11 @@ import Testing
   private static func operation(_ random: inout SeededRandom) -> Operation {
     switch random.below(20) {
     case 0...7:
-      let sizes = (0...random.below(5)).map { _ in
-        Gen.oneOf(&random, [0, 1, 200, 5000, 400_000, 700_000, 1_100_000])
-      }
-      return .publish(
-        sizes: sizes, priority: random.below(5) / 4, isPersistent: random.below(5) > 0)
+      // An image encodes transient messages as text, which is slow for large ones.
+      let isPersistent = random.below(5) > 0
+      let choices = [0, 1, 200, 5000] + (isPersistent ? [400_000, 700_000, 1_100_000] : [])
+      let sizes = (0...random.below(5)).map { _ in Gen.oneOf(&random, choices) }
+      return .publish(sizes: sizes, priority: random.below(5) / 4, isPersistent: isPersistent)
     case 8...10: return .get(count: 1 + random.below(6), isHeld: random.below(3) > 0)
     case 11, 12: return .settle(position: random.below(8), isRequeued: random.below(2) == 0)
     case 13: return Gen.oneOf(&random, [.purge, .recreate, .image])
