@@ -58,6 +58,15 @@ import Testing
     #expect(try home.run(lines: row.questions, options) == before)
   }
 
+  @Test func `an import keeps the limit of a capped collection`() throws {
+    let output = try ScratchHome(["t.jsonl": Self.many]).run(
+      lines: [
+        "db.createCollection('t', {capped: true, size: 9999, max: 2})", "\\import t.jsonl",
+        "db.t.find().toArray().map(d => d.n).join()",
+      ], ["--family", "doc"])
+    #expect(output.hasSuffix("\"1499,1500\"\n"), "\(output)")
+  }
+
   @Test func `an import keeps the queue that it finds`() throws {
     let home = try ScratchHome(["jobs.csv": "id\n1\n2\n"])
     let output = try home.run(

@@ -64,12 +64,12 @@ final class DocumentWriter {
           collection: collection.id, record: record, BSONDocument(copying: document),
           isReplacement: false))
       changeCount += 1
-      return
+    } else {
+      record = collection.records.nextRecord
+      try collection.insert(document, at: record)
+      begin()
+      batch.insert(document, at: record, into: collection)
     }
-    record = collection.records.nextRecord
-    try collection.insert(document, at: record)
-    begin()
-    batch.insert(document, at: record, into: collection)
     if collection.isCapped {
       for old in collection.recordsBeyondCap() { try remove(old, from: collection) }
     }
