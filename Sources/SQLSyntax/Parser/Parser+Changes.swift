@@ -48,9 +48,11 @@ extension Parser {
 
   /// Whether the parenthesis opens a query and no list of columns.
   private var startsInsertQuery: Bool {
-    let (first, second) = ahead2()
-    if first.keyword == .values { return second.kind == .leftParenthesis }
-    return startsQuery
+    mutating get {
+      let (first, second) = ahead2()
+      if first.keyword == .values { return second.kind == .leftParenthesis }
+      return startsQuery
+    }
   }
 
   private mutating func overridingIfAny() throws(EngineError) -> InsertStatement.Overriding? {

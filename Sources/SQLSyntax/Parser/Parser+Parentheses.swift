@@ -10,10 +10,16 @@ enum Parenthesis {
 extension Parser {
   /// Whether a query starts here, behind any number of parentheses.
   var startsQuery: Bool {
-    var copy = lexer
-    var next = token
-    while next.kind == .leftParenthesis { next = copy.next() }
-    return Parser.startsQuery(next.keyword)
+    mutating get {
+      // Each level of a run of parentheses asks again, which would take quadratic time.
+      if let run = parenthesisRun, run.offsets.contains(token.start) { return run.startsQuery }
+      var copy = lexer
+      var next = token
+      while next.kind == .leftParenthesis { next = copy.next() }
+      let result = Parser.startsQuery(next.keyword)
+      parenthesisRun = (token.start..<max(token.start, next.start), result)
+      return result
+    }
   }
 
   static func startsQuery(_ keyword: Keyword) -> Bool {

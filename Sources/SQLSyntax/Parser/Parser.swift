@@ -21,6 +21,8 @@ struct Parser {
   /// The token before it.
   var previous: LexicalToken
   var nesting = 0
+  /// The last run of opening parentheses that was looked past, and whether a query follows it.
+  var parenthesisRun: (offsets: Range<Int32>, startsQuery: Bool)?
   var stack: StackMeter?
   var heightMax = SQLParser.smallHeightMax
   /// Of the highest expression parsed since this was last reset.
