@@ -35,7 +35,8 @@ struct BrowserGuardTests {
 
   @Test(
     arguments: allowed.map { ($0, 200) } + forbidden.map { ($0, 403) }
-      + notJSON.map { ("Content-Type: \($0)", 406) })
+      + notJSON.map { ("User-Agent: Mozilla/5.0\r\nContent-Type: \($0)", 406) }
+      + notJSON.map { ("Content-Type: \($0)", 200) })
   func `every method is checked, also without a body`(headers: String, status: Int) {
     let harness = Harness()
     let id = harness.connect("search")

@@ -22,9 +22,14 @@ enum BrowserGuard {
       return HTTPAnswer.error(403, "security_exception", reason)
     }
     let type = request.headers["content-type"] ?? ""
-    guard hasBody || !type.isEmpty, !isJSON(type) else { return nil }
+    // Programs send any type with an empty body: `curl -d ''` sends that of a form.
+    guard hasBody || !type.isEmpty && isFromBrowser(request), !isJSON(type) else { return nil }
     return HTTPAnswer.error(
       406, "status_exception", "Content-Type header [\(type)] is not supported")
+  }
+
+  private static func isFromBrowser(_ request: HTTPRequest) -> Bool {
+    request.headers["origin"] != nil || request.headers["user-agent"]?.hasPrefix("Mozilla/") == true
   }
 
   private static func foreignOrigin(of request: HTTPRequest) -> String? {
@@ -44,12 +49,9 @@ enum BrowserGuard {
   /// checked.
   private static func foreignHost(of request: HTTPRequest, _ serverAddress: String) -> String? {
     guard let host = request.headers["host"], !cannotBeRebound(host) else { return nil }
-    let isBrowser =
-      request.headers["origin"] != nil
-      || request.headers["user-agent"]?.hasPrefix("Mozilla/") == true
     let isLoopback = ["127.", "[::1]", "[::ffff:127."]
       .contains { serverAddress.hasPrefix($0) }
-    guard isLoopback || isBrowser else { return nil }
+    guard isLoopback || isFromBrowser(request) else { return nil }
     return "the Host header [\(host)] is not allowed; connect to localhost or to an IP address"
   }
 
