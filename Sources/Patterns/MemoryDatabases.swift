@@ -1,3 +1,4 @@
+import Cluster
 import Core
 
 /// Databases of their own, in memory and under one clock: what patterns are measured on.
@@ -21,10 +22,10 @@ public final class MemoryDatabases: Databases {
 
   static let powerFailure = EngineError("power", .device, "the power has failed")
 
-  public init(families: [Family], seed: UInt64, interrupt: InterruptFlag = InterruptFlag()) {
+  public init(families: [Family], seed: UInt64) {
     self.families = families
     self.seed = seed
-    budget = StatementBudget(interrupt: interrupt)
+    budget = StatementBudget(interrupt: Simulating.interrupt ?? InterruptFlag())
     places = families.map { _ in Place() }
   }
 
@@ -36,6 +37,7 @@ public final class MemoryDatabases: Databases {
   func run(_ statement: IntakeStatement, in family: String, as client: String) throws(EngineError)
     -> Outcome
   {
+    try budget.mayGoOn()
     if let left = statementsUntilPowerCut {
       guard left > 0 else { throw Self.powerFailure }
       statementsUntilPowerCut = left - 1

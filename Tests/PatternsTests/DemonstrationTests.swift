@@ -26,6 +26,22 @@ import WideColumnEngine
     #expect(report.isAsExpected, "\(report)")
   }
 
+  @Test func `an interrupt stops a demonstration at its next statement`() throws {
+    let interrupt = InterruptFlag()
+    var answeredCount = 0
+    #expect(throws: EngineError.interrupted()) {
+      try Simulating.run(until: interrupt) { () throws(EngineError) in
+        let databases = MemoryDatabases(families: Self.families, seed: 1)
+        for number in 1...5 {
+          _ = try databases.run("PING", in: "kv")
+          answeredCount = number
+          if number == 2 { interrupt.set() }
+        }
+      }
+    }
+    #expect(answeredCount == 2)
+  }
+
   /// `OUTBOX_SEEDS=1000` tries as many schedules.
   @Test func `two writes differ as often as something comes between, an outbox never`() throws {
     let count = ProcessInfo.processInfo.environment["OUTBOX_SEEDS"].flatMap { UInt64($0) } ?? 6

@@ -3,7 +3,8 @@ import Core
 /// Lets a person stop whatever simulates. Worlds are made deep inside of what is shown, so they
 /// find the flag here.
 public enum Simulating {
-  @TaskLocal static var interrupt: InterruptFlag?
+  /// The flag of the work that is running; nil if it cannot be interrupted.
+  @TaskLocal public static var interrupt: InterruptFlag?
 
   /// Runs something that simulates.
   /// - Throws: `interrupted`. Time flies and nothing happens in worlds from then on, so the work

@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import Patterns
 
@@ -29,7 +30,10 @@ extension MetaCommand {
       }
       words = answers
     }
-    return .view(name: "decide", try Decision(words, families: call.workbench.families))
+    let decision = try Simulating.run(until: call.workbench.interrupt) {
+      () throws(EngineError) in try Decision(words, families: call.workbench.families)
+    }
+    return .view(name: "decide", decision)
   }
 
   /// What a script can say.
