@@ -164,7 +164,7 @@ let package = Package(
       ]),
     tests(of: "JavaScript"),
     tests(of: "TextAnalysis", uses: ["Core"]),
-    tests(of: "DocumentEngine", uses: ["Core", "JavaScript", "Rendering"]),
+    tests(of: "DocumentEngine", uses: ["Core", "Hosting", "JavaScript", "Rendering"]),
     tests(of: "StreamEngine", uses: ["Core", "Rendering"]),
     tests(of: "QueueEngine", uses: ["Core", "Hosting", "Rendering"]),
     tests(of: "GraphEngine", uses: ["Core", "Hosting", "Rendering"]),
