@@ -9,7 +9,8 @@ struct KeyValueTarget: ChangeTarget {
 
   func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
     let key = "\(shape.plainName):\(change.name)"
-    let values = (change.row ?? []).filter { $0.value != .null }
+    // A hash cannot be empty, so an `_id` of null is stored, unlike other nulls.
+    let values = (change.row ?? []).filter { $0.value != .null || change.key.contains($0) }
     guard !values.isEmpty else { return [words(["DEL", key])] }
     return [
       words(["DEL", key]),
