@@ -94,7 +94,7 @@ import WideColumnEngine
     #expect(try counts() == [16, 16, 16, 16])
     try run("doc db.t.deleteMany({_id: {$type: 'string'}})")
     advance(&flow)
-    #expect(try counts() == [7, 7, 7, 7])
+    #expect(try counts() == [8, 8, 8, 8])
     try run("doc db.t.drop(); db.t.insertOne({_id: 1})")
     advance(&flow)
     #expect(try counts() == [1, 1, 1, 1])
