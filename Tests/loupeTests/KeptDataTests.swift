@@ -93,6 +93,16 @@ import Testing
     #expect(output.hasSuffix("\n4\n"), "\(output)")
   }
 
+  @Test func `undo goes back through an ALTER TABLE that a flow has followed`() throws {
+    let output = try ScratchHome().run(
+      lines: [
+        "CREATE TABLE t (id int PRIMARY KEY);", "\\flow sql t to kv", "INSERT INTO t VALUES (1);",
+        "kv PING", "INSERT INTO t VALUES (2);", "kv PING", "ALTER TABLE t ADD n int DEFAULT 4;",
+        "kv PING", "\\undo", "kv PING", "\\undo", "kv EXISTS t:1 t:2", "kv HLEN t:1",
+      ], ["--family", "sql"])
+    #expect(output.hasSuffix("\n1\n1\n"), "\(output)")
+  }
+
   @Test func `a flow is refused where another one writes under the same names`() throws {
     let output = try ScratchHome().run(lines: [
       "sql CREATE TABLE t (id int PRIMARY KEY);", "\\flow sql t to kv", "\\flow doc T to search",

@@ -135,13 +135,16 @@ public struct ChangeFlow: Sendable {
   }
 
   /// Starts a new snapshot if the table has been altered.
-  /// - Returns: whether it did.
+  /// - Returns: whether it has been.
   private mutating func followAlteration(_ databases: any Databases) -> Bool {
     do throws(EngineError) {
       let current = try source.shape(databases)
       guard current != shape else { return false }
-      try source.end(databases)
-      try source.begin(current, isAgain: true, databases)
+      // After `\undo`, the topic has gone back together with the table.
+      if try topic.newest(databases)?.change?.schema != current.version {
+        try source.end(databases)
+        try source.begin(current, isAgain: true, databases)
+      }
       shape = current
       return true
     } catch {

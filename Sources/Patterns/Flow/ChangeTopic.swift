@@ -29,7 +29,7 @@ struct ChangeTopic: Sendable {
     guard case .records(let partitions) = description, partitions.count == 1 else {
       throw taken("has several partitions, so changes would not keep their order")
     }
-    let newest = try records(from: -1, databases).last
+    let newest = try newest(databases)
     if let newest, newest.change == nil { throw taken("holds other records") }
     if let other = newest?.change?.source, other != source {
       throw taken("carries the changes of \(other)")
@@ -52,7 +52,10 @@ struct ChangeTopic: Sendable {
       in: "stream")
   }
 
-  /// - Parameter offset: -1 reads the newest record.
+  func newest(_ databases: any Databases) throws(EngineError) -> Record? {
+    try records(from: -1, databases).last
+  }
+
   func records(from offset: Int, _ databases: any Databases) throws(EngineError) -> [Record] {
     let words = ["consume", name, "partition=0", "from=\(offset)", "max=\(Self.batchCount)"]
     return try databases.rows(.words(words.map { Array($0.utf8) }), in: "stream").compactMap {
