@@ -68,11 +68,11 @@ import WideColumnEngine
   @Test(arguments: captures)
   func `different keys stay different, and one key stays one`(capture: ChangeFlow.Capture) throws {
     try run(
-      "sql CREATE TABLE t (tenant text, id text, v int, PRIMARY KEY (tenant, id))",
+      "sql CREATE TABLE t (tenant text, id text, t int, PRIMARY KEY (tenant, id))",
       #"sql INSERT INTO t VALUES ('a,b', 'c'), ('a', 'b,c'), ('"a,b"', 'c'), ('a', 'b'), ('a', '')"#
     )
     var flow = try start(by: capture)
-    try run("sql UPDATE t SET v = 1")
+    try run("sql UPDATE t SET t = 1")
     advance(&flow)
     #expect(try counts() == [5, 5, 5, 5])
     #expect(

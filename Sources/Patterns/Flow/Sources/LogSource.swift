@@ -119,7 +119,7 @@ struct LogSource: ChangeSource {
       : " WHERE (\(keys)) > (SELECT \(keys) FROM jsonb_populate_record(NULL::\(table), "
         + "\(SQLTable.literal(last))) t)"
     let found = try databases.rows(
-      "SELECT \(SQLTable.key(names, of: "t")), to_json(t) FROM \(table) t\(behind)"
+      "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*) FROM \(table) t\(behind)"
         + " ORDER BY \(keys) LIMIT \(countMax)", in: family)
     return try found.enumerated().map { (index, row) throws(EngineError) in
       let key = try Self.members(row[0])

@@ -89,7 +89,7 @@ struct TriggerSource: ChangeSource {
       FOR EACH STATEMENT EXECUTE FUNCTION \(trigger)()
       """,
       "\(into) SELECT \(entity), 'truncate', '{}', NULL WHERE \(isAgain)",
-      "\(into) SELECT \(entity), 'read', \(key(of: "t")), to_jsonb(t) FROM \(table) t",
+      "\(into) SELECT \(entity), 'read', \(key(of: "t")), to_jsonb(t.*) FROM \(table) t",
     ]
   }
 
