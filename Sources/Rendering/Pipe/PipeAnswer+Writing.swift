@@ -3,15 +3,31 @@ import Core
 /// Outcomes as text at once, without a tree of values between: most answers are rows, and rows may
 /// be many.
 extension PipeAnswer {
+  /// A long answer polls the budget once for so many bytes.
+  private static let pollIntervalBytes = 1 << 20
+
   /// Appends an outcome as an object. Where its source fails, nothing is left of it.
-  public static func write(_ outcome: Outcome, to output: inout [UInt8]) throws(EngineError) {
+  /// - Parameter budget: can stop long rows, and a long string of kv.
+  public static func write(
+    _ outcome: Outcome, to output: inout [UInt8], budget: StatementBudget? = nil
+  ) throws(EngineError) {
+    let start = output.count
+    do throws(EngineError) { try writeWhole(outcome, to: &output, budget) } catch {
+      output.removeSubrange(start...)
+      throw error
+    }
+  }
+
+  private static func writeWhole(
+    _ outcome: Outcome, to output: inout [UInt8], _ budget: StatementBudget?
+  ) throws(EngineError) {
     switch outcome {
-    case .rows(let source):
-      let start = output.count
-      do throws(EngineError) { try write(source, to: &output) } catch {
-        output.removeSubrange(start...)
-        throw error
-      }
+    case .rows(let source): try write(source, to: &output, budget)
+    case .reply(.bulk(let bytes))
+    where bytes.count > pollIntervalBytes && String(validating: bytes, as: UTF8.self) != nil:
+      output.append(contentsOf: "{\"kind\":\"reply\",\"reply\":\"".utf8)
+      try write(longText: bytes, to: &output, budget)
+      output.append(contentsOf: "\"}".utf8)
     case .response(let response) where response.isJSON && JSONCheck.isLine(response.body):
       output.append(contentsOf: "{\"kind\":\"response\",\"status\":\(response.status)".utf8)
       output.append(contentsOf: ",\"body\":".utf8)
@@ -21,7 +37,26 @@ extension PipeAnswer {
     }
   }
 
-  private static func write(_ source: any RowSource, to output: inout [UInt8]) throws(EngineError) {
+  /// Escapes UTF-8 piece by piece, without quotes. The zero bytes of a bitmap grow sixfold.
+  private static func write(
+    longText bytes: [UInt8], to output: inout [UInt8], _ budget: StatementBudget?
+  ) throws(EngineError) {
+    var start = 0
+    while start < bytes.count {
+      var end = min(start + pollIntervalBytes, bytes.count)
+      while end < bytes.count, bytes[end] & 0xC0 == 0x80 { end += 1 }
+      var piece: [UInt8] = []
+      JSON.write(String(decoding: bytes[start..<end], as: UTF8.self), to: &piece)
+      try budget?.mayGoOn(taking: piece.count)
+      output += piece.dropFirst().dropLast()
+      start = end
+    }
+  }
+
+  private static func write(
+    _ source: any RowSource, to output: inout [UInt8], _ budget: StatementBudget?
+  ) throws(EngineError) {
+    var polledCount = output.count
     output.append(contentsOf: "{\"kind\":\"rows\",\"columns\":[".utf8)
     for (index, column) in source.columns.enumerated() {
       output.append(contentsOf: (index > 0 ? ",{\"name\":" : "{\"name\":").utf8)
@@ -36,6 +71,10 @@ extension PipeAnswer {
       for row in 0..<batch.rowCount {
         output.append(contentsOf: (isFirst ? "[" : ",[").utf8)
         isFirst = false
+        if output.count - polledCount > pollIntervalBytes {
+          try budget?.mayGoOn(taking: output.count - polledCount)
+          polledCount = output.count
+        }
         for column in 0..<batch.columnCount {
           if column > 0 { output.append(UInt8(ascii: ",")) }
           write(batch.cell(row: row, column: column), to: &output)

@@ -14,11 +14,11 @@ struct PipeResult {
     self.error = error
   }
 
-  mutating func add(_ outcome: Outcome) throws(EngineError) {
-    if outcomes.isEmpty { return try PipeAnswer.write(outcome, to: &outcomes) }
+  mutating func add(_ outcome: Outcome, _ budget: StatementBudget) throws(EngineError) {
+    if outcomes.isEmpty { return try PipeAnswer.write(outcome, to: &outcomes, budget: budget) }
     // One that fails on the way leaves nothing, its comma neither.
     var text = [UInt8(ascii: ",")]
-    try PipeAnswer.write(outcome, to: &text)
+    try PipeAnswer.write(outcome, to: &text, budget: budget)
     outcomes += text
   }
 

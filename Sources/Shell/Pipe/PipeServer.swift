@@ -137,7 +137,7 @@ public final class PipeServer {
       result.waitsFor = session
       return false
     }
-    try result.add(outcome)
+    try result.add(outcome, workbench.budget)
     return true
   }
 
@@ -200,7 +200,7 @@ public final class PipeServer {
       do throws(EngineError) {
         let call = try MetaCall(
           parsing: String(line), workbench: workbench, console: nil, files: files)
-        if let outcome = try call.run() { try result.add(outcome) }
+        if let outcome = try call.run() { try result.add(outcome, workbench.budget) }
       } catch {
         result.error = PipeAnswer.json(of: error, in: "")
         break

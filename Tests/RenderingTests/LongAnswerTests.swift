@@ -1,0 +1,31 @@
+import Core
+import Rendering
+import Testing
+
+/// Long answers of the pipe are written in pieces, between which they can be stopped.
+@Suite struct LongAnswerTests {
+  private static let text = String(repeating: "€\0\"", count: 300_000)
+
+  @Test func `pieces come to the same JSON`() throws {
+    let outcome = Outcome.reply(.bulk(Array(Self.text.utf8)))
+    var written: [UInt8] = []
+    try PipeAnswer.write(outcome, to: &written)
+    let isSame = try written == Array(PipeAnswer.json(of: outcome).serialized().utf8)
+    #expect(isSame)
+  }
+
+  @Test func `an interrupt leaves nothing of a long answer`() {
+    let budget = StatementBudget(interrupt: InterruptFlag())
+    budget.interrupt.set()
+    var batch = RowBatch(columnCount: 1)
+    for _ in 0..<2 { batch.append(Self.text) }
+    let rows = RowList(columns: [Column("a", type: "text", kind: .text)], batch: batch)
+    for outcome in [Outcome.reply(.bulk(Array(Self.text.utf8))), .rows(rows)] {
+      var written: [UInt8] = []
+      #expect(throws: EngineError.interrupted()) {
+        try PipeAnswer.write(outcome, to: &written, budget: budget)
+      }
+      #expect(written.count == 0)
+    }
+  }
+}
