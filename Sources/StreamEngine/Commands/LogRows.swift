@@ -60,12 +60,17 @@ final class LogRows: RowSource {
 
 /// Lines as another program writes them.
 final class LineRows: RowSource {
+  /// A format can make a line far longer than its record, and readers poll between batches.
+  private static let batchSizeBytesMax = 1 << 20
+
   let columns = [Column("line", type: "text", kind: .line)]
   let tag: String? = nil
   let notices: [String]
   private let feed: RecordFeed?
   private let line: (StreamEngine.Polled) -> [UInt8]
   private var lines: [String]
+  /// Records that the feed has given, and that did not fit into the last batch.
+  private var pending: ArraySlice<StreamEngine.Polled> = []
 
   /// One line a record.
   /// - Parameter line: a record as bytes, without a line feed.
@@ -91,7 +96,13 @@ final class LineRows: RowSource {
   func nextBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: 1)
     if let feed {
-      for polled in try feed.next() { batch.append(line(polled)) }
+      if pending.isEmpty { pending = try feed.next()[...] }
+      var sizeBytes = 0
+      while sizeBytes < Self.batchSizeBytesMax, let polled = pending.popFirst() {
+        let bytes = line(polled)
+        sizeBytes += bytes.count
+        batch.append(bytes)
+      }
     } else {
       for line in lines { batch.append(line) }
       lines = []
