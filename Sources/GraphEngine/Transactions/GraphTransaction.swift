@@ -340,7 +340,9 @@ final class GraphTransaction {
       relationshipsNow[number] = .some(state(of: RelationshipID(number: number)))
     }
     // Relationships go before their nodes and come after them.
-    for number in relationships.keys { store.remove(RelationshipID(number: number)) }
+    // A node's links are sorted by number, so in this order its list changes at its end.
+    let numbers = relationships.keys.sorted()
+    for number in numbers.reversed() { store.remove(RelationshipID(number: number)) }
     for (number, state) in nodes {
       let id = NodeID(number: number)
       if let state {
@@ -349,8 +351,8 @@ final class GraphTransaction {
         store.remove(id)
       }
     }
-    for (number, state) in relationships {
-      guard let state else { continue }
+    for number in numbers {
+      guard case let state?? = relationships[number] else { continue }
       store.put(
         RelationshipID(number: number), type: state.type, from: state.start, to: state.end,
         properties: state.properties)
