@@ -19,6 +19,7 @@ extension Shell {
     case .boolean(let flag): return .bool(flag)
     case .number(let number): return Self.number(number)
     case .string(let text):
+      guard nesting == 0 || text.utf8.count <= Self.stringSizeBytesMax else { throw tooLarge }
       if nesting > 0 { try noteEncoded(bytes: text.utf8.count) }
       return .string(text)
     case .bigInteger(let number):
@@ -99,6 +100,14 @@ extension Shell {
     nesting += 1
   }
 
+  /// Four times the size of a document. A longer string would be copied several times on its way
+  /// to being refused, and a copy cannot be interrupted.
+  private static let stringSizeBytesMax = 64 << 20
+
+  private var tooLarge: ScriptFault {
+    realm.rangeError("the value is too large to be converted to BSON")
+  }
+
   /// Counts bytes of the value that is being converted. A script may refer to one string or array
   /// many times, and each reference becomes a copy.
   @inline(__always)
@@ -106,9 +115,7 @@ extension Shell {
     let before = encodedSizeBytes
     encodedSizeBytes += count
     guard before >> 20 != encodedSizeBytes >> 20 else { return }
-    guard encodedSizeBytes < 1 << 30 else {
-      throw realm.rangeError("the value is too large to be converted to BSON")
-    }
+    guard encodedSizeBytes < 1 << 30 else { throw tooLarge }
     // Arrays are encoded in one piece at the end, so the whole must fit.
     try realm.take(bytes: encodedSizeBytes)
   }
