@@ -1,7 +1,8 @@
 import Core
-import JavaScript
 import TestKit
 import Testing
+
+@testable import JavaScript
 
 @Suite struct LanguageTests {
   /// A block of a script is one realm; a command answers with what it wrote and what it gave.
@@ -31,6 +32,16 @@ import Testing
         check(String(decoding: bytes[..<count], as: UTF8.self) == due, "\(text) ends at \(count)")
       default: check(due == nil, "\(text) does not end")
       }
+    }
+  }
+
+  @Test func `parentheses that never close are read once`() {
+    let text = Array(String(repeating: "f((async(", count: 5).utf8)
+    text.withUnsafeBufferPointer { text in
+      var parser = ScriptParser(text, stack: makeRealm().stack)
+      #expect(throws: ScriptParser.Fault.self) { _ = try parser.parseScript() }
+      // All but the first, which begins the arguments of a call.
+      #expect(parser.arrowGroups.count == 14)
     }
   }
 

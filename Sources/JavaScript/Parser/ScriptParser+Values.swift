@@ -191,9 +191,8 @@ extension ScriptParser {
       return try parseArrow([.name(name, range)], rest: nil, start, isAsynchronous: true)
     }
     guard next.isSign(.openParenthesis) else { return nil }
-    var ahead = self
-    ahead.advance()
-    guard ahead.isArrowGroup() else { return nil }
+    var ahead = lexer
+    guard isArrowGroup(at: ahead.next().range.lowerBound, before: ahead) else { return nil }
     advance()
     let (parameters, rest) = try parseParameters()
     return try parseArrow(parameters, rest: rest, start, isAsynchronous: true)
@@ -221,7 +220,7 @@ extension ScriptParser {
   /// `(a, b)`, or an arrow function with such parameters.
   private mutating func parseGroup() throws(Fault) -> Expression {
     let start = token.range.lowerBound
-    if isArrowGroup() {
+    if isArrowGroup(at: start, before: lexer) {
       let (parameters, rest) = try parseParameters()
       return try parseArrow(parameters, rest: rest, start, isAsynchronous: false)
     }
@@ -234,12 +233,12 @@ extension ScriptParser {
     return Expression(.enclosed(value), start..<previousEnd)
   }
 
-  /// Whether `=>` follows the end of the parentheses that begin here. One look ahead answers for
-  /// all parentheses within, too.
-  private mutating func isArrowGroup() -> Bool {
-    let start = token.range.lowerBound
+  /// Whether `=>` follows the end of the parentheses that begin at `start`. One look ahead
+  /// answers for all parentheses within, too.
+  /// - Parameter rest: a lexer that has just read the opening parenthesis.
+  private mutating func isArrowGroup(at start: Int, before rest: ScriptLexer) -> Bool {
     if let known = arrowGroups[start] { return known }
-    var ahead = lexer
+    var ahead = rest
     var open = [start]
     var next = ahead.next()
     while !open.isEmpty, next.kind != .end {
@@ -248,6 +247,8 @@ extension ScriptParser {
       next = ahead.next()
       if isClosing, let group = open.popLast() { arrowGroups[group] = next.isSign(.arrow) }
     }
+    // Otherwise each group that is never closed would be read to the end of the text again.
+    for group in open { arrowGroups[group] = false }
     return arrowGroups[start] ?? false
   }
 
