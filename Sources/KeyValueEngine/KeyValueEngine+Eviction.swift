@@ -7,9 +7,12 @@ extension KeyValueEngine {
     for command: Command, _ index: Int, _ session: KeyValueSession
   ) throws(EngineError) {
     try evict()
-    guard keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes,
-      command.flags.contains(.denyOutOfMemory)
-    else { return }
+    guard keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes else { return }
+    if keyspace.interrupt.isSet {
+      session.breakQueue()
+      throw .interrupted()
+    }
+    guard command.flags.contains(.denyOutOfMemory) else { return }
     keyspace.statistics.pointee.commands[index].rejected += 1
     session.breakQueue()
     throw outOfMemory
@@ -22,11 +25,14 @@ extension KeyValueEngine {
     return error
   }
 
-  /// Removes keys until memory is under `maxmemory`, or the policy allows no more.
+  /// Removes keys until memory is under `maxmemory`, or the policy allows no more. After an
+  /// interrupt the next command removes the rest.
   func evict() throws(EngineError) {
     guard keyspace.settings.pointee.maxMemoryBytes > 0 else { return }
     let now = environment.time.nowMilliseconds
-    while keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes {
+    while keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes,
+      !keyspace.interrupt.isSet
+    {
       guard let (databaseIndex, entry) = keyspace.victim(now: now) else { break }
       try evict(entry, databaseIndex: databaseIndex, now: now)
     }

@@ -43,4 +43,23 @@ import Testing
     #expect(error?.message.hasPrefix("OOM") == true, "\(error?.message ?? "")")
     #expect(engine.keyspace.keyCount == 6)
   }
+
+  @Test func `an interrupt stops eviction, and the next command finishes it`() throws {
+    let interrupt = InterruptFlag()
+    let engine = try KeyValueEngine(
+      environment: Environment(
+        time: VirtualClock(), disk: MemoryDisk(), budget: StatementBudget(interrupt: interrupt),
+        seed: 1))
+    let session = engine.openSession(named: "main")
+    _ = try session.execute("DEBUG POPULATE 1000")
+    engine.keyspace.settings.pointee.maxMemoryBytes = engine.keyspace.heap.usedBytes / 2
+    engine.keyspace.settings.pointee.evictionPolicy = .allKeysLRU
+    interrupt.set()
+    let error = #expect(throws: EngineError.self) { _ = try session.execute("SET a 1") }
+    #expect(error?.code == EngineError.interrupted().code)
+    #expect(engine.keyspace.keyCount == 1000)
+    interrupt.clear()
+    _ = try session.execute("SET a 1")
+    #expect(engine.keyspace.keyCount < 600)
+  }
 }
