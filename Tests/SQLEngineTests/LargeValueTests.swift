@@ -51,6 +51,17 @@ import Testing
     #expect(harness.rows(statement) == ["57014: canceling statement due to user request"])
   }
 
+  @Test(arguments: [("lower(", ")", "g::text"), ("abs(", ")", "g"), ("md5(", ")", "g::text")])
+  func `nested calls can be interrupted within one batch`(
+    before: String, after: String, value: String
+  ) {
+    let calls = String(repeating: before, count: 30) + value + String(repeating: after, count: 30)
+    counter.stop(at: 25)
+    #expect(
+      harness.rows("SELECT count(\(calls)) FROM generate_series(1, 1000) g")
+        == ["57014: canceling statement due to user request"])
+  }
+
   @Test func `a long needle is found where a plain search finds it`() {
     var random = SeededRandom(seed: 1)
     for _ in 0..<300 {

@@ -61,4 +61,12 @@ final class ExecutionContext {
 
   /// Polled once a batch.
   func checkInterrupt() throws(EngineError) { try budget.check() }
+
+  static var pollRowCount: Int { 64 }
+
+  /// For a loop over the rows of one batch, each of which may take long.
+  @inline(__always)
+  func checkInterrupt(atRow row: Int) throws(EngineError) {
+    if (row + 1) % Self.pollRowCount == 0 { try budget.check(taking: 0) }
+  }
 }

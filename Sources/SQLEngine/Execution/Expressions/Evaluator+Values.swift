@@ -23,7 +23,7 @@ final class RowwiseEvaluator: Evaluator {
     var results: [SQLValue] = []
     results.reserveCapacity(batch.count)
     for row in 0..<batch.count {
-      if row & 0xFFF == 0xFFF { try context.checkInterrupt() }
+      try context.checkInterrupt(atRow: row)
       let result = try compute(columns.map { $0[row] }, context)
       if case .record = result { try ExpandedSize(checking: result, context.budget) }
       results.append(result)

@@ -136,6 +136,8 @@ final class CallEvaluator: Evaluator {
     var columns: [ColumnVector] = []
     columns.reserveCapacity(arguments.count)
     for argument in arguments { columns.append(try argument.evaluate(batch, context)) }
+    // Thousands of calls may be nested, and a kernel does not poll.
+    if batch.count >= ExecutionContext.pollRowCount { try context.budget.check(taking: 0) }
     if batch.count > 4, let kernel = call.vectorBody,
       let result = try kernel(columns, &context.session.evaluation)
     {
@@ -145,7 +147,7 @@ final class CallEvaluator: Evaluator {
     results.reserve(batch.count)
     var values = [SQLValue](repeating: .null, count: columns.count)
     for row in 0..<batch.count {
-      if row & 0xFFF == 0xFFF { try context.checkInterrupt() }
+      try context.checkInterrupt(atRow: row)
       var hasNull = false
       for index in columns.indices {
         values[index] = columns[index][row]
@@ -260,7 +262,7 @@ final class CastEvaluator: Evaluator {
     // A copy: a cast to a domain runs its checks, which take the session's own.
     var evaluation = context.session.evaluation
     for row in 0..<batch.count {
-      if row & 0xFFF == 0xFFF { try context.checkInterrupt() }
+      try context.checkInterrupt(atRow: row)
       results.append(try cast(column[row], &evaluation))
     }
     return results
