@@ -62,6 +62,15 @@ import Testing
         == ["57014: canceling statement due to user request"])
   }
 
+  @Test func `binding a deep expression can be interrupted`() {
+    _ = harness.rows("CREATE TABLE empty (a text)")
+    let calls = String(repeating: "lower(", count: 60) + "a" + String(repeating: ")", count: 60)
+    counter.stop(at: 10)
+    #expect(
+      harness.rows("PREPARE deep AS SELECT \(calls) FROM empty")
+        == ["57014: canceling statement due to user request"])
+  }
+
   @Test func `a long needle is found where a plain search finds it`() {
     var random = SeededRandom(seed: 1)
     for _ in 0..<300 {

@@ -5,7 +5,12 @@ import SQLSyntax
 extension Binder {
   func bind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     try session.checkStack()
-    do throws(EngineError) { return try bindKind(expression) } catch {
+    do throws(EngineError) {
+      let bound = try bindKind(expression)
+      // A call does its work after its arguments are bound, so poll on the way up, too.
+      try session.checkStack()
+      return bound
+    } catch {
       throw placed(error, at: expression.span)
     }
   }

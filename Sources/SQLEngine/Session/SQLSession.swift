@@ -80,7 +80,12 @@ final class SQLSession: Session, Prompting, Exchanging {
   /// Nil for UTF-8.
   private(set) var clientEncoding: ClientEncoding?
   /// From where the statement began that runs.
-  var stack: StackMeter
+  var stack: StackMeter {
+    didSet { shallowStack = StackMeter(sizeBytes: Self.shallowStackSizeBytes) }
+  }
+  /// Beyond this depth each level polls the budget, because a level may walk its whole subtree.
+  private var shallowStack = StackMeter(sizeBytes: SQLSession.shallowStackSizeBytes)
+  private static let shallowStackSizeBytes = 128 << 10
   /// `statement_timeout`; 0 for none.
   private(set) var timeoutMilliseconds: Int64 = 0
   /// `lock_timeout`; 0 for none.
@@ -132,9 +137,10 @@ final class SQLSession: Session, Prompting, Exchanging {
   }
 
   /// Asked at each level of what a user has nested.
-  /// - Throws: 54001.
+  /// - Throws: 54001, 57014.
   func checkStack() throws(EngineError) {
     if stack.isExhausted { throw .stackExhausted() }
+    if shallowStack.isExhausted { try engine.environment.budget.check(taking: 0) }
   }
 
   func heap(of relation: ObjectID) -> Heap? {
