@@ -256,7 +256,7 @@ struct Program {
     let address = options.listeningAddress
     if !["127.0.0.1", "::1", "localhost"].contains(address) {
       errors.write(
-        "loupe: whoever reaches \(address) can read and change everything that no password "
+        "loupe: any client of \(address) can read and change everything that no password "
           + "protects\n")
     }
     let tls = try options.certificatePath.map { (path) throws(EngineError) in

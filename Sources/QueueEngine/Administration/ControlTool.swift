@@ -164,7 +164,7 @@ extension ControlTool {
   private static let userTasks: [Order] = [
     Order(
       name: "add_user", wordCount: 1, syntax: "USER [PASSWORD]",
-      summary: "Lets somebody in by name; permissions come separately.", optionalCount: 1
+      summary: "Creates a user. Permissions are set separately.", optionalCount: 1
     ) { (call) throws(EngineError) in
       let name = call.words[0]
       guard call.broker.users[name] == nil else {

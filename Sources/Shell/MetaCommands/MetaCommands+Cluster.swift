@@ -25,7 +25,7 @@ extension MetaCommand {
         "`\\join` takes in another node, `\\leave` lets one go, while the cluster runs.",
         "It begins with what the family holds, in a copy: `standalone` goes back, and nothing has "
           + "changed there. The copy is in memory, and a saved folder does not get its writes. "
-          + "`kv@n2 GET a` asks a node, `kv GET a` whoever leads.",
+          + "`kv@n2 GET a` asks a node, `kv GET a` the leader.",
         "Between the nodes time stands still until you move it with `\\advance` or `\\step`, or a "
           + "statement has to wait for them: that takes no time of yours. `\\help faults` "
           + "lists what can happen to them; \\undo and \\rewind take that back, too.",
