@@ -72,7 +72,8 @@ func hasScripts(_ name: String) -> Bool {
 
 let package = Package(
   name: "loupe",
-  platforms: [.macOS(.v15)],
+  // `Array.span` needs macOS 26. Only Linux is tested.
+  platforms: [.macOS(.v26)],
   products: [
     .executable(name: "loupe", targets: ["loupe"]),
     // For the package of benchmarks.

@@ -8,7 +8,7 @@ let rules: [SwiftSetting] = [
 
 let package = Package(
   name: "Benchmarks",
-  platforms: [.macOS(.v15)],
+  platforms: [.macOS(.v26)],
   dependencies: [.package(name: "loupe", path: "..")],
   targets: [
     .executableTarget(

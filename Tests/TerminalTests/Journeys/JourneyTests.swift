@@ -12,7 +12,7 @@ import Testing
   func `a person sees what the journey tells`(journey: Journey) throws {
     let path = "/tmp/loupe-journey-\(getpid())-\(UInt64.random(in: 0...UInt64.max))"
     defer { unlink(path) }
-    Self.write(journey.history.map { $0 + "\n" }.joined(), to: path)
+    Self.save(journey.history.map { $0 + "\n" }.joined(), to: path)
     var screen = VirtualScreen(columns: journey.columns, rows: journey.rows)
     screen.backgroundAnswer = journey.backgroundAnswer
     var environment = ["TERM": "xterm-256color", "HOME": "/nonexistent", "DEMO_HISTORY": path]
@@ -65,10 +65,10 @@ import Testing
     return nil
   }
 
-  private static func write(_ text: String, to path: String) {
+  private static func save(_ text: String, to path: String) {
     let descriptor = open(path, O_WRONLY | O_CREAT | O_TRUNC, 0o600)
     let bytes = Array(text.utf8)
-    _ = Glibc.write(descriptor, bytes, bytes.count)
+    _ = write(descriptor, bytes, bytes.count)
     close(descriptor)
   }
 
