@@ -8,14 +8,12 @@ import PackageDescription
 let rules: [SwiftSetting] = [
   .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"), .treatAllWarnings(as: .error),
-  // Checked in debug builds, where all tests run. In release builds the checks cost a tenth of the
-  // time of a short statement (docs: ARCHITECTURE.md, Speed).
+  // Debug builds, in which all tests run, keep these checks (docs/internals/performance.md).
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
-/// Half of the time to start went into finding and relocating libraries (docs: ARCHITECTURE.md,
-/// Speed). So a release build is one file at fixed addresses, with all that it uses, where the
-/// system has archives to link; elsewhere it brings along Swift's libraries only.
+/// Loading shared libraries takes half of the start-up time. So a release build is fully static
+/// where the system has the archives, and otherwise links only Swift's libraries statically.
 let linking: [LinkerSetting] = [
   .unsafeFlags(
     hasArchives
@@ -68,6 +66,24 @@ func hasScripts(_ name: String) -> Bool {
     "KeyValueEngine", "QueueEngine", "SQLEngine", "SearchEngine", "Serving", "Shell", "Storage",
     "StreamEngine", "WideColumnEngine",
   ].contains(name)
+}
+
+/// Keeps only the test targets named in `LOUPE_TESTS` (comma-separated) and their dependencies.
+///
+/// The package manager builds every target before it runs any test, whatever `--filter` says.
+/// `Scripts/test` sets the variable, so that testing one module does not build the others.
+func narrow(_ package: Package) {
+  guard let names = Context.environment["LOUPE_TESTS"], !names.isEmpty else { return }
+  var kept: Set<String> = []
+  var pending = names.split(separator: ",").map(String.init)
+  while let name = pending.popLast() {
+    guard kept.insert(name).inserted, let target = package.targets.first(where: { $0.name == name })
+    else { continue }
+    for case .byNameItem(let dependency, _) in target.dependencies { pending.append(dependency) }
+    for case .plugin(let plugin, _) in target.plugins ?? [] { pending.append(plugin) }
+  }
+  package.targets.removeAll { !kept.contains($0.name) }
+  package.products.removeAll { !kept.contains($0.name) }
 }
 
 let package = Package(
@@ -125,6 +141,8 @@ let package = Package(
     .target(name: "CSockets"),
     module("Sockets", uses: ["Core", "CSockets", "Secrecy"]),
     module("Lessons", uses: ["Core", "Hosting", "Rendering", "Shell"]),
+    .plugin(name: "EmbedLessons", capability: .buildTool()),
+    .target(name: "BundledLessons", swiftSettings: rules, plugins: ["EmbedLessons"]),
     module("Histories", uses: ["Core"]),
     module("Cluster", uses: ["Core", "Histories", "SQLSyntax"]),
     module("Terminal", uses: ["CEdit", "Core"]),
@@ -139,7 +157,7 @@ let package = Package(
         "StreamEngine", "QueueEngine", "GraphEngine", "SearchEngine", "Cluster", "Histories",
         "Hosting", "Lessons", "Patterns", "Rendering", "Secrecy", "Serving", "Shell", "Sockets",
         "Terminal",
-        "CAllocator",
+        "BundledLessons", "CAllocator",
       ],
       swiftSettings: rules, linkerSettings: linking),
     tests(of: "Core"), tests(of: "RegularExpressions"), tests(of: "Storage", uses: ["Rendering"]),
@@ -189,9 +207,11 @@ let package = Package(
     tests(
       of: "loupe",
       uses: [
-        "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "QueueEngine",
-        "SQLEngine", "SearchEngine", "StreamEngine", "WideColumnEngine",
+        "BundledLessons", "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine",
+        "Lessons", "QueueEngine", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
+        "WideColumnEngine",
       ]),
     .testTarget(name: "TidyTests", swiftSettings: rules),
   ]
 )
+narrow(package)

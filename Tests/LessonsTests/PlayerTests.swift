@@ -63,8 +63,8 @@ import Testing
 
   private func tutor(_ output: TextBuffer) throws -> Tutor {
     try Tutor(
-      with: classroom.recipe, on: Page(output, width: 80, rowsMax: nil), folder: "lessons",
-      progressPath: "progress")
+      with: classroom.recipe, on: Page(output, width: 80, rowsMax: nil), lessons: classroom,
+      folder: "lessons", progressPath: "progress")
   }
 
   /// What is typed, and what must be on the page then. `quit` ends the run, and the next begins.

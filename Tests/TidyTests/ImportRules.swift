@@ -11,7 +11,7 @@ enum ImportRules {
       "SQLSyntax": ["Core"], "RegularExpressions": ["Core"],
       "Histories": ["Core"], "Patterns": ["Cluster", "Core"], "Rendering": ["Core"],
       "Cluster": ["Core", "Histories", "SQLSyntax"], "Hosting": ["Core"],
-      "Importing": ["Core"], "Samples": ["Core"],
+      "Importing": ["Core"], "Samples": ["Core"], "BundledLessons": [],
       "Shell": ["Cluster", "Core", "Hosting", "Importing", "Patterns", "Rendering", "Samples"],
       // Signal handlers count in atomics.
       "Terminal": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
@@ -38,6 +38,7 @@ enum ImportRules {
       engines + [
         "Core", "Storage", "Cluster", "Histories", "Hosting", "Lessons", "Patterns", "Rendering",
         "Secrecy", "Serving", "Shell", "Sockets", "Terminal", "Glibc", "Darwin", "CAllocator",
+        "BundledLessons",
       ]
     return table
   }()
@@ -86,7 +87,7 @@ enum ImportRules {
     case "Glibc", "Darwin": "mathematics comes from Core's Math, files from Environment.disk"
     case "Synchronization": "engines have one owner; Core's InterruptFlag is the only shared state"
     case "Shell", "Rendering": "return values (Outcome, Figure), and let Rendering write them"
-    default: "dependencies point down only (DESIGN.md, Layers)"
+    default: "dependencies point down only (ARCHITECTURE.md, Invariants)"
     }
   }
 

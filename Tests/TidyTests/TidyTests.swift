@@ -1,6 +1,6 @@
 import Testing
 
-/// The rules of STYLE.md and the invariants of DESIGN.md that a scan of the tree can hold.
+/// The rules of CONTRIBUTING.md and ARCHITECTURE.md that a scan of the tree can check.
 @Suite struct TidyTests {
   private static let fileLineCountMax = 500
   private static let functionLineCountMax = 60

@@ -25,10 +25,24 @@ final class ScratchHome {
   /// - Returns: the exit status, and standard output together with standard error.
   @discardableResult
   func run(_ arguments: [String]) throws -> (status: Int32, output: String) {
+    try run(ProgramTests.program, arguments, environment: ["HOME": url.path])
+  }
+
+  /// Runs a shell command, with the program on its `PATH`.
+  func run(shell command: String) throws -> (status: Int32, output: String) {
+    let path = ProgramTests.program.deletingLastPathComponent().path + ":/usr/bin:/bin"
+    return try run(
+      URL(filePath: "/bin/sh"), ["-c", command],
+      environment: ["HOME": url.path, "PATH": path, "LANG": "C.UTF-8"])
+  }
+
+  private func run(_ program: URL, _ arguments: [String], environment: [String: String]) throws
+    -> (status: Int32, output: String)
+  {
     let (process, pipe) = (Process(), Pipe())
-    process.executableURL = ProgramTests.program
+    process.executableURL = program
     (process.arguments, process.currentDirectoryURL) = (arguments, url)
-    process.environment = ["HOME": url.path]
+    process.environment = environment
     process.standardInput = FileHandle.nullDevice
     (process.standardOutput, process.standardError) = (pipe, pipe)
     try process.run()

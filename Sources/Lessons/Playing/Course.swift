@@ -9,9 +9,7 @@ struct Course {
   /// What is wrong with files that are left out.
   private(set) var problems: [String] = []
 
-  /// - Parameter folder: nil for a course without lessons.
-  init(in folder: String?, from files: any FileStore) {
-    guard let folder else { return }
+  init(in folder: String, from files: any FileStore) {
     var found: [Lesson] = []
     for path in files.paths(startingWith: "\(folder)/") where path.hasSuffix(Self.ending) {
       do throws(EngineError) {

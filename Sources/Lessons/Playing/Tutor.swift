@@ -7,21 +7,25 @@ public final class Tutor {
   private let recipe: StageRecipe
   private let page: Page
   private let course: Course
+  private let courseFiles: any FileStore
   private var progress: LearnerProgress
   private var player: LessonPlayer?
   /// The learner has left.
   public private(set) var isOver = false
 
   /// - Parameters:
-  ///   - folder: where lessons are; nil if there are none.
+  ///   - lessons: the files of the course. A lesson named by its path is read from the recipe's.
+  ///   - folder: the course's folder in `lessons`.
   ///   - progressPath: the file that remembers what is done; nil for none.
   /// - Throws: if there is such a file and it can't be read.
-  public init(with recipe: StageRecipe, on page: Page, folder: String?, progressPath: String?)
-    throws(EngineError)
-  {
+  public init(
+    with recipe: StageRecipe, on page: Page, lessons: any FileStore, folder: String,
+    progressPath: String?
+  ) throws(EngineError) {
     self.recipe = recipe
     self.page = page
-    course = Course(in: folder, from: recipe.files)
+    course = Course(in: folder, from: lessons)
+    courseFiles = lessons
     progress = try LearnerProgress(path: progressPath, files: recipe.files)
   }
 
@@ -29,13 +33,17 @@ public final class Tutor {
   /// - Parameter lesson: a name, a number in the list, or the path of a file.
   public func begin(_ lesson: String?) throws(EngineError) {
     guard let lesson else { return showList() }
-    let isPath = lesson.hasSuffix(".md") || lesson.contains("/")
-    try play(
-      isPath ? Lesson.open(lesson, from: recipe.files).lesson : try course.lesson(lesson))
+    if lesson.hasSuffix(".md") || lesson.contains("/") {
+      try play(Lesson.open(lesson, from: recipe.files).lesson, from: recipe.files)
+    } else {
+      try play(course.lesson(lesson), from: courseFiles)
+    }
   }
 
   /// Goes on where the learner left the lesson; from the beginning if it is done.
-  private func play(_ lesson: Lesson) throws(EngineError) {
+  private func play(_ lesson: Lesson, from files: any FileStore) throws(EngineError) {
+    var recipe = recipe
+    recipe.files = files
     let entry = progress[lesson]
     player = try LessonPlayer(
       lesson, with: recipe, on: page, from: progress.isDone(lesson) ? 0 : entry.step,
@@ -64,9 +72,9 @@ public final class Tutor {
       } else if text.trimmed.isEmpty, page.hasMore {
         page.goOn(isTyped: false)
       } else if text.trimmed.isEmpty {
-        if let next = nextLesson { try play(next) } else { isOver = true }
+        if let next = nextLesson { try play(next, from: courseFiles) } else { isOver = true }
       } else {
-        try play(course.lesson(text.trimmed))
+        try play(course.lesson(text.trimmed), from: courseFiles)
       }
     } catch {
       page.show([error.message] + (error.hint.map { ["HINT: \($0)"] } ?? []) + [""])
@@ -86,7 +94,7 @@ public final class Tutor {
     page.begin()
     let next = nextLesson?.name
     let width = course.lessons.map(\.name.count).max() ?? 0
-    var lines = course.lessons.enumerated().map { index, lesson in
+    let lines = course.lessons.enumerated().map { index, lesson in
       let (isDone, step) = (progress.isDone(lesson), progress[lesson].step)
       let mark = isDone ? "x" : lesson.name == next ? ">" : " "
       let number = TextWidth.padded("\(index + 1)", toColumns: 2, alignsRight: true)
@@ -97,7 +105,6 @@ public final class Tutor {
         "\(mark) \(number)  \(name)  \(place)  \(minutes) min  \(lesson.title)", columns: page.width
       )
     }
-    if lines.isEmpty { lines = ["There are no lessons here. `loupe learn FILE` plays one."] }
     page.show(lines + course.problems + [""])
   }
 
@@ -116,7 +123,6 @@ public final class Tutor {
 
   private var whatEnterDoes: String {
     if page.hasMore { return "Enter shows more" }
-    if course.lessons.isEmpty { return "Enter leaves" }
     return nextLesson.map { "Enter begins \($0.name)" } ?? "All is done: Enter leaves"
   }
 

@@ -1,3 +1,4 @@
+import BundledLessons
 import Core
 #if canImport(Glibc)
   import Glibc
@@ -39,7 +40,8 @@ struct LessonLoop {
     (presentation.format, presentation.isTerminal) = (.aligned, true)
     presentation.hasPrompt = false
     let tutor = try Tutor(
-      with: StageRecipe(of: console, presentation), on: page, folder: LessonPlaces.folder,
+      with: StageRecipe(of: console, presentation), on: page,
+      lessons: StaticFiles(BundledLessons.files), folder: BundledLessons.folder,
       progressPath: LessonPlaces.progressPath)
     follow(tutor)
     try tutor.begin(lesson)

@@ -6,20 +6,10 @@
 import Core
 import Lessons
 
-/// Where lessons are, and what is remembered of them.
+/// Recognizes lesson files, and locates the file that records a learner's progress.
 enum LessonPlaces {
   /// Front matter is no longer than this.
   private static let frontMatterSizeBytesMax = 4096
-
-  /// The folder of lessons that belongs to this program: beside it, where it was installed, or in
-  /// the tree in which it was built.
-  static var folder: String? {
-    guard let program = programPath else { return nil }
-    let folders = program.split(separator: "/").dropLast()
-    var places = [folders, folders.dropLast() + ["share", "loupe"]]
-    if let build = folders.firstIndex(of: ".build") { places.append(folders[..<build]) }
-    return places.map { "/\($0.joined(separator: "/"))/Tutorials" }.first { access($0, R_OK) == 0 }
-  }
 
   /// What a learner has done; nil where there is no home.
   static var progressPath: String? {
@@ -36,19 +26,5 @@ enum LessonPlaces {
     var bytes = [UInt8](repeating: 0, count: frontMatterSizeBytesMax)
     let count = systemRead(descriptor, &bytes, bytes.count)
     return count > 0 && Lesson.isLesson(String(decoding: bytes[..<count], as: UTF8.self))
-  }
-
-  private static var programPath: String? {
-    #if canImport(Glibc)
-      let name = "/proc/self/exe"
-    #else
-      var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))
-      var size = UInt32(bytes.count)
-      guard _NSGetExecutablePath(&bytes, &size) == 0 else { return nil }
-      let name = String(cString: bytes)
-    #endif
-    guard let path = realpath(name, nil) else { return nil }
-    defer { free(path) }
-    return String(cString: path)
   }
 }

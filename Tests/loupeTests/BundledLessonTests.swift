@@ -1,0 +1,32 @@
+import BundledLessons
+import Foundation
+import Testing
+
+/// The program carries its lessons, so a copy of it needs no other file.
+@Suite struct BundledLessonTests {
+  @Test func `every file of the course is bundled unchanged`() throws {
+    let folder = DocsPage.root.appending(path: BundledLessons.folder).path
+    var expected: [String: [UInt8]] = [:]
+    for path in try FileManager.default.subpathsOfDirectory(atPath: folder)
+    where !path.hasPrefix(".") && path != "data" {
+      let data = try Data(contentsOf: URL(filePath: "\(folder)/\(path)"))
+      expected["\(BundledLessons.folder)/\(path)"] = Array(data)
+    }
+    #expect(BundledLessons.files.map(\.path) == expected.keys.sorted())
+    for (path, text) in BundledLessons.files {
+      let isSame = text.withUTF8Buffer { Array($0) } == expected[path]
+      #expect(isSame, "\(path)")
+    }
+  }
+
+  @Test func `a copied program plays a lesson that reads a data file`() throws {
+    let home = try ScratchHome(["Tutorials/notes.txt": "an unrelated folder"])
+    try FileManager.default.copyItem(at: ProgramTests.program, to: home.url.appending(path: "copy"))
+    let list = try home.run(shell: "./copy learn").output
+    #expect(list.contains("first-steps") && list.contains("which-one"), "\(list)")
+    // The lesson's setup loads data/keys.cql.
+    let keys = "printf '%s\\n' 'SELECT v FROM t WHERE k = 111;' quit"
+    let (status, output) = try home.run(shell: "\(keys) | ./copy learn bloom-filters")
+    #expect(status == 0 && output.contains("12321"), "\(output)")
+  }
+}
