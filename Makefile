@@ -2,19 +2,19 @@
 
 SWIFT ?= swift
 PREFIX ?= /usr/local
-SOURCES = Package.swift Sources Tests Benchmarks
+SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
 .PHONY: run build test bench conformance format lint install uninstall package clean
 
-run: build
-	@.build/release/loupe $(ARGUMENTS)
+run:
+	@Scripts/run $(ARGUMENTS)
 
 build:
-	@Scripts/build
+	@Scripts/build release
 
 test:
-	@Scripts/test $(if $(FILTER),--filter '$(FILTER)')
+	@LOUPE_QUICK='$(QUICK)' Scripts/test '$(FILTER)'
 
 bench: build
 	@Benchmarks/run $(if $(PSQL),-- $(PSQL))

@@ -128,7 +128,7 @@ import Testing
     ).replacingOccurrences(of: "@", with: whole)
   }
 
-  @Test func `any script has an answer before long`() {
+  @Test(.long) func `any script has an answer before long`() {
     Fuzzing.run("scripts", quickCount: 25) { random, count in
       let engine = try documentFamily.open(
         Environment(

@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `a queue matches its model through paging, reopening and undo`() {
+  @Test(.long) func `a queue matches its model through paging, reopening and undo`() {
     var pagedStepCount = 0
     forAll(
       seeds: 0..<16, generate: { random in (0..<45).map { _ in Self.operation(&random) } },

@@ -75,7 +75,7 @@ import Testing
     #expect(Set(states.map { $0.joined() }).count > 15)
   }
 
-  @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
+  @Test(.long) func `every disk operation fails once, and nothing acknowledged is lost`() throws {
     let report = try Self.loop.failEveryOperation()
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
@@ -84,13 +84,14 @@ import Testing
         + "\(report.trialCount) faults")
   }
 
-  @Test func `after a refused operation the engine goes on with what the disk holds`() throws {
+  @Test(.long) func `after a refused operation the engine goes on with what the disk holds`() throws
+  {
     let report = try Self.loop.goOnAfterEveryFault(Self.sumFault)
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
   }
 
-  @Test func `every crash point recovers to what was acknowledged`() throws {
+  @Test(.long) func `every crash point recovers to what was acknowledged`() throws {
     let report = try Self.loop.crashEverywhere(tearCount: 4)
     #expect(report.complaint == nil)
     print("sql crashes: \(report.trialCount) crash points recovered")
@@ -112,7 +113,8 @@ import Testing
   ]
 
   /// Whatever fails between PREPARE and COMMIT PREPARED, and wherever the power is cut.
-  @Test func `what is prepared stays so until it is decided, and then all of it holds or nothing`()
+  @Test(.long)
+  func `what is prepared stays so until it is decided, and then all of it holds or nothing`()
     throws
   {
     let queries = [

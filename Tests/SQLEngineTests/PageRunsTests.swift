@@ -43,7 +43,7 @@ import Testing
     return harness
   }
 
-  @Test func `neither rows nor counts tell of a second core`() throws {
+  @Test(.long) func `neither rows nor counts tell of a second core`() throws {
     let core = EagerCore()
     let (alone, helped) = (try filled(nil), try filled(core))
     for (condition, hasRuns) in Self.conditions {

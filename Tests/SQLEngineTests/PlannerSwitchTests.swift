@@ -20,7 +20,7 @@ import Testing
     ["seqscan", "sort"],
   ]
 
-  @Test func switchesChangeNoAnswer() {
+  @Test(.long) func switchesChangeNoAnswer() {
     forAll(seeds: 0..<4) { random in
       let harness = try Harness(seed: 7)
       Self.fill(harness, &random)

@@ -150,7 +150,7 @@ import Testing
     } catch { return "threw \(error)" }
   }
 
-  @Test func `statements over an image give what they gave the first time`() {
+  @Test(.long) func `statements over an image give what they gave the first time`() {
     Fuzzing.run("replay", quickCount: 40) { random, count in
       var lines = (0..<50).map { _ in
         (random.chance(1, in: 5) ? "B: " : "A: ") + Self.statement(&random)

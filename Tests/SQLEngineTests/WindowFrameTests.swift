@@ -24,7 +24,7 @@ import Testing
       + bound(&random, isStart: false) + (exclusion.isEmpty ? "" : " EXCLUDE \(exclusion)")
   }
 
-  @Test(arguments: 0..<4)
+  @Test(.long, arguments: 0..<4)
   func `a moving frame gives what its rows give`(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
     let harness = try Harness()

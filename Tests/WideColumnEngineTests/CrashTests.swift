@@ -129,7 +129,7 @@ import Testing
     }
   }
 
-  @Test func `nothing that was durable is lost, however often the power is cut`() {
+  @Test(.long) func `nothing that was durable is lost, however often the power is cut`() {
     forAll(
       seeds: 0..<25, generate: { random in (0..<60).map { _ in Step.any(&random) } }
     ) { steps in

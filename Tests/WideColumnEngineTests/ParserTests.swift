@@ -1,4 +1,5 @@
 import Core
+import TestKit
 import Testing
 
 @testable import WideColumnEngine
@@ -187,7 +188,7 @@ func `Commands and statements that are not carried out are recognised`(text: Str
   #expect(parsed("CREATE TABLE t (a \(type)").hasPrefix("SyntaxException: "))
 }
 
-@Test func `No text crashes the parser`() {
+@Test(.long) func `No text crashes the parser`() {
   let seeds = [
     "SELECT JSON DISTINCT a, m['x'..2], (ks.u){a: 1} FROM ks.t WHERE (a,b) IN ((1,?)) LIMIT :l;",
     "INSERT INTO t (a) VALUES ({1: [0xff, 1h2m, P1Y, NaN]}) IF NOT EXISTS USING TTL 5 -- x",

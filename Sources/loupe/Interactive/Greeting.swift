@@ -26,6 +26,14 @@ struct Greeting {
       folder.map { "Everything is kept in \($0)." }
       ?? "Everything is in memory and gone when you leave; \\save DIR keeps it."
     return ["loupe \(Usage.version): several kinds of database in one program. Try one:"]
-      + examples + ["\\help explains, \\learn teaches, \\q leaves.", place]
+      + examples + ["\\help explains, \\learn teaches, \\q leaves.", place] + Self.buildNotice
   }
+
+  #if DEBUG
+    private static let buildNotice = [
+      "This build is unoptimized and slow on large data; `make build` makes a fast one."
+    ]
+  #else
+    private static let buildNotice: [String] = []
+  #endif
 }
