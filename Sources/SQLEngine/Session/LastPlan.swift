@@ -30,9 +30,9 @@ struct SlowLimits: Equatable {
   init() {}
 
   init(_ setting: (String) -> String?) {
-    let duration = setting("log_min_duration_statement").flatMap { Self.milliseconds($0) } ?? -1
-    // What is longer than a century is never met.
-    nanosecondsMin = duration >= 0 && duration < 1e15 ? Int64(duration * 1e3) &* 1000 : nil
+    let name = "log_min_duration_statement"
+    let duration = NumericSetting.value(of: name, setting(name)) ?? -1
+    nanosecondsMin = duration >= 0 ? Int64(duration) * 1_000_000 : nil
     let work = setting("log_min_statement_work").flatMap { Int($0) } ?? -1
     workMin = work < 0 ? nil : work
   }
@@ -40,18 +40,6 @@ struct SlowLimits: Equatable {
   func isMet(work: WorkCounts, nanoseconds: Int64) -> Bool {
     if let workMin, work.units >= workMin { return true }
     return nanosecondsMin.map { nanoseconds >= $0 } ?? false
-  }
-
-  /// `250`, `250ms`, `2s`, `1min`: milliseconds where there is no unit.
-  static func milliseconds(_ text: String) -> Double? {
-    let units: [(String, Double)] = [
-      ("us", 0.001), ("ms", 1), ("min", 60_000), ("s", 1000), ("h", 3_600_000), ("d", 86_400_000),
-    ]
-    for (unit, factor) in units where text.hasSuffix(unit) {
-      let number = text.dropLast(unit.count).filter { $0 != " " }
-      return Double(number).map { $0 * factor }
-    }
-    return Double(text)
   }
 }
 

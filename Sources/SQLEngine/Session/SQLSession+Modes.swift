@@ -55,20 +55,7 @@ extension SQLSession {
 
   /// A setting that is a length of time; 0 if it is not one.
   func milliseconds(of name: String) -> Int64 {
-    let text = (setting(name) ?? "").filter { $0 != " " && $0 != "'" }
-    let digits = text.prefix { $0.isNumber || $0 == "." || $0 == "-" }
-    guard let number = Double(digits), number.isFinite else { return 0 }
-    let factor: Double? =
-      switch text.dropFirst(digits.count) {
-      case "", "ms": 1
-      case "us": 0.001
-      case "s": 1000
-      case "min": 60_000
-      case "h": 3_600_000
-      case "d": 86_400_000
-      default: nil
-      }
-    return factor.map { Int64(min(max(number * $0, 0), 1e12)) } ?? 0
+    Int64(max(NumericSetting.value(of: name, setting(name)) ?? 0, 0))
   }
 }
 

@@ -55,8 +55,14 @@ extension SettingNames {
     return ["TimeZone", "DateStyle", "IntervalStyle"].first { $0.lowercased() == key } ?? key
   }
 
+  /// A value as pg_settings lists it: a number in the setting's base unit.
+  static func listed(_ text: String?, of name: String) -> String? {
+    NumericSetting.value(of: name, text).flatMap { NumericSetting.named(name)?.printed($0) } ?? text
+  }
+
   /// pg_settings.vartype.
   static func kind(of name: String) -> String {
+    if let setting = NumericSetting.named(name) { return setting.isInteger ? "integer" : "real" }
     let value = defaults[name] ?? ""
     if value == "on" || value == "off" { return "bool" }
     if Int(value) != nil { return "integer" }

@@ -20,7 +20,6 @@ enum SettingRules {
     case "client_encoding":
       _ = try ClientEncoding(named: text)
       return ClientEncoding.properName(text)
-    case "extra_float_digits": return try integer(key, text, -15...3)
     case "default_tablespace" where !["", "pg_default"].contains(text):
       throw invalid(key, text, detail: "Tablespace \"\(text)\" does not exist.")
     case "default_table_access_method" where text != "heap":
@@ -30,6 +29,7 @@ enum SettingRules {
       return "off"
     default: break
     }
+    if let setting = NumericSetting.named(key) { return try setting.canonical(text, name: key) }
     if let name = properNames[key], let choices = choices[key] {
       guard choices.contains(text.lowercased()) else {
         throw invalid(
@@ -73,23 +73,11 @@ enum SettingRules {
     "xmlbinary": ["base64", "hex"], "session_replication_role": ["origin", "replica", "local"],
   ]
 
-  private static func invalid(
+  static func invalid(
     _ name: String, _ value: String, hint: String? = nil, detail: String? = nil
   ) -> EngineError {
     .sql(
       "22023", "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint, detail: detail)
-  }
-
-  private static func integer(_ name: String, _ text: String, _ range: ClosedRange<Int>)
-    throws(EngineError) -> String
-  {
-    guard let value = Int(text.filter { $0 != " " }) else { throw invalid(name, text) }
-    guard range.contains(value) else {
-      throw .invalidParameter(
-        "\(value) is outside the valid range for parameter \"\(name)\" "
-          + "(\(range.lowerBound) .. \(range.upperBound))")
-    }
-    return String(value)
   }
 
   /// `ISO, MDY`: a form and an order, each of which may be left as it is.

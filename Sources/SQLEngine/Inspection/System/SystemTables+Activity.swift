@@ -11,11 +11,14 @@ extension SystemTables {
         + " sourceline int4=null, pending_restart bool=f"
     ) { reader in
       SettingNames.defaults.keys.sorted().map { name in
-        let value = CatalogReader.optional(reader.session.access.setting(name))
-        let initial = CatalogReader.optional(SettingNames.defaults[name])
+        let current = reader.session.access.setting(name)
+        let value = CatalogReader.optional(SettingNames.listed(current, of: name))
+        let initial = CatalogReader.optional(
+          SettingNames.listed(SettingNames.defaults[name], of: name))
+        let unit = CatalogReader.optional(NumericSetting.named(name)?.unit?.rawValue)
         let isSet = reader.session.settings.values[name] != nil
         return [
-          .text(name), value, .null, .text(SettingNames.category(of: name)),
+          .text(name), value, unit, .text(SettingNames.category(of: name)),
           .text(SettingNames.descriptions[name] ?? ""), .text("user"),
           .text(SettingNames.kind(of: name)),
           .text(isSet ? "session" : "default"), initial, initial,
