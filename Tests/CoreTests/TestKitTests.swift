@@ -47,6 +47,14 @@ import Testing
     withKnownIssue { script.check { $0 == "get a" ? "\"2\"" : answers[$0] ?? "" } }
   }
 
+  @Test(arguments: [
+    ("get a\n# Comment.\nget b\n---\n", 1), ("get a\n\n# Comment.\nget b\n---\n", 2),
+    ("# Comment.\nget a\n---\n", 0), ("get a\n# Sent on purpose. \\\nget b\n---\n", 0),
+  ])
+  func `a comment among the commands is a flaw`(text: String, count: Int) {
+    checkEqual(GoldenScript(text).flaws.count, count, "flaws")
+  }
+
   @Test func `a failing list is reduced to what it needs`() {
     let shortest = shrinking(Array(0..<200)) { $0.contains(17) && $0.contains(150) }
     checkEqual(shortest, [17, 150], "the shortest list")

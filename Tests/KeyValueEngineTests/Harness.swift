@@ -11,7 +11,7 @@ final class Harness {
   let clock: VirtualClock
   private(set) var engine: KeyValueEngine
   private var sessions: [String: KeyValueSession] = [:]
-  private let renderer = Renderer(Presentation(format: .aligned, isTerminal: true))
+  private let renderer = Renderer.unlimited()
 
   init(
     disk: any Disk = MemoryDisk(), seed: UInt64 = 1, clock: VirtualClock = VirtualClock()

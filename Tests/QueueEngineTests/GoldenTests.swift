@@ -11,6 +11,19 @@ import Testing
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
+  @Test(arguments: [20, 70])
+  func `a truncated result is a flaw unless the block sets the width`(width: Int) throws {
+    let harness = try FamilyHarness(queueFamily)
+    let (setWidth, get) = ("\\width \(width)", "basic.get q")
+    let setup = ["queue.declare q", "publish q " + String(repeating: "x", count: 500)]
+    let truncated = ([setWidth] + setup + [get]).map(harness.run).last ?? ""
+    #expect(GoldenScript("\(get)\n---\n\(truncated)").flaws.count == 1)
+    #expect(GoldenScript("\(setWidth)\n\(get)\n---\n\(truncated)").flaws.isEmpty)
+    try harness.reset()
+    let whole = (setup + [get]).map(harness.run).last ?? ""
+    #expect(whole.contains(String(repeating: "x", count: 500)))
+  }
+
   @Test func `every example of the manual answers as its page says`() throws {
     try FamilyHarness(queueFamily).checkManual()
   }

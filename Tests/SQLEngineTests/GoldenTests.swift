@@ -8,6 +8,7 @@ import Testing
   @Test(arguments: try GoldenScript.all())
   func `statements answer as psql shows them`(script: GoldenScript) throws {
     let harness = try Harness()
+    harness.showsNotices = true
     try script.check(beforeBlock: { try harness.reset() }, harness.run)
   }
 }

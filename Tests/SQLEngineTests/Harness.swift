@@ -11,8 +11,10 @@ final class Harness {
   let clock = VirtualClock()
   let interrupt: InterruptFlag
   private(set) var engine: SQLEngine
+  /// Whether `run` also shows the notices of a statement that returns no rows, or fails.
+  var showsNotices = false
   private var sessions: [String: any Session] = [:]
-  private let renderer = Renderer(Presentation(format: .aligned, isTerminal: true))
+  private let renderer = Renderer.unlimited()
 
   init(
     disk: any Disk = MemoryDisk(), seed: UInt64 = 1,
@@ -101,7 +103,7 @@ final class Harness {
     do throws(EngineError) {
       lines.append(rendered(try session(name).execute(text)))
     } catch {
-      lines.append("\(error.code): \(error.message)")
+      lines.append(rendered(error))
     }
     return (lines + news()).joined(separator: "\n")
   }
@@ -132,19 +134,30 @@ final class Harness {
       guard case .finished(let wait) = event else { return nil }
       return switch wait.result {
       case .success(let outcome): "\(wait.session)> \(rendered(outcome))"
-      case .failure(let error): "\(wait.session)> \(error.code): \(error.message)"
+      case .failure(let error): "\(wait.session)> \(rendered(error))"
       }
     }
   }
 
   private func rendered(_ outcome: Outcome) -> String {
     if case .blocked = outcome { return "(blocked)" }
-    if case .tag(let tag, _) = outcome { return tag }
+    if case .tag(let tag, let notices) = outcome { return rendered(notices: notices) + tag }
     let output = TextBuffer()
     do throws(EngineError) { try renderer.render(outcome, to: output) } catch {
-      return "\(error.code): \(error.message)"
+      return rendered(error)
     }
     return trimmed(output.take())
+  }
+
+  private func rendered(_ error: EngineError) -> String {
+    rendered(notices: error.notices) + "\(error.code): \(error.message)"
+  }
+
+  private func rendered(notices: [String]) -> String {
+    guard showsNotices else { return "" }
+    let output = TextBuffer()
+    renderer.render(noticesOf: .tag("", notices: notices), to: output)
+    return output.take()
   }
 
   private func rendered(_ figure: Figure) -> String {

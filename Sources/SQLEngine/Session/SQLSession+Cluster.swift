@@ -115,10 +115,10 @@ extension SQLSession {
     keepStatistics(of: old, for: new, isTemporary: relation.isTemporary)
     guard isVerbose else { return }
     let name = "\"\(catalog.schemaName(relation.schema)).\(relation.name)\""
-    notices.append("clustering \(name) using index scan on \"\(index.name)\"")
+    notices.append("INFO:  clustering \(name) using index scan on \"\(index.name)\"")
     notices.append(
-      "\(name): found \(old.versionCount - kept.count) removable, \(kept.count) nonremovable row "
-        + "versions in \(old.pages.count) pages")
+      "INFO:  \(name): found \(old.versionCount - kept.count) removable, "
+        + "\(kept.count) nonremovable row versions in \(old.pages.count) pages")
   }
 
   /// Versions as an index has them. Those that it has not come last: their keys can't be computed

@@ -57,7 +57,9 @@ extension SQLSession {
     for relation in catalog.relations
     where isMeant(relation) && !relation.indexes.isEmpty && owns(.relation(relation)) {
       try rebuild(relation.indexes.compactMap { catalog.index($0) }, options)
-      if options.isVerbose { notices.append("table \"\(qualified(relation))\" was reindexed") }
+      if options.isVerbose {
+        notices.append("INFO:  table \"\(qualified(relation))\" was reindexed")
+      }
     }
   }
 
@@ -78,14 +80,14 @@ extension SQLSession {
       }
       if options.isConcurrent, !index.exclusion.isEmpty {
         notices.append(
-          "cannot reindex exclusion constraint index "
+          "WARNING:  cannot reindex exclusion constraint index "
             + "\"\(catalog.schemaName(index.schema)).\(index.name)\" concurrently, skipping")
         continue
       }
       database.makeIndex(&index)
       put(.index(index))
       try fill(index, relation)
-      if options.isVerbose { notices.append("index \"\(index.name)\" was reindexed") }
+      if options.isVerbose { notices.append("INFO:  index \"\(index.name)\" was reindexed") }
     }
   }
 

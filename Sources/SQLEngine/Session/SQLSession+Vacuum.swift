@@ -42,7 +42,7 @@ extension SQLSession {
       owns(.relation(relation)) || rolesHeld(by: currentRole.id).contains(owner(of: databaseID))
     if !isOwner {
       notices.append(
-        "skipping \"\(relation.name)\" --- only table or database owner can \(word) it")
+        "WARNING:  skipping \"\(relation.name)\" --- only table or database owner can \(word) it")
     }
     return isOwner
   }

@@ -25,13 +25,14 @@ import Testing
 /// | `\why`, `\view TOPIC …`, `\recovery` | what can be seen |
 /// | `\prove` | tries what the last of these said |
 /// | `\close B` | ends a session |
+/// | `\width 40` | truncates results at 40 columns until the next reset; by default none is |
 ///
 /// An answer is what a terminal shows, then what else has happened, labelled with its session.
 public final class FamilyHarness {
   public let family: Family
   public private(set) var host: EngineHost
   private let clock = VirtualClock()
-  private let renderer = Renderer(Presentation(format: .aligned, isTerminal: true))
+  private var renderer = Renderer.unlimited()
   private var last: Conversation?
   /// Looks again at what was looked at last.
   private var look: (() throws(EngineError) -> (any Snapshot)?)?
@@ -47,7 +48,10 @@ public final class FamilyHarness {
   }
 
   /// Empties everything.
-  public func reset() throws { try host.reset() }
+  public func reset() throws {
+    renderer = .unlimited()
+    try host.reset()
+  }
 
   /// Runs a line and answers with its text.
   public func run(_ line: String) -> String {
@@ -93,6 +97,11 @@ public final class FamilyHarness {
     case "advance":
       clock.advance(byMilliseconds: rest.first.flatMap { Int64($0) } ?? 0)
       try host.advance()
+    case "width":
+      guard let width = rest.first.flatMap({ Int($0) }) else {
+        throw EngineError("usage", .usage, "\\width needs a number of columns")
+      }
+      renderer = .terminal(width: width)
     case "crash": try host.crash()
     case "restart": try host.restart()
     case "undo":

@@ -32,7 +32,7 @@ import Testing
 /// where all but the last end with ` \`.
 ///
 /// `UPDATE_GOLDEN=1 swift test` rewrites the answers in place; a diff of the file is then the
-/// review.
+/// review. A truncated result, or a comment among the commands, fails the script: see ``flaws``.
 public struct GoldenScript: CustomTestStringConvertible, Sendable {
   /// Some commands and their answer.
   public struct Block: Equatable, Sendable {
@@ -41,6 +41,21 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
     /// As they stand in the file: a continued command is several of them.
     public var commandLines: [String]
     public var answer: [String]
+
+    /// The commands, with continued lines joined.
+    var commands: [String] {
+      var commands: [String] = []
+      var start = ""
+      for line in commandLines {
+        if line.hasSuffix(" \\") {
+          start += line.dropLast(2) + "\n"
+        } else {
+          commands.append(start + line)
+          start = ""
+        }
+      }
+      return commands
+    }
   }
 
   public var path: String
@@ -98,6 +113,9 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
       try beforeBlock()
       actual.blocks[index].answer = try answer(to: blocks[index], run)
     }
+    for flaw in actual.flaws {
+      Issue.record("\(testDescription): \(flaw)", sourceLocation: sourceLocation)
+    }
     if actual.blocks == blocks { return }
     if ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil {
       actual.rewrite(sourceLocation: sourceLocation)
@@ -111,14 +129,8 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
 
   private func answer(to block: Block, _ run: (String) throws -> String) rethrows -> [String] {
     var answer: [String] = []
-    var command = ""
-    for line in block.commandLines {
-      if line.hasSuffix(" \\") {
-        command += line.dropLast(2) + "\n"
-        continue
-      }
-      let text = try run(command + line)
-      command = ""
+    for command in block.commands {
+      let text = try run(command)
       if !text.isEmpty { answer += GoldenScript.lines(of: text) }
     }
     return answer.map { String($0.reversed().drop { $0 == " " }.reversed()) }

@@ -60,6 +60,14 @@ extension PLpgSQLCompiler {
   }
 
   func fetchStep(_ fetch: PLpgSQLStatement.Fetch) throws(EngineError) -> any PLpgSQLStep {
+    switch fetch.direction {
+    case .forward(.some), .backward(.some), .all:
+      // Even a count of 1 is refused. MOVE, which has no targets, may take any count.
+      guard fetch.targets.isEmpty else {
+        throw .sql("0A000", "FETCH statement cannot return multiple rows")
+      }
+    default: break
+    }
     let direction: FetchStep.Direction =
       switch fetch.direction {
       case .relative(let count, let isBackward): .relative(code(count), isBackward: isBackward)
