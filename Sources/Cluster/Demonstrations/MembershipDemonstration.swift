@@ -139,7 +139,7 @@ private struct MembershipExperiment {
       ],
       conclusion: "sooner or surer: without time to object a death is known to all after "
         + "\(Self.text(ways[1].allKnew)), not after \(Self.text(ways[0].allKnew)), and "
-        + "\(ways[1].accusedCount) living nodes are held for dead")
+        + "\(counted(ways[1].accusedCount, "living node is", "living nodes are")) held for dead")
   }
 
   private func table(_ ways: [Way]) -> Figure {

@@ -105,7 +105,8 @@ private struct RepairExperiment {
         Verdict("comparison: differs after 5 s", ways[3].differences.last ?? 0, expected: 0),
         Verdict("hashes until 1 key of 500 is found, 1 + 2d", hashes, expected: 1 + 2 * depth),
       ],
-      conclusion: "reads mend only what is read: \(read) keys still differ. Comparing everything "
+      conclusion: "reads mend only what is read: "
+        + "\(counted(read, "key still differs", "keys still differ")). Comparing everything "
         + "takes \(hashes) hashes, not \(1 << depth)")
   }
 }

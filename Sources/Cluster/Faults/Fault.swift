@@ -203,7 +203,8 @@ extension World {
     guard lostCount > 0 else { return }
     trace.tell(
       .init(
-        time: now, place: Self.name(node), words: "loses \(lostCount) records that were not synced",
+        time: now, place: Self.name(node),
+        words: "loses \(counted(lostCount, "record that was", "records that were")) not synced",
         kind: .remark(node: node)))
   }
 }

@@ -87,7 +87,8 @@ public struct MaelstromServer {
     }
     names = all.compactMap(\.stringValue)
     guard let place = names.firstIndex(of: name), names.count <= NodeSet.nodeCountMax else {
-      throw .cluster("\(name) is none of the \(names.count) nodes, or there are too many")
+      throw .cluster(
+        "\(name) is none of the \(counted(names.count, "node")), or there are too many")
     }
     id = place
     let count = names.count

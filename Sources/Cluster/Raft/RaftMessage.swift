@@ -1,3 +1,5 @@
+import Core
+
 /// What the nodes of a Raft cluster tell each other.
 struct RaftMessage: Equatable, Sendable {
   enum Content: Equatable, Sendable {
@@ -70,7 +72,7 @@ extension RaftMessage {
     case 1...4:
       let list = entries.enumerated().map { "\(index + $0)@\($1.term)" }
       return list.joined(separator: " ") + ", "
-    default: return "\(entries.count) entries, "
+    default: return "\(counted(entries.count, "entry", "entries")), "
     }
   }
 }

@@ -57,7 +57,7 @@ struct LogsSnapshot: Snapshot {
     Claim(
       openCount == 0
         ? "everything is committed: no failover loses it"
-        : "\(openCount) \(openCount == 1 ? "entry is" : "entries are") not committed: a new leader "
+        : "\(counted(openCount, "entry is", "entries are")) not committed: a new leader "
           + "may not have \(openCount == 1 ? "it" : "them")", .observation)
   }
 

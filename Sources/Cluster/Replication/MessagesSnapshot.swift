@@ -28,7 +28,7 @@ struct MessagesSnapshot: Snapshot {
     guard arrivalCount + lossCount > 0 else {
       return Claim("the answer waited for no other node", .observation)
     }
-    let messages = arrivalCount == 1 ? "1 message" : "\(arrivalCount) messages"
+    let messages = counted(arrivalCount, "message")
     return Claim(
       lossCount == 0
         ? "it took \(messages), and \(Ticks.text(duration))"

@@ -81,7 +81,7 @@ struct NodesSnapshot: Snapshot {
           ? "if \(critical[0]) fails, nothing can be elected"
           : "if one of \(critical.joined(separator: " ")) fails, nothing can be elected"
     }
-    return "\(spareCount) more \(spareCount == 1 ? "node" : "nodes") may fail, and the others go on"
+    return "\(counted(spareCount, "more node")) may fail, and the others go on"
   }
 
   var claim: Claim? { Claim(words, .observation) }

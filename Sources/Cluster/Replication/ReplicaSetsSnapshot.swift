@@ -52,7 +52,7 @@ struct ReplicaSetsSnapshot: Snapshot {
     Claim(
       missingCount == 0
         ? "all nodes know the same"
-        : "\(missingCount) \(missingCount == 1 ? "write is" : "writes are") not everywhere: "
+        : "\(counted(missingCount, "write is", "writes are")) not everywhere: "
           + "who asks one node may not see \(missingCount == 1 ? "it" : "them")", .observation)
   }
 

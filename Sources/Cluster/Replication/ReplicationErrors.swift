@@ -90,12 +90,14 @@ struct ReplicationErrors {
     case .nodes(let count)? where count > nodeCount:
       return EngineError(
         "UnsatisfiableWriteConcern", .conflict, "Not enough data-bearing nodes",
-        hint: "The leader has it. There are \(nodeCount) nodes, and \(count) were asked for.")
+        hint: "The leader has it. The cluster has \(counted(nodeCount, "node")), fewer than "
+          + "\(count).")
     case .inSync(let least)? where least > inSyncCount:
       return EngineError(
         "NotEnoughReplicasAfterAppendException", .conflict,
         "Messages are written to the log, but to fewer in-sync replicas than required.",
-        hint: "min.insync.replicas=\(least), and \(inSyncCount) keep up: \\nodes.")
+        hint: "min.insync.replicas=\(least), and \(counted(inSyncCount, "keeps", "keep")) up: "
+          + "\\nodes.")
     default:
       return error(
         of(family).unconfirmed,

@@ -80,13 +80,13 @@ public struct Topology: Equatable, Sendable {
       }
     }
     guard max(readCount ?? 1, writeCount ?? 1) <= nodeCount else {
-      throw .cluster("there are \(nodeCount) nodes: no more can answer")
+      throw .cluster("the cluster has \(counted(nodeCount, "node")): no more can answer")
     }
     if let count = sharding.shardCount, count != nodeCount || !Self.nodeCounts.contains(count) {
-      throw .cluster("these parts are for \(count) shards, and not for \(nodeCount)")
+      throw .cluster("these parts are for \(counted(count, "shard")), and not for \(nodeCount)")
     }
     guard dataCentreCount <= nodeCount else {
-      throw .cluster("\(nodeCount) nodes can't be in \(dataCentreCount) data centres")
+      throw .cluster("\(counted(nodeCount, "node")) can't be in \(dataCentreCount) data centres")
     }
   }
 

@@ -1,3 +1,5 @@
+import Core
+
 /// What the nodes of a ring tell each other.
 enum RingMessage: Equatable, Sendable {
   /// - hintedFor: the replica that the receiver stands in for.
@@ -27,8 +29,9 @@ enum RingMessage: Equatable, Sendable {
     case .fetched(_, let cell): cell.map { "\($0)" } ?? "nothing"
     case .handOver(_, let key, let cell): "you missed k\(key) = \(cell)"
     case .takenOver: "thanks"
-    case .compare(let place, let hashes): "\(hashes.count) hashes of level \(place.level)"
-    case .exchange(_, let cells, _): "\(cells.count) cells of a range that differs"
+    case .compare(let place, let hashes):
+      "\(counted(hashes.count, "hash", "hashes")) of level \(place.level)"
+    case .exchange(_, let cells, _): "\(counted(cells.count, "cell")) of a range that differs"
     }
   }
 }
@@ -40,7 +43,7 @@ extension Cell: CustomStringConvertible {
     case .siblings(let siblings):
       siblings.map { "v\($0.value)\($0.version)" }.joined(separator: " and ")
     case .counter(let added, let taken): "\(added.reduce(0, +) - taken.reduce(0, +))"
-    case .set(let elements): "\(elements.count) writes"
+    case .set(let elements): counted(elements.count, "write")
     }
   }
 }

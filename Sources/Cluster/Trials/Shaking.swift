@@ -26,19 +26,20 @@ public struct ShakingReport: Snapshot {
 
   public var claim: Claim? {
     guard let shortest, let witness else {
-      return Claim("none of \(runCount) schedules broke what \(subject) promises", .observation)
+      return Claim(
+        "none of \(counted(runCount, "schedule")) broke what \(subject) promises", .observation)
     }
-    let faults = shortest.steps.count == 1 ? "1 fault is" : "\(shortest.steps.count) faults are"
+    let faults = counted(shortest.steps.count, "fault is", "faults are")
     return Claim("\(faults) enough: \(witness)", .observation)
   }
 
   public func figure() -> Figure {
     var parts: [Figure] = [
       .text("\(subject): \(subject.replication.summary)"),
-      .text("\(operationCount) operations of clients, \(eventCount) events"),
+      .text("\(counted(operationCount, "operation")) of clients, \(counted(eventCount, "event"))"),
     ]
     let came = occurrences.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
-    parts += came.map { .text("in \($0.value) runs \($0.key)") }
+    parts += came.map { .text("in \(counted($0.value, "run")) \($0.key)") }
     if !breaks.isEmpty {
       let rows = breaks.map {
         FigureTable.Row([$0.property, "\($0.count)", "\($0.firstSeed)"], role: .bad)
@@ -57,7 +58,7 @@ public struct ShakingReport: Snapshot {
     }
     return .panel(
       Figure.Panel(
-        title: "shake", subject: "\(subject)", facts: ["\(runCount) schedules"],
+        title: "shake", subject: "\(subject)", facts: [counted(runCount, "schedule")],
         body: .stack(parts), claim: claim))
   }
 }
@@ -149,8 +150,10 @@ struct ReplayReport: Snapshot {
         title: "replay", subject: "\(schedule.subject)", facts: ["seed \(schedule.seed)"],
         body: .stack([
           .text(
-            "\(answered) of \(history.operations.count) operations were answered, "
-              + "\(result.eventCount) events, trace \(String(result.traceHash, radix: 16))"),
+            "\(answered) of \(counted(history.operations.count, "operation")) "
+              + "\(agreeing(answered, "was", "were")) answered, "
+              + "\(counted(result.eventCount, "event")), trace "
+              + "\(String(result.traceHash, radix: 16))"),
           .table(
             FigureTable(
               [.init("at", alignsRight: true), .init("fault")],

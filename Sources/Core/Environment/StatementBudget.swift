@@ -85,7 +85,7 @@ extension StatementBudget {
     case nil: return
     case .interrupted: throw .interrupted()
     case .memory(let wanted, _):
-      throw EngineError("memory", .limit, "there is no memory for \(wanted) more bytes")
+      throw EngineError("memory", .limit, "there is no memory for \(counted(wanted, "more byte"))")
     }
   }
 }

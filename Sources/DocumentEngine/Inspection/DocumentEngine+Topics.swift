@@ -106,11 +106,6 @@ extension Excerpt {
   static func of(_ text: String) -> String { line(of: Array(text.utf8)[...], lengthMax: 40) }
 }
 
-/// Things with their count, as one says it.
-func counted(_ count: Int, _ noun: String) -> String {
-  count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
-}
-
 extension Namespace {
   /// As the shell reaches it from any database.
   var scriptText: String {

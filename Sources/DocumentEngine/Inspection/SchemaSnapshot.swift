@@ -84,7 +84,9 @@ struct SchemaSnapshot: Snapshot {
 
   var claim: Claim? {
     guard lookedAtCount == documentCount else {
-      return Claim("the first \(lookedAtCount) documents have \(shapeCount) shapes", .observation)
+      return Claim(
+        "the first \(agreeing(lookedAtCount, "document has", "\(lookedAtCount) documents have")) "
+          + counted(shapeCount, "shape"), .observation)
     }
     // A quoted name with a dot or a dollar would be a path.
     let missing = differing.first {
@@ -97,8 +99,9 @@ struct SchemaSnapshot: Snapshot {
     }
     let count = documentCount - missing.documentCount
     return Claim(
-      "\(count) of \(documentCount) documents have no '\(missing.name)', and a query for null finds"
-        + " them",
+      "\(count) of \(documentCount) documents \(agreeing(count, "has", "have")) no "
+        + "'\(missing.name)', and a query for null finds"
+        + agreeing(count, " it", " them"),
       shownBy: [
         .run("\(script).countDocuments({\(missing.name): {$exists: false}})", due: "\(count)")
       ])

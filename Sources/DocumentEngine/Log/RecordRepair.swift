@@ -152,7 +152,7 @@ struct RecordRepair {
       String(ExtendedJSONWriter.text(of: $0["_id"] ?? .null).prefix(60))
     }
     let more = documents.count > namedCountMax ? ", …" : ""
-    let noun = documents.count == 1 ? "document" : "documents"
+    let noun = agreeing(documents.count, "document")
     return "\(documents.count) \(noun) (_id \(ids.joined(separator: ", "))\(more))"
   }
 }

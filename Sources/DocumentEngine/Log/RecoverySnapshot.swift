@@ -22,7 +22,7 @@ struct RecoverySnapshot: Snapshot {
     .panel(
       Figure.Panel(
         title: "recovery", subject: "doc",
-        facts: ["\(collectionCount) collections", "\(documentCount) documents"],
+        facts: [counted(collectionCount, "collection"), counted(documentCount, "document")],
         body: .table(
           FigureTable(
             [.init("step"), .init("found", alignsRight: true)],

@@ -345,7 +345,8 @@ extension QueryCompiler {
     let kind = Aggregation.Kind(rawValue: name.lowercased()) ?? .count
     let isPercentile = kind == .percentilecont || kind == .percentiledisc
     guard arguments.count == (isPercentile ? 2 : 1) else {
-      throw .syntax("\(name) takes \(isPercentile ? 2 : 1) arguments", at: expression.place)
+      throw .syntax(
+        "\(name) takes \(counted(isPercentile ? 2 : 1, "argument"))", at: expression.place)
     }
     if let inner = arguments.first(where: \.hasAggregate) {
       throw .syntax(

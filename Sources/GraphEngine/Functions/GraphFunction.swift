@@ -106,7 +106,9 @@ extension QueryCompiler {
       let wanted = function.argumentCount
       let count =
         wanted.count == 1 ? "\(wanted.lowerBound)" : "\(wanted.lowerBound) to \(wanted.upperBound)"
-      throw .syntax("\(function.name) takes \(count) arguments, not \(arguments.count)", at: place)
+      throw .syntax(
+        "\(function.name) takes \(count) \(agreeing(wanted.upperBound, "argument")), not "
+          + "\(arguments.count)", at: place)
     }
     let compiled = try arguments.map { (argument) throws(EngineError) in
       acceptsPatterns = name.lowercased() == "size"

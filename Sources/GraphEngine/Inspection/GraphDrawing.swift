@@ -72,7 +72,7 @@ struct GraphDrawing: Snapshot {
   }
 
   func figure() -> Figure {
-    let rest = omittedCount > 0 ? [Figure.text("… \(omittedCount) more nodes")] : []
+    let rest = omittedCount > 0 ? [Figure.text("… \(counted(omittedCount, "more node"))")] : []
     return .stack(trees.map { .tree($0) } + rest)
   }
 }

@@ -83,7 +83,7 @@ struct NeighbourhoodSnapshot: Snapshot {
 
   var claim: Claim? {
     let words =
-      "a step from here looks at \(degree) relationship\(degree == 1 ? "" : "s"), and at no index"
+      "a step from here looks at \(counted(degree, "relationship")), and at no index"
     guard isCommitted else { return Claim(words, .observation) }
     return Claim(
       words,
@@ -97,7 +97,8 @@ struct NeighbourhoodSnapshot: Snapshot {
   func figure() -> Figure {
     .panel(
       Figure.Panel(
-        title: "graph", subject: "cypher", facts: ["node \(number)", "\(degree) relationships"],
+        title: "graph", subject: "cypher",
+        facts: ["node \(number)", counted(degree, "relationship")],
         body: .tree(
           FigureTree(centre + " ◉", role: .accent, children: Self.trees(branches, omittedCount))),
         claim: claim))

@@ -26,7 +26,9 @@ extension GraphStore: LoggedStore {
     for constraint in constraints { try add(.constraint(constraint)) }
   }
 
-  var contents: String { "\(nodeCount) nodes and \(relationshipCount) relationships" }
+  var contents: String {
+    "\(counted(nodeCount, "node")) and \(counted(relationshipCount, "relationship"))"
+  }
 
   static func words(of record: [UInt8]) -> String {
     (try? GraphChange.changes(in: record)).map(ChangeText.words) ?? "?"

@@ -163,7 +163,8 @@ private struct Laboratory {
     case .finished(let conversation, .failure(let error)):
       "\(conversation.name) fails with \(error.code)"
     case .pushed(let conversation, _): "\(conversation.name) gets a message"
-    case .dropped(let conversation, let count): "\(conversation.name) misses \(count) messages"
+    case .dropped(let conversation, let count):
+      "\(conversation.name) misses \(counted(count, "message"))"
     }
   }
 }

@@ -45,7 +45,7 @@ public final class WorkbookWriter: TableWriter {
 
   /// What a user should know about how the values were written.
   public var notices: [String] {
-    func values(_ count: Int) -> String { count == 1 ? "1 value" : "\(count) values" }
+    func values(_ count: Int) -> String { counted(count, "value") }
     var notices: [String] = []
     if cells.valueAsTextCount > 0 {
       notices.append(

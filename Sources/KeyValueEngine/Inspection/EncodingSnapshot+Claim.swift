@@ -7,8 +7,10 @@ extension EncodingSnapshot {
     switch type {
     case "string": return stringClaim
     case "list":
+      let count = elementCount ?? 0
+      let last = count == 1 ? "its only element" : "the last of its \(count) elements"
       return becoming(
-        "when the last of its \(elementCount ?? 0) elements goes, the key goes too",
+        "when \(last) goes, the key goes too",
         by: ["LTRIM \(key) 1 0"], question: "EXISTS \(key)", "0")
     case "stream":
       return becoming(

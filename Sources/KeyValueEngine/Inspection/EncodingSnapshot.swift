@@ -33,7 +33,8 @@ struct EncodingSnapshot: Snapshot {
       Figure.Panel(
         title: "encoding", subject: "kv:\(key)",
         facts: [
-          "\(type) as \(encoding)", elementCount.map { "\($0) elements" } ?? "", "\(sizeBytes) B",
+          "\(type) as \(encoding)", elementCount.map { counted($0, "element") } ?? "",
+          "\(sizeBytes) B",
         ].filter { !$0.isEmpty },
         body: .stack([.text(structure), .page(page)]), claim: claim))
   }

@@ -49,7 +49,10 @@ struct ExpirySnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "expiry", subject: "kv:db\(databaseIndex)",
-        facts: ["\(expiringCount) of \(keyCount) keys expire", "\(expiredCount) gone so far"],
+        facts: [
+          "\(expiringCount) of \(counted(keyCount, "key")) "
+            + "\(agreeing(expiringCount, "expires", "expire"))", "\(expiredCount) gone so far",
+        ],
         body: body, claim: claim))
   }
 

@@ -41,7 +41,7 @@ struct KeyspaceSnapshot: Snapshot {
       Figure.Panel(
         title: "keyspace", subject: "kv:db\(databaseIndex)",
         facts: [
-          keyCount == 1 ? "1 key" : "\(keyCount) keys",
+          counted(keyCount, "key"),
           "load \(percent(main.fullCount, main.slotCount))",
         ],
         body: .stack(parts), claim: claim))
@@ -82,7 +82,8 @@ struct KeyspaceSnapshot: Snapshot {
     if let old {
       return Claim(
         "until the rehash is over a search looks into both tables: \(movedSlotCount) of "
-          + "\(old.slotCount) slots are moved, \(EntryTable.movedSlotsPerOperation) more with each "
+          + "\(old.slotCount) slots \(agreeing(movedSlotCount, "is", "are")) moved, "
+          + "\(EntryTable.movedSlotsPerOperation) more with each "
           + "new key",
         shownBy: start + [
           .run("EXISTS proof"),

@@ -52,7 +52,7 @@ struct LogSnapshot: Snapshot {
       bufferedSizeBytes == 0 ? "" : "; \(bufferedSizeBytes) of them not even handed to the disk"
     let words =
       "if the power fails now, the newest \(unsyncedRecordCount) \(records) lost "
-      + "(\(endLSN - durableLSN) bytes\(buffered))"
+      + "(\(counted(endLSN - durableLSN, "byte"))\(buffered))"
     return Claim(words, afterPowerCut: [left])
   }
 

@@ -36,7 +36,7 @@ struct MemorySnapshot: Snapshot {
       Bar(
         kind.encoding, fraction: min(1, Double(kind.sizeBytes) / whole),
         text: "\(MemorySize.text(kind.sizeBytes)) in \(kind.keyCount) "
-          + (kind.keyCount == 1 ? "key" : "keys"))
+          + agreeing(kind.keyCount, "key"))
     }
     bars.append(
       Bar("tables", fraction: min(1, Double(tableBytes) / whole), text: MemorySize.text(tableBytes))

@@ -65,19 +65,18 @@ struct PublicationSnapshot: Snapshot {
     let all = keys + watched + channels
     var trees = Array(all.prefix(Self.itemsShownMax))
     let more = all.count - trees.count
-    if more > 0 { trees.append(FigureTree("… \(more) more keys and channels")) }
+    if more > 0 {
+      trees.append(
+        FigureTree("… \(counted(more, "more key or channel", "more keys and channels"))"))
+    }
     return .panel(
       Figure.Panel(
         title: "pubsub", subject: "kv",
         facts: [
-          Self.count(listening.count, "channel"), Self.count(waiting.count, "key") + " waited on",
+          counted(listening.count, "channel"), counted(waiting.count, "key") + " waited on",
           "notify \(notifications.isEmpty ? "off" : notifications)",
         ],
         body: .stack(trees.map { .tree($0) }), claim: claim))
-  }
-
-  private static func count(_ count: Int, _ noun: String) -> String {
-    "\(count) \(noun)\(count == 1 ? "" : "s")"
   }
 
   /// One line for all: a view has few.

@@ -32,7 +32,8 @@ struct RecoverySnapshot: Snapshot {
   func figure() -> Figure {
     var rows: [FigureTable.Row] = []
     if let snapshotFile {
-      rows.append(FigureTable.Row(["", "\(snapshotFile): \(snapshotKeyCount) keys"], role: .dim))
+      rows.append(
+        FigureTable.Row(["", "\(snapshotFile): \(counted(snapshotKeyCount, "key"))"], role: .dim))
     }
     rows += newestRecords.map { FigureTable.Row([String($0.lsn, radix: 16), $0.text]) }
     let table = FigureTable(
@@ -42,14 +43,15 @@ struct RecoverySnapshot: Snapshot {
       Figure.Panel(
         title: "recovery", subject: "kv",
         facts: [
-          "\(log.recordCount) records", "\(log.sizeBytes) B", "\(log.segmentCount) segments",
+          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
+          counted(log.segmentCount, "segment"),
         ],
         body: .table(table), claim: claim))
   }
 
   /// Seen once: opening has cut off what it could not read.
   var claim: Claim? {
-    let keys = keyCount == 1 ? "1 key is back" : "\(keyCount) keys are back"
+    let keys = counted(keyCount, "key is back", "keys are back")
     return Claim("\(keys); \(log.cut?.words ?? "no record was torn")", .observation)
   }
 }

@@ -59,8 +59,8 @@ struct StreamSnapshot: Snapshot {
       Figure.Panel(
         title: "stream", subject: "kv:\(key)",
         facts: [
-          entryCount == 1 ? "1 entry" : "\(entryCount) entries", "last \(lastID)",
-          groups.count == 1 ? "1 group" : "\(groups.count) groups",
+          counted(entryCount, "entry", "entries"), "last \(lastID)",
+          counted(groups.count, "group"),
         ],
         body: groups.isEmpty ? .text("no groups") : .table(table), claim: claim))
   }
@@ -87,7 +87,7 @@ struct StreamSnapshot: Snapshot {
         shownBy: start + [.run("\(read) STREAMS \(key) >", due: "")])
     }
     return Claim(
-      "group \(QuotedBytes.short(group.name)) is \(lag) \(lag == 1 ? "entry" : "entries") behind",
+      "group \(QuotedBytes.short(group.name)) is \(counted(lag, "entry", "entries")) behind",
       shownBy: start + [
         .run("\(read) COUNT \(lag) STREAMS \(key) >"), look("groups.\(behind).lag", due: "0"),
       ])
@@ -96,7 +96,7 @@ struct StreamSnapshot: Snapshot {
   private func pendingClaim(ofGroup index: Int, after start: [Experiment.Step]) -> Claim {
     let group = groups[index]
     let count = group.pendingCount
-    let entries = count == 1 ? "1 entry that was" : "\(count) entries that were"
+    let entries = counted(count, "entry that was", "entries that were")
     return Claim(
       "group \(QuotedBytes.short(group.name)) has \(entries) handed out: without XACK it stays so",
       shownBy: start + [

@@ -179,7 +179,7 @@ extension KeyValueEngine {
     var lookup = [
       "hash \(String(place.hash >> 48, radix: 16)), home slot \(place.home) of "
         + "\(database.table.main.slotCount)",
-      place.probes == 1 ? "1 slot looked at" : "\(place.probes) slots looked at",
+      counted(place.probes, "slot looked at", "slots looked at"),
     ]
     if place.searchedOld { lookup.append("a rehash is under way: the old table was searched too") }
     if entry == nil, trace.removedCount == 0 { lookup.append(absence(of: trace.key)) }
@@ -196,7 +196,9 @@ extension KeyValueEngine {
       command: CommandTable.shared.commands[trace.commandIndex].name.uppercased(),
       key: trace.key.isEmpty ? "" : QuotedBytes.plain(trace.key), lookup: lookup,
       searchesBothTables: place.searchedOld,
-      value: entry.map { "\($0.typeName) as \($0.encodingName), \($0.usageBytes) bytes" },
+      value: entry.map {
+        "\($0.typeName) as \($0.encodingName), \(counted($0.usageBytes, "byte"))"
+      },
       removed: removed(trace),
       wait: wait.map { "waits for \($0.keys.map(QuotedBytes.plain).joined(separator: ", "))" },
       isWaiting: wait != nil, waitMilliseconds: wait?.deadline.map { max(0, $0 - now) },
@@ -243,7 +245,7 @@ extension KeyValueEngine {
   private func effect(_ trace: Trace) -> String {
     guard trace.changeCount > 0 else { return "nothing was changed, so nothing was logged" }
     let changes = trace.changeCount == 1 ? "" : ": \(trace.changeCount) changes in one record"
-    return "logged \(trace.logged.count) bytes at LSN "
+    return "logged \(counted(trace.logged.count, "byte")) at LSN "
       + String(trace.logged.lowerBound, radix: 16) + changes
   }
 }

@@ -42,17 +42,17 @@ public struct LessonRunner {
       if recipe.budget.interrupt.isSet { return .interrupted }
     }
     let words = [
-      Self.count(counts.lessons, "lesson"), Self.count(counts.steps, "step"),
-      Self.count(counts.statements, "statement"),
-      Self.count(counts.mismatches, "mismatch", "mismatches"),
+      counted(counts.lessons, "lesson"), counted(counts.steps, "step"),
+      counted(counts.statements, "statement"),
+      counted(counts.mismatches, "mismatch", "mismatches"),
     ]
     output.write(words.joined(separator: ", ") + "\n")
     let proofs = counts.proofs
     if proofs.goals > 0 {
       output.write(
-        "\(Self.count(proofs.goals, "goal")): \(proofs.open) open at the start, "
+        "\(counted(proofs.goals, "goal")): \(proofs.open) open at the start, "
           + "\(proofs.reached) reached by the solution; "
-          + "\(proofs.refused) of \(Self.count(proofs.wrongAttempts, "wrong attempt")) refused\n")
+          + "\(proofs.refused) of \(counted(proofs.wrongAttempts, "wrong attempt")) refused\n")
     }
     if let reportPath {
       do throws(EngineError) {
@@ -90,10 +90,6 @@ public struct LessonRunner {
     return test
   }
 
-  private static func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
-    "\(number) \(number == 1 ? one : many ?? "\(one)s")"
-  }
-
   private func write(
     _ rewrites: [LessonTest.Rewrite], over text: String, to path: String, isQuiet: Bool = false
   ) throws(EngineError) {
@@ -106,7 +102,7 @@ public struct LessonRunner {
     file.write(lines.joined(separator: "\n"))
     try file.finish()
     if isQuiet { return }
-    output.write("\(path): \(Self.count(rewrites.count, "answer")) written anew\n")
+    output.write("\(path): \(counted(rewrites.count, "answer")) written anew\n")
   }
 
   /// Gives a recorded lesson the answers that it has when it is played from its beginning: with

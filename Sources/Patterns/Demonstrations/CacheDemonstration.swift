@@ -98,7 +98,8 @@ private struct CacheExperiment {
           "the same, \"absent\" kept for 10 of 60 seconds", try absence(isKept: true), expected: 6),
       ] + limits.verdicts,
       conclusion: "a cache saves \(aside.hitCount) of \(aside.readCount) reads; where a write "
-        + "deletes the entry, \(aside.staleCount) reads were too old, and with one lock for both "
+        + "deletes the entry, \(counted(aside.staleCount, "read was", "reads were")) too "
+        + "old, and with one lock for both "
         + "\(locked)")
   }
 }

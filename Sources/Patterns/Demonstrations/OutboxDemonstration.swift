@@ -152,7 +152,10 @@ struct OutboxExperiment {
           "both written: they agree in the end", holds: twice.differentCount == 0, expected: false),
         Verdict("by a flow: keys that differ", flow.differentCount, expected: 0),
       ],
-      conclusion: "\(twice.differentCount) keys differ for good where both are written; where "
-        + "it flows none does, and \(flow.repeatedCount) changes were told twice")
+      conclusion:
+        "\(counted(twice.differentCount, "key differs", "keys differ")) for good where both "
+        + "are written; where "
+        + "it flows none does, and "
+        + "\(counted(flow.repeatedCount, "change was", "changes were")) told twice")
   }
 }

@@ -144,6 +144,8 @@ private struct ShadowExperiment {
         Verdict("and while more come", holds: counts[4] == 0),
         Verdict("users that are wrong without sql", counts[6], expected: 0),
       ],
-      conclusion: "reading from both found \(counts[2]) users that would have lost their nickname")
+      conclusion:
+        "reading from both found \(counted(counts[2], "user")) that would have lost their "
+        + "nickname")
   }
 }

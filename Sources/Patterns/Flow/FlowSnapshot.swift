@@ -19,11 +19,12 @@ public struct FlowSnapshot: Snapshot {
       return Claim("\(Self.waiting(behind)) for \(behind.family)", .observation)
     }
     let names = stations.dropFirst().map(\.family).joined(separator: ", ")
-    return Claim("\(names) have every change of \(table)", .observation)
+    let verb = agreeing(stations.count - 1, "has", "have")
+    return Claim("\(names) \(verb) every change of \(table)", .observation)
   }
 
   private static func waiting(_ station: ChangeFlow.Station) -> String {
-    station.waitingCount == 1 ? "1 change waits" : "\(station.waitingCount) changes wait"
+    counted(station.waitingCount, "change waits", "changes wait")
   }
 
   public func figure() -> Figure {

@@ -76,7 +76,7 @@ struct JournalSnapshot: Snapshot {
     let end = Experiment.Step.look("endLSN", of: "queue.journal", due: durableLSN)
     let gone = Experiment.Step.look("transientCount", of: "queue.journal", due: 0)
     let transient =
-      transientCount == 1 ? "1 transient message" : "\(transientCount) transient messages"
+      counted(transientCount, "transient message")
     if unsyncedRecordCount > 0 {
       let records =
         unsyncedRecordCount == 1 ? "the newest record" : "the newest \(unsyncedRecordCount) records"

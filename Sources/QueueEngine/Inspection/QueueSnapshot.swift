@@ -167,11 +167,12 @@ struct QueueSnapshot: Snapshot {
     }
     if readyCount > 0, consumerCount > 0 {
       return Claim(
-        "every consumer holds as much as it may: \(readyCount) wait until one is acknowledged",
+        "every consumer holds as much as it may: \(counted(readyCount, "waits", "wait")) until "
+          + "one is acknowledged",
         shownBy: [.look("readyCount", of: "queue.queue", [name], due: readyCount)])
     }
     if unackedCount > 0 {
-      let messages = unackedCount == 1 ? "1 message is" : "\(unackedCount) messages are"
+      let messages = counted(unackedCount, "message is", "messages are")
       return Claim(
         "\(messages) gone from here only when acknowledged, or rejected",
         .rule(source: "RabbitMQ, Consumer Acknowledgements"))

@@ -75,7 +75,8 @@ struct RatesSnapshot: Snapshot {
     }
     let count = growing.publishedCount - growing.deliveredCount
     return Claim(
-      "'\(growing.name)' got \(count) messages more in the last minute than it handed out",
+      "'\(growing.name)' got \(counted(count, "message")) more in the last minute than it "
+        + "handed out",
       .observation)
   }
 }

@@ -41,7 +41,8 @@ struct RecoverySnapshot: Snapshot {
       Figure.Panel(
         title: "recovery", subject: "queue",
         facts: [
-          checkpointFile ?? "no checkpoint", "\(log.recordCount) records", "\(log.sizeBytes) B",
+          checkpointFile ?? "no checkpoint", counted(log.recordCount, "record"),
+          "\(log.sizeBytes) B",
         ],
         body: .table(
           FigureTable(
@@ -55,9 +56,9 @@ struct RecoverySnapshot: Snapshot {
   /// Seen once: what was transient is gone.
   var claim: Claim? {
     let queues =
-      queueCount == 1 ? "1 durable queue is back" : "\(queueCount) durable queues are back"
+      counted(queueCount, "durable queue is back", "durable queues are back")
     let messages =
-      messageCount == 1 ? "1 persistent message" : "\(messageCount) persistent messages"
+      counted(messageCount, "persistent message")
     return Claim(
       "\(queues) with \(messages); \(log.cut?.words ?? "no record was torn")", .observation)
   }

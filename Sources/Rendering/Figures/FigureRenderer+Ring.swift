@@ -48,7 +48,7 @@ extension FigureRenderer {
     let bars = labels.map { label -> Bar in
       let own = arcs.filter { $0.label == label }
       let share = own.flatMap(Self.parts).reduce(0) { $0 + $1.upperBound - $1.lowerBound }
-      let arcsText = own.count == 1 ? "1 arc" : "\(own.count) arcs"
+      let arcsText = counted(own.count, "arc")
       let percent = TextWidth.padded(
         "\(Math.format(share * 100, decimals: 1)) %", toColumns: 7, alignsRight: true)
       return Bar(label, fraction: share, text: "\(percent)  \(arcsText)", role: own[0].role)

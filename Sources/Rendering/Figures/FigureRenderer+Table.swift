@@ -57,6 +57,7 @@ extension FigureRenderer {
   private func omission(of table: FigureTable) -> [StyledLine] {
     guard table.omittedCount > 0 else { return [] }
     let count = ProgressLine.grouped(table.omittedCount)
-    return [StyledLine("\(glyphs.dots) \(count) \(VisibleText.line(table.omittedWhat))", .dim)]
+    let noun = agreeing(table.omittedCount, "more", VisibleText.line(table.omittedWhat))
+    return [StyledLine("\(glyphs.dots) \(count) \(noun)", .dim)]
   }
 }

@@ -1,3 +1,5 @@
+import Core
+
 /// A line that tells how far some work has come: for standard error, on a terminal.
 ///
 ///     recovering ▕███████████·············▏  46 %  4,600 of 10,000  about 3 s left
@@ -34,7 +36,7 @@ public enum ProgressLine {
   public static func running(elapsedNanoseconds: UInt64, rowCount: Int, width: Int) -> String {
     let seconds = elapsedNanoseconds / 1_000_000_000
     var parts = ["running \(seconds < 60 ? "" : "\(seconds / 60) min ")\(seconds % 60) s"]
-    if rowCount > 0 { parts.append("\(grouped(rowCount)) rows") }
+    if rowCount > 0 { parts.append("\(grouped(rowCount)) \(agreeing(rowCount, "row"))") }
     parts.append("Ctrl-C stops it")
     return fitting(parts.joined(separator: ", "), width, true)
   }

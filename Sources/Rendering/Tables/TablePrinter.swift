@@ -63,7 +63,7 @@ struct TablePrinter {
     // Without a frame nothing stands to the right of the note.
     let room = style.isAligned ? max(inner, presentation.width - 2) : inner
     let text =
-      ["\(dots) \(count) \(hiddenCount == 1 ? "row" : "rows") more", "\(dots) \(count)"]
+      ["\(dots) \(count) \(agreeing(hiddenCount, "row")) more", "\(dots) \(count)"]
       .first { TextWidth.columns(of: $0) <= room } ?? presentation.ellipsis
     var line = StyledLine(style.edge + " ")
     line.append(text, .dim)

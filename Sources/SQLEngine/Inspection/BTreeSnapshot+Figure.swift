@@ -13,8 +13,8 @@ extension BTreeSnapshot {
       Figure.Panel(
         title: "btree", subject: "sql:\(index)",
         facts: [
-          "\(entryCount) \(entryCount == 1 ? "entry" : "entries")", "height \(height)",
-          "\(pageCount) \(pageCount == 1 ? "page" : "pages")", "fill \(percent) %",
+          counted(entryCount, "entry", "entries"), "height \(height)",
+          counted(pageCount, "page"), "fill \(percent) %",
           "\(fanOut) a page",
         ], body: .stack(parts), claim: claim))
   }
@@ -102,12 +102,12 @@ extension BTreeSnapshot {
   }
 
   var claim: Claim? {
-    let reads = "\(height) page \(height == 1 ? "read" : "reads") for any key"
+    let reads = "\(counted(height, "page read")) for any key"
     let free = fanOut - growth.usedCount
     let next =
       free == 0
       ? "; the next entry splits p\(growth.leaf), which is full"
-      : "; p\(growth.leaf) takes \(free) more \(free == 1 ? "entry" : "entries") before it is split"
+      : "; p\(growth.leaf) takes \(counted(free, "more entry", "more entries")) before it is split"
     guard let fill = growth.fill, let last = fill.last else {
       return Claim(
         reads + next, .rule(source: "PostgreSQL 15, src/backend/access/nbtree/README"))

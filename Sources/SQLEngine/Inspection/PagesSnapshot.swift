@@ -124,7 +124,7 @@ struct PagesSnapshot: Snapshot {
       parts.append(.bars(shown.map { bar(of: $0) }))
     }
     if pages.count > shown.count {
-      parts.append(.text("… \(pages.count - shown.count) pages before them"))
+      parts.append(.text("… \(counted(pages.count - shown.count, "page")) before them"))
     }
     let rows = columns.prefix(Self.columnsShownMax).map { column in
       FigureTable.Row([
@@ -142,7 +142,7 @@ struct PagesSnapshot: Snapshot {
       Figure.Panel(
         title: "pages", subject: "sql:\(table)",
         facts: [
-          "\(pages.count) \(pages.count == 1 ? "page" : "pages")", "\(pageSizeRows) rows a page",
+          counted(pages.count, "page"), "\(pageSizeRows) rows a page",
           "\(live) live of \(versionCount)",
         ], body: .stack(parts), claim: claim))
   }
@@ -170,7 +170,7 @@ struct PagesSnapshot: Snapshot {
     if let claim = reach.claim { return claim }
     let dead = pages.reduce(0) { $0 + $1.deadCount }
     guard dead > 0 else { return scanClaim }
-    let versions = "\(dead) dead version\(dead == 1 ? "" : "s")"
+    let versions = counted(dead, "dead version")
     guard reach.vacuumWaitsFor.isEmpty else {
       return Claim(
         "every scan steps over \(versions), and VACUUM has to wait for "
@@ -200,8 +200,7 @@ struct PagesSnapshot: Snapshot {
       return Claim("a scan finds nothing, and reads no page for it", shownBy: [count])
     }
     return Claim(
-      "a scan reads \(pages.count) page\(pages.count == 1 ? "" : "s") for \(rowCount) "
-        + "row\(rowCount == 1 ? "" : "s")",
+      "a scan reads \(counted(pages.count, "page")) for \(counted(rowCount, "row"))",
       shownBy: [
         .run("SET enable_indexonlyscan = off"), .run("SET enable_indexscan = off"), count,
         .look("run.work.heapPages", of: "sql.plan", ["proof"], due: pages.count),

@@ -121,10 +121,10 @@ struct PlanSnapshot: Snapshot {
       if isTimed { cells.append(Math.format(Double(node.nanoseconds) / 1e6, decimals: 2)) }
       return FigureTable.Row(cells, role: node.factor == nil ? .plain : .warning)
     }
-    var facts = ["\(run.rowCount) \(run.rowCount == 1 ? "row" : "rows")"]
-    facts.append("\(run.work.units) units of work")
+    var facts = [counted(run.rowCount, "row")]
+    facts.append("\(counted(run.work.units, "unit")) of work")
     if run.work.sieved > 0 {
-      facts.append("\(run.work.sieved) rows without a partner left out early")
+      facts.append("\(counted(run.work.sieved, "row")) without a partner left out early")
     }
     if run.nanoseconds > 0 {
       facts.append("\(Math.format(Double(run.nanoseconds) / 1e6, decimals: 2)) ms")
@@ -170,7 +170,8 @@ struct PlanSnapshot: Snapshot {
     let work = nodes[most].work
     let all = max(run.work.units, work)
     let words =
-      (work == all ? "all" : "\(work) of") + " \(all) units of work went into "
+      (work < all ? "\(work) of " : all == 1 ? "" : "all ")
+      + "\(counted(all, "unit")) of work went into "
       + "'\(nodes[most].label)'" + (hasInputs(most) ? " itself" : "")
     return isCountedAlike ? claim(words, most, "work", work) : Claim(words, .observation)
   }

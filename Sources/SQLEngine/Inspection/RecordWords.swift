@@ -64,7 +64,7 @@ struct RecordWords: Equatable, Sendable {
     case .vacuum(let heap, let removed, _):
       operation = "VACUUM"
       place = TableText(heap, database, session).name
-      change = "\(removed.reduce(0) { $0 + $1.count }) versions removed"
+      change = "\(counted(removed.reduce(0) { $0 + $1.count }, "version")) removed"
     case .statistics(let heap, _):
       operation = "ANALYZE"
       place = TableText(heap, database, session).name

@@ -74,15 +74,15 @@ struct RecoverySnapshot: Snapshot {
       Figure.Panel(
         title: "recovery", subject: "sql",
         facts: [
-          Self.count(log.recordCount, "record"), "\(log.sizeBytes) B",
-          Self.count(log.segmentCount, "segment"),
+          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
+          counted(log.segmentCount, "segment"),
         ],
         body: .stack([.table(phases), .table(records)]), claim: claim))
   }
 
   private var phases: FigureTable {
     let start =
-      checkpointFile.map { "\($0): \(Self.count(checkpointRowCount, "version"))" }
+      checkpointFile.map { "\($0): \(counted(checkpointRowCount, "version"))" }
       ?? "no checkpoint"
     let undoneCount = lost.reduce(0) { $0 + $1.recordCount }
     return FigureTable(
@@ -94,18 +94,17 @@ struct RecoverySnapshot: Snapshot {
           "\(committedCount) committed, \(rolledBackCount) rolled back, \(lost.count) lost"
             + (prepared.isEmpty ? "" : ", \(prepared.count) prepared"),
         ]),
-        FigureTable.Row(["redo", "\(Self.count(log.recordCount, "record")), history repeated"]),
+        FigureTable.Row(["redo", "\(counted(log.recordCount, "record")), history repeated"]),
         FigureTable.Row([
           "undo",
-          "\(Self.count(undoneCount, "record")) of \(Self.count(lost.count, "transaction"))",
+          "\(counted(undoneCount, "record")) of \(counted(lost.count, "transaction"))",
         ]),
         FigureTable.Row(
-          ["rebuild", "\(Self.count(objectCount, "object")), \(indexCount) indexes"], role: .dim),
+          [
+            "rebuild",
+            "\(counted(objectCount, "object")), \(counted(indexCount, "index", "indexes"))",
+          ], role: .dim),
       ])
-  }
-
-  private static func count(_ count: Int, _ thing: String) -> String {
-    "\(count) \(thing)\(count == 1 ? "" : "s")"
   }
 
   private var records: FigureTable {
@@ -133,7 +132,8 @@ struct RecoverySnapshot: Snapshot {
     var parts: [String] = []
     if let cut = log.cut {
       parts.append(
-        "the last \(cut.sizeBytes) bytes of \(cut.file) could not be read and were cut off "
+        "the last \(counted(cut.sizeBytes, "byte")) of \(cut.file) could not be read and "
+          + "\(agreeing(cut.sizeBytes, "was", "were")) cut off "
           + "(\(cut.reason))")
     }
     if log.recordCount == 0, log.cut == nil {

@@ -106,13 +106,14 @@ struct SlowSnapshot: Snapshot {
 
   private func detail(of statement: Statement) -> Figure {
     func time(_ milliseconds: Double) -> String { Math.format(milliseconds, decimals: 1) }
-    let calls = "\(statement.callCount) \(statement.callCount == 1 ? "call" : "calls")"
+    let calls = counted(statement.callCount, "call")
     let work = "work \(statement.totalWork), at most \(statement.maxWork)"
     let times =
       "\(time(statement.totalMilliseconds)) ms, mean \(time(statement.meanMilliseconds)), "
       + "max \(time(statement.maxMilliseconds))"
     var parts: [Figure] = [
-      .text(statement.text), .text("\(calls) · \(statement.rowCount) rows · \(work) · \(times)"),
+      .text(statement.text),
+      .text("\(calls) · \(counted(statement.rowCount, "row")) · \(work) · \(times)"),
     ]
     let rows = statement.plan.prefix(Self.planLinesMax).map { FigureTable.Row([$0]) }
     parts.append(
@@ -128,8 +129,9 @@ struct SlowSnapshot: Snapshot {
       let statement = statements[chosen - 1]
       return Claim(
         statement.callCount == 1
-          ? "its one run did \(statement.maxWork) units of work"
-          : "its slowest run did \(statement.maxWork) of the \(statement.totalWork) units of work "
+          ? "its one run did \(counted(statement.maxWork, "unit")) of work"
+          : "its slowest run did \(statement.maxWork) of the "
+            + "\(counted(statement.totalWork, "unit")) of work "
             + "that \(statement.callCount) runs took",
         .observation)
     }

@@ -10,7 +10,7 @@ extension StatisticsSnapshot {
     return .panel(
       Figure.Panel(
         title: "stats", subject: subject,
-        facts: [Self.rounded(table.rowCount) + " rows", age ?? "no statistics"],
+        facts: [counted(Self.whole(table.rowCount), "row"), age ?? "no statistics"],
         body: column == nil ? .table(columnTable(of: table)) : detail(of: table),
         claim: claim))
   }
@@ -29,7 +29,7 @@ extension StatisticsSnapshot {
     return .panel(
       Figure.Panel(
         title: "stats", subject: "sql",
-        facts: [tables.count == 1 ? "1 table" : "\(tables.count) tables"],
+        facts: [counted(tables.count, "table")],
         body: tables.isEmpty
           ? .text("There are no tables.")
           : .table(
@@ -70,7 +70,8 @@ extension StatisticsSnapshot {
     var parts: [Figure] = [
       .text(
         "\(column.type) · \(Self.rounded(column.distinctCount)) distinct · "
-          + "\(Self.percent(column.nullFraction)) NULL · \(column.averageWidth) bytes wide"
+          + "\(Self.percent(column.nullFraction)) NULL · "
+          + "\(counted(column.averageWidth, "byte")) wide"
           + (column.correlation.map { " · order \(Math.format($0, decimals: 2))" } ?? ""))
     ]
     func bars(_ shares: [Share]) -> Figure {
@@ -89,7 +90,9 @@ extension StatisticsSnapshot {
       parts += [.text("spread, from"), bars(column.histogram)]
     } else if let least = column.least, let greatest = column.greatest {
       parts.append(
-        .text("the rest from \(least) to \(greatest), \(column.boundCount - 1) parts of equal size")
+        .text(
+          "the rest from \(least) to \(greatest), \(counted(column.boundCount - 1, "part")) "
+            + "of equal size")
       )
     }
     return .stack(parts)
@@ -111,9 +114,9 @@ extension StatisticsSnapshot {
             "tables.0.versionsThen", of: "sql.stats", [told.reach.name], due: told.versionCount),
         ])
     }
-    let rows = Self.rounded(max(1, expectation.rowCount))
+    let rows = counted(Self.whole(max(1, expectation.rowCount)), "row")
     return Claim(
-      "the planner expects \(rows) row\(rows == "1" ? "" : "s") of \(told.table)"
+      "the planner expects \(rows) of \(told.table)"
         + (expectation.condition.map { " where \($0)" } ?? ""),
       shownBy: [
         .run("EXPLAIN " + expectation.query),
@@ -128,9 +131,9 @@ extension StatisticsSnapshot {
         || table.versionsNow < table.versionsThen)
   }
 
-  static func rounded(_ number: Double) -> String {
-    "\(Int(max(0, min(number, 1e15)).rounded()))"
-  }
+  static func rounded(_ number: Double) -> String { "\(whole(number))" }
+
+  private static func whole(_ number: Double) -> Int { Int(max(0, min(number, 1e15)).rounded()) }
 
   private static func percent(_ share: Double) -> String {
     share == 0 ? "0 %" : "\(Math.format(share * 100, decimals: share < 0.1 ? 1 : 0)) %"

@@ -132,7 +132,7 @@ struct VersionsSnapshot: Snapshot {
     steps.append(step(of: newcomer, in: "proof"))
     let keptCount = versionCount - removableCount
     if removableCount > 0, keptCount > 0, reach.vacuumWaitsFor.isEmpty {
-      words += "; VACUUM may remove \(removableCount) of \(versionCount) versions"
+      words += "; VACUUM may remove \(removableCount) of \(counted(versionCount, "version"))"
       steps += [
         Experiment.Step(.housekeeping(.compact(oneStep: false))),
         .look("versionCount", of: "sql.mvcc", arguments, due: keptCount),

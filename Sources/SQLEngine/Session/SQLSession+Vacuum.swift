@@ -50,8 +50,10 @@ extension SQLSession {
 
 extension Vacuum.Report {
   var text: String {
-    "finished vacuuming \"\(table)\": \(pageCount) pages, \(removedCount) versions removed, "
-      + "\(keptCount + heldCount) remain, \(heldCount) are dead but not yet removable"
+    "finished vacuuming \"\(table)\": \(counted(pageCount, "page")), "
+      + "\(counted(removedCount, "version")) removed, "
+      + "\(counted(keptCount + heldCount, "remains", "remain")), "
+      + "\(counted(heldCount, "is", "are")) dead but not yet removable"
   }
 }
 

@@ -88,8 +88,8 @@ struct DictionarySnapshot: Snapshot {
     func tree(_ node: Node) -> FigureTree {
       let isLeaf = node.children.isEmpty && node.termCount <= 1
       let counts =
-        (isLeaf ? [] : ["\(node.termCount) terms"])
-        + (node.documentCount.map { ["in \($0) " + ($0 == 1 ? "document" : "documents")] } ?? [])
+        (isLeaf ? [] : [counted(node.termCount, "term")])
+        + (node.documentCount.map { ["in " + counted($0, "document")] } ?? [])
       let more =
         node.omittedCount > 0 ? [FigureTree("… \(node.omittedCount) more", children: [])] : []
       return FigureTree(
@@ -98,7 +98,7 @@ struct DictionarySnapshot: Snapshot {
     }
     return .panel(
       Figure.Panel(
-        title: "fst", subject: "search:\(index) \(field)", facts: ["\(root.termCount) terms"],
+        title: "fst", subject: "search:\(index) \(field)", facts: [counted(root.termCount, "term")],
         body: .tree(tree(root)), claim: claim))
   }
 }

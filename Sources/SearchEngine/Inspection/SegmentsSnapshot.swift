@@ -50,7 +50,9 @@ struct SegmentsSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "segments", subject: "search:\(index)",
-        facts: ["\(segmentCount) segments", "\(mergeCount) merges", "\(waitingCount) waiting"],
+        facts: [
+          counted(segmentCount, "segment"), counted(mergeCount, "merge"), "\(waitingCount) waiting",
+        ],
         body: .table(
           FigureTable(
             [
@@ -89,8 +91,9 @@ struct RefreshSnapshot: Snapshot {
       return Claim("every search sees every document", .observation)
     }
     return Claim(
-      "\(first.waitingCount) documents of \(first.index) can be read by their ids, and no search "
-        + "finds them yet",
+      "\(counted(first.waitingCount, "document")) of \(first.index) can be read by "
+        + "\(agreeing(first.waitingCount, "its id", "their ids")), and no search "
+        + "finds \(agreeing(first.waitingCount, "it", "them")) yet",
       .rule(source: "Elasticsearch reference, Near real-time search"))
   }
 

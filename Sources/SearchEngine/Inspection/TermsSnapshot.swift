@@ -64,7 +64,7 @@ struct TermsSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "terms", subject: "search:\(index) \(field)",
-        facts: ["\(termCount) terms", "\(segmentCount) segments"],
+        facts: [counted(termCount, "term"), counted(segmentCount, "segment")],
         body: .table(
           FigureTable(
             [.init("term"), .init("docs", alignsRight: true), .init("document: positions")],

@@ -20,7 +20,7 @@ extension Catalog: LoggedStore {
     }
   }
 
-  var contents: String { "\(indices.values.reduce(0) { $0 + $1.documents.count }) documents" }
+  var contents: String { counted(indices.values.reduce(0) { $0 + $1.documents.count }, "document") }
 
   static func words(of record: [UInt8]) -> String {
     let changes = (try? SearchChange.changes(in: record)) ?? []

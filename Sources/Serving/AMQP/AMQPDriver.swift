@@ -171,7 +171,7 @@ final class AMQPDriver: Driver {
     state.hasUncommittedWork = state.isTransactional
     guard !state.isTransactional else { return .tag("waits for tx.commit", notices: []) }
     let fate = name == "basic.ack" ? "done" : isRequeued ? "back in the queue" : "rejected"
-    return .tag("\(settled.count) message\(settled.count == 1 ? "" : "s") \(fate)", notices: [])
+    return .tag("\(counted(settled.count, "message")) \(fate)", notices: [])
   }
 
   // Methods.

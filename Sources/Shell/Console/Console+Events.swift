@@ -43,7 +43,9 @@ extension Console {
         write(of: conversation, current, to: output) { renderer.render(push, to: $0) }
       case .dropped(let conversation, let count):
         write(of: conversation, current, to: output) {
-          $0.write("(\(count) messages were dropped: they came faster than they were read)\n")
+          $0.write(
+            "(\(counted(count, "message was", "messages were")) dropped: they came faster "
+              + "than they were read)\n")
         }
       case .finished(let conversation, .success(let outcome)):
         write(of: conversation, nil, to: output) { (buffer) throws(EngineError) in

@@ -78,7 +78,8 @@ struct Versus: Snapshot {
   }
 
   var claim: Claim? {
-    Claim("\(sides.count) families can do it, each in its own way", .observation)
+    Claim(
+      "\(counted(sides.count, "family", "families")) can do it, each in its own way", .observation)
   }
 
   func figure() -> Figure {

@@ -47,7 +47,7 @@ extension MetaCommand {
     let file = try call.files.replace(path)
     let count = try write(rows, to: file)
     try file.finish()
-    return .said("\(count) lines to \(path)")
+    return .said("\(counted(count, "line")) to \(path)")
   }
 
   /// Writes each row as a line.

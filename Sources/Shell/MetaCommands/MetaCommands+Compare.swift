@@ -71,7 +71,8 @@ struct ComparisonSnapshot: Snapshot {
     }
     let count = steps.count(where: \.isDifferent)
     return Claim(
-      "\(count) of \(steps.count) steps come out differently, first `\(first.line)`", .observation)
+      "\(count) of \(counted(steps.count, "step")) \(agreeing(count, "comes", "come")) "
+        + "out differently, first `\(first.line)`", .observation)
   }
 
   func figure() -> Figure {

@@ -36,7 +36,7 @@ extension MetaCommand {
     let output = try call.files.replace(request.path)
     let (count, notices) = try request.write(rows, to: output, call.workbench)
     try output.finish()
-    return .tag("\(count == 1 ? "1 row" : "\(count) rows") to \(request.path)", notices: notices)
+    return .tag("\(counted(count, "row")) to \(request.path)", notices: notices)
   }
 }
 
@@ -91,7 +91,7 @@ private struct ExportRequest {
     let output = try call.files.replace(path)
     output.write(content)
     try output.finish()
-    return .said("\(content.count) bytes to \(path)")
+    return .said("\(counted(content.count, "byte")) to \(path)")
   }
 
   /// Splits at the last `to` outside of quotes.

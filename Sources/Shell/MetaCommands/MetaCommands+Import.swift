@@ -159,7 +159,7 @@ struct ImportReport: Snapshot {
   var assumptions: [Assumption]
 
   func figure() -> Figure {
-    let rows = rowCount == 1 ? "1 row" : "\(rowCount) rows"
+    let rows = counted(rowCount, "row")
     let names = columns.map { "\($0.name) \($0.type)" }.joined(separator: ", ")
     let table = FigureTable(
       [.init("taken for granted"), .init("to say otherwise")],

@@ -39,7 +39,7 @@ extension MetaCommand {
       guard let count = Int(call.arguments[0]), count > 0 else { throw call.wrongUsage() }
       let family = try call.family(at: 1)
       let undone = try call.workbench.rewind(family, stepCount: count)
-      let steps = undone.count == 1 ? "1 step" : "\(undone.count) steps"
+      let steps = counted(undone.count, "step")
       return .said("went back \(steps), to before: \(undone.last?.description ?? "")")
     },
     MetaCommand(

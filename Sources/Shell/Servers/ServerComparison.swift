@@ -81,6 +81,7 @@ struct ServerComparison: Snapshot {
         errors: TextBuffer(), files: console.files, timeLimit: console.timeLimit)
       (player.comparedRun, player.variables) = (run, console.variables)
       (player.keepsGoing, player.sleep) = (true, console.sleep)
+      player.picksFamilyByExtension = false
       player.statementLog = console.statementLog
       defer {
         workbench.switchTo(family: family, session: session)
@@ -108,13 +109,18 @@ struct ServerComparison: Snapshot {
   }
 
   var claim: Claim? {
-    let order = reorderedCount > 0 ? "; \(reorderedCount) have their lines in another order" : ""
+    let order =
+      reorderedCount > 0
+      ? "; \(counted(reorderedCount, "has its", "have their")) lines in another order" : ""
     guard !differences.isEmpty else {
-      return Claim("all \(statementCount) statements answer the same" + order, .observation)
+      let all =
+        statementCount == 1 ? "1 statement answers" : "all \(statementCount) statements answer"
+      return Claim("\(all) the same" + order, .observation)
     }
     let lines = differences.prefix(Self.shownCountMax).map { "\($0.line)" }
     return Claim(
-      "\(differences.count) of \(statementCount) statements answer differently, in line "
+      "\(differences.count) of \(counted(statementCount, "statement")) "
+        + "\(agreeing(differences.count, "answers", "answer")) differently, in line "
         + lines.joined(separator: ", ") + (differences.count > lines.count ? ", …" : "") + order,
       .observation)
   }

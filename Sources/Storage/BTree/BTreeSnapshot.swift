@@ -42,7 +42,7 @@ public struct BTreeSnapshot: Snapshot {
       Figure.Panel(
         title: "btree", subject: subject,
         facts: [
-          "height \(height + 1)", "\(pageCounts.reduce(0, +)) pages",
+          "height \(height + 1)", counted(pageCounts.reduce(0, +), "page"),
           "fill \(ByteText.percent(fill))",
         ], body: .stack(parts), claim: claim))
   }
@@ -52,16 +52,17 @@ public struct BTreeSnapshot: Snapshot {
     let keys = node.keys.joined(separator: "│") + (hidden > 0 ? "│ … \(hidden) more" : "")
     var children = node.children.map(tree)
     let left = node.childCount - node.children.count
-    if left > 0 { children.append(FigureTree("… \(left) more pages", role: .dim)) }
+    if left > 0 { children.append(FigureTree("… \(counted(left, "more page"))", role: .dim)) }
     return FigureTree(
       "p\(node.page)[\(keys)]", role: node.isOnPath ? .accent : .plain, children: children)
   }
 
   /// Seen once: the pool holds other pages after the next read.
   public var claim: Claim? {
-    let pages = "\(height + 1) \(height == 0 ? "page" : "pages")"
+    let pages = counted(height + 1, "page")
     return Claim(
-      "\(pages) for any key; \(hitCount) of \(hitCount + readCount) pages asked for were in memory",
+      "\(pages) for any key; \(hitCount) of \(counted(hitCount + readCount, "page")) "
+        + "asked for \(agreeing(hitCount, "was", "were")) in memory",
       .observation)
   }
 }

@@ -20,7 +20,7 @@ extension LSMTreeSnapshot {
         facts: [
           "writes \(writes.entryCount)",
           "write amp \(ByteText.decimal(writes.writeAmplification))",
-          "\(tableCount) \(tableCount == 1 ? "file" : "files")",
+          counted(tableCount, "file"),
         ], body: .stack(parts), claim: claim))
   }
 
@@ -30,7 +30,7 @@ extension LSMTreeSnapshot {
       bars.append(
         Bar(
           "flush", fraction: 1, secondFraction: 1 - flush.fraction,
-          text: "\(flushing.entryCount) keys → L0  \(ByteText.percent(flush.fraction))",
+          text: "\(counted(flushing.entryCount, "key")) → L0  \(ByteText.percent(flush.fraction))",
           role: .accent))
     }
     return bars
@@ -40,7 +40,7 @@ extension LSMTreeSnapshot {
     let fraction = min(1, Double(state.sizeBytes) / Double(max(1, state.sizeBytesMax)))
     var text =
       "\(ByteText.size(state.sizeBytes)) of \(ByteText.size(state.sizeBytesMax))"
-      + "  \(state.entryCount) \(state.entryCount == 1 ? "key" : "keys")"
+      + "  \(counted(state.entryCount, "key"))"
     if let smallest = state.smallest, let largest = state.largest {
       text += "  \(name(smallest)) … \(name(largest))"
     }
@@ -88,7 +88,7 @@ extension LSMTreeSnapshot {
         marks: [
           Lane.Mark(
             from: place(first.properties.smallest), to: place(last.properties.largest),
-            label: "\(level.tables.count) tables")
+            label: counted(level.tables.count, "table"))
         ])
     ]
   }
@@ -103,7 +103,7 @@ extension LSMTreeSnapshot {
   private func label(_ table: TableSummary) -> String {
     let bounds = [table.properties.smallest, table.properties.largest].map(name)
     return bounds.allSatisfy { $0.count <= Self.boundLengthMax }
-      ? bounds.joined(separator: "…") : "\(table.properties.entryCount) keys"
+      ? bounds.joined(separator: "…") : counted(table.properties.entryCount, "key")
   }
 
   private func name(_ key: [UInt8]) -> String { keyTexts[key] ?? ByteText.key(key) }
@@ -118,7 +118,7 @@ extension LSMTreeSnapshot {
       "job", fraction: job.fraction,
       text: "\(levels.joined(separator: " + ")) → L\(job.outputLevel)  "
         + "\(ByteText.percent(job.fraction))  −\(job.droppedTombstoneCount) ✝ tombstones"
-        + "  −\(job.droppedVersionCount) versions", role: .accent)
+        + "  −\(counted(job.droppedVersionCount, "version"))", role: .accent)
   }
 
   private var jobNotes: [String] {
@@ -135,7 +135,7 @@ extension LSMTreeSnapshot {
     guard let place else { return nil }
     if !isMerged {
       return Claim(
-        "a lookup asks the memtable and up to \(readAmplification) tables; "
+        "a lookup asks the memtable and up to \(counted(readAmplification, "table")); "
           + "\\compact makes them one",
         shownBy: [
           Experiment.Step(.housekeeping(.compact(oneStep: false))),
@@ -159,7 +159,7 @@ extension CompactionPlan.Reason {
   /// Why, in words.
   public var words: String {
     switch self {
-    case .level0Count(let count): "level 0 has \(count) tables"
+    case .level0Count(let count): "level 0 has \(counted(count, "table"))"
     case .levelSize(let level, let size, let bound):
       "level \(level) has \(ByteText.size(size)) of \(ByteText.size(bound))"
     case .likeSize(let count): "\(count) runs are of like size"

@@ -21,7 +21,7 @@ extension ReadPath: Snapshot {
     case .bloomNegative: "bloom ✗"
     case .skippedByTime: "older than what was found"
     case .read(let isFound, let fromCache, let fromDisk):
-      "\(fromCache + fromDisk) \(fromCache + fromDisk == 1 ? "block" : "blocks")"
+      counted(fromCache + fromDisk, "block")
         + (fromDisk == 0 ? " (cached)" : "") + (isFound ? " ✓" : " not there (false positive)")
     }
   }
@@ -68,7 +68,7 @@ extension ReadPath: Snapshot {
   /// Seen once: the next time blocks may be in the cache.
   public var claim: Claim? {
     let blocks = diskBlockCount + cachedBlockCount
-    let cost = "this read cost \(blocks) \(blocks == 1 ? "block" : "blocks")"
+    let cost = "this read cost \(counted(blocks, "block"))"
     let saved = steps.count { if case .table(_, _, .bloomNegative) = $0 { true } else { false } }
     let filters = saved == 0 ? "" : "; bloom filters spared it \(saved)"
     return Claim("\(cost)\(filters); \(verdict)", .observation)

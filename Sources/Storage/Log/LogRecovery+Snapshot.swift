@@ -3,7 +3,8 @@ import Core
 extension LogRecovery.Cut {
   /// What was thrown away, and why.
   public var words: String {
-    "\(sizeBytes) bytes of \(file) were cut off at offset \(offset): \(reason)"
+    "\(counted(sizeBytes, "byte")) of \(file) \(agreeing(sizeBytes, "was", "were")) cut "
+      + "off at offset \(offset): \(reason)"
   }
 }
 
@@ -17,7 +18,9 @@ extension LogRecovery: Snapshot {
     .panel(
       Figure.Panel(
         title: "recovery", subject: "log",
-        facts: ["\(recordCount) records", "\(sizeBytes) B", "\(segmentCount) segments"],
+        facts: [
+          counted(recordCount, "record"), "\(sizeBytes) B", counted(segmentCount, "segment"),
+        ],
         body: .text(""), claim: claim))
   }
 }

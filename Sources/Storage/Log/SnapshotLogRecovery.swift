@@ -24,7 +24,10 @@ public struct SnapshotLogRecovery: Snapshot {
   init(subject: String) { self.subject = subject }
 
   public var claim: Claim? {
-    Claim("\(contents) are back; " + (log.cut?.words ?? "no record was torn"), .observation)
+    let isOne = contents.hasPrefix("1 ") && !contents.split(separator: " ").contains("and")
+    return Claim(
+      "\(contents) \(isOne ? "is" : "are") back; " + (log.cut?.words ?? "no record was torn"),
+      .observation)
   }
 
   public func figure() -> Figure {
@@ -33,7 +36,7 @@ public struct SnapshotLogRecovery: Snapshot {
       Figure.Panel(
         title: "recovery", subject: subject,
         facts: [
-          "\(log.recordCount) records", "\(log.sizeBytes) B",
+          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
           snapshotContents.map { "\($0) from a snapshot" } ?? "no snapshot",
         ],
         body: .table(

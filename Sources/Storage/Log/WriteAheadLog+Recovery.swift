@@ -173,7 +173,8 @@ private struct LogOpening {
     throw .damaged(
       file: file, offset: offset,
       reason:
-        "the log ends here, but it had \(reach - end) bytes more when it was closed. Bring the"
+        "the log ends here, but it had \(counted(reach - end, "byte")) more when it was "
+        + "closed. Bring the"
         + " missing part back, or remove the file '\(note)' to go on without it")
   }
 

@@ -49,7 +49,9 @@ public struct SortedTableSnapshot: Snapshot {
     .panel(
       Figure.Panel(
         title: "sstable", subject: file,
-        facts: ["L\(level)", ByteText.size(sizeBytes), "\(properties.entryCount) entries"],
+        facts: [
+          "L\(level)", ByteText.size(sizeBytes), counted(properties.entryCount, "entry", "entries"),
+        ],
         body: block == nil ? blocksFigure : entriesFigure, claim: claim))
   }
 
@@ -74,7 +76,7 @@ public struct SortedTableSnapshot: Snapshot {
           ], rows: rows, omittedCount: blocks.count - rows.count, omittedWhat: "blocks")),
       .text(
         "\(properties.tombstoneCount) ✝ tombstones, "
-          + "\(properties.rangeTombstoneCount) range deletes"),
+          + counted(properties.rangeTombstoneCount, "range delete")),
       .text(
         filterSizeBytes == 0
           ? properties.entryCount == 0
@@ -106,8 +108,9 @@ public struct SortedTableSnapshot: Snapshot {
 
   public var claim: Claim? {
     guard block == nil else {
+      let keys = entries.count == 1 ? "its only key" : "any of its \(entries.count) keys"
       return Claim(
-        "a lookup of any of its \(entries.count) keys reads this block whole",
+        "a lookup of \(keys) reads this block whole",
         .rule(source: "LevelDB, doc/index.md, Block size: a block is the unit of transfer"))
     }
     guard let place else { return nil }

@@ -162,7 +162,8 @@ extension PartitionLog {
     guard names.contains(segment.fileName) else {
       guard due == 0 else {
         throw .damaged(
-          file: segment.fileName, offset: 0, reason: "it is missing, and held \(due) bytes")
+          file: segment.fileName, offset: 0,
+          reason: "it is missing, and held \(counted(due, "byte"))")
       }
       return 0
     }
@@ -172,7 +173,8 @@ extension PartitionLog {
     guard size >= due else {
       throw .damaged(
         file: segment.fileName, offset: size,
-        reason: "it ends here, but it had \(due - size) bytes more when it was made durable")
+        reason: "it ends here, but it had \(counted(due - size, "byte")) more when it was made "
+          + "durable")
     }
     return size
   }
@@ -211,7 +213,7 @@ extension PartitionLog {
     guard active.summary.sizeBytes == closed.sizeBytes, buffer.isEmpty else {
       throw .damaged(
         file: active.fileName, offset: active.writtenSizeBytes,
-        reason: "it ends here, but it had \(closed.sizeBytes) bytes when it was closed")
+        reason: "it ends here, but it had \(counted(closed.sizeBytes, "byte")) when it was closed")
     }
     active.syncedSizeBytes = active.writtenSizeBytes
     roll()

@@ -205,7 +205,7 @@ enum LogCommands {
     let report = try call.broker.compact(log)
     call.session.path = .compacted(log.name, report)
     return call.done(
-      "Kept \(report.recordCountAfter) of \(report.recordCountBefore) records.")
+      "Kept \(report.recordCountAfter) of \(counted(report.recordCountBefore, "record")).")
   }
 
   private static func deleteRecords(_ call: Call) throws(EngineError) -> Outcome {

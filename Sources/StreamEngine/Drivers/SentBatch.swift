@@ -42,7 +42,7 @@ struct SentBatch {
     guard header.sizeBytes == records.count else {
       throw header.sizeBytes < records.count
         ? invalid("Produce requests have exactly one record batch a partition")
-        : .corruptRecord("the batch has \(records.count) bytes of \(header.sizeBytes)")
+        : .corruptRecord("the batch has \(counted(records.count, "byte")) of \(header.sizeBytes)")
     }
     return header
   }
@@ -50,7 +50,7 @@ struct SentBatch {
   private static func check(_ header: BatchHeader, in log: PartitionLog) throws(EngineError) {
     guard !header.isControl else { throw invalid("Clients can't write control records") }
     guard header.recordCount > 0, header.recordCount == header.lastOffsetDelta &+ 1 else {
-      throw invalid("A batch has \(header.recordCount) records and says otherwise")
+      throw invalid("A batch has \(counted(header.recordCount, "record")) and says otherwise")
     }
     guard let compression = header.attributes.compression, compression.isSupported else {
       let name = header.attributes.compression?.name ?? "\(header.attributes.rawValue & 7)"

@@ -20,13 +20,15 @@ struct CompactionSnapshot: Snapshot {
     let bars = [
       Bar(
         "closed", fraction: report.recordCountBefore == 0 ? 0 : 1,
-        text: "\(report.recordCountBefore) records in \(closedSegmentCount) segments"),
+        text: "\(counted(report.recordCountBefore, "record")) in "
+          + counted(closedSegmentCount, "segment")),
       Bar(
         "stays", fraction: Double(report.recordCountAfter) / Double(before),
-        text: "\(report.recordCountAfter) records, \(report.sizeBytesAfter) B"),
+        text: "\(counted(report.recordCountAfter, "record")), \(report.sizeBytesAfter) B"),
     ]
     let lines = [
-      "\(activeRecordCount) records in the active segment are left alone",
+      "\(counted(activeRecordCount, "record")) in the active segment "
+        + "\(agreeing(activeRecordCount, "is", "are")) left alone",
       "\(dirtyPercent) % has not been compacted yet; by itself it begins at \(minDirtyPercent) %, "
         + "when a segment is full",
     ]
@@ -38,12 +40,14 @@ struct CompactionSnapshot: Snapshot {
 
   var claim: Claim? {
     Claim(
-      "compacted now, \(report.recordCountAfter) of \(report.recordCountBefore) records stay: the "
+      "compacted now, \(report.recordCountAfter) of "
+        + "\(counted(report.recordCountBefore, "record")) "
+        + "\(agreeing(report.recordCountAfter, "stays", "stay")): the "
         + "newest of each key",
       shownBy: [
         .run(
           "log compact \(partition)",
-          due: "Kept \(report.recordCountAfter) of \(report.recordCountBefore) records.")
+          due: "Kept \(report.recordCountAfter) of \(counted(report.recordCountBefore, "record")).")
       ])
   }
 }

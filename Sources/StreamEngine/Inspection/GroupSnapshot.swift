@@ -148,7 +148,8 @@ extension GroupSnapshot {
     }
     rebalances = group.rebalances.events.map { event in
       "generation \(event.generation), \(Self.duration(max(0, now - event.milliseconds))) ago: "
-        + event.cause + (event.movedCount > 0 ? ", \(event.movedCount) partitions moved" : "")
+        + event.cause
+        + (event.movedCount > 0 ? ", \(counted(event.movedCount, "partition")) moved" : "")
     }
     idleMembers = group.members.count { $0.owned.isEmpty }
     hasDrivers = group.hasDrivers

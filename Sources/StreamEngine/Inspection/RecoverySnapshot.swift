@@ -12,12 +12,12 @@ struct RecoverySnapshot: Snapshot {
   func figure() -> Figure {
     let lines = [
       checkpointFile.map { "checkpoint \($0)" } ?? "no checkpoint",
-      "then \(log.recordCount) records of the log, \(log.sizeBytes) B",
+      "then \(counted(log.recordCount, "record")) of the log, \(log.sizeBytes) B",
     ]
     return .panel(
       Figure.Panel(
         title: "recovery", subject: "stream",
-        facts: ["\(topicCount) topics", "\(recordCount) records"],
+        facts: [counted(topicCount, "topic"), counted(recordCount, "record")],
         body: .stack(lines.map { .text($0) }), claim: claim))
   }
 

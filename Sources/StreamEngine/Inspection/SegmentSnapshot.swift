@@ -22,7 +22,7 @@ struct SegmentSnapshot: Snapshot {
     .panel(
       Figure.Panel(
         title: "segment", subject: file,
-        facts: ["\(batchCount) batches", "\(sizeBytes) B"],
+        facts: [counted(batchCount, "batch", "batches"), "\(sizeBytes) B"],
         body: .page(BytePage(fields.map { .init(at: $0.position, $0.bytes, $0.meaning) })),
         claim: claim))
   }
@@ -70,7 +70,7 @@ extension SegmentSnapshot {
       (8, "base time \(MomentText.text(ofMilliseconds: max(0, header.baseTimestamp)))"),
       (8, "greatest time"), (8, "producer \(header.producerID)"),
       (2, "epoch \(header.producerEpoch)"), (4, "sequence \(header.baseSequence)"),
-      (4, "\(header.recordCount) records"),
+      (4, counted(header.recordCount, "record")),
     ]
     var fields: [Field] = []
     var place = 0
@@ -81,7 +81,7 @@ extension SegmentSnapshot {
       place += size
     }
     let records = Array(batch[place...].prefix(recordBytesShownMax))
-    let cut = batch.count - place > records.count ? ", \(batch.count - place) bytes" : ""
+    let cut = batch.count - place > records.count ? ", \(counted(batch.count - place, "byte"))" : ""
     if !records.isEmpty {
       fields.append(
         Field(position: position + place, bytes: records, meaning: "records\(cut)"))

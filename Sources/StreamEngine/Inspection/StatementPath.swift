@@ -22,7 +22,7 @@ enum StatementPath {
       PathSnapshot(
         title: "compaction of \(partition)",
         steps: [
-          "\(report.recordCountBefore) records read, \(report.recordCountAfter) kept",
+          "\(counted(report.recordCountBefore, "record")) read, \(report.recordCountAfter) kept",
           "\(report.sizeBytesBefore) B became \(report.sizeBytesAfter) B",
           "a record stays if no later one has its key",
         ])
@@ -54,7 +54,8 @@ enum StatementPath {
     } else if let key {
       let hash = Murmur2.hash(key)
       steps.append(
-        "murmur2 of the key is \(hash); of \(count) partitions that is \(partition.partition)")
+        "murmur2 of the key is \(hash); of \(counted(count, "partition")) that is "
+          + "\(partition.partition)")
       if !key.isEmpty, key.allSatisfy({ ASCII.isWord($0) || $0 == 0x2D }) {
         let text = String(decoding: key, as: UTF8.self)
         claim = Claim(
@@ -87,7 +88,8 @@ enum StatementPath {
     let owned = group.member(consumer.memberID)?.owned ?? []
     var steps = [
       owned.isEmpty
-        ? "the session has no partition: \(group.state.rawValue), \(group.members.count) members"
+        ? "the session has no partition: \(group.state.rawValue), "
+          + counted(group.members.count, "member")
         : "the session reads \(StreamEngine.text(owned))"
     ]
     for partition in owned.prefix(6) {

@@ -110,7 +110,8 @@ extension Change {
     case .topicCreated(let record): "make topic \(record.name)"
     case .topicDeleted(let number): "delete topic \(number)"
     case .topicConfigured(let number, _): "settings of topic \(number)"
-    case .partitionsAdded(let number, let count): "\(count) partitions for topic \(number)"
+    case .partitionsAdded(let number, let count):
+      "\(counted(count, "partition")) for topic \(number)"
     case .brokerConfigured: "settings of the broker"
     case .appended(let place, let batch):
       "\(batch.count) B to partition \(place.partition) of topic \(place.topicNumber)"

@@ -56,7 +56,7 @@ struct TopicSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "topic", subject: topic,
-        facts: ["\(partitions.count) partitions", settings].filter { !$0.isEmpty },
+        facts: [counted(partitions.count, "partition"), settings].filter { !$0.isEmpty },
         body: .stack([.table(table)] + readers), claim: claim))
   }
 

@@ -67,7 +67,7 @@ struct QueryScope {
     }
     guard function.arguments.contains(count) else {
       throw .query(
-        "\(name) takes \(function.arguments.lowerBound) argument(s), and here are \(count)")
+        "\(name) takes \(counted(function.arguments.lowerBound, "argument")), not \(count)")
     }
   }
 

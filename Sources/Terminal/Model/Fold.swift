@@ -1,3 +1,5 @@
+import Core
+
 /// A huge paste that stands in the text but is shown as a chip: `▣ pasted 62 lines, 1.1 KB`.
 ///
 /// The text itself is in the buffer all the time, so that Enter runs it and history keeps it whole.
@@ -24,7 +26,7 @@ struct Fold: Equatable, Sendable {
   /// What is shown in place of the text.
   var label: String {
     let size = EditBuffer.utf8Count(hidden[...])
-    let lines = lineCount == 1 ? "1 line" : "\(lineCount) lines"
+    let lines = counted(lineCount, "line")
     return "▣ pasted \(lines), \(Self.sizeText(size))"
   }
 
@@ -55,7 +57,7 @@ struct Fold: Equatable, Sendable {
 
   /// `812 bytes`, `1.1 KB`, `3.0 MB`.
   static func sizeText(_ size: Int) -> String {
-    if size < 1024 { return "\(size) bytes" }
+    if size < 1024 { return counted(size, "byte") }
     let (unit, name) = size < 1 << 20 ? (1 << 10, "KB") : (1 << 20, "MB")
     let tenths = (size * 10 + unit / 2) / unit
     return "\(tenths / 10).\(tenths % 10) \(name)"

@@ -1,3 +1,5 @@
+import Core
+
 /// Turns layouts into the bytes that bring a terminal from the last painted screen to the next.
 ///
 /// One paint is one array of bytes, to be written at once: go up to the first row, write each row
@@ -111,7 +113,7 @@ struct Painter {
   }
 
   private static func cutMark(_ count: Int, _ place: String) -> Layout.Row {
-    let text = "… \(count) more rows \(place)"
+    let text = "… \(counted(count, "more row")) \(place)"
     return Layout.Row(spans: [Layout.Span(text, .remark)], cells: CharacterWidth.cells(of: text))
   }
 }

@@ -25,7 +25,7 @@ struct MemtableSnapshot: Snapshot {
       let memtable = table.memtable
       let fraction = min(1, Double(memtable.sizeBytes) / Double(max(1, memtable.sizeBytesMax)))
       var text = "\(Self.size(memtable.sizeBytes)) of \(Self.size(memtable.sizeBytesMax))"
-      text += "  \(memtable.entryCount) \(memtable.entryCount == 1 ? "cell" : "cells")"
+      text += "  \(counted(memtable.entryCount, "cell"))"
       if memtable.tombstoneCount > 0 { text += "  \(memtable.tombstoneCount) ✝" }
       if table.isFlushing { text += "  one is being flushed" }
       if !table.bounds.isEmpty { text += "  \(table.bounds)" }
@@ -36,8 +36,8 @@ struct MemtableSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "memtable", subject: "cql",
-        facts: [tables.count == 1 ? "1 table" : "\(tables.count) tables"],
-        body: .stack([.bars(bars)] + (more > 0 ? [.text("… \(more) more tables")] : [])),
+        facts: [counted(tables.count, "table")],
+        body: .stack([.bars(bars)] + (more > 0 ? [.text("… \(counted(more, "more table"))")] : [])),
         claim: claim))
   }
 

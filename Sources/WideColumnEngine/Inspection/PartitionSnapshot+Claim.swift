@@ -21,7 +21,7 @@ extension PartitionSnapshot {
         shownBy: [.run(read, due: "")] + dropped)
     }
     if nextExpiryCount > 0 {
-      let cells = nextExpiryCount == 1 ? "1 cell expires" : "\(nextExpiryCount) cells expire"
+      let cells = counted(nextExpiryCount, "cell expires", "cells expire")
       return Claim(
         "in \(Self.duration(nextExpiryMilliseconds)) \(cells), which is as good as deleted",
         shownBy: [
@@ -32,7 +32,7 @@ extension PartitionSnapshot {
     if deadCount > 0 {
       let dead = deadCount + coveredCount
       return Claim(
-        "a read steps over \(dead) dead \(dead == 1 ? "cell" : "cells"); a compaction may drop "
+        "a read steps over \(counted(dead, "dead cell")); a compaction may drop "
           + "tombstones\(time)", shownBy: dropped)
     }
     guard let lateDelete else { return nil }

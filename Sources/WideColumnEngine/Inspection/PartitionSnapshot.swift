@@ -59,7 +59,7 @@ struct PartitionSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "partition", subject: "\(table) \(key)",
-        facts: ["token \(token)", "\(rowCount) rows", "\(cellCount) cells"],
+        facts: ["token \(token)", counted(rowCount, "row"), counted(cellCount, "cell")],
         body: .table(
           FigureTable(
             [

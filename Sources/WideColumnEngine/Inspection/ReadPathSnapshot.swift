@@ -35,17 +35,19 @@ struct ReadPathSnapshot: Snapshot {
     let rows = sources.map {
       FigureTable.Row([$0.name, $0.verdict], role: $0.isRead ? .plain : .dim)
     }
-    let partitions = partitionCount == 1 ? "1 partition" : "\(partitionCount) partitions"
+    let partitions = counted(partitionCount, "partition")
     let counts = [
-      "\(partitions), \(rowCount) rows put together, \(filteredCount) left out by filters,"
+      "\(partitions), \(counted(rowCount, "row")) put together, \(filteredCount) left out "
+        + "by filters,"
         + " \(resultCount) shown",
-      "stepped over \(tombstoneCount) ✝ tombstones, \(coveredCount) cells under deletions,"
-        + " \(olderVersionCount) older versions",
+      "stepped over \(counted(tombstoneCount, "✝ tombstone")), "
+        + "\(counted(coveredCount, "cell")) under deletions,"
+        + " \(counted(olderVersionCount, "older version"))",
     ]
     return .panel(
       Figure.Panel(
         title: "readpath", subject: table,
-        facts: ["\(blocksFromDisk) blocks from disk", "\(blocksFromCache) cached"],
+        facts: ["\(counted(blocksFromDisk, "block")) from disk", "\(blocksFromCache) cached"],
         body: .stack(
           [
             .text("found by \(access)"),
@@ -56,7 +58,7 @@ struct ReadPathSnapshot: Snapshot {
   /// What can be done about the cost, if anything; else what it was.
   var claim: Claim? {
     if !again.isEmpty, coveredCount > 0 {
-      let cells = coveredCount == 1 ? "1 cell" : "\(coveredCount) cells"
+      let cells = counted(coveredCount, "cell")
       return Claim(
         "\(cost); it stepped over \(cells) under deletions, which \\compact drops",
         shownBy: [Experiment.Step(.housekeeping(.compact(oneStep: false)))] + again + [
@@ -65,7 +67,8 @@ struct ReadPathSnapshot: Snapshot {
     }
     if filteredCount > resultCount * 10 {
       return Claim(
-        "\(cost); \(filteredCount) rows were read only to be left out: an index would help",
+        "\(cost); \(counted(filteredCount, "row was", "rows were")) read only to be left "
+          + "out: an index would help",
         .observation)
     }
     if !again.isEmpty, blocksFromDisk > 0, blocksFromDisk <= Self.cachedBlocksMax {
@@ -80,9 +83,9 @@ struct ReadPathSnapshot: Snapshot {
     let blocks = blocksFromDisk + blocksFromCache
     let cost =
       blocks == 0
-      ? "answered from memory" : "this read cost \(blocks) \(blocks == 1 ? "block" : "blocks")"
+      ? "answered from memory" : "this read cost \(counted(blocks, "block"))"
     guard bloomNegativeCount > 0 else { return cost }
-    let tables = bloomNegativeCount == 1 ? "1 table" : "\(bloomNegativeCount) tables"
+    let tables = counted(bloomNegativeCount, "table")
     return "\(cost); bloom filters spared it \(tables)"
   }
 }

@@ -28,7 +28,7 @@ struct RecoverySnapshot: Snapshot {
     newestRecords = newest.map { parts in
       parts.map { part in
         let name = tables.first { $0.id == part.table }?.qualifiedName ?? "a table that is gone"
-        return "\(part.changeCount) cells → \(name)"
+        return "\(counted(part.changeCount, "cell")) → \(name)"
       }.joined(separator: ", ")
     }
     newest = []
@@ -42,14 +42,15 @@ struct RecoverySnapshot: Snapshot {
       Figure.Panel(
         title: "recovery", subject: "cql",
         facts: [
-          "\(log.recordCount) records", "\(log.sizeBytes) B", "\(log.segmentCount) segments",
+          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
+          counted(log.segmentCount, "segment"),
         ],
         body: .table(table), claim: claim))
   }
 
   /// Seen once: opening has cut off what it could not read.
   var claim: Claim? {
-    let writes = log.recordCount == 1 ? "1 write went" : "\(log.recordCount) writes went"
+    let writes = counted(log.recordCount, "write went", "writes went")
     return Claim(
       "\(writes) back into memtables; \(log.cut?.words ?? "no record was torn")", .observation)
   }

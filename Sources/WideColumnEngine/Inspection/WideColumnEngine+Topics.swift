@@ -107,7 +107,7 @@ extension WideColumnEngine {
     guard parts.count == columns.count else {
       throw EngineError(
         "usage", .usage,
-        "the partition key of \(tree.table.qualifiedName) has \(columns.count) columns",
+        "the partition key of \(tree.table.qualifiedName) has \(counted(columns.count, "column"))",
         hint: columns.map(\.name).joined(separator: ","))
     }
     var values: [[UInt8]] = []

@@ -82,7 +82,7 @@ extension WideColumnEngine {
     }
     let count = store.trees.count
     return DefinitionSnapshot(
-      statement: text, effect: "the schema has \(count) \(count == 1 ? "table" : "tables") now",
+      statement: text, effect: "the schema has \(counted(count, "table")) now",
       schemaVersion: UUIDValue.text(schemaVersion))
   }
 }

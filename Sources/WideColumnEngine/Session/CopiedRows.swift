@@ -17,7 +17,7 @@ final class CopiedRows: RowSource {
     header = copy.form.hasHeader ? names : nil
   }
 
-  var tag: String? { "\(rowCount) row\(rowCount == 1 ? "" : "s") exported" }
+  var tag: String? { "\(counted(rowCount, "row")) exported" }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: 1)

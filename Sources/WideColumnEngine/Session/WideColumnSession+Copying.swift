@@ -125,12 +125,15 @@ extension WideColumnSession {
         var located = error
         located.span = nil
         located.message = "row \(rowCount + 1): \(error.message)"
-        located.hint = rowCount > 0 ? "the \(rowCount) rows before it were imported" : error.hint
+        located.hint =
+          rowCount > 0
+          ? "the \(counted(rowCount, "row")) before it \(agreeing(rowCount, "was", "were")) "
+            + "imported" : error.hint
         throw located
       }
       rowCount += 1
     }
-    return .tag("\(rowCount) row\(rowCount == 1 ? "" : "s") imported", notices: [])
+    return .tag("\(counted(rowCount, "row")) imported", notices: [])
   }
 
   /// An INSERT, or for counters the UPDATE that adds to nothing.

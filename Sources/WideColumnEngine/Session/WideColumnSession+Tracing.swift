@@ -82,9 +82,9 @@ extension WideColumnEngine {
     let path = explain(trace)
     let sources = path.sources.map { "\($0.name): \($0.verdict)" }
     return ["\(path.table) by \(path.access)"] + sources + [
-      "read \(path.rowCount) rows of \(path.partitionCount) partitions,"
-        + " \(path.tombstoneCount + path.coveredCount) dead cells,"
-        + " \(path.blocksFromDisk) blocks from disk, \(path.blocksFromCache) cached"
+      "read \(counted(path.rowCount, "row")) of \(counted(path.partitionCount, "partition")),"
+        + " \(counted(path.tombstoneCount + path.coveredCount, "dead cell")),"
+        + " \(counted(path.blocksFromDisk, "block")) from disk, \(path.blocksFromCache) cached"
     ] + (path.claim.map { [$0.words] } ?? [])
   }
 

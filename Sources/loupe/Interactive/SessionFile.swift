@@ -119,7 +119,7 @@ struct LostSession {
   /// `12 statements`.
   var summary: String {
     let count = entries.count(where: \.isStatement)
-    return count == 1 ? "1 statement" : "\(count) statements"
+    return counted(count, "statement")
   }
 
   func remove() { unlink(path) }

@@ -34,6 +34,6 @@ struct Route: Equatable, Sendable {
     let names = nodes.map { "n\($0 + 1)" }.joined(separator: " ")
     let moved = movedCount
     return visits.contains { $0.movedCount != nil }
-      ? "asked \(names); \(moved) \(moved == 1 ? "row" : "rows") moved" : "asked \(names)"
+      ? "asked \(names); \(counted(moved, "row")) moved" : "asked \(names)"
   }
 }

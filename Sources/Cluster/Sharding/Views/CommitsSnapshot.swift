@@ -42,7 +42,7 @@ struct CommitsSnapshot: Snapshot {
     let end = last.parts.compactMap(\.ended).max() ?? now
     return Claim(
       "T\(last.number) was \(last.outcome == .committed ? "committed" : "rolled back") on "
-        + "\(last.parts.count) shards in \(Ticks.text(end - last.start))", .observation)
+        + "\(counted(last.parts.count, "shard")) in \(Ticks.text(end - last.start))", .observation)
   }
 
   func figure() -> Figure {

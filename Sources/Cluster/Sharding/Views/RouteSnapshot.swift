@@ -26,9 +26,9 @@ struct RouteSnapshot: Snapshot {
     guard count > 0 else { return Claim("no shard had a part in it", .observation) }
     let asked =
       count == 1
-      ? "1 of \(shardCount) shards was asked"
+      ? "1 of \(counted(shardCount, "shard")) was asked"
       : "\(count) of \(shardCount) shards were asked"
-    let moved = movedCount == 0 ? "" : ", \(movedCount) \(movedCount == 1 ? "row" : "rows") moved"
+    let moved = movedCount == 0 ? "" : ", \(counted(movedCount, "row")) moved"
     return Claim("\(asked)\(moved), in \(time)", .observation)
   }
 

@@ -76,7 +76,7 @@ extension CollectionObject {
       }
       if next == nil { break }
     }
-    return .string("collection \(name): \(count) document\(count == 1 ? "" : "s")")
+    return .string("collection \(name): \(counted(count, "document"))")
   }
 
   // What mongodump writes beside the documents.
@@ -116,7 +116,7 @@ extension CollectionObject {
         throw error
       }
     }
-    return .string("collection \(name): \(indexes.count + 1) indexes")
+    return .string("collection \(name): \(counted(indexes.count + 1, "index", "indexes"))")
   }
 }
 

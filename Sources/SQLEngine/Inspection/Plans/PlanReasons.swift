@@ -91,20 +91,31 @@ struct PlanReasons {
       return ["the input comes in a part of this order, so only rows that agree in it are sorted"]
     case "Sort":
       return [
-        "no input comes in this order; \(rows(node.inputs.first)) rows are sorted in memory"
+        "no input comes in this order; \(rows(node.inputs.first, "row is", "rows are")) sorted in "
+          + "memory"
       ]
     case "GroupAggregate", "Unique":
       return ["the input comes in the order of the keys, so a group ends where the next begins"]
     case "HashAggregate":
       return [
         "the input is in no order of the keys: a hash table holds "
-          + "\(PlanText.whole(node.facts.rows)) groups of \(rows(node.inputs.first)) rows"
+          + "\(rows(node, "group")) of \(rows(node.inputs.first))"
       ]
     default: return []
     }
   }
 
-  private func rows(_ node: PlanNode?) -> String { PlanText.whole(node?.facts.rows ?? 0) }
+  private func rows(_ node: PlanNode?, _ singular: String = "row", _ plural: String? = nil)
+    -> String
+  {
+    estimated(node?.facts.rows ?? 0, singular, plural)
+  }
+
+  /// An estimate can be too large for an integer.
+  private func estimated(_ count: Double, _ singular: String, _ plural: String? = nil) -> String {
+    let text = PlanText.whole(count)
+    return "\(text) \(agreeing(Int(text) ?? .max, singular, plural))"
+  }
 
   // Scans.
 
@@ -121,7 +132,8 @@ struct PlanReasons {
     let all = PlanText.whole(tableRows(relation))
     let conditions = node.detail.filter
     guard !conditions.isEmpty else {
-      return ["every row is wanted, so all \(all) are read, page by page"]
+      let rows = all == "1" ? "the only row is" : "all \(all) are"
+      return ["every row is wanted, so \(rows) read, page by page"]
     }
     var sentences: [String] = []
     for id in relation.indexes {
@@ -141,12 +153,14 @@ struct PlanReasons {
         conditionCount: own.count, filterCount: conditions.count - own.count, isIndexOnly: false)
       sentences.append(
         "index \(index.name) could serve \(column), but would look up about "
-          + "\(PlanText.whole(max(1, tableRows(relation) * share))) of \(all) rows one by one, "
+          + "\(PlanText.whole(max(1, tableRows(relation) * share))) of "
+          + "\(estimated(tableRows(relation), "row")) one by one, "
           + "for a cost of \(PlanText.cost(price.total)); reading all in a row costs "
           + PlanText.cost(node.facts.cost))
     }
     guard sentences.isEmpty else { return sentences }
-    return ["all \(all) rows are read: " + hindrance(conditions, relation)]
+    let rows = all == "1" ? "the only row is" : "all \(all) rows are"
+    return ["\(rows) read: " + hindrance(conditions, relation)]
   }
 
   /// Why no index serves.
@@ -211,7 +225,7 @@ struct PlanReasons {
     let found = max(1, all * planner.selectivity(conditions))
     var sentence =
       "\(index) finds \(columns): about \(PlanText.whole(found)) of "
-      + "\(PlanText.whole(all)) rows, for a cost of \(PlanText.cost(node.facts.cost)); reading the "
+      + "\(estimated(all, "row")), for a cost of \(PlanText.cost(node.facts.cost)); reading the "
       + "table would cost \(PlanText.cost(full))"
     if detail.name == "Index Only Scan" { sentence += "; all that is wanted lies in the index" }
     var sentences = [sentence]
@@ -230,13 +244,15 @@ struct PlanReasons {
     let detail = node.detail
     let outer = node.inputs[0]
     let inner = node.inputs[1]
-    let pairs = PlanText.whole(outer.facts.rows * inner.facts.rows)
+    let pairs = estimated(outer.facts.rows * inner.facts.rows, "pair")
+    let isOnePair = pairs == "1 pair"
+    let outerCount = PlanText.whole(outer.facts.rows)
     var sentences: [String]
     switch detail.name {
     case "Hash Join":
       sentences = [
-        "\(name(inner)) (\(rows(inner)) rows expected) is hashed, \(name(outer)) "
-          + "(\(rows(outer))) is looked up in it; without an equality it would be \(pairs) pairs"
+        "\(name(inner)) (\(rows(inner)) expected) is hashed, \(name(outer)) "
+          + "(\(outerCount)) is looked up in it; without an equality it would be \(pairs)"
       ]
     case "Merge Join":
       sentences = ["both sides come in the order of the keys, so they are read side by side once"]
@@ -246,14 +262,17 @@ struct PlanReasons {
         .contains { !$0.columns.isDisjoint(with: outer.outputs) }
       if isLookup {
         sentences = [
-          "for each of \(rows(outer)) rows of \(name(outer)) an index finds the partners in "
+          (outerCount == "1" ? "for the one row" : "for each of \(rows(outer))")
+            + " of \(name(outer)) an index finds the partners in "
             + "\(name(inner)): cheaper than to read it as a whole"
         ]
       } else if detail.joinFilter.isEmpty {
-        sentences = ["nothing relates the two sides: all \(pairs) pairs are made"]
+        let made = isOnePair ? "\(pairs) is" : "all \(pairs) are"
+        sentences = ["nothing relates the two sides: \(made) made"]
       } else {
         sentences = [
-          "no equality relates the two sides, so each of about \(pairs) pairs is tested"
+          "no equality relates the two sides, so \(isOnePair ? "" : "each of ")about "
+            + "\(pairs) is tested"
         ]
       }
     }

@@ -103,7 +103,9 @@ struct DeedSnapshot: Snapshot {
   func figure() -> Figure {
     var lines = statement.isEmpty ? [] : [statement]
     lines += changes.map { "● \($0.kind.rawValue) \($0.name)" }
-    if changeCount > changes.count { lines.append("… \(changeCount - changes.count) more changes") }
+    if changeCount > changes.count {
+      lines.append("… \(counted(changeCount - changes.count, "more change"))")
+    }
     let isDefinition = ["CREATE", "ALTER", "DROP"].contains { statement.uppercased().hasPrefix($0) }
     if isDefinition, changeCount == 0 { lines.append("● nothing had to be changed") }
     if lines.isEmpty { lines = ["It looked at no rows."] }

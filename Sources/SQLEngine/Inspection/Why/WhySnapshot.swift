@@ -118,12 +118,14 @@ struct WhySnapshot: Snapshot {
       parts += step.sentences.map { .text($0) }
     }
     if steps.isEmpty { parts.append(.text("There was nothing to choose.")) }
-    if omittedCount > 0 { parts.append(.text("… \(omittedCount) more nodes: \\view sql.plan")) }
+    if omittedCount > 0 {
+      parts.append(.text("… \(counted(omittedCount, "more node")): \\view sql.plan"))
+    }
     return .panel(
       Figure.Panel(
         title: "why", subject: "sql/\(session)",
         facts: [
-          "\(rowCount) \(rowCount == 1 ? "row" : "rows")", "\(work.units) units of work",
+          counted(rowCount, "row"), "\(counted(work.units, "unit")) of work",
         ], body: .stack(parts), claim: claim))
   }
 
@@ -136,18 +138,19 @@ struct WhySnapshot: Snapshot {
     }
     if let missing {
       return claim(
-        "an index on \(missing.column) would have it read \(missing.versionCount) versions of "
+        "an index on \(missing.column) would have it read "
+          + "\(counted(missing.versionCount, "version")) of "
           + "rows, not \(work.versions)", [.run("CREATE INDEX ON \(missing.keys)", in: session)],
         look("work.versions", missing.versionCount))
     }
     guard let spared else {
       let pages = [(work.indexPages, "of indexes"), (work.heapPages, "of tables")]
-        .filter { $0.0 > 0 }.map { "\(Self.count($0, "page")) \($1)" }
+        .filter { $0.0 > 0 }.map { "\(counted($0, "page")) \($1)" }
       let words =
         pages.isEmpty
         ? "it read no page of any table"
         : "it read \(pages.joined(separator: " and ")), with "
-          + "\(Self.count(work.versions, "version")) of rows"
+          + "\(counted(work.versions, "version")) of rows"
       guard isCountedAlike else { return Claim(words, .observation) }
       return claim(
         words, [],
@@ -156,7 +159,9 @@ struct WhySnapshot: Snapshot {
     }
     let switches = ["indexscan = off", "indexonlyscan = off", "bitmapscan = off", "seqscan = on"]
     return claim(
-      "without \(spared.index) it would read all \(spared.versionCount) versions of rows, not "
+      "without \(spared.index) it would read "
+        + (spared.versionCount == 1 ? "" : "all ")
+        + "\(counted(spared.versionCount, "version")) of rows, not "
         + "\(work.versions)",
       switches.map { .run("SET enable_\($0)", in: session) },
       look("work.versions", spared.versionCount), look("work.heapPages", spared.pageCount))
@@ -174,9 +179,5 @@ struct WhySnapshot: Snapshot {
     var steps = preparation
     if case .run = findings[0].action {} else { steps.append(.run(repeatable, in: session)) }
     return Claim(words, .experiment(Experiment(start: .beforeLast, steps: steps + findings)))
-  }
-
-  private static func count(_ count: Int, _ thing: String) -> String {
-    "\(count) \(thing)\(count == 1 ? "" : "s")"
   }
 }

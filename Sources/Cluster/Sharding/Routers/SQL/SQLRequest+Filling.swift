@@ -22,7 +22,7 @@ extension SQLRequest {
       parts[node, default: []].append(row[0].map { Deparser.literal($0) } ?? "NULL")
       if row[0] == nil { nullNode = node }
     }
-    client.route.reason = "its rows belong to \(parts.count) shards"
+    client.route.reason = "its rows belong to \(counted(parts.count, "shard"))"
     var statements: [(node: Int, statement: ClientStatement)] = []
     for node in parts.keys.sorted() {
       let own = (parts[node] ?? []).joined(separator: ", ")
