@@ -1,11 +1,13 @@
 # Completion of loupe's command line in bash.
 _loupe() {
   local word=$2 before=$3 first=${COMP_WORDS[1]}
+  local families='sql doc kv cql cypher search stream queue
+    postgres mongodb redis cassandra neo4j elasticsearch kafka rabbitmq'
   # `--format=json` comes as three words.
   if [ "$word" = = ]; then word=; elif [ "$before" = = ]; then before=${COMP_WORDS[COMP_CWORD - 2]}; fi
   compopt -o filenames 2>/dev/null
   case $before in
-    --family) mapfile -t COMPREPLY < <(compgen -W 'sql doc kv cql cypher search stream queue' -- "$word") && return ;;
+    --family) mapfile -t COMPREPLY < <(compgen -W "$families" -- "$word") && return ;;
     --format)
       mapfile -t COMPREPLY < <(compgen -W \
         'aligned box vertical json jsonl csv tsv markdown html insert graph' -- "$word")
@@ -28,7 +30,7 @@ _loupe() {
         --certificate --key --update --junit --pace --cast --check --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then
-        mapfile -t COMPREPLY < <(compgen -W 'run serve learn test histories demo maelstrom pipe' -- "$word"; compgen -d -- "$word")
+        mapfile -t COMPREPLY < <(compgen -W "run serve learn test histories demo maelstrom pipe $families" -- "$word"; compgen -d -- "$word")
       elif [[ $first = run || $first = learn || $first = test ]]; then
         mapfile -t COMPREPLY < <(compgen -f -- "$word")
       fi ;;

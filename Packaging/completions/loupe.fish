@@ -1,4 +1,6 @@
 # Completion of loupe's command line in fish.
+set -l families sql doc kv cql cypher search stream queue \
+    postgres mongodb redis cassandra neo4j elasticsearch kafka rabbitmq
 complete -c loupe -f
 complete -c loupe -n __fish_use_subcommand -a run -d 'Run scripts and lessons'
 complete -c loupe -n __fish_use_subcommand -a serve -d 'Let programs in by their usual drivers'
@@ -8,11 +10,12 @@ complete -c loupe -n __fish_use_subcommand -a histories -d 'Judge what clients s
 complete -c loupe -n __fish_use_subcommand -a demo -d 'See what distributed systems do'
 complete -c loupe -n __fish_use_subcommand -a maelstrom -d 'Be a node that Maelstrom tries out'
 complete -c loupe -n __fish_use_subcommand -a pipe -d 'JSON lines in and out'
+complete -c loupe -n __fish_use_subcommand -a "$families" -d 'Start in this family'
 complete -c loupe -n __fish_use_subcommand -a '(__fish_complete_directories)'
 complete -c loupe -n '__fish_seen_subcommand_from run learn test' -F
 complete -c loupe -s c -l command -x -d 'Run a text and end'
 complete -c loupe -s f -l file -r -F -d 'Run a file and end'
-complete -c loupe -l family -x -a 'sql doc kv cql cypher search stream queue' -d 'Where lines without a family\'s name go'
+complete -c loupe -l family -x -a "$families" -d 'Where lines without a family\'s name go'
 complete -c loupe -l format -x -d 'How results are written' \
     -a 'aligned box vertical json jsonl csv tsv markdown html insert graph'
 complete -c loupe -l seed -x -d 'What all randomness is derived from'

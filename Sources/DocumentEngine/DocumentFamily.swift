@@ -2,7 +2,8 @@ import Core
 
 /// MongoDB 7.0 in one process: the `doc` family.
 public let documentFamily = Family(
-  name: "doc", system: "MongoDB 7.0",
+  name: "doc", aliases: ["mongo", "mongodb", "mongosh"],
+  fileExtensions: ["js", "mongodb", "mongo", "mongosh"], system: "MongoDB 7.0",
   summary: "documents with indexes and pipelines, typed as in mongosh",
   manual: { DocumentManual.manual },
   open: { (environment) throws(EngineError) in

@@ -2,7 +2,8 @@ import Core
 
 /// Neo4j 5 in one process: the `cypher` family.
 public let graphFamily = Family(
-  name: "cypher", system: "Neo4j 5",
+  name: "cypher", aliases: ["neo4j", "cypher-shell"],
+  fileExtensions: ["cypher", "cyp"], sharedFileExtensions: ["cql"], system: "Neo4j 5",
   summary: "nodes and relationships, asked by patterns",
   manual: { GraphManual.manual },
   open: { (environment) throws(EngineError) in try GraphDatabase(environment) })

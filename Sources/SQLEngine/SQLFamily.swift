@@ -2,7 +2,8 @@ import Core
 
 /// PostgreSQL 15's dialect in one process: the `sql` family.
 public let sqlFamily = Family(
-  name: "sql", system: "PostgreSQL 15",
+  name: "sql", aliases: ["postgres", "postgresql", "pg", "pgsql", "psql"],
+  fileExtensions: ["sql", "psql", "pgsql"], system: "PostgreSQL 15",
   summary: "tables, queries and transactions over multi-version rows",
   manual: { SQLManual.manual },
   open: { environment throws(EngineError) in try SQLEngine(environment: environment) })

@@ -2,7 +2,8 @@ import Core
 
 /// Elasticsearch 7.10 in one process: the `search` family.
 public let searchFamily = Family(
-  name: "search", system: "Elasticsearch 7.10",
+  name: "search", aliases: ["elasticsearch", "elastic", "es", "opensearch"],
+  fileExtensions: ["http", "es"], system: "Elasticsearch 7.10",
   summary: "full-text search in the console's syntax",
   manual: { SearchManual.manual },
   open: { (environment) throws(EngineError) in try SearchEngine(environment) })

@@ -2,7 +2,8 @@ import Core
 
 /// Kafka 3.7 in one process: the `stream` family.
 public let streamFamily = Family(
-  name: "stream", system: "Kafka 3.7",
+  name: "stream", aliases: ["kafka", "ksql", "ksqldb"],
+  fileExtensions: ["kafka", "ksql"], sharedFileExtensions: ["sql"], system: "Kafka 3.7",
   summary: "partitioned logs with consumer groups and transactions",
   manual: { StreamManual.manual },
   open: { (environment) throws(EngineError) in try StreamEngine(environment) })

@@ -66,6 +66,7 @@ struct Program {
     if let directory = options.directory, let nearest = mistypedCommand(directory) {
       return refuse("there is no folder '\(directory)'", hint: "Did you mean `loupe \(nearest)`?")
     }
+    warnOfAmbiguousFolder(options)
     Signals.install()
     if let seconds = options.timeoutSeconds { Signals.startTimer(seconds: seconds) }
     let isInteractive =
@@ -121,6 +122,17 @@ struct Program {
   private func mistypedCommand(_ word: String) -> String? {
     guard !word.contains("/"), access(word, F_OK) != 0 else { return nil }
     return NearestName.find(word, among: Usage.commands)
+  }
+
+  /// Many projects have a folder `sql` of scripts. One that holds Loupe's data needs no warning.
+  private func warnOfAmbiguousFolder(_ options: Arguments) {
+    guard let word = options.folderNamedLikeFamily,
+      !families.contains(where: { PathKind(of: "\(word)/\($0.name)") == .folder })
+    else { return }
+    errors.write(
+      "loupe: data is kept in the existing folder '\(word)'; "
+        + "to select the family instead, use --family \(word)\n")
+    errors.flush()
   }
 
   // Parts.
@@ -196,8 +208,16 @@ struct Program {
 
   private func play(_ options: Arguments, _ console: Console) -> ExitStatus {
     let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
+    console.familyHints = FamilyHints()
+    console.picksFamilyByExtension = options.family == nil
     var worst = ExitStatus.ok
+    var previous: Arguments.Input?
     for input in inputs where !console.isQuitting {
+      // `-f schema.sql -c 'SELECT …'`: a text continues in the family of the script before it.
+      if case .text = input, case .file? = previous, let family = console.lastScriptFamilyIndex {
+        console.workbench.switchTo(family: family)
+      }
+      previous = input
       let status = play(input, options, console)
       if status != .ok {
         worst = status

@@ -26,6 +26,12 @@ import Testing
       "--no-history --family kv --format csv",
       { ($0.keepsHistory, $0.family, $0.format) = (false, "kv", "csv") }
     ),
+    ("serve redis", { ($0.command, $0.family) = (.serve, "kv") }),
+    ("mongo --workspace d", { ($0.family, $0.directory) = ("doc", "d") }),
+    (
+      "serve --port Postgres=5433",
+      { ($0.command, $0.ports) = (.serve, [.init(family: "sql", number: 5433)]) }
+    ),
     ("-- -odd", { $0.directory = "-odd" }),
     ("-h", { $0.command = .help }),
     ("--version", { $0.command = .version }),

@@ -2,6 +2,13 @@
 public struct Family: Sendable {
   /// What routes to it: `kv`.
   public var name: String
+  /// Product and client names that work in place of ``name``, in lower case: `redis`, `valkey`.
+  public var aliases: [String]
+  /// File extensions that select this family for a script, in lower case and without the dot.
+  public var fileExtensions: [String]
+  /// Extensions of other families that are also common for this one: CQL is often kept in `.sql`
+  /// files. While this family is current, such a script stays in it.
+  public var sharedFileExtensions: [String]
   /// What it speaks: `Redis 7.0`.
   public var system: String
   /// One line for `\help`.
@@ -12,13 +19,42 @@ public struct Family: Sendable {
   public var open: @Sendable (Environment) throws(EngineError) -> any Engine
 
   public init(
-    name: String, system: String, summary: String, manual: @escaping @Sendable () -> Manual,
+    name: String, aliases: [String] = [], fileExtensions: [String] = [],
+    sharedFileExtensions: [String] = [], system: String, summary: String,
+    manual: @escaping @Sendable () -> Manual,
     open: @escaping @Sendable (Environment) throws(EngineError) -> any Engine
   ) {
     self.name = name
+    self.aliases = aliases
+    self.fileExtensions = fileExtensions
+    self.sharedFileExtensions = sharedFileExtensions
     self.system = system
     self.summary = summary
     self.manual = manual
     self.open = open
+  }
+
+  /// The extension of a path in lower case; empty if it has none.
+  public static func fileExtension(of path: String) -> String {
+    guard let dot = path.lastIndex(of: "."), !path[dot...].contains("/") else { return "" }
+    return path[dot...].dropFirst().lowercased()
+  }
+}
+
+extension [Family] {
+  /// The family with this name or alias, in any case.
+  public func index(named name: String) -> Int? {
+    if let exact = firstIndex(where: { $0.name == name }) { return exact }
+    let folded = name.lowercased()
+    return firstIndex { $0.name == folded || $0.aliases.contains(folded) }
+  }
+
+  /// The family's own name for a name or alias.
+  public func canonicalName(of name: String) -> String? { index(named: name).map { self[$0].name } }
+
+  /// The family that a script's file extension selects.
+  public func index(forScript path: String) -> Int? {
+    let fileExtension = Family.fileExtension(of: path)
+    return firstIndex { $0.fileExtensions.contains(fileExtension) }
   }
 }

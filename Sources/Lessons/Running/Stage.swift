@@ -37,7 +37,7 @@ final class Stage {
       families: recipe.families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       budget: recipe.budget,
       options: Workbench.Options(seed: lesson.seed, callDepthMax: recipe.callDepthMax))
-    let index = workbench.familyNames.firstIndex { $0 == lesson.families.first }
+    let index = lesson.families.first.flatMap(workbench.families.index(named:))
     if let index { workbench.switchTo(family: index) }
     let console = Console(
       workbench: workbench, presentation: recipe.presentation, output: output, errors: output,

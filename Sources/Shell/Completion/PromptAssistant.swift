@@ -98,9 +98,7 @@ public final class PromptAssistant {
       }
     }
     let lineEnd = bytes[first...].firstIndex(of: 0x0A) ?? bytes.count
-    if workbench.routing.mayRoute(bytes[first]),
-      let route = workbench.routing.route(bytes.span, in: first..<lineEnd), route.node == nil
-    {
+    if let route = workbench.route(bytes.span, in: first..<lineEnd), route.node == nil {
       let session = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
       let conversation = try? workbench.conversation(
         family: route.familyIndex, session: session ?? Workbench.mainSession)

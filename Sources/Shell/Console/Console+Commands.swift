@@ -5,11 +5,15 @@ import Rendering
 extension Console {
   /// Runs a line that starts with a backslash.
   func runCommand(_ line: String, at place: Place?) -> ExitStatus {
+    var recording: Recorder?
     do throws(EngineError) {
       let call = try MetaCall(
         parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
       let isRecording = call.command.name != "record"
-      if isRecording { recorder?.record(command: line, of: self) }
+      if isRecording { recording = recorder }
+      recording?.record(command: line, call, of: self)
+      let label = workbench.currentLabel
+      defer { if workbench.currentLabel != label { recording?.forgetCurrentSession() } }
       let isLogged = log(call)
       if isLogged { statementLog?.note(isRunning: true) }
       defer { if isLogged { statementLog?.note(isRunning: false) } }
@@ -21,6 +25,7 @@ extension Console {
       show(afterCommand: call)
       return failureOfFile.take() ?? .ok
     } catch {
+      recording?.note(success: false)
       let shown = habits?.improving(error, of: line, in: workbench.currentFamily) ?? error
       return report(shown, in: "", at: place)
     }
@@ -48,7 +53,10 @@ extension Console {
     let isLong = source.sizeBytes.map { $0 >= QuietRun.fileSizeBytesMin } ?? true
     let isQuiet = presentation.hasPrompt && quietRun == nil && !showsAnswers && isLong
     if isQuiet { quietRun = QuietRun(path, startNanoseconds: stopwatch.monotonicNanoseconds) }
+    let recorder = recorder
+    recorder?.runDepth += 1
     let status = play(source, named: path)
+    recorder?.runDepth -= 1
     if status != .ok { failureOfFile.status = status }
     guard isQuiet, let quietRun else { return nil }
     self.quietRun = nil
@@ -78,7 +86,16 @@ extension Console {
       runDepth -= 1
     }
     var runner = ScriptRunner(self, source: source, name: path == "-" ? "stdin" : path)
-    return runner.run()
+    let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
+    let implied =
+      picksFamilyByExtension ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
+    if let implied { workbench.switchTo(family: implied) }
+    let status = runner.run()
+    lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
+    if lastScriptFamilyIndex != nil {
+      workbench.switchTo(family: origin.family, session: origin.session)
+    }
+    return status
   }
 
   /// Runs a text as if it had been typed: one entry of the prompt, a `-c`.
@@ -127,6 +144,7 @@ extension Console {
     copy.variables = variables
     copy.watch = watch
     copy.keepsGoing = keepsGoing
+    copy.picksFamilyByExtension = picksFamilyByExtension
     return copy
   }
 }

@@ -50,7 +50,14 @@ extension Console {
   {
     let text =
       variables.substituting(statement) ?? statement.withUnsafeBufferPointer { Array($0) }
-    return try workbench.execute(text.span, in: conversation, files)
+    recorder?.record(text.span, in: conversation, of: self)
+    do throws(EngineError) {
+      defer { recorder?.note(success: true) }
+      return try workbench.execute(text.span, in: conversation, files)
+    } catch {
+      recorder?.note(success: false)
+      throw error
+    }
   }
 
   private func rows(_ statement: Span<UInt8>, in conversation: Conversation) throws(EngineError)

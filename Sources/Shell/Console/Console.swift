@@ -55,6 +55,12 @@ public final class Console {
   public var history: (_ countMax: Int) -> [String] = { _ in [] }
   /// Set where a person types: errors say what does the same here.
   var habits: Habits?
+  /// Set for scripts: an error says so if its statement looks like another family's.
+  public var familyHints: FamilyHints?
+  /// Whether a script's file extension selects its family; `--family` turns that off.
+  public var picksFamilyByExtension = true
+  /// The family that the last script's extension selected, if the script did not leave it.
+  public internal(set) var lastScriptFamilyIndex: Int?
   /// Shows a view until a key is pressed: the terminal's part of `\view --live`.
   public var showLive: ((_ frame: () -> [String]) -> Void)?
   /// Asks a person something; nil where there is nobody.
@@ -274,6 +280,7 @@ public final class Console {
       errors.write("\(place.file):\(line): ")
     }
     var shown = habits?.improving(error, of: statement, in: workbench.lastHost?.family) ?? error
+    if let hint = familyHints?.hint(for: shown, of: statement, workbench) { shown.hint = hint }
     if let hint = PastedText.hint(for: shown, in: statement) { shown.hint = hint }
     errorRenderer.render(shown, in: statement, to: errors)
     errors.flush()

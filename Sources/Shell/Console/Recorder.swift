@@ -6,12 +6,20 @@ import Rendering
 ///
 /// As a script: each statement on its line, with its session in front. As a draft of a lesson: a
 /// `console` session with prompts and answers, to which prose can be added.
+///
+/// A backslash command has no prefix, so the recording switches to the command's session first: a
+/// script by a line of its own, a lesson by the command's prompt.
 final class Recorder {
   enum Form {
     case script, lesson
   }
 
   private static let omission = "# a statement with a password was not recorded\n"
+  /// Commands that do the same in every family and session.
+  private static let sessionFreeCommands: Set = [
+    "timing", "format", "x", "pset", "o", "echo", "qecho", "warn", "unset", "history", "clock",
+    "quit",
+  ]
 
   let form: Form
   let path: String
@@ -23,6 +31,11 @@ final class Recorder {
   private var pending: (prompt: String, text: String)?
   /// The last statement had a password. Its answer is left out, too: an error would quote it.
   private var isOmitting = false
+  /// The session that will be current at this point of a replay; nil if that is not known.
+  private var currentLabel: String?
+  /// How many recorded `\run` commands are in progress. A replay runs their files again, so the
+  /// statements in them are not recorded.
+  var runDepth = 0
 
   init(_ form: Form, file: any TextOutput, output: any TextOutput, families: [String], path: String)
   {
@@ -55,18 +68,55 @@ final class Recorder {
   func record(_ statement: Span<UInt8>, in conversation: Conversation, of console: Console) {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard !conversation.session.hasPassword(in: text) else { return omit(of: console) }
-    let lines = text.split(whereSeparator: \.isNewline).joined(separator: "\n")
-    begin(conversation.label, lines)
+    guard runDepth == 0 else { return }
+    var lines = text.drop(while: \.isWhitespace)
+    while lines.last?.isWhitespace == true { lines.removeLast() }
+    if form == .lesson {
+      currentLabel = conversation.label
+      begin(conversation.label, String(lines))
+    } else {
+      begin(conversation.label, Self.terminated(String(lines), in: conversation.session))
+    }
   }
 
-  func record(command line: String, of console: Console) {
+  /// A statement of `-c`, or one before `\g`, needs no semicolon. In a script it does.
+  private static func terminated(_ statement: String, in session: any Session) -> String {
+    let endings = ["", ";", "\n;"]
+    let ending = endings.first { ending in
+      let bytes = Array((statement + ending + "\n").utf8)
+      return session.extent(of: bytes.span, isAtEnd: false) != .incomplete
+    }
+    return statement + (ending ?? "")
+  }
+
+  func record(command line: String, _ call: MetaCall, of console: Console) {
     let command = AddressSecret.removed(from: line)
     guard !PasswordText.isIn(command) else { return omit(of: console) }
-    begin("", command.split(whereSeparator: \.isNewline).joined())
+    guard runDepth == 0 else { return }
+    let label = console.workbench.currentLabel
+    let switches = label != currentLabel && Self.dependsOnSession(call)
+    if switches { currentLabel = label }
+    if switches, form == .script { file.write(label + "\n") }
+    begin(
+      switches && form == .lesson ? label : "", command.split(whereSeparator: \.isNewline).joined())
     if form == .script { note(success: true) }
   }
 
+  private static func dependsOnSession(_ call: MetaCall) -> Bool {
+    let name = call.command.name
+    if name == "connect" { return AddressSecret.start(in: call.rest[...]) == nil }
+    return name == "set"
+      ? call.arguments.first == "AUTOCOMMIT" : !sessionFreeCommands.contains(name)
+  }
+
+  /// Called after a command that switched to another session.
+  func forgetCurrentSession() { currentLabel = nil }
+
   private func omit(of console: Console) {
+    guard runDepth == 0 else {
+      isOmitting = true
+      return
+    }
     writePending(failed: false)
     isOmitting = true
     if form == .script { file.write(Self.omission) }
@@ -96,7 +146,7 @@ final class Recorder {
   private func writePending(failed: Bool) {
     guard form == .lesson else { return }
     if let pending {
-      let lines = pending.text.split(separator: "\n")
+      let lines = pending.text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       let mark = failed ? "! " : ""
       for (index, line) in lines.enumerated() {
         let text = line.drop { $0 == " " }

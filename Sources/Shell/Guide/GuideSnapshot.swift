@@ -117,8 +117,9 @@ extension MetaCommand {
         table = .comparison(index)
         break
       }
-      guard Guide.systems.contains(where: { $0.family == name }) else { throw call.wrongUsage() }
-      table = .system(family: name)
+      let family = call.workbench.families.canonicalName(of: name) ?? name
+      guard Guide.systems.contains(where: { $0.family == family }) else { throw call.wrongUsage() }
+      table = .system(family: family)
     }
     let families = call.workbench.families.map(\.name)
     return .view(name: "guide", GuideSnapshot(table: table, families: families))

@@ -1,10 +1,25 @@
 import Core
+import Rendering
 
 /// A page of help: lines of words.
 struct HelpPage: Snapshot {
   var lines: [String]
 
   func figure() -> Figure { .stack(lines.map { .text($0) }) }
+}
+
+extension Outcome {
+  /// Lines that are shown in full, unlike a table, which is cut to fit the window.
+  static func page(_ lines: [String]) -> Outcome { .view(name: "help", HelpPage(lines: lines)) }
+}
+
+extension MetaCall {
+  /// Whether a list of choices is shown as a page. Scripts and data formats get rows.
+  var showsListsAsPages: Bool {
+    guard let presentation = console?.presentation else { return false }
+    return presentation.isTerminal && presentation.linesShownMax != nil
+      && [.aligned, .box].contains(presentation.format)
+  }
 }
 
 /// Two columns of words, the first as wide as it needs to be.

@@ -20,12 +20,24 @@ struct HelpSystem {
       let bare = first.hasPrefix("\\") ? String(first.dropFirst()) : first
       if let command = MetaCommand.named(bare) { return view(page(of: command)) }
     }
-    if let family = workbench.families.first(where: { $0.name == first }) {
+    if let index = workbench.families.index(named: first),
+      workbench.families[index].name == first || !isInCurrentManual(words)
+    {
+      let family = workbench.families[index]
       let rest = Array(words.dropFirst())
       return view(rest.isEmpty ? page(of: family) : try page(rest, in: family))
     }
     guard let family = workbench.currentFamily else { throw unknown(first, in: nil) }
     return view(try page(words, in: family))
+  }
+
+  /// `STREAM` is a group of kv's commands, and `Mongo` a function of doc. In lower case, an alias
+  /// always means its family.
+  private func isInCurrentManual(_ words: [String]) -> Bool {
+    guard let family = workbench.currentFamily, words[0] != words[0].lowercased() else {
+      return false
+    }
+    return (try? page(words, in: family)) != nil
   }
 
   /// Everything that `\help` takes in the current family, for completion.
@@ -45,7 +57,6 @@ struct HelpSystem {
 
   /// One screen of 80 by 24, which leads to all others.
   private var overview: [String] {
-    let families = workbench.families.map { ($0.name, $0.system) }
     // One screen has no room for all that can go wrong; \help topology leads there.
     let groups = MetaCommand.Group.allCases.filter { $0 != .faults }.map { group in
       let names = MetaCommand.all.filter { $0.group == group }.map { "\\\($0.name)" }
@@ -54,10 +65,20 @@ struct HelpSystem {
     let other = workbench.families.dropFirst().first?.name ?? "sql"
     let own = workbench.currentFamily?.name ?? other
     let first = "Type a statement. `\(other)` alone goes to \(other); "
-    return [first + "`\(other) …` asks it from anywhere."] + HelpColumns.lines(families)
+    return [first + "`\(other) …` asks it from anywhere."] + familyLines
       + ["", "Or type a command. \\help basics explains those of the first line, and so on:"]
       + HelpColumns.lines(groups + [("keys", "the keys of the prompt")])
       + ["", "\\help NAME explains any command or statement; \\help \(own) lists those of \(own)."]
+  }
+
+  /// Two families on a line, if that is needed to fit the screen.
+  private var familyLines: [String] {
+    let lines = HelpColumns.lines(workbench.families.map { ($0.name, $0.system) })
+    guard lines.count > 4 else { return lines }
+    let half = (lines.count + 1) / 2
+    let pairs = (0..<half).map { (lines[$0], half + $0 < lines.count ? lines[half + $0] : "") }
+    let width = pairs.map(\.0.count).max() ?? 0
+    return pairs.map { $0 + String(repeating: " ", count: width + 4 - $0.count) + $1 }
   }
 
   private func page(of group: MetaCommand.Group) -> [String] {
@@ -88,6 +109,12 @@ struct HelpSystem {
 
   private func page(of family: Family) -> [String] {
     var lines = ["\(family.name): \(family.system)", "", family.summary]
+    if !family.aliases.isEmpty {
+      lines.append("Other names: " + family.aliases.joined(separator: ", "))
+    }
+    if !family.fileExtensions.isEmpty {
+      lines.append("Script files: ." + family.fileExtensions.joined(separator: ", ."))
+    }
     for (group, pages) in groups(of: family.manual()) {
       lines += ["", group]
       let names = pages.map(\.name).joined(separator: ", ")
@@ -158,7 +185,9 @@ struct HelpSystem {
 
   private func unknown(_ name: String, in family: Family?) -> EngineError {
     let manual = family?.manual().pages ?? []
-    let known = topics.map(\.name) + manual.map(\.name) + manual.map(\.group)
+    let known =
+      topics.map(\.name) + manual.map(\.name) + manual.map(\.group)
+      + workbench.families.flatMap(\.aliases)
     let hint =
       NearestName.hint(name, among: NearestName.harmless(known))
       ?? "\\help alone lists what there is"

@@ -74,7 +74,7 @@ extension MetaCommand {
       argument: .words(Demonstration.all.map(\.name))
     ) { (call) throws(EngineError) in
       try call.expect(0...2)
-      guard let name = call.arguments.first else { return demonstrationList }
+      guard let name = call.arguments.first else { return demonstrationList(call) }
       guard let seed = call.arguments.count < 2 ? 1 : UInt64(call.arguments[1]) else {
         throw call.wrongUsage()
       }
@@ -113,7 +113,13 @@ extension MetaCommand {
     },
   ]
 
-  private static var demonstrationList: Outcome {
+  private static func demonstrationList(_ call: MetaCall) -> Outcome {
+    if call.showsListsAsPages {
+      let rows = Demonstration.all.map { ($0.name, $0.summary) }
+      // The list is taller than most windows, so it ends with all names.
+      let names = "\\demo NAME runs one of: " + rows.map(\.0).joined(separator: ", ")
+      return .page(HelpColumns.lines(rows) + [""] + HelpColumns.wrap(names, to: HelpColumns.width))
+    }
     var batch = RowBatch(columnCount: 2)
     for demonstration in Demonstration.all {
       batch.append(demonstration.name)
@@ -131,8 +137,8 @@ private enum TopologyCommand {
     var words = call.arguments
     guard let first = words.first else { return .view(name: "nodes", try workbench.nodes()) }
     var family = try call.family(at: .max)
-    if workbench.familyNames.contains(first) {
-      family = try workbench.familyIndex(named: first)
+    if let named = workbench.families.index(named: first) {
+      family = named
       words.removeFirst()
     }
     let name = workbench.familyNames[family]

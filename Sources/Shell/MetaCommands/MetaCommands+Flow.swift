@@ -45,7 +45,8 @@ extension MetaCommand {
         guard capture != nil else { throw call.wrongUsage() }
         families.removeLast()
       }
-      try workbench.begin(ChangeFlow(from: words[0], words[1], to: families, by: capture))
+      let names = ([words[0]] + families).map { workbench.families.canonicalName(of: $0) ?? $0 }
+      try workbench.begin(ChangeFlow(from: names[0], words[1], to: Array(names[1...]), by: capture))
     }
     guard !workbench.flows.isEmpty else {
       throw .usage("nothing flows", hint: "`\\flow sql TABLE to kv search` begins it.")

@@ -8,6 +8,8 @@ extension MetaCommand {
       summary: "run the statements of a file",
       details: [
         "Stops at the first error, unless loupe was started with --keep-going.",
+        "The file's extension selects its family (.sql, .cql, .cypher, .js, .redis, .http), unless "
+          + "the file names families itself or the prompt is connected to a real server.",
         "At the prompt a long file shows errors, notices, and at its end what it did; with "
           + "`--echo` it shows every answer.",
       ],

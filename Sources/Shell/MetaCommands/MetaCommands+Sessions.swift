@@ -20,7 +20,8 @@ extension MetaCommand {
       name: "families", group: .session, summary: "list the families and what they speak"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
-      return FamilyList.outcome(call.workbench)
+      return call.showsListsAsPages
+        ? FamilyList.page(call.workbench) : FamilyList.outcome(call.workbench)
     },
     MetaCommand(
       name: "sessions", group: .session, summary: "list the open sessions"
@@ -64,6 +65,14 @@ extension MetaCommand {
 
 /// `\families`.
 private enum FamilyList {
+  static func page(_ workbench: Workbench) -> Outcome {
+    let rows = workbench.families.enumerated().map { index, family in
+      let state = workbench.isOpen(index) ? " (open)" : ""
+      return (family.name, "\(family.system)\(state): \(family.summary)")
+    }
+    return .page(HelpColumns.lines(rows))
+  }
+
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 4)
     for (index, family) in workbench.families.enumerated() {

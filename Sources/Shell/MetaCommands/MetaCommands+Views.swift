@@ -10,6 +10,7 @@ extension MetaCommand {
       summary: "draw what an engine remembers; alone lists what can be drawn",
       details: [
         "NAME is a topic of the current family (`keyspace`) or of any (`kv.keyspace`).",
+        "`\\view FAMILY` lists the views of that family.",
         "`--json` gives the state itself; `--live` keeps it drawn until a key is pressed.",
       ], argument: .topic
     ) { (call) throws(EngineError) in try ViewCommand.run(call) },
@@ -63,7 +64,12 @@ private enum ViewCommand {
         "there is no option '\(option)'",
         hint: NearestName.hint(option, among: ["--json", "--live"]))
     }
-    guard let name = words.first else { return try topicList(call.workbench) }
+    guard let name = words.first else { return try ViewList(call).ofOpenFamilies() }
+    if words.count == 1, let family = call.workbench.families.index(named: name),
+      (try? call.workbench.findTopic(name)) == nil
+    {
+      return try ViewList(call).of(family: family)
+    }
     let found = try call.workbench.findTopic(name)
     let arguments = Array(words.dropFirst())
     let workbench = call.workbench
@@ -116,18 +122,6 @@ private enum ViewCommand {
     console.watch = Watch(views: views, runDepth: console.runDepth)
     console.showWatched()
     return nil
-  }
-
-  private static func topicList(_ workbench: Workbench) throws(EngineError) -> Outcome {
-    guard !workbench.families.isEmpty else { throw .noFamilies() }
-    var batch = RowBatch(columnCount: 3)
-    for topic in try workbench.topics() {
-      batch.append(topic.name)
-      batch.append(topic.syntax)
-      batch.append(topic.summary)
-    }
-    let columns = ["view", "arguments", "what"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
   }
 
   private static func remove(_ option: String, from words: inout [String]) -> Bool {

@@ -116,7 +116,7 @@ extension MetaCall {
   /// Whether the family in `\reset kv` is with its own engine; nil if the command names none.
   fileprivate var namesOwnEngine: Bool? {
     guard [.time, .engine].contains(command.group) else { return nil }
-    let family = arguments.last.flatMap(workbench.familyNames.firstIndex)
+    let family = arguments.last.flatMap(workbench.families.index(named:))
     return family.map { workbench.chosenServer(of: $0) == nil }
   }
 

@@ -78,7 +78,7 @@ extension Workbench {
     for line in text.split(whereSeparator: \.isNewline) {
       let bytes = Array(line.utf8.drop(while: RoutingTable.isBlank))
       if bytes.isEmpty || bytes[0] == UInt8(ascii: "\\") { continue }
-      guard let route = routing.route(bytes.span, in: bytes.indices) else {
+      guard let route = self.route(bytes.span, in: bytes.indices) else {
         statement += line + "\n"
         continue
       }

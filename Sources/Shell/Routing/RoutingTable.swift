@@ -5,8 +5,8 @@ import Core
 ///     kv SET a 1        kv/B GET a        cql@n2 SELECT …        sql/B
 ///     ──                ────              ──────                 ─────  (alone: switch there)
 ///
-/// Works on bytes and looks at one byte of most lines: a line whose first byte starts no family's
-/// name is for the current family.
+/// Names have at least two letters, and aliases match in any case. For most lines one table
+/// lookup on the first three bytes shows that they are for the current family.
 struct RoutingTable {
   /// Where a line goes; ranges are offsets into the line's text.
   struct Route: Equatable {
@@ -15,40 +15,71 @@ struct RoutingTable {
     var node: Range<Int>?
     /// What is left for the family starts here.
     var bodyStart: Int
+    /// The first word, if it is an alias. It may also start a statement of the current family.
+    var alias: Range<Int>?
   }
 
-  private let names: [[UInt8]]
-  /// Whether a byte starts a family's name.
-  private let starts: [Bool]
+  private struct Name {
+    var bytes: [UInt8]
+    var familyIndex: Int
+    var isAlias: Bool
+  }
 
-  init(familyNames: [String]) {
-    names = familyNames.map { Array($0.utf8) }
-    var starts = [Bool](repeating: false, count: 256)
-    for name in names {
-      if let first = name.first { starts[Int(first)] = true }
+  /// In lower case; names come before aliases.
+  private var names: [Name] = []
+  /// For each ``prefixKey``, a bit for each third byte that follows it in some name.
+  private var prefixes = [UInt32](repeating: 0, count: 32 * 32)
+
+  /// - Parameter aliases: of each family, in the same order.
+  init(familyNames: [String], aliases: [[String]] = []) {
+    for (index, name) in familyNames.enumerated() { add(name, of: index, isAlias: false) }
+    for (index, list) in aliases.enumerated() {
+      for alias in list { add(alias, of: index, isAlias: true) }
     }
-    self.starts = starts
   }
 
-  /// Whether a line that starts with a byte has to be looked at.
-  func mayRoute(_ byte: UInt8) -> Bool { starts[Int(byte)] }
+  private mutating func add(_ name: String, of familyIndex: Int, isAlias: Bool) {
+    let bytes = Array(name.utf8)
+    guard bytes.count > 1 else { return }
+    names.append(Name(bytes: bytes, familyIndex: familyIndex, isAlias: isAlias))
+    prefixes[Self.prefixKey(bytes[0], bytes[1])] |= bytes.count > 2 ? 1 << (bytes[2] & 31) : .max
+  }
+
+  /// The low five bits of a letter are the same in both cases.
+  private static func prefixKey(_ first: UInt8, _ second: UInt8) -> Int {
+    Int(first & 31) << 5 | Int(second & 31)
+  }
+
+  /// Whether a line starts like a name. False for nearly all statements.
+  func mayRoute(_ text: Span<UInt8>, in range: Range<Int>) -> Bool {
+    guard range.count > 1 else { return false }
+    let start = range.lowerBound
+    let third = range.count > 2 ? text[start + 2] & 31 : 0
+    return prefixes[Self.prefixKey(text[start], text[start + 1])] & (1 << third) != 0
+  }
 
   /// Reads the first word of a line.
   /// - Parameter range: of the line in `text`, without blanks in front.
   /// - Returns: nil if the line is for the current family.
   func route(_ text: Span<UInt8>, in range: Range<Int>) -> Route? {
-    for (familyIndex, name) in names.enumerated() where matches(text, range, name) {
+    for name in names where matches(text, range, name) {
+      let word = range.lowerBound..<range.lowerBound + name.bytes.count
       var route = Route(
-        familyIndex: familyIndex, session: nil, node: nil,
-        bodyStart: range.lowerBound + name.count)
-      if readWords(text, range, &route) { return route }
+        familyIndex: name.familyIndex, session: nil, node: nil, bodyStart: word.upperBound)
+      guard readWords(text, range, &route) else { continue }
+      if name.isAlias { route.alias = word }
+      return route
     }
     return nil
   }
 
-  private func matches(_ text: Span<UInt8>, _ range: Range<Int>, _ name: [UInt8]) -> Bool {
-    guard range.count >= name.count else { return false }
-    for index in name.indices where text[range.lowerBound + index] != name[index] { return false }
+  private func matches(_ text: Span<UInt8>, _ range: Range<Int>, _ name: Name) -> Bool {
+    guard range.count >= name.bytes.count else { return false }
+    for index in name.bytes.indices {
+      let byte = text[range.lowerBound + index]
+      let isFolded = name.isAlias && byte >= 0x41 && byte <= 0x5A
+      if (isFolded ? byte | 0x20 : byte) != name.bytes[index] { return false }
+    }
     return true
   }
 

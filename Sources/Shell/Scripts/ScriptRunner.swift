@@ -32,6 +32,12 @@ public struct ScriptRunner {
     self.name = name
   }
 
+  /// The buffered start of the script. Nothing is consumed.
+  mutating func peek() -> ArraySlice<UInt8> {
+    _ = reader.nextLineEnd()
+    return reader.buffer[reader.start..<reader.end]
+  }
+
   /// Runs to the end, or to the first error if the console stops there.
   public mutating func run() -> ExitStatus {
     while !console.isQuitting {
@@ -67,7 +73,7 @@ public struct ScriptRunner {
     }
     do throws(EngineError) {
       let conversation: Conversation
-      if console.workbench.routing.mayRoute(byte), let route = route(first..<lineEnd) {
+      if let route = route(first..<lineEnd) {
         guard let target = try resolve(route, lineEnd) else { return true }
         conversation = target
       } else {
@@ -166,7 +172,7 @@ public struct ScriptRunner {
   }
 
   private func route(_ range: Range<Int>) -> RoutingTable.Route? {
-    console.workbench.routing.route(reader.buffer.span, in: range)
+    console.workbench.route(reader.buffer.span, in: range)
   }
 
   /// The session that a route names, and the reader moved behind the route; nil if the line did no

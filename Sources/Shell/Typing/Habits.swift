@@ -39,6 +39,8 @@ struct Habits {
     guard let family = workbench.currentFamily, !statement.contains("\n"),
       statement.utf8.count <= Self.sizeBytesMax
     else { return false }
+    let bytes = Array(statement.utf8.drop(while: RoutingTable.isBlank))
+    guard workbench.route(bytes.span, in: bytes.indices) == nil else { return false }
     let text = Self.normalized(statement)
     return line(for: text, in: family) != nil || home(of: text, from: family) != nil
   }
@@ -58,11 +60,14 @@ struct Habits {
   }
 
   /// Another family that has a statement of this beginning, which this one has not.
-  private func home(of text: String, from family: Family) -> Family? {
-    guard let word = text.split(separator: " ").first?.lowercased(), !Self.knows(word, family)
+  func home(of text: String, from family: Family) -> Family? {
+    guard let word = text.split(separator: " ").first?.lowercased(),
+      !family.hasStatement(startingWith: word)
     else { return nil }
     // `CREATE` begins statements of cql and `SELECT` one of kv: mostly they are meant for sql.
-    let found = workbench.families.filter { $0.name != family.name && Self.knows(word, $0) }
+    let found = workbench.families.filter {
+      $0.name != family.name && $0.hasStatement(startingWith: word)
+    }
     return found.first { $0.name == "sql" } ?? found.first
   }
 
@@ -76,12 +81,8 @@ struct Habits {
     return extent == .incomplete ? ";" : ""
   }
 
-  private static func knows(_ word: String, _ family: Family) -> Bool {
-    family.manual().pages.contains { $0.name.prefix { $0 != " " }.lowercased() == word }
-  }
-
   /// On one line, without the `;` at its end.
-  private static func normalized(_ text: String) -> String {
+  static func normalized(_ text: String) -> String {
     var text = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     while text.last == ";" || text.last == " " { text.removeLast() }
     return text

@@ -69,8 +69,8 @@ public final class Typing {
   private func plainWord(_ text: String) -> PlainWord? {
     if let word = PlainWord(text) { return word }
     let words = text.split(whereSeparator: \.isWhitespace)
-    guard words.count > 1, let family = words.first.map(String.init),
-      console.workbench.familyNames.contains(family),
+    guard words.count > 1,
+      let family = console.workbench.families.canonicalName(of: String(words[0])),
       case .help(let topic)? = PlainWord(words.dropFirst().joined(separator: " "))
     else { return nil }
     return .help(topic: topic.isEmpty ? family : "\(family) \(topic)")

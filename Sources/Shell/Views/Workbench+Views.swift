@@ -8,10 +8,11 @@ extension Workbench {
     var topic: Topic
   }
 
-  /// What `\view` can show, of every family that is open and of the current one.
+  /// What `\view` can show, of the current family first and then of the others that are open.
   func topics() throws(EngineError) -> [Topic] {
-    var topics: [Topic] = []
-    for index in families.indices where isOpen(index) || index == currentFamilyIndex {
+    guard !families.isEmpty else { return [] }
+    var topics = try ownHost(currentFamilyIndex).engine.topics
+    for index in families.indices where isOpen(index) && index != currentFamilyIndex {
       topics += try ownHost(index).engine.topics
     }
     return topics
@@ -23,11 +24,12 @@ extension Workbench {
   func findTopic(_ name: String) throws(EngineError) -> FoundTopic {
     guard !families.isEmpty else { throw .noFamilies() }
     let familyPart = name.prefix { $0 != "." }
-    let named = families.firstIndex { $0.name == familyPart && familyPart.count < name.count }
+    let named = familyPart.count < name.count ? families.index(named: String(familyPart)) : nil
     let familyIndex = named ?? currentFamilyIndex
     let family = families[familyIndex].name
     let known = try host(familyIndex).engine.topics
-    let wanted = [name, "\(family).\(name)"]
+    let rest = named == nil ? name[...] : name.dropFirst(familyPart.count + 1)
+    let wanted = [name, "\(family).\(rest)"]
     if let topic = known.first(where: { wanted.contains($0.name) }) {
       return FoundTopic(familyIndex: familyIndex, topic: topic)
     }

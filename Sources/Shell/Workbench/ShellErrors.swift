@@ -11,10 +11,12 @@ extension EngineError {
     EngineError("usage", .usage, "no family is installed")
   }
 
-  static func unknownFamily(_ name: String, known: [String]) -> EngineError {
-    EngineError(
+  static func unknownFamily(_ name: String, among families: [Family]) -> EngineError {
+    let known = families.map(\.name)
+    return EngineError(
       "reference", .reference, "there is no family '\(name)'",
-      hint: NearestName.hint(name, among: known) ?? "There are: \(known.joined(separator: ", "))")
+      hint: NearestName.hint(name, among: known + families.flatMap(\.aliases))
+        ?? "There are: \(known.joined(separator: ", "))")
   }
 
   static func unknownSession(_ name: String, known: [String]) -> EngineError {

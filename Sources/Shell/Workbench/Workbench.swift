@@ -95,7 +95,9 @@ public final class Workbench {
     self.clock = clock
     self.budget = budget
     self.options = options
-    routing = RoutingTable(familyNames: families.map(\.name))
+    // With capitals (`SQL`), a family's own name counts as an alias.
+    routing = RoutingTable(
+      familyNames: families.map(\.name), aliases: families.map { $0.aliases + [$0.name] })
     slots = families.map { _ in FamilySlot() }
     currentFamilyIndex = 0
   }
@@ -115,10 +117,11 @@ public final class Workbench {
 
   // Families and their engines.
 
+  /// - Parameter name: a family's name or alias, in any case.
   /// - Throws: `reference`, with the nearest name.
   public func familyIndex(named name: String) throws(EngineError) -> Int {
-    guard let index = families.firstIndex(where: { $0.name == name }) else {
-      throw .unknownFamily(name, known: familyNames)
+    guard let index = families.index(named: name) else {
+      throw .unknownFamily(name, among: families)
     }
     return index
   }

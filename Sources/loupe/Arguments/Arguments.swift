@@ -38,6 +38,8 @@ struct Arguments: Equatable {
 
   var command = Command.shell
   var directory: String?
+  /// Set if `directory` is an existing folder whose name could also have meant a family.
+  var folderNamedLikeFamily: String?
   var inputs: [Input] = []
   var family: String?
   var format: String?
@@ -92,7 +94,8 @@ struct Arguments: Equatable {
 
   init() {}
 
-  init(parsing words: [String]) throws(Refusal) {
+  /// - Parameter kind: what the file system has at a path.
+  init(parsing words: [String], kind: (String) -> PathKind = PathKind.init(of:)) throws(Refusal) {
     var rest = words[...]
     var places: [String] = []
     var readsOptions = true
@@ -109,7 +112,7 @@ struct Arguments: Equatable {
         places.append(word)
       }
     }
-    try place(places)
+    try place(places, kind)
     if keyPath != nil, certificatePath == nil {
       throw Refusal(message: "--key needs --certificate")
     }
@@ -117,7 +120,7 @@ struct Arguments: Equatable {
 
   // Words without a dash.
 
-  private mutating func place(_ places: [String]) throws(Refusal) {
+  private mutating func place(_ places: [String], _ kind: (String) -> PathKind) throws(Refusal) {
     guard command == .shell, let first = places.first else { return }
     let others = Array(places.dropFirst())
     switch first {
@@ -127,7 +130,7 @@ struct Arguments: Equatable {
       if !inputs.isEmpty { throw Refusal(message: "pipe reads requests, not -c or -f") }
     case "serve":
       command = .serve
-      directory = others.first ?? directory
+      if let word = others.first, try !takeAsFamily(word, kind(word)) { directory = word }
       try refuse(Array(others.dropFirst()))
       if !inputs.isEmpty { throw Refusal(message: "serve takes no -c and no -f") }
     case "run":
@@ -156,10 +159,40 @@ struct Arguments: Equatable {
       try refuse(others)
     case _ where Usage.laterCommands.contains(first): command = .later(first)
     default:
-      guard directory == nil else { throw Refusal(message: "there are two folders") }
-      directory = first
+      if try !takeAsFamily(first, kind(first)) {
+        guard directory == nil else { throw Refusal(message: "there are two folders") }
+        directory = first
+      }
       try refuse(others)
     }
+  }
+
+  /// Checks the word that stands where DIR is expected. An existing folder is always DIR.
+  /// - Returns: whether the word names a family, which is then selected.
+  /// - Throws: if it names a script or another file.
+  private mutating func takeAsFamily(_ word: String, _ kind: PathKind) throws(Refusal) -> Bool {
+    let named = families.canonicalName(of: word)
+    if kind == .folder {
+      if named != nil, family == nil { folderNamedLikeFamily = word }
+      return false
+    }
+    if let named {
+      if let family, families.canonicalName(of: family) != named {
+        throw Refusal(
+          message: "'\(word)' names a family, and --family names another",
+          hint: "To keep data in a folder of that name, write ./\(word)")
+      }
+      family = named
+      return true
+    }
+    let isScript = families.index(forScript: word) != nil || word.hasSuffix(".lesson.md")
+    guard isScript || kind == .file else { return false }
+    let runHint = "To run it as a script: loupe run \(word)"
+    throw kind == .file
+      ? Refusal(message: "'\(word)' is a file, not a folder for data", hint: runHint)
+      : Refusal(
+        message: "'\(word)' looks like a script, and there is no such file",
+        hint: "To run a script: loupe run FILE. To keep data in a new folder: loupe \(word)/")
   }
 
   private static var workloadHint: String {
@@ -168,7 +201,15 @@ struct Arguments: Equatable {
 
   private func refuse(_ words: [String]) throws(Refusal) {
     guard let word = words.first else { return }
-    throw Refusal(message: "what is '\(word)' for?", hint: "To run a file: loupe run \(word)")
+    let hint =
+      if let name = families.canonicalName(of: word) {
+        "To select a family: --family \(name)"
+      } else if family != nil, !word.contains(".") {
+        "Statements follow -c, a script follows -f, and a folder for data follows --workspace."
+      } else {
+        "To run a file: loupe run \(word)"
+      }
+    throw Refusal(message: "what is '\(word)' for?", hint: hint)
   }
 
   // Options.
@@ -256,11 +297,11 @@ struct Arguments: Equatable {
       throw Refusal(message: "--port is FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
     let known = Service.all.map(\.family)
-    guard known.contains(String(parts[0])) else {
+    guard let family = families.canonicalName(of: String(parts[0])), known.contains(family) else {
       throw Refusal(
         message: "no family '\(parts[0])' has a port",
         hint: "There are: " + known.joined(separator: ", ") + ".")
     }
-    return Port(family: String(parts[0]), number: number)
+    return Port(family: family, number: number)
   }
 }

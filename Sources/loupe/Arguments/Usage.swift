@@ -67,6 +67,7 @@ enum Usage {
       Eight kinds of database in one terminal.
 
       usage: loupe [DIR] [OPTION]…          a prompt; data in DIR, or in memory
+             loupe FAMILY [OPTION]…         a prompt in that family: sql, redis, mongo
              loupe ADDRESS [OPTION]…        a prompt at a real server: redis://host
              loupe run FILE… [OPTION]…      run scripts and lessons
              loupe serve [DIR]              let programs in by their usual drivers
@@ -89,6 +90,10 @@ enum Usage {
       text += head + String(repeating: " ", count: width - head.count + 2) + option.summary + "\n"
     }
     return text + """
+
+      A family is kv, sql, doc, cql, cypher, search, stream or queue. Product names
+      such as postgres, redis, mongo and kafka work too. Without --family, a script's
+      extension selects its family: .sql, .cql, .cypher, .js, .redis, .http.
 
       status: 0 ok, 1 a statement failed, 2 usage, 3 could not open, 4 a check failed,
               5 time limit, 130 interrupted

@@ -1,0 +1,40 @@
+import Core
+import Hosting
+
+extension Workbench {
+  /// Where a line goes; nil if it is for the current session.
+  ///
+  /// A family's own name always routes. An alias routes unless the line means something else:
+  /// `mongo = new Mongo()`, the name of a variable, or a client's command line (`psql -h host`).
+  /// - Parameter range: of the line in `text`, without leading blanks.
+  func route(_ text: Span<UInt8>, in range: Range<Int>) -> RoutingTable.Route? {
+    guard routing.mayRoute(text, in: range), let route = routing.route(text, in: range) else {
+      return nil
+    }
+    guard let alias = route.alias else { return route }
+    var wordEnd = route.bodyStart
+    while wordEnd < range.upperBound, !RoutingTable.isBlank(text[wordEnd]) { wordEnd += 1 }
+    let next = Self.string(text, route.bodyStart..<wordEnd)
+    let isOption = next.hasPrefix("-") && next != "--"
+    if next.hasPrefix("=") || isOption || AddressSecret.start(in: next[...]) != nil { return nil }
+    return isDefinedInCurrentSession(Self.string(text, alias)) ? nil : route
+  }
+
+  /// Whether a statement of the current session can start with a word. Completion knows that,
+  /// for keywords and variables alike.
+  private func isDefinedInCurrentSession(_ word: String) -> Bool {
+    guard let prompting = currentConversationIfOpen?.session.prompting else { return false }
+    let prefix = String(word.dropLast())
+    return prompting.completions(in: prefix, at: prefix.utf8.count).candidates
+      .contains { $0.text == word }
+  }
+
+  private static func string(_ text: Span<UInt8>, _ range: Range<Int>) -> String {
+    text.extracting(range).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+  }
+
+  /// The current family and session as a line prefix: `sql`, `kv/B`, `cql@n2`.
+  var currentLabel: String {
+    (currentFamily?.name ?? "") + Conversation.suffix(of: currentSessionName)
+  }
+}

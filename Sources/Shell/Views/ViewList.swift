@@ -1,0 +1,50 @@
+import Core
+import Hosting
+import Rendering
+
+/// The list of views that `\view` and `\view FAMILY` show.
+struct ViewList {
+  private let call: MetaCall
+  private var workbench: Workbench { call.workbench }
+
+  init(_ call: MetaCall) { self.call = call }
+
+  /// The current family's views come first. On a terminal, the other open families follow by name
+  /// only, and only if that scrolls nothing out of the window.
+  func ofOpenFamilies() throws(EngineError) -> Outcome {
+    guard !workbench.families.isEmpty else { throw .noFamilies() }
+    let all = try workbench.topics()
+    guard call.showsListsAsPages else { return rows(all) }
+    let own = try workbench.ownHost(workbench.currentFamilyIndex).engine.topics
+    var lines = self.lines(own)
+    let advice = ["", "\\view NAME draws one. \\view FAMILY lists the views of another family."]
+    let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
+    if !others.isEmpty {
+      let more = [""] + HelpColumns.wrap("Other open families: \(others)", to: HelpColumns.width)
+      let linesMax = call.console?.presentation.linesShownMax ?? .max
+      if lines.count + more.count + advice.count <= linesMax { lines += more }
+    }
+    return .page(lines + advice)
+  }
+
+  func of(family familyIndex: Int) throws(EngineError) -> Outcome {
+    let topics = try workbench.ownHost(familyIndex).engine.topics
+    return call.showsListsAsPages ? .page(lines(topics)) : rows(topics)
+  }
+
+  private func lines(_ topics: [Topic]) -> [String] {
+    HelpColumns.lines(
+      topics.map { ($0.syntax.isEmpty ? $0.name : "\($0.name) \($0.syntax)", $0.summary) })
+  }
+
+  private func rows(_ topics: [Topic]) -> Outcome {
+    var batch = RowBatch(columnCount: 3)
+    for topic in topics {
+      batch.append(topic.name)
+      batch.append(topic.syntax)
+      batch.append(topic.summary)
+    }
+    let columns = ["view", "arguments", "what"].map { Column($0, type: "text", kind: .text) }
+    return .rows(RowList(columns: columns, batch: batch))
+  }
+}
