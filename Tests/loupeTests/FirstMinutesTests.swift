@@ -7,7 +7,7 @@ import Testing
   typealias Key = (text: String, shown: String)
 
   static let first: [Key] = [
-    ("", "\\save DIR keeps it"), ("help\r", "\\help kv lists those of kv"),
+    ("", "\\save DIR keeps it"), ("help\r", "\\help kv lists its statements"),
     ("SET greeting hello\r", "OK"), ("sql\r", "sql>"), ("show tables\r", "Here that is `\\dt`"),
     ("GET greeting\r", "That is for kv: `kv GET greeting`"),
     ("FLUSHALL\r", "`kv` alone goes there"),

@@ -65,16 +65,19 @@ extension Fault: CustomStringConvertible {
 extension Fault {
   /// What can be typed, with the syntax of each and what it does.
   static let commands: [(name: String, syntax: String, summary: String)] = [
-    ("partition", "n1 n2 | n3 …", "cut the links between groups; `n1 > n2` cuts one direction"),
-    ("heal", "", "mend all links, and make them fast and reliable again"),
-    ("stop", "NODE", "cut a node's power; of a shard also `when prepared` or `when decided`"),
-    ("start", "NODE", "start a node that is stopped or paused"),
-    ("pause", "NODE", "let a node do nothing, without it noticing"),
-    ("slow", "NODE DURATION", "delay what a node sends and gets"),
-    ("skew", "NODE +DURATION", "set a node's clock forward or back"),
-    ("drift", "NODE PPM", "let a node's clock go too fast or too slow"),
-    ("lose", "SHARE%", "lose some of the messages"),
-    ("duplicate", "SHARE%", "let some of the messages come twice"),
+    ("partition", "n1 n2 | n3 …", "partition the network; `n1 > n2` cuts only one direction"),
+    ("heal", "", "restore all links and remove delays, message loss and duplication"),
+    (
+      "stop", "NODE",
+      "crash a node; add `when prepared` or `when decided` to crash a shard during two-phase commit"
+    ),
+    ("start", "NODE", "restart a stopped node or resume a paused one"),
+    ("pause", "NODE", "freeze a node, as in a long garbage collection pause"),
+    ("slow", "NODE DURATION", "delay the messages to and from a node"),
+    ("skew", "NODE +DURATION", "shift a node's clock forward or backward"),
+    ("drift", "NODE PPM", "make a node's clock run fast or slow, in parts per million"),
+    ("lose", "SHARE%", "drop a percentage of messages"),
+    ("duplicate", "SHARE%", "deliver a percentage of messages twice"),
   ]
 
   /// Reads a fault as it is typed.

@@ -15,18 +15,18 @@ public enum ClusterCommand {
   /// Every command with its syntax.
   public static let all: [(name: String, syntax: String, summary: String)] =
     Fault.commands + [
-      ("join", "", "take in another node, which gets a copy of everything"),
-      ("leave", "NODE", "let a node go for good; the others count without it"),
+      ("join", "", "add a node and copy data to it"),
+      ("leave", "NODE", "remove a node from the cluster permanently"),
       (
         "split", "NODE [at KEY]",
-        "let a shard give half of its rows to a new one, while clients go on"
+        "move half of a shard's rows to a new shard, without downtime"
       ),
       (
         "merge", "NODE NODE",
-        "put two shards together: one takes the rows of the other, while clients go on"
+        "merge two shards into one, without downtime"
       ),
-      ("step", "[COUNT]", "let the next thing happen between the nodes, and tell it"),
-      ("advance", "DURATION", "let the cluster live for some time, and tell what came of it"),
+      ("step", "[COUNT]", "run and show the next cluster event, or COUNT events"),
+      ("advance", "DURATION", "advance cluster time and show what happened"),
     ]
 }
 

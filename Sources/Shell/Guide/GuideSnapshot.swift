@@ -94,14 +94,14 @@ extension MetaCommand {
   static let guideCommand = MetaCommand(
     name: "guide", group: .session,
     syntax: "[systems | ideas | messages | shop | social | FAMILY]",
-    summary: "which database for what, and where to see why",
+    summary: "explain which database suits which use case",
     examples: [
-      .init("\\guide", "uses, and the family for each"),
-      .init("\\guide systems", "all systems next to each other"),
-      .init("\\guide ideas", "from ACID to an online shop, and where to try it"),
-      .init("\\guide sql", "one of them, with lessons and views"),
-      .init("\\guide messages", "a queue next to a stream"),
-      .init("\\guide shop", "which family does what in an online shop"),
+      .init("\\guide", "use cases and the family for each"),
+      .init("\\guide systems", "compares all systems"),
+      .init("\\guide ideas", "concepts, each with a lesson or demo"),
+      .init("\\guide sql", "one family, with its lessons and views"),
+      .init("\\guide messages", "compares a queue with a stream"),
+      .init("\\guide shop", "each family's role in an online shop"),
     ],
     argument: .words(
       ["systems", "ideas"] + Guide.comparisons.map(\.name) + Guide.systems.map(\.family))

@@ -99,14 +99,16 @@ extension MetaCommand {
   /// `\vs`: the same wish, family by family.
   static let versusCommand = MetaCommand(
     name: "vs", group: .session, syntax: "[WISH]",
-    summary: "one wish in every family that can fulfil it; alone lists wishes",
+    summary: "run one query on every family that supports it",
     details: [
-      "Each family gets the same sample, in databases of their own, and is asked in its own "
-        + "language. Below stand what it answered, what it did for that, and what can be relied on."
+      "WISH names a predefined query. With no argument, `\\vs` lists the queries.",
+      "Each family loads the same sample data into a separate database and runs the query in its "
+        + "own language. The output shows each family's result, the work it did, and the "
+        + "guarantees it gives.",
     ],
     examples: [
-      .init("\\vs friends of friends", "a graph, joins, sets"),
-      .init("\\vs job", "who gets the next job"),
+      .init("\\vs friends of friends", "compares graph traversal, joins and sets"),
+      .init("\\vs job", "claims the next job from a work queue"),
     ], argument: .words(Intention.all.map(\.name))
   ) { (call) throws(EngineError) in
     guard !call.arguments.isEmpty else {

@@ -46,7 +46,7 @@ struct HelpSystem {
     let families = workbench.families.map { ($0.name, $0.summary) }
     let pages = workbench.currentFamily?.manual().pages.map { ($0.name, $0.summary) } ?? []
     let groups = MetaCommand.Group.allCases.map { ($0.rawValue, $0.title) }
-    return commands + families + groups + [("keys", "the keys of the prompt")] + pages
+    return commands + families + groups + [("keys", "keyboard shortcuts")] + pages
   }
 
   private func view(_ lines: [String]) -> Outcome {
@@ -64,11 +64,11 @@ struct HelpSystem {
     }
     let other = workbench.families.dropFirst().first?.name ?? "sql"
     let own = workbench.currentFamily?.name ?? other
-    let first = "Type a statement. `\(other)` alone goes to \(other); "
-    return [first + "`\(other) …` asks it from anywhere."] + familyLines
-      + ["", "Or type a command. \\help basics explains those of the first line, and so on:"]
-      + HelpColumns.lines(groups + [("keys", "the keys of the prompt")])
-      + ["", "\\help NAME explains any command or statement; \\help \(own) lists those of \(own)."]
+    let first = "Type a statement. `\(other)` switches to \(other); "
+    return [first + "`\(other) …` runs one statement there."] + familyLines
+      + ["", "Or type a command. \\help GROUP, such as \\help basics, explains a group:"]
+      + HelpColumns.lines(groups + [("keys", "keyboard shortcuts")])
+      + ["", "\\help NAME explains a command or statement; \\help \(own) lists its statements."]
   }
 
   /// Two families on a line, if that is needed to fit the screen.
@@ -120,7 +120,7 @@ struct HelpSystem {
       let names = pages.map(\.name).joined(separator: ", ")
       lines += HelpColumns.wrap(names, to: HelpColumns.width - 2).map { "  " + $0 }
     }
-    lines += ["", "\\help NAME explains one, \\help GROUP lists a group with a line for each."]
+    lines += ["", "\\help NAME explains a statement; \\help GROUP summarizes a group."]
     return lines
   }
 
@@ -175,8 +175,10 @@ struct HelpSystem {
 
   private var keys: [String] {
     let bindings = console?.keyBindings ?? []
-    guard !bindings.isEmpty else { return ["There is no prompt here, and so there are no keys."] }
-    return ["keys of the prompt", ""] + HelpColumns.lines(bindings.map { ($0.keys, $0.effect) })
+    guard !bindings.isEmpty else {
+      return ["Keyboard shortcuts work only at the interactive prompt."]
+    }
+    return ["keyboard shortcuts", ""] + HelpColumns.lines(bindings.map { ($0.keys, $0.effect) })
   }
 
   private func sentence(_ text: String) -> String {
@@ -190,7 +192,7 @@ struct HelpSystem {
       + workbench.families.flatMap(\.aliases)
     let hint =
       NearestName.hint(name, among: NearestName.harmless(known))
-      ?? "\\help alone lists what there is"
+      ?? "\\help lists the topics"
     return EngineError("reference", .reference, "there is no help on '\(name)'", hint: hint)
   }
 }

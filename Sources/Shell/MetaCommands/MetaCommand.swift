@@ -20,16 +20,16 @@ struct MetaCommand: Sendable {
 
     var title: String {
       switch self {
-      case .session: "help, sessions and families"
-      case .data: "where data is kept, and files"
-      case .results: "how results are written"
+      case .session: "help, sessions and connections"
+      case .data: "saving, importing and exporting data"
+      case .results: "output formatting"
       case .scripts: "scripts, lessons and variables"
-      case .views: "looking inside"
-      case .time: "going back, and moving the clock"
-      case .engine: "the engine's own life"
-      case .catalog: "what the catalog holds"
-      case .cluster: "several nodes, and what can happen to them"
-      case .faults: "what can happen to the nodes of a cluster"
+      case .views: "inspecting engine internals"
+      case .time: "undo, forks and the clock"
+      case .engine: "crash recovery and maintenance"
+      case .catalog: "catalog listings"
+      case .cluster: "clusters and simulations"
+      case .faults: "fault injection and cluster control"
       }
     }
   }

@@ -5,14 +5,14 @@ import Rendering
 extension MetaCommand {
   /// `\d` and its kin: what the catalog of the current session's family holds.
   static let catalogCommands: [MetaCommand] = [
-    catalog("d", "[PATTERN]", "relations, or one of them in full"),
-    catalog("dt", "[PATTERN]", "tables"),
-    catalog("dv", "[PATTERN]", "views"),
-    catalog("dm", "[PATTERN]", "materialized views"),
-    catalog("di", "[PATTERN]", "indexes"),
-    catalog("ds", "[PATTERN]", "sequences"),
+    catalog("d", "[PATTERN]", "relations, or describe those matching PATTERN; + adds detail"),
+    catalog("dt", "[PATTERN]", "tables; + adds detail"),
+    catalog("dv", "[PATTERN]", "views; + adds detail"),
+    catalog("dm", "[PATTERN]", "materialized views; + adds detail"),
+    catalog("di", "[PATTERN]", "indexes; + adds detail"),
+    catalog("ds", "[PATTERN]", "sequences; + adds detail"),
     catalog("df", "[PATTERN]", "functions and procedures", after: "DROP FUNCTION "),
-    catalog("dn", "[PATTERN]", "schemas", after: nil),
+    catalog("dn", "[PATTERN]", "schemas; + adds detail", after: nil),
     catalog("dT", "[PATTERN]", "types", after: "DROP TYPE "),
     catalog("dD", "[PATTERN]", "domains", after: "DROP DOMAIN "),
     catalog("du", "[PATTERN]", "roles"),
@@ -24,14 +24,16 @@ extension MetaCommand {
   /// A database as a script.
   private static let dumpCommand = MetaCommand(
     name: "dump", group: .data, syntax: "[FILE]",
-    summary: "write the current database as statements that make it again",
+    summary: "write the current database as a script that recreates it",
     details: [
-      "That of sql has what pg_dump writes: types, functions, tables, their rows, keys, indexes, "
-        + "triggers and privileges. psql loads it into PostgreSQL, and \\run loads it here.",
-      "That of kv has the commands that make all keys, in every database; redis-cli takes it, too.",
-      "The file is there when all of it is written: after an error or Ctrl-C it is as it was.",
+      "A sql dump contains the same objects as pg_dump's output: types, functions, tables, rows, "
+        + "keys, indexes, triggers and privileges. Load it into PostgreSQL with psql, or into "
+        + "Loupe with \\run.",
+      "A kv dump contains the commands that recreate every key in every database. redis-cli can "
+        + "also load it. Other families do not support \\dump.",
+      "The file is replaced atomically: an error or Ctrl-C leaves it unchanged.",
     ],
-    examples: [.init("\\dump shop.sql", "all of the current database")], argument: .file
+    examples: [.init("\\dump shop.sql", "dumps the current database to shop.sql")], argument: .file
   ) { (call) throws(EngineError) in
     try call.expect(0...1)
     let conversation = try call.workbench.currentConversation()
@@ -74,7 +76,7 @@ extension MetaCommand {
   ) -> MetaCommand {
     MetaCommand(
       name: name, aliases: [name + "+"], group: .catalog, syntax: syntax,
-      summary: "list \(what) of the current session; with + more about each",
+      summary: "list \(what)",
       argument: beginning.map { .name(after: $0) } ?? .none
     ) { (call) throws(EngineError) in
       try call.expect(0...1)

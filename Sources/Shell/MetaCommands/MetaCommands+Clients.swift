@@ -6,13 +6,14 @@ extension MetaCommand {
   static let clientCommands: [MetaCommand] = [
     MetaCommand(
       name: "clients", group: .session, syntax: "[NUMBER]",
-      summary: "list the programs that `loupe serve` has let in; with a number, why its last "
-        + "statement came out so",
+      summary: "list the clients connected to `loupe serve`",
       details: [
-        "A copy is what a program gets that names its database `shop@NAME`: the family's data as "
-          + "it was when the first one came, gone with the last."
+        "With NUMBER, explains how that client's last statement was executed.",
+        "A client that connects to a database name such as `shop@NAME` works on a copy of the "
+          + "family's data. The copy is created when its first client connects and is discarded "
+          + "when its last client disconnects.",
       ],
-      examples: [.init("\\clients 2", "the path of the last statement of client 2")]
+      examples: [.init("\\clients 2", "explains the last statement of client 2")]
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       guard let word = call.arguments.first else { return ClientList.outcome(call.workbench) }
@@ -21,17 +22,19 @@ extension MetaCommand {
     MetaCommand(
       name: "fault", group: .faults,
       syntax: "[FAMILY EVENT [N] drop | delay TIME | CODE [TEXT] | off]",
-      summary: "let something go wrong for a program that is connected; alone lists what will",
+      summary: "inject a fault into a connected client's request",
       details: [
-        "EVENT is a word with which requests begin (`commit`, `_search`, `basic.publish`), "
-          + "`connection`, or `any`. The N-th of them fails, the next one if N is left out.",
-        "CODE is the system's own: 40001 for sql, LOADING for kv. In sql the transaction has "
-          + "failed then, as it would have.",
+        "With no argument, lists the configured faults.",
+        "EVENT is the first word of a request (`commit`, `_search`, `basic.publish`), "
+          + "`connection`, or `any`. The fault affects the Nth matching event, or the next one if "
+          + "N is omitted.",
+        "CODE is an error code of the real system, such as 40001 for sql or LOADING for kv. In "
+          + "sql, the error aborts the transaction, as a real error would.",
       ],
       examples: [
-        .init("\\fault sql commit 3 40001", "the third COMMIT can't be serialized"),
-        .init("\\fault kv any drop", "the connection breaks at the next command"),
-        .init("\\fault search _search delay 2s", "the next search takes two seconds longer"),
+        .init("\\fault sql commit 3 40001", "the third COMMIT gets a serialization failure"),
+        .init("\\fault kv any drop", "the next command drops the connection"),
+        .init("\\fault search _search delay 2s", "delays the next search by two seconds"),
       ], argument: .family
     ) { (call) throws(EngineError) in
       if call.arguments == ["off"] {

@@ -10,38 +10,41 @@ extension MetaCommand {
     MetaCommand(
       name: "topology", group: .cluster,
       syntax: "[FAMILY] raft | replicas | quorum | sharded | standalone [SETTING …]",
-      summary: "run a family on several nodes",
+      summary: "run a family as a simulated cluster",
       details: [
-        "`raft`: a log that a majority agrees on; no failover loses what was answered. "
-          + "`replicas`: a leader and followers, with `async`, `semi`, `majority` or `sync` for "
-          + "when a write is answered, or as the statement says (a write concern, acks, WAIT); "
-          + "followers answer reads with what they have. `quorum`: no leader, for cql and kv; `r=` "
-          + "nodes answer a read, `w=` have to have a write, or as CONSISTENCY says; `dcs=2` puts "
-          + "them in two data centres.",
-        "`sharded`: each node has other rows, of sql, doc, kv and stream. `by=customer` says by "
-          + "which column, `range=100,200` or `list=de+fr,us` how, if not by a hash; `\\split n1` "
-          + "gives half of a shard to a new one, and `\\merge n1 n4` puts the two together again. "
-          + "`\\why` tells which shards a statement has asked.",
-        "`\\join` takes in another node, `\\leave` lets one go, while the cluster runs.",
-        "It begins with what the family holds, in a copy: `standalone` goes back, and nothing has "
-          + "changed there. The copy is in memory, and a saved folder does not get its writes. "
-          + "`kv@n2 GET a` asks a node, `kv GET a` the leader.",
-        "Between the nodes time stands still until you move it with `\\advance` or `\\step`, or a "
-          + "statement has to wait for them: that takes no time of yours. `\\help faults` "
-          + "lists what can happen to them; \\undo and \\rewind take that back, too.",
+        "`raft` replicates a log by majority consensus. Failover never loses an acknowledged "
+          + "write.",
+        "`replicas` runs a leader and followers. `async`, `semi`, `majority` or `sync` sets when "
+          + "a write is acknowledged, unless the statement specifies it (a write concern, acks, "
+          + "WAIT). Reads from a follower can be stale.",
+        "`quorum` is leaderless replication, for cql and kv. `r=` and `w=` set how many nodes "
+          + "must respond to a read and acknowledge a write, unless CONSISTENCY overrides them. "
+          + "`dcs=2` spreads the nodes over two data centers.",
+        "`sharded` partitions the data across nodes, for sql, doc, kv and stream. `by=customer` "
+          + "sets the shard key. Sharding is by hash unless you give `range=100,200` or "
+          + "`list=de+fr,us`. `\\split n1` moves half of a shard to a new shard, and `\\merge n1 "
+          + "n4` merges the two again. `\\why` shows which shards a statement reached.",
+        "`\\join` adds a node and `\\leave` removes one while the cluster runs. `quorum` supports "
+          + "neither.",
+        "The cluster starts from an in-memory copy of the family's data, and its writes never "
+          + "reach a saved folder. `standalone` returns to the unchanged original. `kv@n2 GET a` "
+          + "sends a statement to node n2; `kv GET a` sends it to the leader.",
+        "Cluster time is simulated. It advances only with `\\advance` or `\\step`, or while a "
+          + "statement waits for other nodes, which takes no real time. `\\help faults` lists the "
+          + "faults that you can inject. \\undo and \\rewind also revert faults.",
       ],
       examples: [
-        .init("\\topology sql replicas async", "three nodes; the leader answers by itself"),
-        .init("\\topology kv raft nodes=5", "two of them may fail"),
+        .init("\\topology sql replicas async", "three nodes with asynchronous replication"),
+        .init("\\topology kv raft nodes=5", "five nodes; tolerates two failures"),
         .init(
-          "\\topology sql sharded by=customer", "tables that have this column are spread by it"),
-        .init("\\topology kv standalone", "one node again, as it was before"),
+          "\\topology sql sharded by=customer", "shards the tables that have this column"),
+        .init("\\topology kv standalone", "returns to the original single node"),
       ],
       argument: .words(Topology.words)
     ) { (call) throws(EngineError) in try TopologyCommand.run(call) },
     MetaCommand(
       name: "nodes", group: .cluster,
-      summary: "the nodes: who leads, who is there, who can't be reached"
+      summary: "show each node's role, state and reachability"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       return .view(name: "nodes", try call.workbench.nodes())
@@ -60,16 +63,17 @@ extension MetaCommand {
   private static let demonstrationCommands: [MetaCommand] = [
     MetaCommand(
       name: "demo", group: .cluster, syntax: "[NAME] [SEED]",
-      summary: "see what distributed systems do to you; alone lists what can be seen",
+      summary: "run a distributed-systems demo",
       details: [
-        "A small cluster is simulated, and the same clients and the same faults meet several "
-          + "settings. What comes of it is judged by checkers: each line of the table has what was "
-          + "measured and what had to come out, failures too.",
-        "The same SEED shows the same. Nothing that you have here is touched.",
+        "With no argument, lists the demos.",
+        "A demo simulates a small cluster and runs the same clients and faults under several "
+          + "configurations. Checkers then verify the results. Each table row shows the measured "
+          + "and the expected outcome; some properties are expected to fail.",
+        "The same SEED gives the same output. A demo does not affect your data.",
       ],
       examples: [
-        .init("\\demo quorum", "stale reads for R and W"),
-        .init("\\demo cap 7", "a network that falls apart, otherwise"),
+        .init("\\demo quorum", "stale reads for different R and W"),
+        .init("\\demo cap 7", "a network partition, with seed 7"),
       ],
       argument: .words(Demonstration.all.map(\.name))
     ) { (call) throws(EngineError) in
@@ -82,18 +86,18 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "shake", group: .cluster, syntax: "[COUNT] [PROTOCOL [DEFECT]]",
-      summary: "let random faults happen to a protocol, and see whether it keeps its promises",
+      summary: "test a protocol's guarantees under random faults",
       details: [
-        "Each schedule cuts links, kills and pauses nodes, loses and repeats messages "
-          + "while clients read and write. Where something breaks, the shortest schedule that does "
-          + "it is shown.",
+        "Each fault schedule cuts links, crashes and pauses nodes, and drops and duplicates "
+          + "messages while clients read and write. If a guarantee is violated, a minimized "
+          + "schedule that reproduces the violation is shown.",
         "PROTOCOL: " + Shaking.subjects.joined(separator: ", ")
-          + ". With DEFECT its programmer has "
-          + "made a mistake, as forget-vote, skip-fsync or small-quorum: will it be noticed?",
+          + ". DEFECT injects a bug, such as forget-vote, skip-fsync or small-quorum, to test "
+          + "whether the checkers detect it.",
       ],
       examples: [
-        .init("\\shake 1000 raft", "none breaks it"),
-        .init("\\shake async", "what is lost when a leader dies"),
+        .init("\\shake 1000 raft", "runs 1,000 schedules; finds no violation"),
+        .init("\\shake async", "shows writes lost when the leader crashes"),
       ],
       argument: .words(Shaking.subjects)
     ) { (call) throws(EngineError) in
@@ -102,7 +106,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "replay", group: .cluster, syntax: "FILE",
-      summary: "play a schedule of faults that \\shake has shown", argument: .file
+      summary: "replay a fault schedule printed by \\shake", argument: .file
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
       let bytes = try call.files.open(call.arguments[0]).readAll()

@@ -6,22 +6,26 @@ extension MetaCommand {
   static let compareCommand = MetaCommand(
     name: "compare", group: .cluster,
     syntax: "\"SETTING\" vs \"SETTING\" FILE | here vs there FILE",
-    summary: "run the same lines under two settings, or here and at a real server",
+    summary: "compare a script's results under two settings, or with a real server",
     details: [
-      "SETTING is a topology of the current family, as `\\topology` takes it, or a statement that "
-        + "changes a setting. Each line of FILE is a step: statements, faults, steps of time.",
-      "Below stand verdicts: how many statements were answered, and whether one engine alone would "
-        + "have answered the same. As each step ends before the next begins, that is what "
-        + "linearizable means.", "Everything happens in copies: nothing here changes.",
-      "`here vs there` plays a script on the current family's engine and on the server that it is "
-        + "connected to, and changes both. It shows the first difference, and then fails.",
+      "SETTING is a topology for the current family, in `\\topology` syntax, or a statement that "
+        + "changes a setting. Each line of FILE is one step: a statement, a fault or a time step.",
+      "For topologies, the output also reports how many statements got a response, and whether a "
+        + "single engine would have returned the same results. Because steps do not overlap, this "
+        + "is a check for linearizability.",
+      "Both settings run on copies, so your data does not change.",
+      "`here vs there` runs the script on the current family's built-in engine and on the "
+        + "connected server, and modifies both. If the results differ, it shows the first "
+        + "difference and fails.",
     ],
     examples: [
       .init(
-        "\\compare \"replicas async\" vs \"raft\" failover.sql", "which rows outlive the leader"),
+        "\\compare \"replicas async\" vs \"raft\" failover.sql",
+        "shows which rows survive a failover"),
       .init(
-        "\\compare \"BEGIN\" vs \"BEGIN ISOLATION LEVEL SERIALIZABLE\" skew.sql", "two levels"),
-      .init("\\compare here vs there schema.sql", "whether PostgreSQL answers the same"),
+        "\\compare \"BEGIN\" vs \"BEGIN ISOLATION LEVEL SERIALIZABLE\" skew.sql",
+        "compares two isolation levels"),
+      .init("\\compare here vs there schema.sql", "compares the results with PostgreSQL's"),
     ],
     argument: .file
   ) { (call) throws(EngineError) in

@@ -6,11 +6,15 @@ extension MetaCommand {
   static let copyCommand = MetaCommand(
     name: "copy", group: .data,
     syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]",
-    summary: "move rows between a file and a table or query, as psql does",
-    details: ["What stands behind the file is handed to COPY: `WITH (FORMAT csv, HEADER)`."],
+    summary: "copy rows to or from a file, as in psql",
+    details: [
+      "Options after the file name are passed to COPY, for example `WITH (FORMAT csv, HEADER)`."
+    ],
     examples: [
-      .init("\\copy stock to stock.csv with (format csv, header)", "a table as CSV"),
-      .init("\\copy stock from stock.csv with (format csv, header)", "and back"),
+      .init("\\copy stock to stock.csv with (format csv, header)", "writes the table as CSV"),
+      .init(
+        "\\copy stock from stock.csv with (format csv, header)", "loads the CSV file into the table"
+      ),
     ], argument: .transfer(["from", "to"])
   ) { (call) throws(EngineError) in
     let conversation = try call.workbench.currentConversation()

@@ -7,19 +7,21 @@ extension MetaCommand {
   static let decideCommand = MetaCommand(
     name: "decide", group: .session,
     syntax: "[WORKLOAD] [loss=none|second] [machines=one|many] [reads=old|latest] [seed=N]",
-    summary: "which family fits an application, measured; alone asks what it needs",
+    summary: "recommend a family for a workload, based on measurements",
     details: [
-      "Each family that can do the work does some of it: 300 records, 200 a second. Then the "
-        + "power fails. The memo says what was lost, what lies on the disk, and who is left.",
-      "With `reads` and many machines, three of them have copies. One is written to and another is "
-        + "asked at once: the memo counts how often it does not know yet.",
-      "The same words give the same memo. Without words questions are asked, one after the other; "
-        + "a script is told what it may say.",
+      "Each family that supports the workload writes 300 records at 200 per second and then "
+        + "crashes in a simulated power failure. The report shows the records lost, the disk "
+        + "space used, and which families meet the requirements.",
+      "With `reads` and `machines=many`, the data is replicated on three nodes. The test writes "
+        + "to one node, immediately reads from another, and counts the stale reads.",
+      "The same arguments give the same report. With no arguments, `\\decide` asks for your "
+        + "requirements one at a time; in a script, it lists the choices.",
     ],
     examples: [
-      .init("\\decide", "asks what the application does, and what it needs"),
+      .init("\\decide", "asks for the workload and requirements"),
       .init("\\decide links", "a URL shortener"),
-      .init("\\decide readings loss=none machines=many", "sensors, and none may be lost"),
+      .init(
+        "\\decide readings loss=none machines=many", "sensor readings, with no data loss allowed"),
     ], argument: .words(Decision.workloads.map(\.name))
   ) { (call) throws(EngineError) in
     var words = call.arguments

@@ -5,10 +5,11 @@ extension MetaCommand {
   static let engineCommands: [MetaCommand] = [
     MetaCommand(
       name: "crash", group: .engine, syntax: "[FAMILY]",
-      summary: "cut the power: lose what was not synced, recover, and show how",
+      summary: "simulate a power failure and show the crash recovery",
       details: [
-        "All connections of the family are gone. What a crash now would lose is marked in the "
-          + "prompt: `kv*3>` says that three acknowledged records are not on stable storage."
+        "Writes that were not synced to disk are lost, and all of the family's connections are "
+          + "closed. The prompt shows how much a crash would lose: `kv*3>` means that three "
+          + "acknowledged records are not yet on stable storage."
       ], argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
@@ -19,7 +20,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "restart", group: .engine, syntax: "[FAMILY]",
-      summary: "stop cleanly and start again", argument: .family
+      summary: "shut down the engine cleanly and restart it", argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let host = try call.workbench.host(try call.family())
@@ -28,21 +29,21 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "checkpoint", group: .engine, syntax: "[FAMILY]",
-      summary: "write a snapshot and shorten the log", argument: .family
+      summary: "write a snapshot and truncate the log", argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       return try call.workbench.host(try call.family()).perform(.checkpoint)
     },
     MetaCommand(
       name: "flush", group: .engine, syntax: "[FAMILY]",
-      summary: "write what is buffered in memory to where it belongs on disk", argument: .family
+      summary: "flush in-memory buffers to disk", argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       return try call.workbench.host(try call.family()).perform(.flush)
     },
     MetaCommand(
       name: "compact", group: .engine, syntax: "[step]",
-      summary: "merge files; with `step`, one slice of the work", argument: .words(["step"])
+      summary: "compact storage; with `step`, run only one step", argument: .words(["step"])
     ) { (call) throws(EngineError) in
       guard call.arguments.isEmpty || call.arguments == ["step"] else { throw call.wrongUsage() }
       let host = try call.workbench.host(try call.family(at: .max))

@@ -8,22 +8,23 @@ extension MetaCommand {
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
     syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME]",
-    summary: "write a table, or what a query gives, into a file",
+    summary: "export a table or query result to a file",
     details: [
-      "The file's ending says how: .csv, .tsv, .xlsx, .json, .jsonl, .md, .html or .sql. "
-        + "`\\import` makes the same rows of the first five.",
-      "Texts that look like numbers or dates are in quotes in .csv, so that they stay texts here; "
-        + "spreadsheets take no notice of that, so write .xlsx for them. In kv NAME is what the "
-        + "keys of some hashes begin with.",
+      "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, .html or "
+        + ".sql. `\\import` reads the first five back as the same rows.",
+      "In .csv, strings that look like numbers or dates are quoted, so that Loupe imports them as "
+        + "strings. Spreadsheets ignore the quotes, so use .xlsx for them. In kv, NAME is the key "
+        + "prefix of the hashes to export.",
       "In .xlsx, a value that a cell would change is written as text, with a notice: integers and "
         + "decimals of more than 15 digits, NaN, infinity, dates before March 1900 or after 9999, "
         + "and times with a zone or microseconds. Text over 32,767 characters is an error.",
-      "The file is there when all of it is written: after an error or Ctrl-C it is as it was.",
+      "The file is replaced atomically: an error or Ctrl-C leaves it unchanged.",
     ],
     examples: [
-      .init("\\export stock to stock.csv", "a whole table"),
-      .init("\\export select id, name from stock to names.xlsx", "what a query gives"),
-      .init("\\export stock to stock.csv separator ;", "as European spreadsheets like it"),
+      .init("\\export stock to stock.csv", "exports a whole table"),
+      .init("\\export select id, name from stock to names.xlsx", "exports a query result"),
+      .init(
+        "\\export stock to stock.csv separator ;", "uses semicolons, for European spreadsheets"),
     ], argument: .transfer(["to"])
   ) { (call) throws(EngineError) in
     let conversation = try call.workbench.currentConversation()

@@ -6,23 +6,26 @@ extension MetaCommand {
   static let flowCommand = MetaCommand(
     name: "flow", group: .data,
     syntax: "[sql | doc TABLE to FAMILY … [by log | trigger] | pause | resume | off]",
-    summary: "let other families follow the changes of a table; alone shows how far they are",
+    summary: "stream a table's changes to other families (change data capture)",
     details: [
-      "What is committed to a table stands in the log of sql, and a replication slot reads it "
-        + "there, transaction by transaction; a collection has its log of operations. From there "
-        + "changes go through a topic of stream, which keeps them, to kv, search, cql and doc. "
-        + "They are told the rows first that are there already.",
-      "`by trigger` has each writer note its changes in `flow_outbox` instead, in its own "
-        + "transaction. `\\demo capture` shows what each way costs.",
-      "Each family keeps its place beside what it has. After a crash some changes come twice, and "
-        + "none is lost; `\\flow` counts them.",
+      "With no argument, shows the progress of each flow.",
+      "In sql, a replication slot reads committed transactions from the write-ahead log (WAL). In "
+        + "doc, changes come from the operation log (oplog). The changes are stored in a topic in "
+        + "stream and delivered from there to kv, search, cql or doc. Each target first receives "
+        + "a snapshot of the existing rows.",
+      "With `by trigger`, each writing transaction records its own changes in `flow_outbox` "
+        + "instead. `\\demo capture` compares the cost of the two methods.",
+      "Each target stores its offset together with its data. Delivery is at-least-once: after a "
+        + "crash, some changes may arrive twice, but none is lost. `\\flow` counts the duplicates.",
       "A flow is refused where a target already has other data under the table's name. TRUNCATE "
         + "deletes only the rows that the flow wrote. After ALTER TABLE, all rows are sent again.",
-      "`pause` lets changes wait. `off` ends all flows; what has arrived stays. A flow "
-        + "ends with the program: the same command takes it up where it was.",
+      "`pause` suspends delivery until `resume`. `off` stops all flows and keeps the data already "
+        + "delivered. A flow also stops when Loupe exits; run the same command again to resume "
+        + "from the stored offset.",
     ],
     examples: [
-      .init("\\flow sql customers to kv search", "then change a row, and type HGETALL customers:1")
+      .init(
+        "\\flow sql customers to kv search", "then update a row and run HGETALL customers:1 in kv")
     ], argument: .words(["sql", "doc", "pause", "resume", "off"])
   ) { (call) throws(EngineError) in
     let (workbench, words) = (call.workbench, call.arguments)

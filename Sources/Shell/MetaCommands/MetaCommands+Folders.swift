@@ -4,14 +4,15 @@ extension MetaCommand {
   static let folderCommands: [MetaCommand] = [
     MetaCommand(
       name: "save", group: .data, syntax: "DIR",
-      summary: "keep everything in a new folder, and go on there",
+      summary: "save all data to a new folder and continue working there",
       details: [
-        "Every family that is in use is written to a folder in DIR, with its sessions. From then "
-          + "on all changes are kept there; `loupe DIR` or `\\open DIR` come back to them.",
-        "DIR must be new or empty. Forks and clusters stay in memory, and \\undo goes back no "
-          + "further than this.",
+        "Each family in use is written to a subfolder of DIR and keeps its sessions. All later "
+          + "changes are stored there too. Reopen the folder with `loupe DIR` or `\\open DIR`.",
+        "DIR must be new or empty. Forks and clusters stay in memory. \\undo cannot go back past "
+          + "a save.",
       ],
-      examples: [.init("\\save shop", "kept in shop from here on")], argument: .file
+      examples: [.init("\\save shop", "stores data in the folder shop from now on")],
+      argument: .file
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.wrongUsage() }
       try call.workbench.save(into: try call.files.createFolder(call.arguments[0]))
@@ -19,12 +20,12 @@ extension MetaCommand {
         .after(call.workbench.unsavedWarnings(of: call.workbench.families.indices))
     },
     MetaCommand(
-      name: "open", group: .data, syntax: "DIR", summary: "go on with what a folder keeps",
+      name: "open", group: .data, syntax: "DIR", summary: "open a saved folder",
       details: [
-        "DIR is what \\save or `loupe DIR` has made. Sessions are closed. What is in memory only "
-          + "would be lost: then nothing is done, and \\save comes first."
+        "DIR is a folder created by \\save or `loupe DIR`. Open sessions are closed. If data that "
+          + "exists only in memory would be lost, the command is refused; run \\save first."
       ],
-      examples: [.init("\\open shop", "as `loupe shop` would begin")], argument: .file
+      examples: [.init("\\open shop", "same as starting `loupe shop`")], argument: .file
     ) { (call) throws(EngineError) in
       guard call.arguments.count == 1, call.arguments != [""] else { throw call.wrongUsage() }
       let folder = try call.files.openFolder(call.arguments[0])
@@ -34,12 +35,13 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "recover", group: .data, syntax: "[drop]",
-      summary: "take up what a session had done that ended unexpectedly",
+      summary: "recover the work of a session that ended unexpectedly",
       details: [
-        "While data is in memory only, statements are written to a file beside the history, which "
-          + "a clean end removes. What is left of a lost session is run again here, in its order; "
-          + "times and random values are new, and statements with passwords are missing.",
-        "`drop` forgets it. `loupe --no-history` writes no such file.",
+        "While data is only in memory, Loupe logs statements to a recovery file next to the "
+          + "history file, and deletes it on a clean exit. `\\recover` replays the logged "
+          + "statements in order. Timestamps and random values are generated again, and "
+          + "statements that contain passwords are not logged.",
+        "`drop` discards the recovery file. `loupe --no-history` does not write one.",
       ], argument: .words(["drop"])
     ) { (call) throws(EngineError) in
       guard call.arguments.isEmpty || call.arguments == ["drop"] else { throw call.wrongUsage() }

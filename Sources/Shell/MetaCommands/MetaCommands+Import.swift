@@ -6,22 +6,26 @@ extension MetaCommand {
   /// `\import`: a file becomes a table, or what the current family has in its place.
   static let importCommand = MetaCommand(
     name: "import", group: .data, syntax: "FILE [into NAME] [OPTION VALUE]…",
-    summary: "make a table of a file: CSV, TSV, JSON, JSON Lines, Excel",
+    summary: "import a CSV, TSV, JSON, JSON Lines or Excel file as a table",
     details: [
-      "Separator, encoding, header and types are found out from all of the file; the answer says "
-        + "what was taken for granted, and which option says otherwise. A table of the name that "
-        + "has such columns gets the rows; nothing is ever replaced.",
-      "In kv a row is a hash, in cql the table gets a primary key. An error or Ctrl-C leaves "
-        + "nothing behind, and `\\undo` takes the whole file back. Only on a real MongoDB "
-        + "server do the JSON or BSON documents before an error stay.",
+      "The separator, encoding, header and column types are inferred from the whole file. The "
+        + "output reports each inference and the option that overrides it. If the table exists "
+        + "and has matching columns, the rows are appended. Existing data is never replaced.",
+      "In kv, each row becomes a hash. In cql, the table gets a primary key. An error or Ctrl-C "
+        + "rolls back the import, and `\\undo` reverts a completed one. The exception is a real "
+        + "MongoDB server, which keeps the JSON or BSON documents imported before an error.",
       "Options: "
         + ImportOptions.all.map { "\($0.name) (\($0.syntax))" }.joined(separator: ", ") + ".",
     ],
     examples: [
-      .init("\\import stock.csv", "the table stock"),
-      .init("\\import prices.txt into prices separator ; decimal ,", "what it looks like, said"),
-      .init("\\import stock.csv into parts types id=text,price=decimal", "some types said"),
-      .init("\\import report.xlsx into report sheet Sheet1", "one sheet of a workbook"),
+      .init("\\import stock.csv", "imports into the table stock"),
+      .init(
+        "\\import prices.txt into prices separator ; decimal ,",
+        "sets the separator and the decimal mark"),
+      .init(
+        "\\import stock.csv into parts types id=text,price=decimal", "sets the types of two columns"
+      ),
+      .init("\\import report.xlsx into report sheet Sheet1", "imports one sheet of a workbook"),
     ], argument: .importedFile
   ) { (call) throws(EngineError) in
     guard let path = call.arguments.first else { throw call.wrongUsage() }

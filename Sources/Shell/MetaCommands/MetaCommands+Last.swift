@@ -5,13 +5,15 @@ extension MetaCommand {
   /// `\last`: what did not fit the window.
   static let lastCommand = MetaCommand(
     name: "last", group: .results, syntax: "[as FORMAT] [--pager]",
-    summary: "show the last table or list again, whole",
+    summary: "show the last table or list again, in full",
     details: [
-      "FORMAT is one that `\\format` takes; `vertical` shows values that are too wide, too.",
-      "`--pager` opens what `$PAGER` names, else `less`, in which q leaves.",
+      "FORMAT is any format that `\\format` accepts. Use `vertical` to see values that are too "
+        + "wide for a table.",
+      "`--pager` shows the result in `$PAGER`, or in `less` if that is not set. Press q to quit "
+        + "`less`.",
     ],
     examples: [
-      .init("\\last", "all rows of it"), .init("\\last as json", "the same as JSON"),
+      .init("\\last", "shows all rows"), .init("\\last as json", "shows the same result as JSON"),
     ], argument: .words(["as", "--pager"] + OutputFormat.allCases.map(\.rawValue))
   ) { (call) throws(EngineError) in
     let words = call.arguments.filter { $0 != "--pager" }

@@ -6,8 +6,9 @@ extension MetaCommand {
   /// Commands about databases that work together, and the choice among them.
   static let patternCommands: [MetaCommand] = [
     flowCommand, versusCommand, decideCommand,
-    demonstrationCommand("cache", "what a cache saves, when it is wrong, and what a crash takes"),
-    demonstrationCommand("pool", "how long clients wait for a connection"),
+    demonstrationCommand(
+      "cache", "compare caching strategies by hit rate, stale reads and lost writes"),
+    demonstrationCommand("pool", "measure how long clients wait for a pooled connection"),
   ]
 
   /// A demonstration with a name of its own at the prompt.

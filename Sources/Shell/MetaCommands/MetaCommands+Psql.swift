@@ -8,8 +8,8 @@ extension MetaCommand {
     conditionCommands + sendingHelp + [
       MetaCommand(
         name: "encoding", group: .results, syntax: "[NAME]",
-        summary: "in which encoding statements of sql come; alone says it",
-        examples: [.init("\\encoding LATIN1", "for files that were written so")]
+        summary: "show or set the client encoding for sql",
+        examples: [.init("\\encoding LATIN1", "for scripts encoded in Latin-1")]
       ) { (call) throws(EngineError) in
         try call.expect(0...1)
         let conversation = try call.workbench.currentConversation()
@@ -21,7 +21,7 @@ extension MetaCommand {
       },
       MetaCommand(
         name: "ir", aliases: ["include_relative"], group: .scripts, syntax: "FILE",
-        summary: "run a file that lies beside the one that runs", argument: .file
+        summary: "run a file, with its path relative to the current script", argument: .file
       ) { (call) throws(EngineError) in
         try call.expect(1...1)
         let console = try call.needConsole()
@@ -29,7 +29,8 @@ extension MetaCommand {
       },
       MetaCommand(
         name: "o", aliases: ["out"], group: .results, syntax: "[FILE]",
-        summary: "write answers into a file; alone writes them here again", argument: .file
+        summary: "send results to a file; with no argument, back to standard output",
+        argument: .file
       ) { (call) throws(EngineError) in
         try call.expect(0...1)
         let console = try call.needConsole()
@@ -46,7 +47,7 @@ extension MetaCommand {
       },
       MetaCommand(
         name: "qecho", group: .scripts, syntax: "TEXT",
-        summary: "write a text where answers go, as \\echo does"
+        summary: "print text to the result output (see \\o)"
       ) { (call) throws(EngineError) in
         let console = try call.needConsole()
         console.renderer.dataOutput(console.target).write(
@@ -54,7 +55,7 @@ extension MetaCommand {
         return nil
       },
       MetaCommand(
-        name: "warn", group: .scripts, syntax: "TEXT", summary: "write a text among the errors"
+        name: "warn", group: .scripts, syntax: "TEXT", summary: "print text to standard error"
       ) { (call) throws(EngineError) in
         let console = try call.needConsole()
         console.output.flush()
@@ -65,12 +66,14 @@ extension MetaCommand {
       },
       MetaCommand(
         name: "pset", group: .results, syntax: "NAME [VALUE]",
-        summary: "null, format and expanded as in psql",
-        details: ["The other settings of psql's tables have no counterpart here; it says so."],
-        examples: [.init("\\pset null '(null)'", "what stands for NULL")]
+        summary: "set an output option, as in psql: null, format or expanded",
+        details: [
+          "Other psql table options, such as border, have no effect and print a message saying so."
+        ],
+        examples: [.init("\\pset null '(null)'", "displays NULL as (null)")]
       ) { (call) throws(EngineError) in try PrintSetting.set(call) },
       MetaCommand(
-        name: "sf", group: .catalog, syntax: "FUNCTION", summary: "show how a function was made"
+        name: "sf", group: .catalog, syntax: "FUNCTION", summary: "show a function's definition"
       ) { (call) throws(EngineError) in
         try call.expect(1...1)
         let name = call.arguments[0].split(separator: "'").joined(separator: "''")
@@ -87,9 +90,10 @@ extension MetaCommand {
 
   /// Known by ``ScriptRunner``, which runs lines or leaves them out.
   private static let conditionCommands: [MetaCommand] = [
-    ("if", "TEXT", "run the lines up to \\endif only if the text is true"),
-    ("elif", "TEXT", "else, if this is true"), ("else", "", "else"),
-    ("endif", "", "the end of \\if"),
+    ("if", "TEXT", "start a conditional block that runs only if TEXT is true"),
+    ("elif", "TEXT", "start a branch that runs if TEXT is true and no earlier branch ran"),
+    ("else", "", "start a branch that runs if no earlier branch ran"),
+    ("endif", "", "end an \\if block"),
   ].map { name, syntax, summary in
     MetaCommand(name: name, group: .scripts, syntax: syntax, summary: summary) {
       (call) throws(EngineError) in
@@ -99,11 +103,11 @@ extension MetaCommand {
 
   /// Behind a statement they are run by ``Console/send(_:as:in:at:)``.
   private static let sendingHelp: [MetaCommand] = [
-    ("g", "[FILE]", "behind a statement: run it, and write the answer into a file"),
-    ("gx", "[FILE]", "behind a statement: run it, one line a column"),
-    ("gset", "[PREFIX]", "behind a query: set variables to the values of its one row"),
-    ("gexec", "", "behind a query: run each value of the answer as a statement"),
-    ("gdesc", "", "behind a query: show its columns and their types"),
+    ("g", "[FILE]", "run the preceding statement; with FILE, write the result there"),
+    ("gx", "[FILE]", "run the preceding statement with expanded output"),
+    ("gset", "[PREFIX]", "store the preceding query's single row in variables"),
+    ("gexec", "", "run each value that the preceding query returns as a statement"),
+    ("gdesc", "", "show the preceding query's column names and types"),
   ].map { name, syntax, summary in
     MetaCommand(name: name, group: .results, syntax: syntax, summary: summary) {
       (call) throws(EngineError) in

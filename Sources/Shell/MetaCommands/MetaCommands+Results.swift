@@ -5,9 +5,9 @@ extension MetaCommand {
   static let resultCommands: [MetaCommand] = [
     MetaCommand(
       name: "format", group: .results, syntax: "[NAME]",
-      summary: "how results are written; alone says how they are now",
+      summary: "show or set the output format",
       details: ["NAME is one of \(OutputFormat.allCases.map(\.rawValue).joined(separator: ", "))."],
-      examples: [.init("\\format json", "results as JSON from now on")], argument: .format
+      examples: [.init("\\format json", "prints later results as JSON")], argument: .format
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let console = try call.needConsole()
@@ -19,7 +19,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "x", group: .results, syntax: "[on | off]",
-      summary: "one line a column, for rows that are too wide", argument: .onOff
+      summary: "toggle expanded output (one line per column) for wide rows", argument: .onOff
     ) { (call) throws(EngineError) in
       let console = try call.needConsole()
       let isOn = try call.flag(now: console.presentation.format == .vertical)
@@ -30,7 +30,7 @@ extension MetaCommand {
     lastCommand,
     MetaCommand(
       name: "timing", group: .results, syntax: "[on | off]",
-      summary: "show how long each statement took", argument: .onOff
+      summary: "toggle the display of each statement's execution time", argument: .onOff
     ) { (call) throws(EngineError) in
       let console = try call.needConsole()
       console.showsTiming = try call.flag(now: console.showsTiming)

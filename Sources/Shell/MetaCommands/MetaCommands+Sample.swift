@@ -6,10 +6,12 @@ extension MetaCommand {
   /// `\sample`: data to try things on.
   static let sampleCommand = MetaCommand(
     name: "sample", group: .data, syntax: "[NAME [SEED]]",
-    summary: "put sample data into the current family; alone lists them",
+    summary: "load sample data into the current family",
     details: [
-      "The same customers, friends, sensors and messages in every family, in the form that its "
-        + "users would choose. Another seed makes others. `\\undo` takes all of it back."
+      "With no argument, lists the samples.",
+      "Every family gets the same customers, friends, sensors and messages, modeled as is usual "
+        + "for that kind of database. A different SEED generates different data. `\\undo` removes "
+        + "the whole sample.",
     ],
     examples: [.init("\\sample shop", "customers, products and orders")],
     argument: .words(Sample.allCases.map(\.rawValue))

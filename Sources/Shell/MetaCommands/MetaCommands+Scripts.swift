@@ -5,13 +5,13 @@ extension MetaCommand {
   static let scriptCommands: [MetaCommand] = [
     MetaCommand(
       name: "run", aliases: ["i", "include"], group: .scripts, syntax: "[--echo] FILE",
-      summary: "run the statements of a file",
+      summary: "run the statements in a file",
       details: [
         "Stops at the first error, unless loupe was started with --keep-going.",
         "The file's extension selects its family (.sql, .cql, .cypher, .js, .redis, .http), unless "
           + "the file names families itself or the prompt is connected to a real server.",
-        "At the prompt a long file shows errors, notices, and at its end what it did; with "
-          + "`--echo` it shows every answer.",
+        "At the prompt, a long file prints only errors, notices and a final summary. With "
+          + "`--echo`, it prints every result.",
       ],
       argument: .file
     ) { (call) throws(EngineError) in
@@ -22,14 +22,15 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "record", group: .scripts, syntax: "FILE | off",
-      summary: "write what is typed from here on into a file",
+      summary: "record the statements that you type to a file",
       details: [
-        "A name that ends in .lesson.md makes a draft of a lesson, with the answers; any other "
-          + "a script that `\\run` plays.",
-        "A file that is there is replaced only if you say so.",
+        "If FILE ends in .lesson.md, the recording is a draft lesson that includes the results. "
+          + "Otherwise, it is a script for `\\run`.",
+        "An existing file is overwritten only if you confirm.",
       ],
       examples: [
-        .init("\\record shop.lesson.md", "begins a draft"), .init("\\record off", "ends it"),
+        .init("\\record shop.lesson.md", "starts a draft lesson"),
+        .init("\\record off", "stops recording"),
       ],
       argument: .file
     ) { (call) throws(EngineError) in
@@ -38,8 +39,8 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "learn", group: .scripts, syntax: "[LESSON]",
-      summary: "follow a lesson; alone lists them",
-      details: ["A lesson has data of its own: what is here stays as it is."], argument: .file
+      summary: "start a lesson; with no argument, list the lessons",
+      details: ["A lesson uses separate databases, so your data does not change."], argument: .file
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       guard let learn = call.console?.learn else {
@@ -50,12 +51,13 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "set", group: .scripts, syntax: "[NAME [VALUE]]",
-      summary: "set a variable; alone lists them",
+      summary: "set a variable; with no argument, list the variables",
       details: [
-        "`:name` in a statement is replaced by the value, `:'name'` by the value in quotes, "
-          + "`:{name}` where letters follow; only if the variable is set, and never in quotes."
+        "In a statement, `:name` is replaced by the value and `:'name'` by the quoted value. Use "
+          + "`:{name}` when letters follow the name. Unset variables and text inside quotes are "
+          + "left unchanged."
       ],
-      examples: [.init("\\set key user:1", "then GET :key asks for user:1")], argument: .variable
+      examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
       let console = try call.needConsole()
       guard let name = call.arguments.first else { return variableList(console.variables) }
@@ -67,7 +69,7 @@ extension MetaCommand {
       return nil
     },
     MetaCommand(
-      name: "unset", group: .scripts, syntax: "NAME", summary: "forget a variable",
+      name: "unset", group: .scripts, syntax: "NAME", summary: "delete a variable",
       argument: .variable
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
@@ -81,7 +83,7 @@ extension MetaCommand {
       return nil
     },
     MetaCommand(
-      name: "echo", group: .scripts, syntax: "TEXT", summary: "write a text among the results"
+      name: "echo", group: .scripts, syntax: "TEXT", summary: "print text along with the results"
     ) { (call) throws(EngineError) in
       let console = try call.needConsole()
       console.renderer.dataOutput(console.target)
@@ -90,15 +92,19 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "restrict", group: .scripts, syntax: "KEY",
-      summary: "let no command run but \\unrestrict with the same key",
-      details: ["pg_dump puts it around what it writes, so that data can't pass for commands."]
+      summary: "block backslash commands until \\unrestrict is run with the same key",
+      details: [
+        "pg_dump wraps its output in \\restrict and \\unrestrict, so that dumped data cannot be "
+          + "run as backslash commands."
+      ]
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
       try call.needConsole().restriction = call.arguments[0]
       return nil
     },
     MetaCommand(
-      name: "unrestrict", group: .scripts, syntax: "KEY", summary: "end \\restrict"
+      name: "unrestrict", group: .scripts, syntax: "KEY",
+      summary: "allow backslash commands again after \\restrict"
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
       let console = try call.needConsole()
@@ -112,7 +118,8 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "history", group: .scripts, syntax: "[COUNT]",
-      summary: "the last statements typed", examples: [.init("\\history 20", "the last twenty")]
+      summary: "show the most recent statements",
+      examples: [.init("\\history 20", "shows the last 20 statements")]
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let console = try call.needConsole()

@@ -5,19 +5,21 @@ extension MetaCommand {
   static let sessionCommands: [MetaCommand] = [
     MetaCommand(
       name: "help", aliases: ["?"], group: .session, syntax: "[TOPIC]",
-      summary: "explain a command, a family, a statement, or list everything",
+      summary: "show help for a command, family or statement",
       details: [
-        "TOPIC is a command of the workbench, a family, a statement or a group of the current "
-          + "family, or `keys`."
+        "TOPIC is a backslash command, a family, a statement or statement group of the current "
+          + "family, or `keys`. With no argument, shows an overview."
       ],
       examples: [
-        .init("\\help undo", "what \\undo does"), .init("\\help keys", "the keys of the prompt"),
+        .init("\\help undo", "explains \\undo"),
+        .init("\\help keys", "lists the keyboard shortcuts"),
       ], argument: .help
     ) { (call) throws(EngineError) in
       try HelpSystem(call.workbench, call.console).page(call.arguments)
     },
     MetaCommand(
-      name: "families", group: .session, summary: "list the families and what they speak"
+      name: "families", group: .session,
+      summary: "list the database families and the systems that they emulate"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       return call.showsListsAsPages
@@ -31,10 +33,11 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "session", group: .session, syntax: "NAME",
-      summary: "go on in another session of the current family",
+      summary: "switch to another session of the current family",
       details: [
-        "`kv/B` alone does the same. A session is a connection of its own: it has its own "
-          + "transaction, selected database and subscriptions, and is opened when first named."
+        "Typing `kv/B` on a line by itself does the same. Each session is a separate connection "
+          + "with its own transaction, selected database and subscriptions. A session is opened "
+          + "on first use."
       ],
       examples: [.init("\\session B", "the prompt becomes kv/B>")], argument: .session
     ) { (call) throws(EngineError) in
@@ -49,13 +52,13 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "close", group: .session, syntax: "[NAME]",
-      summary: "close a session: it rolls back, unsubscribes, and gives up its wait",
+      summary: "close a session: roll back, unsubscribe and cancel any blocked statement",
       examples: [.init("\\close B", "closes kv/B")], argument: .session
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       return try SessionList.close(call)
     },
-    MetaCommand(name: "quit", aliases: ["q"], group: .session, summary: "leave loupe") {
+    MetaCommand(name: "quit", aliases: ["q"], group: .session, summary: "exit Loupe") {
       (call) throws(EngineError) in
       try call.needConsole().isQuitting = true
       return nil

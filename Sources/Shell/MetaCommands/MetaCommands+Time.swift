@@ -5,14 +5,15 @@ extension MetaCommand {
   static let timeCommands: [MetaCommand] = [
     MetaCommand(
       name: "undo", group: .time, syntax: "[FAMILY]",
-      summary: "take back the last thing typed that changed something",
+      summary: "undo the last statement or command that changed something",
       details: [
-        "It may have been typed to any family; with FAMILY only that one is looked at. What "
-          + "changed nothing is stepped over; \\reset, \\crash and their like count as steps, and "
-          + "so does a file that was run. All sessions of the family go back together, an open "
-          + "transaction with them. The clock does not.", "`\\redo` takes it up again.",
-        "What can't be undone: an image of the disk is needed, and a real folder may be too large "
-          + "for one.",
+        "Undoes the latest change in any family, or only in FAMILY if given. Statements that "
+          + "changed nothing are skipped. A command such as \\reset or \\crash counts as one "
+          + "step, and so does a script file. All of the family's sessions are restored together, "
+          + "including open transactions. The clock is not restored.",
+        "`\\redo` reapplies the change.",
+        "Undo needs an in-memory image of the disk, so it may be unavailable for a large saved "
+          + "folder.",
       ], examples: [.init("\\undo", "undone: SET a 1")], argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
@@ -22,8 +23,8 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "redo", group: .time, syntax: "[FAMILY]",
-      summary: "take up again what \\undo or \\rewind left",
-      details: ["Possible until something else changes the family."], argument: .family
+      summary: "reapply changes reverted by \\undo or \\rewind",
+      details: ["Redo is available until the next change to the family."], argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let families = try call.workbench.redo(in: call.arguments.isEmpty ? nil : try call.family())
@@ -32,8 +33,8 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "rewind", group: .time, syntax: "N [FAMILY]",
-      summary: "go back before the last N statements, whatever they did",
-      examples: [.init("\\rewind 3", "as if the last three had never been typed")]
+      summary: "revert the last N statements, including ones that changed nothing",
+      examples: [.init("\\rewind 3", "reverts the last three statements")]
     ) { (call) throws(EngineError) in
       try call.expect(1...2)
       guard let count = Int(call.arguments[0]), count > 0 else { throw call.wrongUsage() }
@@ -44,18 +45,22 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "fork", group: .time, syntax: "[NAME | drop NAME]",
-      summary: "try something on a copy of the current family; alone lists the copies",
+      summary: "switch to a copy of the current family; with no argument, list the forks",
       details: [
-        "`\\fork try` copies the whole state, with its sessions, and goes there; if the copy is "
-          + "there already, it only goes there. `\\fork main` goes back. A copy lives in memory.",
-        "While in a copy the prompt says so: `kv~try>`.",
+        "`\\fork try` copies the family's whole state, including its sessions, and switches to "
+          + "the copy. If that fork already exists, it only switches. `\\fork main` switches "
+          + "back. Forks are kept in memory.",
+        "The prompt shows the current fork: `kv~try>`.",
       ],
-      examples: [.init("\\fork try", "kv~try>"), .init("\\fork drop try", "forgets it")],
+      examples: [
+        .init("\\fork try", "the prompt becomes kv~try>"),
+        .init("\\fork drop try", "deletes the fork"),
+      ],
       argument: .fork
     ) { (call) throws(EngineError) in try ForkCommand.run(call) },
     MetaCommand(
       name: "reset", group: .time, syntax: "[FAMILY]",
-      summary: "empty a family and close its sessions", argument: .family
+      summary: "delete all of a family's data and close its sessions", argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let family = try call.family()
@@ -64,11 +69,12 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "clock", group: .time, syntax: "[+DURATION]",
-      summary: "show the time, or move it forward",
+      summary: "show the current time, or advance the clock",
       details: [
-        "DURATION is a number with ms, s, m, h or d; what falls due on the way happens in order.",
-        "With `--clock virtual` time moves by this command alone.",
-      ], examples: [.init("\\clock +60s", "a minute later")]
+        "DURATION is a number followed by ms, s, m, h or d. Events that become due in that "
+          + "interval, such as key expiry, happen in order.",
+        "With `--clock virtual`, only this command advances the clock.",
+      ], examples: [.init("\\clock +60s", "advances the clock by one minute")]
     ) { (call) throws(EngineError) in try ClockCommand.run(call) },
   ]
 }

@@ -7,29 +7,31 @@ extension MetaCommand {
     MetaCommand(
       name: "view", aliases: ["inspect"], group: .views,
       syntax: "[NAME [ARGUMENT …]] [--json | --live]",
-      summary: "draw what an engine remembers; alone lists what can be drawn",
+      summary: "show an engine's internal state; with no argument, list the views",
       details: [
-        "NAME is a topic of the current family (`keyspace`) or of any (`kv.keyspace`).",
+        "NAME is a view of the current family (`keyspace`) or of any family (`kv.keyspace`).",
         "`\\view FAMILY` lists the views of that family.",
-        "`--json` gives the state itself; `--live` keeps it drawn until a key is pressed.",
+        "`--json` prints the state as JSON. `--live` refreshes the view until you press a key.",
       ], argument: .topic
     ) { (call) throws(EngineError) in try ViewCommand.run(call) },
     MetaCommand(
       name: "watch", group: .views, syntax: "NAME … | SECONDS | off",
-      summary: "draw views again after each statement, with what has changed marked",
+      summary: "redraw views after each statement and mark the changes",
       details: [
-        "`~` marks a line that changed, `+` a new one. `\\watch` alone lists what is watched.",
-        "A file that is run meanwhile counts as one statement.",
-        "A number runs the last statement again every so many seconds, until Ctrl-C.",
+        "`~` marks a changed line and `+` a new one. With no argument, `\\watch` lists the "
+          + "watched views.",
+        "A script file counts as one statement.",
+        "With SECONDS, reruns the last statement at that interval until you press Ctrl-C.",
       ],
       examples: [
-        .init("\\watch keyspace", "after each statement"), .init("\\watch off", "ends it"),
+        .init("\\watch keyspace", "shows the keyspace view after each statement"),
+        .init("\\watch off", "stops watching"),
       ],
       argument: .topic
     ) { (call) throws(EngineError) in try ViewCommand.watch(call) },
     MetaCommand(
       name: "why", group: .views,
-      summary: "the path that the last statement took, in whichever family"
+      summary: "explain how the last statement was executed, in any family"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       try call.workbench.expectOwnEngine(call.workbench.currentFamilyIndex)
@@ -39,13 +41,14 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "prove", group: .views,
-      summary: "try what the last view or \\why said, in a copy",
+      summary: "test the conclusion of the last view or \\why on a copy",
       details: [
-        "A view ends with what follows from it (`so: …`). This does what would show it: cuts the "
-          + "power, commits in one session and sees who goes on, inserts the next key.",
-        "All of it happens in a copy in memory: nothing here changes.",
+        "A view ends with a conclusion (`so: …`). `\\prove` runs an experiment to check it, such "
+          + "as simulating a power failure, committing in one session to see which session is "
+          + "unblocked, or inserting the next key.",
+        "The experiment runs on an in-memory copy, so your data does not change.",
       ],
-      examples: [.init("\\prove", "behind `\\view wal`: what a power cut would lose")]
+      examples: [.init("\\prove", "after `\\view wal`, shows what a power failure would lose")]
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       return try call.workbench.prove()

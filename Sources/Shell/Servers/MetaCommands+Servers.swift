@@ -7,34 +7,36 @@ extension MetaCommand {
     MetaCommand(
       name: "connect", aliases: ["c"], group: .session,
       syntax: "ADDRESS | here | there | [DATABASE | - [ROLE]]",
-      summary: "put a real server behind the prompt, or go to another database",
+      summary: "connect to a real server, or switch to another database",
       details: [
         "ADDRESS is SCHEME://[USER[:PASSWORD]@]HOST[:PORT][,HOST…][/DATABASE][?OPTION=VALUE&…]. "
-          + "The scheme says which family speaks: postgresql, mongodb, redis, cassandra, bolt, "
-          + "http, kafka, amqp. `here` goes back to the family's own engine, `there` to the server "
-          + "again.",
-        "A password may come from LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or NEO4J_PASSWORD. One "
-          + "in an address reaches neither the history's file nor a recording.",
-        "TLS: rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. `ca=FILE` names "
-          + "the authority, `insecure=true` trusts anybody. `connect_timeout` is 10 seconds.",
-        "PostgreSQL: host, port, dbname, options, search_path, application_name, "
-          + "target_session_attrs, and libpq's variables (PGHOST, PGSSLMODE and so on). MongoDB: "
-          + "authSource, authMechanism, replicaSet, directConnection, w, journal, wtimeoutMS, "
-          + "readConcernLevel. Redis: db. Cassandra: keyspace. Neo4j: database. Elasticsearch: "
-          + "apikey. Kafka: security.protocol, sasl.mechanism.",
+          + "The scheme selects the family: postgresql, mongodb, redis, cassandra, bolt, http, "
+          + "kafka or amqp. `here` switches to the family's built-in engine, and `there` switches "
+          + "back to the server.",
+        "The password can also come from LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or "
+          + "NEO4J_PASSWORD. A password in an address is never written to the history file or to "
+          + "a recording.",
+        "To use TLS, specify rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. "
+          + "`ca=FILE` sets the certificate authority, and `insecure=true` disables certificate "
+          + "verification. `connect_timeout` defaults to 10 seconds.",
+        "Options for PostgreSQL: host, port, dbname, options, search_path, application_name, "
+          + "target_session_attrs, and libpq's environment variables (PGHOST, PGSSLMODE and so "
+          + "on). MongoDB: authSource, authMechanism, replicaSet, directConnection, w, journal, "
+          + "wtimeoutMS, readConcernLevel. Redis: db. Cassandra: keyspace. Neo4j: database. "
+          + "Elasticsearch: apikey. Kafka: security.protocol, sasl.mechanism.",
         "Tuning options such as pool sizes are ignored with a notice. Any other option, an invalid "
           + "value, or two options that conflict is an error before a connection is opened.",
-        "Each session is a connection. When one ends, the next statement reconnects and restores "
-          + "the session's settings; no statement is sent twice. If a transaction or WATCH was "
-          + "lost, statements fail until you roll back. If temporary tables, advisory locks or "
-          + "exclusive queues were lost, they fail until you \\connect again.",
-        "Views, \\undo, faults and lessons need the engines of this process.",
+        "Each session has its own connection. If it drops, the next statement reconnects and "
+          + "restores the session's settings; no statement is sent twice. If a transaction or "
+          + "WATCH was lost, statements fail until you roll back. If temporary tables, advisory "
+          + "locks or exclusive queues were lost, they fail until you \\connect again.",
+        "Views, \\undo, faults and lessons work only with the built-in engines.",
       ],
       examples: [
         .init(
           "\\connect postgresql://ann@localhost/shop", "the prompt becomes sql=localhost:5432>"),
-        .init("\\connect redis://localhost:7000", "any node of a cluster will do"),
-        .init("\\connect shop", "what CREATE DATABASE shop has made"),
+        .init("\\connect redis://localhost:7000", "for a cluster, give any of its nodes"),
+        .init("\\connect shop", "switches to the database shop"),
       ], argument: .words(["here", "there"])
     ) { (call) throws(EngineError) in
       try call.expect(0...2)
@@ -58,7 +60,7 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "disconnect", group: .session, syntax: "[FAMILY]",
-      summary: "end the connections to a real server, and go on with the family's own engine",
+      summary: "disconnect from a real server and return to the built-in engine",
       argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
@@ -69,7 +71,9 @@ extension MetaCommand {
       call.workbench.disconnect(family)
       return .said("disconnected from \(server.engine.connection.place)")
     },
-    MetaCommand(name: "conninfo", group: .session, summary: "say which session this is") {
+    MetaCommand(
+      name: "conninfo", group: .session, summary: "show the current session and its connection"
+    ) {
       (call) throws(EngineError) in
       try call.expect(0...0)
       return try connectionInfo(call.workbench)
