@@ -23,7 +23,11 @@ extension Console {
       case "\\g" where argument == nil: return run(statement, in: conversation, at: place)
       case "\\gx" where argument == nil:
         return inColumns { run(statement, in: conversation, at: place) }
-      case "\\g", "\\gx": try write(statement, to: argument ?? "", in: conversation)
+      case "\\g": try write(statement, to: argument ?? "", in: conversation)
+      case "\\gx":
+        try inColumns { () throws(EngineError) in
+          try write(statement, to: argument ?? "", in: conversation)
+        }
       case "\\gset": try setVariables(from: statement, prefix: argument ?? "", in: conversation)
       case "\\gexec": return try runAnswers(of: statement, in: conversation, at: place)
       case "\\gdesc": try describe(statement, in: conversation)
@@ -38,11 +42,11 @@ extension Console {
   }
 
   /// One line a column, where results are tables.
-  private func inColumns<T>(_ work: () -> T) -> T {
+  private func inColumns<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T {
     let before = presentation.format
     if [.aligned, .box, .tsv].contains(before) { presentation.format = .vertical }
     defer { presentation.format = before }
-    return work()
+    return try work()
   }
 
   private func answer(_ statement: Span<UInt8>, in conversation: Conversation)
