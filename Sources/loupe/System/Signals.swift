@@ -46,7 +46,9 @@ enum Signals {
     // Whoever started this may have blocked them, and a mask is inherited.
     var listened = sigset_t()
     sigemptyset(&listened)
-    for number in [SIGINT, SIGALRM, SIGTERM, SIGHUP, SIGVTALRM] { sigaddset(&listened, number) }
+    for number in [SIGINT, SIGALRM, SIGTERM, SIGHUP, SIGVTALRM, SIGCHLD] {
+      sigaddset(&listened, number)
+    }
     sigprocmask(SIG_UNBLOCK, &listened, nil)
     handle(SIGINT) { _ in
       Signals.interrupt.set()
