@@ -55,6 +55,7 @@ import Testing
     Case(["sql", "-c", "SELECT 6 * 7"], "42"), Case(["Postgres", "-c", "SELECT 6 * 7"], "42"),
     Case(["schema.sql"], status: 2, "loupe run schema.sql"),
     Case(["missing.cql", "-c", "SET a 1"], status: 2, "there is no such file"),
+    Case(["serve", "redis", "--", "/bin/echo", "ran"], "ran"),
     Case(["mongo", "--family", "sql"], status: 2, "./mongo"),
   ]
 
@@ -77,6 +78,10 @@ import Testing
     Case(lines: "mongo", "1", "redis PING", shows: "PONG"),
     Case(lines: "kafka", "kafka-topics --create --topic t", shows: "Created topic t."),
     Case(lines: "psql -h db", status: 1, shows: "unknown command 'psql'"),
+    Case(lines: "psql shop", status: 1, shows: "unknown command 'psql'"),
+    Case(lines: "cqlsh localhost", status: 1, shows: "unknown command 'cqlsh'"),
+    Case(lines: "pg BEGIN", shows: "BEGIN"), Case(lines: "mongo db", shows: "test"),
+    Case(lines: "kafka topics", "rabbit queue.declare jobs", shows: "jobs"),
   ]
 
   @Test(arguments: extensions + arguments + names)
@@ -118,7 +123,7 @@ import Testing
     let terminal = try home.start("exec \"$LOUPE\" --no-history")
     let keys = [
       ("", "kv>"), ("sql SELECT 6 * 7;\r", "42"), ("cql\r", "cql>"), ("\\view\r", "cql.lsm"),
-      ("\\help\r", "lists those of cql"), ("", "Type a statement."), ("\\demo\r", "2pc"),
+      ("\\help\r", "\\help cql lists"), ("", "Type a statement."), ("\\demo\r", "2pc"),
     ]
     for (text, shown) in keys { try terminal.type(text, until: shown) }
   }

@@ -17,6 +17,15 @@ extension Workbench {
     let next = Self.string(text, route.bodyStart..<wordEnd)
     let isOption = next.hasPrefix("-") && next != "--"
     if next.hasPrefix("=") || isOption || AddressSecret.start(in: next[...]) != nil { return nil }
+    // One word that is no statement is a database or host: `psql shop`, `cqlsh localhost`.
+    let isOneName =
+      wordEnd == range.upperBound && route.session == nil && route.node == nil && !next.isEmpty
+      && next.allSatisfy { $0.isLetter || $0.isNumber || "_.-".contains($0) }
+    if isOneName, next.contains(where: \.isLetter),
+      !families[route.familyIndex].hasStatement(startingWith: next.lowercased())
+    {
+      return nil
+    }
     return isDefinedInCurrentSession(Self.string(text, alias)) ? nil : route
   }
 
