@@ -3,6 +3,8 @@ import PackageDescription
 
 #if os(Linux)
   import Glibc
+#else
+  import Darwin
 #endif
 
 let rules: [SwiftSetting] = [
@@ -47,25 +49,25 @@ func areLibraries(_ names: [String], ending: String) -> Bool {
   #endif
 }
 
-func module(_ name: String, uses: [String] = [], library: String? = nil) -> Target {
+/// The name of a target is the last component of its path.
+func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+
+/// - Parameter path: below `Sources`.
+func module(_ path: String, uses: [String] = [], library: String? = nil) -> Target {
   .target(
-    name: name, dependencies: uses.map { .byName(name: $0) }, swiftSettings: rules,
+    name: name(of: path), dependencies: uses.map { .byName(name: $0) }, path: "Sources/\(path)",
+    swiftSettings: rules,
     linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
 }
 
-func tests(of name: String, uses: [String] = []) -> Target {
-  .testTarget(
-    name: "\(name)Tests", dependencies: ([name, "TestKit"] + uses).map { .byName(name: $0) },
-    exclude: hasScripts(name) ? ["Scripts"] : [], swiftSettings: rules)
-}
-
-/// Suites whose behaviour is told by golden scripts beside the Swift files.
-func hasScripts(_ name: String) -> Bool {
-  [
-    "Cluster", "DocumentEngine", "GraphEngine", "Hosting", "Importing", "JavaScript",
-    "KeyValueEngine", "QueueEngine", "SQLEngine", "SearchEngine", "Serving", "Shell", "Storage",
-    "StreamEngine", "WideColumnEngine",
-  ].contains(name)
+/// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
+func tests(of path: String, uses: [String] = []) -> Target {
+  let folder = "Tests/\(path)Tests"
+  let hasScripts = access("\(Context.packageDirectory)/\(folder)/Scripts", R_OK) == 0
+  return .testTarget(
+    name: name(of: folder),
+    dependencies: ([name(of: path), "TestKit"] + uses).map { .byName(name: $0) }, path: folder,
+    exclude: hasScripts ? ["Scripts"] : [], swiftSettings: rules)
 }
 
 /// Keeps only the test targets named in `LOUPE_TESTS` (comma-separated) and their dependencies.
@@ -98,57 +100,67 @@ let package = Package(
   ],
   targets: [
     .systemLibrary(
-      name: "CEdit", pkgConfig: "libedit",
+      name: "CEdit", path: "Sources/Platform/C/CEdit", pkgConfig: "libedit",
       providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
-    .target(name: "CChecksum"),
-    .systemLibrary(name: "CAllocator"),
-    .systemLibrary(name: "CPrefetch"),
-    module("Core", uses: ["CChecksum"]),
-    module("Storage", uses: ["Core"]),
+    .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
+    .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
+    .systemLibrary(name: "CPrefetch", path: "Sources/Platform/C/CPrefetch"),
+    module("Base/Core", uses: ["CChecksum"]),
+    module("Libraries/Storage", uses: ["Core"]),
     .target(
-      name: "CLua", cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
+      name: "CLua", path: "Sources/Platform/C/CLua",
+      cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
       linkerSettings: hasLua ? [.linkedLibrary("lua5.1"), .linkedLibrary("m")] : []),
-    module("KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
-    module("WideColumnEngine", uses: ["Core", "Storage"]),
-    module("SQLSyntax", uses: ["Core"]), module("RegularExpressions", uses: ["Core"]),
+    module("Families/KeyValue/KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
+    module("Families/WideColumn/WideColumnEngine", uses: ["Core", "Storage"]),
+    module("Families/SQL/SQLSyntax", uses: ["Core"]),
+    module("Libraries/RegularExpressions", uses: ["Core"]),
     module(
-      "SQLEngine",
+      "Families/SQL/SQLEngine",
       uses: ["CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
-    module("JavaScript", uses: ["Core", "RegularExpressions"]),
-    .systemLibrary(name: "CStemmer"),
-    module("TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
+    module("Libraries/JavaScript", uses: ["Core", "RegularExpressions"]),
+    .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
+    module("Libraries/TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
     module(
-      "DocumentEngine",
+      "Families/Document/DocumentEngine",
       uses: ["Core", "JavaScript", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module("StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-    module("QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-    module("GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
+    module("Families/Stream/StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
+    module("Families/Queue/QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
     module(
-      "SearchEngine", uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module("Rendering", uses: ["Core"]),
-    module("Hosting", uses: ["Core"]),
-    module("Importing", uses: ["Core"]),
-    module("Samples", uses: ["Core"]),
-    module("Patterns", uses: ["Cluster", "Core"]),
+      "Families/Graph/GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
     module(
-      "Shell",
+      "Families/Search/SearchEngine",
+      uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
+    module("Interface/Rendering", uses: ["Core"]),
+    module("Runtime/Hosting", uses: ["Core"]),
+    module("Interface/Importing", uses: ["Core"]),
+    module("Interface/Samples", uses: ["Core"]),
+    module("Lab/Patterns", uses: ["Cluster", "Core"]),
+    module(
+      "Interface/Shell",
       uses: ["Cluster", "Core", "Hosting", "Importing", "Patterns", "Rendering", "Samples"]),
     .target(
-      name: "CSecrecy", cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
+      name: "CSecrecy", path: "Sources/Platform/C/CSecrecy",
+      cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
       linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
-    module("Secrecy", uses: ["Core", "CSecrecy"]),
-    module("Serving", uses: ["Core", "Hosting", "Secrecy", "Shell"]),
-    .target(name: "CSockets"),
-    module("Sockets", uses: ["Core", "CSockets", "Secrecy"]),
-    module("Lessons", uses: ["Core", "Hosting", "Rendering", "Shell"]),
+    module("Platform/Secrecy", uses: ["Core", "CSecrecy"]),
+    module("Runtime/Serving", uses: ["Core", "Hosting", "Secrecy", "Shell"]),
+    .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
+    module("Platform/Sockets", uses: ["Core", "CSockets", "Secrecy"]),
+    module("Interface/Lessons", uses: ["Core", "Hosting", "Rendering", "Shell"]),
     .plugin(name: "EmbedLessons", capability: .buildTool()),
-    .target(name: "BundledLessons", swiftSettings: rules, plugins: ["EmbedLessons"]),
-    module("Histories", uses: ["Core"]),
-    module("Cluster", uses: ["Core", "Histories", "SQLSyntax"]),
-    module("Terminal", uses: ["CEdit", "Core"]),
-    module("TestKit", uses: ["Core", "Hosting", "Rendering"]),
+    .target(
+      name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
+      plugins: ["EmbedLessons"]),
+    module("Lab/Histories", uses: ["Core"]),
+    module("Lab/Cluster", uses: ["Core", "Histories", "SQLSyntax"]),
+    module("Interface/Terminal", uses: ["CEdit", "Core"]),
+    .target(
+      name: "TestKit", dependencies: ["Core", "Hosting", "Rendering"], path: "Tests/TestKit",
+      swiftSettings: rules),
     .executableTarget(
-      name: "LineEditorDemo", dependencies: ["Core", "Terminal"], path: "Tests/LineEditorDemo",
+      name: "LineEditorDemo", dependencies: ["Core", "Terminal"],
+      path: "Tests/Interface/LineEditorDemo",
       swiftSettings: rules),
     .executableTarget(
       name: "loupe",
@@ -160,45 +172,48 @@ let package = Package(
         "BundledLessons", "CAllocator",
       ],
       swiftSettings: rules, linkerSettings: linking),
-    tests(of: "Core"), tests(of: "RegularExpressions"), tests(of: "Storage", uses: ["Rendering"]),
-    tests(of: "Rendering"), tests(of: "Hosting", uses: ["Core", "Storage"]),
-    tests(of: "Terminal", uses: ["LineEditorDemo"]),
-    tests(of: "KeyValueEngine", uses: ["Rendering", "Shell"]),
-    tests(of: "WideColumnEngine", uses: ["Rendering", "Shell"]),
+    tests(of: "Base/Core"), tests(of: "Libraries/RegularExpressions"),
+    tests(of: "Libraries/Storage", uses: ["Rendering"]),
+    tests(of: "Interface/Rendering"), tests(of: "Runtime/Hosting", uses: ["Core", "Storage"]),
+    tests(of: "Interface/Terminal", uses: ["LineEditorDemo"]),
+    tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Rendering", "Shell"]),
+    tests(of: "Families/WideColumn/WideColumnEngine", uses: ["Rendering", "Shell"]),
     tests(
-      of: "Importing",
+      of: "Interface/Importing",
       uses: ["KeyValueEngine", "Rendering", "SQLEngine", "Shell", "WideColumnEngine"]),
-    tests(of: "Histories", uses: ["Core"]),
+    tests(of: "Lab/Histories", uses: ["Core"]),
     tests(
-      of: "Patterns",
+      of: "Lab/Patterns",
       uses: [
         "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "QueueEngine", "SQLEngine",
         "SearchEngine", "StreamEngine", "WideColumnEngine",
       ]),
     tests(
-      of: "Cluster",
+      of: "Lab/Cluster",
       uses: [
         "Core", "DocumentEngine", "Hosting", "KeyValueEngine", "QueueEngine", "Rendering",
         "SQLEngine", "StreamEngine", "WideColumnEngine",
       ]),
-    tests(of: "JavaScript"),
-    tests(of: "TextAnalysis", uses: ["Core"]),
-    tests(of: "DocumentEngine", uses: ["Core", "Hosting", "JavaScript", "Rendering"]),
-    tests(of: "StreamEngine", uses: ["Core", "Rendering"]),
-    tests(of: "QueueEngine", uses: ["Core", "Hosting", "Rendering"]),
-    tests(of: "GraphEngine", uses: ["Core", "Hosting", "Rendering"]),
-    tests(of: "SearchEngine", uses: ["Core", "Hosting", "Rendering"]),
-    tests(of: "SQLSyntax"), tests(of: "SQLEngine", uses: ["Rendering", "Shell", "Storage"]),
-    tests(of: "Shell", uses: ["Rendering"]),
+    tests(of: "Libraries/JavaScript"),
+    tests(of: "Libraries/TextAnalysis", uses: ["Core"]),
     tests(
-      of: "Serving",
+      of: "Families/Document/DocumentEngine", uses: ["Core", "Hosting", "JavaScript", "Rendering"]),
+    tests(of: "Families/Stream/StreamEngine", uses: ["Core", "Rendering"]),
+    tests(of: "Families/Queue/QueueEngine", uses: ["Core", "Hosting", "Rendering"]),
+    tests(of: "Families/Graph/GraphEngine", uses: ["Core", "Hosting", "Rendering"]),
+    tests(of: "Families/Search/SearchEngine", uses: ["Core", "Hosting", "Rendering"]),
+    tests(of: "Families/SQL/SQLSyntax"),
+    tests(of: "Families/SQL/SQLEngine", uses: ["Rendering", "Shell", "Storage"]),
+    tests(of: "Interface/Shell", uses: ["Rendering"]),
+    tests(
+      of: "Runtime/Serving",
       uses: [
         "Core", "DocumentEngine", "GraphEngine", "Hosting", "KeyValueEngine", "QueueEngine",
         "Rendering", "SQLEngine", "SearchEngine", "Secrecy", "Shell", "StreamEngine",
         "WideColumnEngine",
       ]),
     tests(
-      of: "Lessons",
+      of: "Interface/Lessons",
       uses: [
         "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "Patterns",
         "QueueEngine", "Rendering", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",

@@ -12,7 +12,7 @@ struct BannedWord: Sendable {
     !file.isTest && !["loupe", "TestKit"].contains(file.module)
   }
   private static let outsideBytes: @Sendable (SourceFile) -> Bool = { file in
-    !file.path.hasPrefix("Sources/Core/Bytes/")
+    !file.path.hasPrefix("Sources/Base/Core/Bytes/")
   }
 
   static let inCode: [BannedWord] = [

@@ -45,18 +45,18 @@ enum ImportRules {
 
   /// Single files that may import more than their module.
   private static let exceptions: [String: [String]] = [
-    "Sources/Core/Numbers/Math.swift": ["Glibc", "Darwin"],
-    "Sources/Core/Bytes/CRC32C.swift": ["CChecksum"],
+    "Sources/Base/Core/Numbers/Math.swift": ["Glibc", "Darwin"],
+    "Sources/Base/Core/Bytes/CRC32C.swift": ["CChecksum"],
     // A thread of its own draws the line while a statement runs.
     "Sources/loupe/Interactive/RunningLine.swift": ["Synchronization"],
     "Sources/loupe/System/SecondThread.swift": ["Synchronization"],
     // Its handler of signals counts in atomics.
-    "Sources/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
+    "Tests/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
   ]
 
   /// Folders that may: a pseudo-terminal is made of system calls.
   private static let folderExceptions: [String: [String]] = [
-    "Sources/TestKit/Terminal/": ["Glibc", "Darwin"]
+    "Tests/TestKit/Terminal/": ["Glibc", "Darwin"]
   ]
 
   /// What is wrong with an import; nil if nothing is.

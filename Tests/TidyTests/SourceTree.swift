@@ -49,7 +49,7 @@ struct SourceTree: Sendable {
 
 /// A file cut into lines, once as written and once with comments and texts blanked out.
 struct SourceFile: Sendable {
-  /// From the root: `Sources/Core/Family.swift`.
+  /// From the root: `Sources/Base/Core/Families/Family.swift`.
   let path: String
   let lines: [ArraySlice<UInt8>]
   /// Line by line what the compiler reads as code: comments and the contents of string literals are
@@ -65,13 +65,26 @@ struct SourceFile: Sendable {
     code = Self.cut(codeBytes)
   }
 
+  /// The folders between `Sources` or `Tests` and the target: `Base`, `Families/SQL`.
+  var group: String { folders.prefix(groupDepth).joined(separator: "/") }
+
   /// The target: `Core`, `CoreTests`.
-  var module: String {
-    let parts = path.split(separator: "/")
-    return parts.count > 1 ? String(parts[1]) : ""
+  var module: String { folders.dropFirst(groupDepth).first ?? "" }
+
+  /// TestKit follows the rules for sources.
+  var isTest: Bool { path.hasPrefix("Tests/") && module != "TestKit" }
+
+  private var folders: [String] {
+    path.split(separator: "/").dropFirst().dropLast().map(String.init)
   }
 
-  var isTest: Bool { path.hasPrefix("Tests/") }
+  private var groupDepth: Int {
+    switch folders.first {
+    case "Families": 2
+    case "Base", "Libraries", "Runtime", "Lab", "Interface", "Platform": 1
+    default: 0
+    }
+  }
 
   func text(_ index: Int) -> String { String(decoding: lines[index], as: UTF8.self) }
 

@@ -53,6 +53,15 @@ import Testing
     }
   }
 
+  @Test func `tests are at the same path as their module`() {
+    let modules = Set(tree.swiftFiles.filter { !$0.isTest }.map { "\($0.group)/\($0.module)Tests" })
+    for file in tree.swiftFiles where file.module.hasSuffix("Tests") && file.module != "TidyTests" {
+      expect(
+        modules.contains("\(file.group)/\(file.module)"), file, 1,
+        "no module in Sources has this path: move the tests")
+    }
+  }
+
   @Test func `banned words have a replacement`() {
     for file in tree.swiftFiles where !Self.namesRules(file) {
       for word in BannedWord.inCode where word.applies(file) {
@@ -120,9 +129,8 @@ import Testing
         file.isTest && file.code.contains { Words.contains($0, "GoldenScript.all(") }
       }.map(\.module))
     for path in tree.goldenPaths {
-      let parts = path.split(separator: "/").map(String.init)
-      let isReached = parts.count > 3 && parts[0] == "Tests" && roots.contains(parts[1])
-      if !isReached {
+      let script = SourceFile(path: path, bytes: [])
+      if !script.isTest || !roots.contains(script.module) || !path.contains("/Scripts/") {
         Issue.record("\(path): no test of its target calls GoldenScript.all(in:)")
       }
     }

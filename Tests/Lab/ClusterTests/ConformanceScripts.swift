@@ -6,7 +6,7 @@ enum ConformanceScripts {
   static let folder =
     ProcessInfo.processInfo.environment["CONFORMANCE_CASES"]
     ?? URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../shared/conformance/cases/distributed").standardizedFileURL.path()
+    .appending(path: "../../../../shared/conformance/cases/distributed").standardizedFileURL.path()
 
   static var areThere: Bool { FileManager.default.fileExists(atPath: folder) }
 

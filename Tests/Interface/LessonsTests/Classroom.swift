@@ -15,7 +15,7 @@ import WideColumnEngine
 /// What tests play lessons in: all families, and files in memory over those of the repository.
 final class Classroom: FileStore {
   static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-    .deletingLastPathComponent().path
+    .deletingLastPathComponent().deletingLastPathComponent().path
 
   var contents: [String: String] = [:]
   private(set) var written: [String: TextBuffer] = [:]

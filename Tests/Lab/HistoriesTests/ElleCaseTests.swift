@@ -9,7 +9,7 @@ import Testing
   private static let folder =
     ProcessInfo.processInfo.environment["CONFORMANCE_CASES"]
     ?? URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../shared/conformance/cases/distributed").standardizedFileURL.path()
+    .appending(path: "../../../../shared/conformance/cases/distributed").standardizedFileURL.path()
   private static let path = "\(folder)/elle/list-append-cases.json"
 
   static var areThere: Bool { FileManager.default.fileExists(atPath: path) }
