@@ -1,6 +1,6 @@
 import Cluster
 import Core
-import Hosting
+import EngineHost
 import Lessons
 #if canImport(Glibc)
   import Glibc
@@ -8,8 +8,8 @@ import Lessons
   import Darwin
 #endif
 import Rendering
-import Secrecy
-import Serving
+import TLS
+import Server
 import Shell
 
 /// A run of loupe, from the command line to the exit status.

@@ -9,18 +9,20 @@ enum ImportRules {
     var table: [String: [String]] = [
       "Core": ["Synchronization"], "Storage": ["Core"],
       "SQLSyntax": ["Core"], "RegularExpressions": ["Core"],
-      "Histories": ["Core"], "Patterns": ["Cluster", "Core"], "Rendering": ["Core"],
-      "Cluster": ["Core", "Histories", "SQLSyntax"], "Hosting": ["Core"],
-      "Importing": ["Core"], "Samples": ["Core"], "BundledLessons": [],
-      "Shell": ["Cluster", "Core", "Hosting", "Importing", "Patterns", "Rendering", "Samples"],
+      "ConsistencyCheckers": ["Core"], "Patterns": ["Cluster", "Core"], "Rendering": ["Core"],
+      "Cluster": ["Core", "ConsistencyCheckers", "SQLSyntax"], "EngineHost": ["Core"],
+      "ImportExport": ["Core"], "Samples": ["Core"], "BundledLessons": [],
+      "Shell": [
+        "Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples",
+      ],
       // Signal handlers count in atomics.
-      "Terminal": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
-      "Lessons": ["Core", "Hosting", "Rendering", "Shell"],
+      "LineEditor": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
+      "Lessons": ["Core", "EngineHost", "Rendering", "Shell"],
       // Another thread than the engines' may ask to stop a statement.
-      "Serving": ["Core", "Hosting", "Secrecy", "Shell", "Synchronization"],
-      "Sockets": ["Core", "CSockets", "Secrecy", "Glibc", "Darwin", "Synchronization"],
-      "Secrecy": ["Core", "CSecrecy"],
-      "TestKit": ["Core", "Hosting", "Rendering", "Foundation", "Testing"],
+      "Server": ["Core", "EngineHost", "TLS", "Shell", "Synchronization"],
+      "Sockets": ["Core", "CSockets", "TLS", "Glibc", "Darwin", "Synchronization"],
+      "TLS": ["Core", "COpenSSL"],
+      "TestKit": ["Core", "EngineHost", "Rendering", "Foundation", "Testing"],
     ]
     for engine in engines { table[engine] = ["Core", "RegularExpressions", "Storage"] }
     table["KeyValueEngine"]? += ["CLua", "CPrefetch"]
@@ -36,8 +38,9 @@ enum ImportRules {
     ]
     table["loupe"] =
       engines + [
-        "Core", "Storage", "Cluster", "Histories", "Hosting", "Lessons", "Patterns", "Rendering",
-        "Secrecy", "Serving", "Shell", "Sockets", "Terminal", "Glibc", "Darwin", "CAllocator",
+        "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Patterns",
+        "Rendering",
+        "TLS", "Server", "Shell", "Sockets", "LineEditor", "Glibc", "Darwin", "CAllocator",
         "BundledLessons",
       ]
     return table

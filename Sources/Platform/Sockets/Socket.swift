@@ -5,7 +5,7 @@ import Core
 #else
   import Darwin
 #endif
-import Secrecy
+import TLS
 
 /// One connection that has been accepted, with what could not be sent yet.
 final class Socket {

@@ -5,7 +5,7 @@ import Core
 #else
   import Darwin
 #endif
-import Secrecy
+import TLS
 import Synchronization
 
 /// Listens on ports. The thread that owns the engines reads and writes for itself; another one

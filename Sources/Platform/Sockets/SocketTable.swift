@@ -5,7 +5,7 @@ import Core
 #else
   import Darwin
 #endif
-import Secrecy
+import TLS
 
 /// What happened on the network.
 public enum SocketEvent: Sendable {

@@ -1,6 +1,6 @@
 import Cluster
 import Core
-import Serving
+import Server
 import Shell
 
 /// What was typed on the command line, read.

@@ -1,5 +1,5 @@
 import Core
-import Terminal
+import LineEditor
 
 /// Helps to answer a question that has a few answers.
 final class ChoiceAssistant: LineAssistant {

@@ -6,7 +6,7 @@ import Core
 #endif
 import Rendering
 import Shell
-import Terminal
+import LineEditor
 
 /// The prompt: reads statements from a person, runs them, and shows what comes in meanwhile.
 struct Interactive {

@@ -8,7 +8,7 @@ import Core
 import Lessons
 import Rendering
 import Shell
-import Terminal
+import LineEditor
 
 /// Lessons at a terminal, or read from a pipe.
 ///

@@ -4,11 +4,11 @@ import Core
 #else
   import Darwin
 #endif
-import Secrecy
-import Serving
+import TLS
+import Server
 import Shell
 import Sockets
-import Terminal
+import LineEditor
 
 /// Joins the sockets, which know no engine, with the reception, which knows no socket.
 ///

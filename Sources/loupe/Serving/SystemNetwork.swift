@@ -4,7 +4,7 @@ import Core
 #else
   import Darwin
 #endif
-import Serving
+import Server
 import Sockets
 
 /// The way to real servers, by sockets.

@@ -1,5 +1,5 @@
 import Core
-import Terminal
+import LineEditor
 
 #if canImport(Glibc)
   import Glibc

@@ -4,7 +4,7 @@ import Core
 #else
   import Darwin
 #endif
-import Terminal
+import LineEditor
 
 /// What the system may interrupt a run with.
 ///

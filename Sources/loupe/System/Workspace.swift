@@ -4,7 +4,7 @@ import Core
 #else
   import Darwin
 #endif
-import Hosting
+import EngineHost
 import Shell
 
 /// A folder that keeps data, with a folder in it for each family. It is opened, and made if need

@@ -1,5 +1,5 @@
 import Core
-import Terminal
+import LineEditor
 
 /// A language of statements that end in a semicolon, with three keywords.
 final class DemoAssistant: LineAssistant {

@@ -1,6 +1,6 @@
 // The line editor with nothing behind it: what the journeys of TerminalTests drive.
 
-import Terminal
+import LineEditor
 
 #if canImport(Glibc)
   import Glibc

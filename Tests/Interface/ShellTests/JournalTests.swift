@@ -2,7 +2,7 @@ import Core
 import TestKit
 import Testing
 
-@testable import Hosting
+@testable import EngineHost
 @testable import Shell
 
 /// Undo, rewind, fork and crash against a model: the answers that the same statements once gave.

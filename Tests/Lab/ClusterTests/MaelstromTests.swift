@@ -1,5 +1,5 @@
 import Core
-import Histories
+import ConsistencyCheckers
 import TestKit
 import Testing
 

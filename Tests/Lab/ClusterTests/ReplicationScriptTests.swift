@@ -1,6 +1,6 @@
 import Core
 import DocumentEngine
-import Hosting
+import EngineHost
 import KeyValueEngine
 import QueueEngine
 import SQLEngine

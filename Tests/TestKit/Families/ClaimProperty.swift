@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// What views say of a state is so: each claim is tried in a copy, in states drawn at random.

@@ -1,6 +1,6 @@
 import Core
 import Foundation
-import Hosting
+import EngineHost
 import Rendering
 import Testing
 

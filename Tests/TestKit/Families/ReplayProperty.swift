@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// The same statements over the same image of a disk give the same state: what `\undo`, `\rewind`,

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Testing
 
 /// What an engine should hold, as a plain value.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// A program that uses a family from outside: its sessions, and what it has asked.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// A session that a program from outside has, with the statement that it waits for.
 ///

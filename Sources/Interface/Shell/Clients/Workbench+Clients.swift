@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// A family's data as it was when the first client asked for this copy.
 struct ClientCopy {

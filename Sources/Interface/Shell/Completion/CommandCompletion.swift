@@ -1,6 +1,6 @@
 import Core
-import Hosting
-import Importing
+import EngineHost
+import ImportExport
 import Rendering
 
 /// What Tab offers behind a backslash: names of commands, and what each takes.

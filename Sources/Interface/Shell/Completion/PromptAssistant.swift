@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// What the prompt asks while a person types: whether the text is whole, its colours, the grey rest

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// Commands behind a statement, which say what becomes of its answer: `SELECT 3 AS c \gset`.

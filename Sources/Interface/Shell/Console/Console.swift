@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// The workbench as people see it: statements run, their answers rendered, what happened on the way

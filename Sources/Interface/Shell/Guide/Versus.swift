@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// `\vs`: one wish in every family that can fulfil it, tried on the same sample.

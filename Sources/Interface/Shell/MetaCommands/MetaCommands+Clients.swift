@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension MetaCommand {
   /// What programs do that use the families from outside.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension MetaCommand {
   /// `\copy`: data between files and statements of the current session.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension MetaCommand {
   static let engineCommands: [MetaCommand] = [

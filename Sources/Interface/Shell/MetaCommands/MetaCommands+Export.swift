@@ -1,6 +1,6 @@
 import Core
-import Hosting
-import Importing
+import EngineHost
+import ImportExport
 import Rendering
 
 extension MetaCommand {

@@ -1,6 +1,6 @@
 import Core
-import Hosting
-import Importing
+import EngineHost
+import ImportExport
 
 extension MetaCommand {
   /// `\import`: a file becomes a table, or what the current family has in its place.

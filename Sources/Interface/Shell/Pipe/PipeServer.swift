@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// `loupe pipe`: one JSON object a line in, one out, in the same order.

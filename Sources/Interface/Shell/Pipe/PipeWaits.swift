@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Requests whose statement waits, by session, oldest first.
 struct PipeWaits {

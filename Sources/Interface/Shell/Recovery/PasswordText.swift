@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Recognizes a password in a statement or command of any family, also in one that is mistyped or
 /// sent to the wrong family. A column that is only named `password` is none.

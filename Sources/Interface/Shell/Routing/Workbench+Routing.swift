@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// Where a line goes; nil if it is for the current session.

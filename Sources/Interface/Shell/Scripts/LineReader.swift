@@ -1,5 +1,5 @@
 import Core
-import Importing
+import ImportExport
 
 /// Reads a stream in 64 KiB pieces and finds its lines, without a `String` or a copy for each.
 ///

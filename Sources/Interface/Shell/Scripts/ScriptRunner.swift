@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Plays a stream of lines: statements, routed lines and workbench commands.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension MetaCommand {
   /// Real servers behind the prompt, and psql's `\connect`.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// What one side answers while `\compare here vs there` plays a file.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// A real server that a family is connected to. The family's own engine stays beside it.
 struct ConnectedServer {

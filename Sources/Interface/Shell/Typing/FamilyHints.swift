@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Tells the author of a script that a failed statement looks like another family's, and how to
 /// run it there. At the prompt, ``Habits`` does that.

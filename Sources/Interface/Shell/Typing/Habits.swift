@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Finds the line to type for somebody who typed what another shell, or another family, knows.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Rendering
 
 /// The list of views that `\view` and `\view FAMILY` show.

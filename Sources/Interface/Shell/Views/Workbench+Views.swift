@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// A topic found by what was typed.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// A folder of the real file system that keeps data: a folder in it for each family.
 public struct DataFolder {

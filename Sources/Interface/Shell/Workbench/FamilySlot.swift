@@ -1,4 +1,4 @@
-import Hosting
+import EngineHost
 
 /// A family's running engines: none yet, one, or one for each fork.
 struct FamilySlot {

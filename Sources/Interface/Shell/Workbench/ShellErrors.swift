@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// The errors of the workbench itself, all on this page.
 extension EngineError {

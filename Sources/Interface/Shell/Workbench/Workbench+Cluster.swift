@@ -1,6 +1,6 @@
 import Cluster
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// Clusters stand beside forks, under names that no fork can have.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// Runs a statement, with the files that it reads behind it.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import Patterns
 
 /// Changes that go on to other families while people work.

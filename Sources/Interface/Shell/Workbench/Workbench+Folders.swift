@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// Everything is in memory, and gone at the end.

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 extension Workbench {
   /// When the next engine has something to do, by the workbench's clock; nil if none ever has.

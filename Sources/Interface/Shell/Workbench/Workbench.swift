@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 
 /// Eight databases in one process: families as values, their engines, sessions and time.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Histories
+import ConsistencyCheckers
 
 extension Demonstration {
   static let sessionDemonstration = Demonstration(

@@ -1,5 +1,5 @@
 import Core
-import Hosting
+import EngineHost
 import TestKit
 import Testing
 

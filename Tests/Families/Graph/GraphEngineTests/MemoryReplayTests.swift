@@ -1,6 +1,6 @@
 import Core
 import GraphEngine
-import Hosting
+import EngineHost
 import Testing
 
 /// Free memory differs between a statement and its replay.

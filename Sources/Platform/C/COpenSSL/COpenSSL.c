@@ -1,0 +1,181 @@
+#include "COpenSSL.h"
+
+#include <stdio.h>
+
+#ifdef LOUPE_HAS_OPENSSL
+
+#include <openssl/err.h>
+#include <openssl/evp.h>
+#include <openssl/hmac.h>
+#include <openssl/ssl.h>
+#include <openssl/x509v3.h>
+#include <string.h>
+
+// The system's configuration may name modules, and a program that is linked whole loads none.
+static void begin(void) {
+  OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT, NULL);
+  ERR_clear_error();
+}
+
+static const EVP_MD *hash(const char *name) {
+  begin();
+  return EVP_get_digestbyname(name);
+}
+
+size_t loupe_digest(const char *name, const void *bytes, size_t count, unsigned char *result) {
+  const EVP_MD *type = hash(name);
+  unsigned size = 0;
+  return type && EVP_Digest(bytes, count, result, &size, type, NULL) ? size : 0;
+}
+
+size_t loupe_hmac(
+    const char *name, const void *key, size_t key_count, const void *bytes, size_t count,
+    unsigned char *result) {
+  const EVP_MD *type = hash(name);
+  unsigned size = 0;
+  return type && HMAC(type, key, (int)key_count, bytes, count, result, &size) ? size : 0;
+}
+
+size_t loupe_pbkdf2(
+    const char *name, const char *password, size_t password_count, const unsigned char *salt,
+    size_t salt_count, int rounds, unsigned char *result) {
+  const EVP_MD *type = hash(name);
+  if (!type) return 0;
+  int size = EVP_MD_size(type);
+  int is_done = PKCS5_PBKDF2_HMAC(
+      password, (int)password_count, salt, (int)salt_count, rounds, type, size, result);
+  return is_done ? (size_t)size : 0;
+}
+
+void loupe_tls_reason(char *text, size_t size) {
+  unsigned long code = ERR_peek_error();
+  const char *reason = ERR_GET_LIB(code) == ERR_LIB_SYS ? strerror(ERR_GET_REASON(code))
+                                                        : ERR_reason_error_string(code);
+  snprintf(text, size, "%s", reason ? reason : "the other side has ended the connection");
+}
+
+static SSL_CTX *new_context(const SSL_METHOD *method) {
+  SSL_CTX *context = SSL_CTX_new(method);
+  if (context) SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
+  return context;
+}
+
+// Nobody is at a terminal to be asked for the password of a key.
+static int no_password(char *text, int size, int is_writing, void *data) { return 0; }
+
+void *loupe_tls_server_context(const char *certificate_path, const char *key_path) {
+  begin();
+  SSL_CTX *context = new_context(TLS_server_method());
+  if (!context) return NULL;
+  SSL_CTX_set_default_passwd_cb(context, no_password);
+  if (SSL_CTX_use_certificate_chain_file(context, certificate_path) == 1 &&
+      SSL_CTX_use_PrivateKey_file(context, key_path, SSL_FILETYPE_PEM) == 1 &&
+      SSL_CTX_check_private_key(context) == 1)
+    return context;
+  SSL_CTX_free(context);
+  return NULL;
+}
+
+void *loupe_tls_client_context(bool verifies, const char *roots_path) {
+  begin();
+  SSL_CTX *context = new_context(TLS_client_method());
+  if (!context || !verifies) return context;
+  SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
+  if (roots_path ? SSL_CTX_load_verify_locations(context, roots_path, NULL)
+                 : SSL_CTX_set_default_verify_paths(context))
+    return context;
+  SSL_CTX_free(context);
+  return NULL;
+}
+
+void loupe_tls_free_context(void *context) { SSL_CTX_free(context); }
+
+void *loupe_tls_open(void *context, const char *host, bool checks_host) {
+  SSL *session = SSL_new(context);
+  if (!session) return NULL;
+  SSL_set_bio(session, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+  if (!host) {
+    SSL_set_accept_state(session);
+    return session;
+  }
+  SSL_set_connect_state(session);
+  ASN1_OCTET_STRING *number = a2i_IPADDRESS(host);
+  bool is_number = number != NULL;
+  ASN1_OCTET_STRING_free(number);
+  if (!is_number) SSL_set_tlsext_host_name(session, host);
+  if (!checks_host) return session;
+  if (is_number ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host)
+                : SSL_set1_host(session, host))
+    return session;
+  SSL_free(session);
+  return NULL;
+}
+
+void loupe_tls_close(void *session) { SSL_free(session); }
+
+void loupe_tls_feed(void *session, const void *bytes, int count) {
+  BIO_write(SSL_get_rbio(session), bytes, count);
+}
+
+int loupe_tls_drain(void *session, void *bytes, int size) {
+  int count = BIO_read(SSL_get_wbio(session), bytes, size);
+  return count > 0 ? count : 0;
+}
+
+static int outcome(SSL *session, int result) {
+  if (result > 0) return result;
+  return SSL_get_error(session, result) == SSL_ERROR_WANT_READ ? 0 : -1;
+}
+
+int loupe_tls_shake(void *session) {
+  ERR_clear_error();
+  return outcome(session, SSL_do_handshake(session));
+}
+
+int loupe_tls_read(void *session, void *bytes, int size) {
+  ERR_clear_error();
+  return outcome(session, SSL_read(session, bytes, size));
+}
+
+int loupe_tls_write(void *session, const void *bytes, int count) {
+  ERR_clear_error();
+  return outcome(session, SSL_write(session, bytes, count));
+}
+
+const char *loupe_tls_refusal(void *session) {
+  long result = SSL_get_verify_result(session);
+  if (result == X509_V_OK || SSL_get_verify_mode(session) == SSL_VERIFY_NONE) return NULL;
+  return X509_verify_cert_error_string(result);
+}
+
+#else
+
+size_t loupe_digest(const char *name, const void *bytes, size_t count, unsigned char *result) {
+  return 0;
+}
+size_t loupe_hmac(
+    const char *name, const void *key, size_t key_count, const void *bytes, size_t count,
+    unsigned char *result) {
+  return 0;
+}
+size_t loupe_pbkdf2(
+    const char *name, const char *password, size_t password_count, const unsigned char *salt,
+    size_t salt_count, int rounds, unsigned char *result) {
+  return 0;
+}
+void loupe_tls_reason(char *text, size_t size) {
+  snprintf(text, size, "this program was built without OpenSSL");
+}
+void *loupe_tls_server_context(const char *certificate_path, const char *key_path) { return NULL; }
+void *loupe_tls_client_context(bool verifies, const char *roots_path) { return NULL; }
+void loupe_tls_free_context(void *context) {}
+void *loupe_tls_open(void *context, const char *host, bool checks_host) { return NULL; }
+void loupe_tls_close(void *session) {}
+void loupe_tls_feed(void *session, const void *bytes, int count) {}
+int loupe_tls_drain(void *session, void *bytes, int size) { return 0; }
+int loupe_tls_shake(void *session) { return -1; }
+int loupe_tls_read(void *session, void *bytes, int size) { return -1; }
+int loupe_tls_write(void *session, const void *bytes, int count) { return -1; }
+const char *loupe_tls_refusal(void *session) { return NULL; }
+
+#endif

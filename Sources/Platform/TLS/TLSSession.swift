@@ -1,0 +1,124 @@
+import COpenSSL
+import Core
+
+/// What connections under TLS have in common: a server's certificate, or whom a client trusts.
+public final class TLSContext: Sendable {
+  /// Of OpenSSL's context, which any thread may use once it is made.
+  private let address: UInt
+
+  fileprivate var pointer: UnsafeMutableRawPointer? { UnsafeMutableRawPointer(bitPattern: address) }
+
+  /// A server's.
+  /// - Parameter certificatePath: of a chain in PEM, the server's own certificate first.
+  public init(certificatePath: String, keyPath: String) throws(EngineError) {
+    guard let made = loupe_tls_server_context(certificatePath, keyPath) else {
+      throw .security("the certificate \(certificatePath) with the key \(keyPath) can't be used")
+    }
+    address = UInt(bitPattern: made)
+  }
+
+  /// A client's.
+  /// - Parameter rootsPath: of the authorities in PEM; nil for the system's.
+  public init(verifies: Bool, rootsPath: String?) throws(EngineError) {
+    let made =
+      if let rootsPath { loupe_tls_client_context(verifies, rootsPath) } else {
+        loupe_tls_client_context(verifies, nil)
+      }
+    guard let made else { throw .security(rootsPath.map { "\($0) can't be used" } ?? "no TLS") }
+    address = UInt(bitPattern: made)
+  }
+
+  deinit { loupe_tls_free_context(pointer) }
+}
+
+/// One connection under TLS, without its socket: bytes come in, bytes go out.
+///
+///     other side ─► unsealed ─► plain        plain ─► seal ─► takeOutput ─► other side
+public final class TLSSession {
+  private static let pieceSize = 16 << 10
+
+  private let session: UnsafeMutableRawPointer
+
+  /// A server's side.
+  public init(_ context: TLSContext) throws(EngineError) {
+    guard let made = loupe_tls_open(context.pointer, nil, false) else { throw .security("no TLS") }
+    session = made
+  }
+
+  /// A client's side.
+  /// - Parameter checksHost: the certificate must be one for the host.
+  public init(_ context: TLSContext, host: String, checksHost: Bool) throws(EngineError) {
+    guard let made = loupe_tls_open(context.pointer, host, checksHost) else {
+      throw .security("no TLS")
+    }
+    session = made
+  }
+
+  deinit { loupe_tls_close(session) }
+
+  /// Whether bytes begin with a client's first message. No protocol here begins like it.
+  public static func isHello(_ bytes: [UInt8]) -> Bool {
+    bytes.count > 5 && bytes.starts(with: [0x16, 3]) && (1...4).contains(bytes[2]) && bytes[5] == 1
+  }
+
+  /// Goes on with the handshake.
+  /// - Returns: whether it is over.
+  public func shake(with bytes: [UInt8]) throws(EngineError) -> Bool {
+    loupe_tls_feed(session, bytes, Int32(bytes.count))
+    let result = loupe_tls_shake(session)
+    guard result >= 0 else { throw failure }
+    return result > 0
+  }
+
+  /// What the bytes of the other side hold, as far as it is whole.
+  /// - Throws: when the connection is over and nothing is left.
+  public func unsealed(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
+    loupe_tls_feed(session, bytes, Int32(bytes.count))
+    var plain: [UInt8] = []
+    var piece = [UInt8](repeating: 0, count: Self.pieceSize)
+    while true {
+      let count = Int(loupe_tls_read(session, &piece, Int32(Self.pieceSize)))
+      if count < 0, plain.isEmpty { throw failure }
+      guard count > 0 else { return plain }
+      plain += piece[..<count]
+    }
+  }
+
+  /// Adds to what the other side is to get.
+  public func seal(_ plain: [UInt8]) throws(EngineError) {
+    for start in stride(from: 0, to: plain.count, by: 1 << 24) {
+      let count = plain[start...].prefix(1 << 24).withUnsafeBytes {
+        loupe_tls_write(session, $0.baseAddress, Int32($0.count))
+      }
+      guard count > 0 else { throw failure }
+    }
+  }
+
+  /// What the other side is to get.
+  public func takeOutput() -> [UInt8] {
+    var output: [UInt8] = []
+    var piece = [UInt8](repeating: 0, count: Self.pieceSize)
+    while case let count = loupe_tls_drain(session, &piece, Int32(Self.pieceSize)), count > 0 {
+      output += piece[..<Int(count)]
+    }
+    return output
+  }
+
+  private var failure: EngineError {
+    guard let refusal = loupe_tls_refusal(session) else { return .security("TLS has failed") }
+    return EngineError(
+      "connection", .device, "the server's certificate is refused: \(String(cString: refusal))",
+      hint: "`?ca=FILE` behind the address names the authority that has signed it.")
+  }
+}
+
+extension EngineError {
+  /// With OpenSSL's reason for its last failure.
+  static func security(_ message: String) -> EngineError {
+    var reason = [CChar](repeating: 0, count: 256)
+    loupe_tls_reason(&reason, reason.count)
+    let bytes = reason.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
+    return EngineError(
+      "connection", .device, "\(message): \(String(decoding: bytes, as: UTF8.self))")
+  }
+}

@@ -1,0 +1,70 @@
+import Core
+import TLS
+import Synchronization
+
+/// Which statement a request to stop is about, for protocols where it comes on a connection of its
+/// own. The thread that reads sockets asks while the other one runs the statement.
+///
+/// **Source:** PostgreSQL 15, manual, "Canceling Requests in Progress".
+public final class Cancellations: Sendable {
+  private struct State {
+    /// By eight bytes that the client has been told: its process, and a secret.
+    var holders: [[UInt8]: (InterruptFlag.Holder, client: Int)] = [:]
+    /// Clients whose statement did not run when it was to stop: it may wait.
+    var missed: [Int] = []
+  }
+
+  private let secret: UInt64
+  /// Separate from ``secret``, which the keys that clients are given could reveal.
+  private let nonceSecret: UInt128
+  private let offersTLS: Bool
+  private let state = Mutex(State())
+
+  init(secret: UInt64, nonceSecret: UInt128 = 0, offersTLS: Bool = false) {
+    (self.secret, self.nonceSecret, self.offersTLS) = (secret, nonceSecret, offersTLS)
+  }
+
+  /// - Returns: the key by which the statement can be stopped.
+  func add(_ holder: InterruptFlag.Holder, process: Int32, client: Int) -> [UInt8] {
+    let hash = StableHash.hash("\(process).\(client)", seed: secret)
+    let key = BigEndian.bytes(process) + BigEndian.bytes(UInt32(truncatingIfNeeded: hash))
+    state.withLock { $0.holders[key] = (holder, client) }
+    return key
+  }
+
+  /// 32 bytes for a client's login, which are different for every client and cannot be predicted.
+  func nonce(for client: Int) throws(EngineError) -> [UInt8] {
+    try Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
+  }
+
+  func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }
+
+  /// Clients that have asked for an end of what did not run just then.
+  func takeMissed() -> [Int] {
+    state.withLock { state in
+      defer { state.missed = [] }
+      return state.missed
+    }
+  }
+
+  /// Looks at the first bytes of a connection, and does what they ask for if no engine is needed.
+  /// Programs ask for encryption before they ask for an end: they must hear at once whether there
+  /// is some.
+  /// - Returns: an answer, behind which the connection goes on; empty if that was all, and nil if
+  ///   the bytes are for somebody else.
+  public func glance(at bytes: [UInt8]) -> [UInt8]? {
+    guard bytes.count == 8 || bytes.count == 16, bytes[0...2].allSatisfy({ $0 == 0 }),
+      bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)
+    else { return nil }
+    if bytes.count == 8 {
+      if code == StartupRequest.sslCode, offersTLS { return [UInt8(ascii: "S")] }
+      return StartupRequest.isForEncryption(code) ? [UInt8(ascii: "N")] : nil
+    }
+    guard code == StartupRequest.cancelCode else { return nil }
+    state.withLock { state in
+      guard let (holder, client) = state.holders[Array(bytes[8...])], !holder.set() else { return }
+      state.missed.append(client)
+    }
+    return []
+  }
+}

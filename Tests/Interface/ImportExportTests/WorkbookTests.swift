@@ -1,0 +1,178 @@
+import Core
+import TestKit
+import Testing
+
+@testable import ImportExport
+
+/// Workbooks as Excel writes them, made of their parts.
+@Suite struct WorkbookTests {
+  static let parts: [(String, String)] = [
+    (
+      "xl/workbook.xml",
+      """
+      <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
+      <workbook xmlns:r="r"><!-- > --><workbookPr/><sheets>
+      <sheet name="Notes" sheetId="1" state="hidden" r:id="rId1"/>
+      <sheet name="Sales &amp; more" sheetId="2" r:id="rId2"/></sheets></workbook>
+      """
+    ),
+    (
+      "xl/_rels/workbook.xml.rels",
+      """
+      <Relationships><Relationship Id="rId1" Target="worksheets/sheet1.xml"/>
+      <Relationship Id="rId2" Target="/xl/worksheets/sheet2.xml"/></Relationships>
+      """
+    ),
+    (
+      "xl/styles.xml",
+      """
+      <styleSheet><numFmts><numFmt numFmtId="164" formatCode="dd\\.mm\\.yyyy;@"/>
+      <numFmt numFmtId="165" formatCode="00000"/>
+      <numFmt numFmtId="166" formatCode="#,##0.00\\ &quot;days&quot;"/></numFmts>
+      <cellStyleXfs><xf numFmtId="14"/></cellStyleXfs>
+      <cellXfs><xf numFmtId="0"/><xf numFmtId="164"/><xf numFmtId="165"/><xf numFmtId="166"/>
+      <xf numFmtId="22"/></cellXfs></styleSheet>
+      """
+    ),
+    (
+      "xl/sharedStrings.xml",
+      """
+      <sst><si><t>Name</t></si><si><r><t xml:space="preserve">Ann </t></r><r><t>Lee</t></r>
+      <rPh><t>no</t></rPh></si><si><t>=1+1_x000A_</t></si></sst>
+      """
+    ),
+    ("xl/worksheets/sheet1.xml", "<worksheet><sheetData/></worksheet>"),
+    (
+      "xl/worksheets/sheet2.xml",
+      """
+      <worksheet><sheetData><row r="2"><c r="A2" t="inlineStr"><is><t>Title</t></is></c></row>
+      <row r="4"><c r="A4" t="s"><v>0</v></c><c r="B4" t="str"><v>Zip</v></c>
+      <c r="C4" t="str"><v>Day</v></c><c r="D4" t="str"><v>Sum</v></c>
+      <c r="E4" t="str"><v>At</v></c><c r="F4" t="str"><v>Ok</v></c></row>
+      <row r="5"><c r="A5" t="s"><v>1</v></c><c r="B5" s="2"><v>123</v></c>
+      <c r="C5" s="1"><v>45657</v></c><c r="D5" s="3"><f>A1*2</f><v>1.1000000000000001</v></c>
+      <c r="E5" s="4"><v>45657.4375</v></c><c r="F5" t="b"><v>1</v></c></row>
+      <row r="6"><c r="A6" t="s"><v>2</v></c><c r="D6" t="e"><v>#N/A</v></c>
+      <c r="E6" s="4"><v>45658</v></c></row></sheetData></worksheet>
+      """
+    ),
+  ]
+
+  @Test func `a workbook's cells are what people see in it`() throws {
+    let file = try ReaderFuzzTests.table(zip(Self.parts), "a.xlsx")
+    #expect(file.shape.columns.map(\.name) == ["Name", "Zip", "Day", "Sum", "At", "Ok"])
+    #expect(
+      file.shape.columns.map(\.type) == [.text, .text, .date, .decimal, .timestamp, .boolean])
+    #expect(
+      try ReaderFuzzTests.cells(file) == [
+        ["Ann Lee", "00123", "2024-12-31", "1.1", "2024-12-31 10:30:00", "true"],
+        ["=1+1\n", nil, nil, nil, "2025-01-01", nil],
+      ])
+  }
+
+  @Test func `what is packed comes out whole, or not at all`() {
+    forAll(seeds: 0..<40) { random in
+      let letterCount = 1 + random.below(250)
+      let size = random.below(80_000)
+      var bytes: [UInt8] = []
+      while bytes.count < size {
+        bytes += bytes.suffix(random.below(300)).prefix(random.below(300))
+        bytes.append(UInt8(random.below(letterCount)))
+      }
+      var packer = DeflatedBytes()
+      for start in stride(from: 0, to: bytes.count, by: 60_000) {
+        packer.add(Array(bytes[start...].prefix(60_000)))
+      }
+      packer.finish()
+      var checksum = CRC32()
+      checksum.add(bytes[...])
+      let whole = InflatedInput(
+        packer.output[...], checksum: checksum.value, damage: .interrupted(), Self.budget())
+      guard try whole.readAll() == bytes else { return "\(bytes.count) bytes changed" }
+      var damaged = packer.output
+      damaged[random.below(damaged.count)] ^= UInt8(1 << random.below(8))
+      let broken = InflatedInput(
+        damaged[...], checksum: checksum.value, damage: .interrupted(), Self.budget())
+      guard let result = try? broken.readAll() else { return nil }
+      return result == bytes ? nil : "damage was not noticed"
+    }
+  }
+
+  @Test func `a tag is searched once, however many brackets its quotes hold`() throws {
+    for count in [1000, 2000] {
+      let brackets = String(repeating: ">", count: count)
+      let reader = XMLReader(MemoryInput("<c a='\(brackets)' b=\"'>\"/>"))
+      #expect(try reader.next() == .open)
+      #expect(reader.attributeText("a") == brackets && reader.attributeText("b") == "'>")
+      #expect(reader.scannedCount < count + 20)
+    }
+  }
+
+  @Test(arguments: [
+    ("a &amp; b &#x41;&#66; &lt;", "a & b AB <"), ("&&; &nothing; &", "&&; &nothing; &"),
+    ("<!-- > ' -->x<!---->y", "xy"), ("<![CDATA[a > <b> &amp; ']]>c", "a > <b> &amp; 'c"),
+    (String(repeating: "&", count: 300_000), String(repeating: "&", count: 300_000)),
+  ])
+  func `texts are read as XML has them`(xml: String, text: String) throws {
+    let reader = XMLReader(MemoryInput(xml))
+    var read: [UInt8] = []
+    while let event = try reader.next() { if event == .text { read += reader.text } }
+    #expect(String(decoding: read, as: UTF8.self) == text)
+  }
+
+  private static func budget(_ memory: (any MemoryGauge)? = nil) -> StatementBudget {
+    StatementBudget(interrupt: InterruptFlag(), memory: memory, intervalBytes: 0)
+  }
+
+  private final class NoMemory: MemoryGauge {
+    func freeBytes(wanted: Int) -> Int { 0 }
+  }
+
+  @Test func `what needs more room than there is is refused`() throws {
+    var packer = DeflatedBytes()
+    packer.add([UInt8](repeating: 0, count: 1 << 20))
+    packer.finish()
+    let unpacked = InflatedInput(
+      packer.output[...], checksum: nil, damage: .interrupted(), Self.budget(NoMemory()))
+    #expect(throws: EngineError.self) { try unpacked.readAll() }
+    var rows = RowBatch(columnCount: 1)
+    for _ in 0...Workbook.rowCountMax { rows.append(nil as [UInt8]?) }
+    let writer = WorkbookWriter(TextBuffer(), hasHeader: false)
+    try writer.begin([Column("a", type: "text", kind: .text)])
+    #expect(throws: EngineError.self) { try writer.write(rows) }
+  }
+
+  @Test func `a row that no sheet has is refused`() {
+    var parts = Self.parts
+    let last = Int.max
+    parts[parts.count - 1].1 = """
+      <worksheet><sheetData><row><c><v>1</v></c></row><row r="\(last)"><c><v>1</v></c></row>
+      <row><c><v>1</v></c></row></sheetData></worksheet>
+      """
+    #expect(throws: EngineError.self) { try ReaderFuzzTests.table(zip(parts), "a.xlsx") }
+  }
+
+  /// A ZIP file whose entries are stored as they are.
+  private func zip(_ parts: [(String, String)]) -> [UInt8] {
+    var bytes: [UInt8] = []
+    var directory: [UInt8] = []
+    func number(_ value: Int, _ size: Int) -> [UInt8] {
+      (0..<size).map { UInt8(truncatingIfNeeded: value >> ($0 * 8)) }
+    }
+    for (name, text) in parts {
+      var checksum = CRC32()
+      checksum.add(ArraySlice(text.utf8))
+      let sizes =
+        number(Int(checksum.value), 4) + number(text.utf8.count, 4) + number(text.utf8.count, 4)
+        + number(name.utf8.count, 2)
+      directory += number(0x0201_4B50, 4) + number(0, 12) + sizes + number(0, 12)
+      directory += number(bytes.count, 4) + Array(name.utf8)
+      bytes += number(0x0403_4B50, 4) + number(0, 10) + sizes + number(0, 2)
+      bytes += Array(name.utf8) + Array(text.utf8)
+    }
+    let end =
+      number(0x0605_4B50, 4) + number(0, 4) + number(parts.count, 2) + number(parts.count, 2)
+      + number(directory.count, 4) + number(bytes.count, 4) + number(0, 2)
+    return bytes + directory + end
+  }
+}

@@ -1,0 +1,74 @@
+import Core
+import TestKit
+import Testing
+
+@testable import ConsistencyCheckers
+
+/// Anomalies by the names that Elle gives them.
+@Suite struct CycleTests {
+  private func anomalies(_ transactions: String) throws -> [String] {
+    let json = try JSON(parsing: "[\(transactions)]")
+    let found = try #require(Anomalies.all(in: try TransactionHistory(json)))
+    return found.sorted().map(\.name)
+  }
+
+  @Test func `writes in two orders are no order`() throws {
+    let found = try anomalies(
+      """
+      {"type": "ok", "ops": [["append", "x", 1], ["append", "y", 1]], "start": 1, "end": 9},
+      {"type": "ok", "ops": [["append", "x", 2], ["append", "y", 2]], "start": 1, "end": 9},
+      {"type": "ok", "ops": [["r", "x", [1, 2]], ["r", "y", [2, 1]]], "start": 1, "end": 9}
+      """)
+    #expect(found == ["G0"])
+  }
+
+  @Test func `two who read before they write go round by two reads`() throws {
+    let found = try anomalies(
+      """
+      {"type": "ok", "ops": [["r", "x", []], ["append", "y", 1]], "start": 1, "end": 9},
+      {"type": "ok", "ops": [["r", "y", []], ["append", "x", 1]], "start": 1, "end": 9}
+      """)
+    #expect(found == ["G2-item"])
+    #expect(IsolationLevel.broken(by: [Anomaly(.item)]) == [.repeatableRead])
+  }
+
+  @Test func `an old state is a fault of real time only`() throws {
+    let found = try anomalies(
+      """
+      {"type": "ok", "ops": [["append", "x", 1]], "start": 1, "end": 2, "client": 0},
+      {"type": "ok", "ops": [["r", "x", []]], "start": 3, "end": 4, "client": 1}
+      """)
+    #expect(found == ["G-single-item-realtime"])
+  }
+
+  /// Transactions that really ran one after the other, and such whose answers were changed.
+  @Test func `what is serializable has no cycle, and a cycle is not serializable`() throws {
+    var cycleCount = 0
+    for seed in 0..<1000 as Range<UInt64> {
+      var random = SeededRandom(seed: seed)
+      var lists: [[Int]] = [[], []]
+      var next = 0
+      let texts = (0..<(2 + random.below(5))).map { number in
+        let steps = (0..<(1 + random.below(3))).map { _ in
+          let key = random.below(2)
+          if random.chance(1, in: 2) {
+            next += 1
+            lists[key].append(next)
+            return "[\"append\", \(key), \(next)]"
+          }
+          let isWrong = random.chance(1, in: 5)
+          return "[\"r\", \(key), \(lists[key].dropLast(isWrong ? 1 : 0))]"
+        }
+        return "{\"type\": \"ok\", \"ops\": [\(steps.joined(separator: ", "))], "
+          + "\"start\": \(number * 2), \"end\": \(number * 2 + 1)}"
+      }
+      let history = try TransactionHistory(try JSON(parsing: "[\(texts.joined(separator: ", "))]"))
+      let found = try #require(Anomalies.all(in: history))
+      #expect(SerialOrder.judge(history, inRealTime: true) == found.isEmpty, "seed \(seed)")
+      let isSerializable = found.allSatisfy { $0.order != .dependencies }
+      #expect(SerialOrder.judge(history, inRealTime: false) == isSerializable, "seed \(seed)")
+      if !found.isEmpty { cycleCount += 1 }
+    }
+    #expect(cycleCount > 100)
+  }
+}

@@ -1,0 +1,115 @@
+import Core
+import TestKit
+import Testing
+
+@testable import ConsistencyCheckers
+
+/// Verdicts are those of trying every order.
+@Suite struct ObjectTests {
+  private static let actions: [ObjectModel: [Operation.Action]] = [
+    .register: [
+      .read, .write(.number(1)), .write(.number(2)),
+      .compareAndSet(from: .number(1), to: .number(2)),
+    ],
+    .texts: [.read, .write(.text("a")), .append("b")],
+    .queue: [.enqueue(1), .enqueue(2), .dequeue],
+    .counter: [.read, .add(1), .add(2)],
+    .mutex: [.acquire, .release],
+    .set: [.read, .add(1), .add(2)],
+  ]
+
+  /// Operations of three clients that really ran, each at a moment between its call and its end;
+  /// some answers are changed then.
+  private static func history(_ random: inout SeededRandom, isTrue: Bool) -> ObjectHistory {
+    let model = Gen.oneOf(&random, ObjectModel.allCases)
+    var state = model.initial
+    var free = [0, 0, 0]
+    var operations: [Operation] = []
+    for moment in 1...(2 + random.below(5)) {
+      let client = random.below(3)
+      let action = Gen.oneOf(&random, actions[model] ?? [])
+      guard let (next, answer) = model.step(state, action) else { continue }
+      state = next
+      let call = max(free[client] + 1, moment * 10 - random.below(15))
+      let end = max(call, moment * 10) + 1 + random.below(15)
+      // The client goes on when this one is over; what it asks for later has its effect later.
+      guard call <= moment * 10 else { return history(&random, isTrue: isTrue) }
+      free[client] = end
+      operations.append(
+        Operation(
+          client: client, key: 0, action: action, answer: answer, call: call, end: end))
+    }
+    if !isTrue {
+      for place in operations.indices where random.below(3) == 0 {
+        operations[place].answer = Gen.oneOf(&random, operations).answer
+      }
+    }
+    return ObjectHistory(model, operations.sorted { $0.call < $1.call }, keyCount: 1)
+  }
+
+  /// Tries all orders, one after the other.
+  private func canRun(
+    _ left: [Operation], _ state: HistoryValue, _ model: ObjectModel, inRealTime: Bool
+  ) -> Bool {
+    if left.isEmpty { return true }
+    return left.indices.contains { place in
+      let operation = left[place]
+      let isFirst = left.allSatisfy {
+        inRealTime
+          ? ($0.end ?? .max) >= operation.call
+          : $0.client != operation.client || $0.call >= operation.call
+      }
+      guard isFirst, let (next, answer) = model.step(state, operation.action),
+        answer == operation.answer
+      else { return false }
+      var rest = left
+      rest.remove(at: place)
+      return canRun(rest, next, model, inRealTime: inRealTime)
+    }
+  }
+
+  @Test func `a verdict is that of trying every order`() {
+    var counts = [true: 0, false: 0]
+    for seed in 0..<3000 as Range<UInt64> {
+      var random = SeededRandom(seed: seed)
+      let isTrue = random.below(4) == 0
+      let history = Self.history(&random, isTrue: isTrue)
+      let (all, start) = (history.operations, history.model.initial)
+      let isLinearizable = canRun(all, start, history.model, inRealTime: true)
+      #expect(Linearizability.judge(history) == isLinearizable, "seed \(seed)")
+      #expect(
+        SequentialOrder.judge(history) == canRun(all, start, history.model, inRealTime: false),
+        "seed \(seed)")
+      #expect(!isTrue || isLinearizable, "seed \(seed)")
+      counts[isLinearizable, default: 0] += 1
+    }
+    #expect(counts[true, default: 0] > 500 && counts[false, default: 0] > 500)
+  }
+
+  @Test(arguments: [
+    // What never ended may have had its effect at any time, or none.
+    (#"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, null, 2, 3]"#, true),
+    (#"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, 1, 2, 3]"#, true),
+    (
+      #"[0, "write", 0, 1, "?", 1, null], [1, "read", 0, null, 1, 2, 3], "#
+        + #"[1, "read", 0, null, null, 4, 5]"#, false
+    ),
+    // A client may be behind, but not go back.
+    (#"[0, "write", 0, 1, null, 1, 2], [1, "read", 0, null, null, 3, 4]"#, false),
+  ])
+  func `what nobody knows is free`(operations: String, isLinearizable: Bool) throws {
+    let line = #"{"id": 7, "model": "cas-register", "ops": ["# + operations + "]}"
+    let verdict = JSON.object(try Histories.judge(Array(line.utf8)))
+    #expect(verdict["id"] == 7)
+    #expect(verdict["linearizable"] == .bool(isLinearizable))
+  }
+
+  @Test(arguments: [
+    "{", "{}", #"{"model": "x"}"#, #"{"model": "kv", "ops": [[1]]}"#, #"{"txns": 1}"#,
+    #"{"model": "kv", "ops": [[0, "jump", 0, null, null, 1, 2]]}"#,
+    #"{"txns": [{"type": "ok", "ops": [["w", 1, 2]]}]}"#,
+  ])
+  func `what is no history is refused`(line: String) {
+    #expect(throws: EngineError.self) { try Histories.judge(Array(line.utf8)) }
+  }
+}

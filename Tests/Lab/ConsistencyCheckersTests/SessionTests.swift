@@ -1,0 +1,120 @@
+import Core
+import TestKit
+import Testing
+
+@testable import ConsistencyCheckers
+
+/// What clients may expect of copies that are behind.
+@Suite struct SessionTests {
+  /// - Returns: the promises that are broken.
+  private func broken(_ operations: String, model: String = "cas-register") throws -> [String] {
+    let line = "{\"model\": \"\(model)\", \"ops\": [\(operations)]}"
+    let verdict = try Histories.judge(Array(line.utf8))
+    return verdict.filter { $0.value == false }.map(\.name)
+      .filter { $0 != "linearizable" && $0 != "sequential" }
+  }
+
+  @Test(arguments: [
+    (#"[0, "write", "x", 1, null, 1, 2], [0, "read", "x", null, 1, 3, 4]"#, []),
+    // "I have just saved it, and it is gone."
+    (
+      #"[0, "write", "x", 1, null, 1, 2], [0, "read", "x", null, null, 3, 4]"#,
+      ["causal", "read_your_writes"]
+    ),
+    (
+      #"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, 1, 3, 4], "#
+        + #"[1, "read", "x", null, null, 5, 6]"#, ["causal", "monotonic_reads"]
+    ),
+    // Somebody sees the second write, and not the first one.
+    (
+      #"[0, "write", "x", 1, null, 1, 2], [0, "write", "y", 2, null, 3, 4], "#
+        + #"[1, "read", "y", null, 2, 5, 6], [1, "read", "x", null, null, 7, 8]"#,
+      ["causal", "monotonic_writes"]
+    ),
+    // An answer is there, and the question is not.
+    (
+      #"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, 1, 3, 4], "#
+        + #"[1, "write", "y", 2, null, 5, 6], [2, "read", "y", null, 2, 7, 8], "#
+        + #"[2, "read", "x", null, null, 9, 10]"#, ["causal", "writes_follow_reads"]
+    ),
+    // Behind, but in order.
+    (#"[0, "write", "x", 1, null, 1, 2], [1, "read", "x", null, null, 3, 4]"#, []),
+    // Two who see two writes in two orders.
+    (
+      #"[0, "write", "x", 1, null, 1, 9], [1, "write", "x", 2, null, 1, 9], "#
+        + #"[2, "read", "x", null, 1, 10, 11], [2, "read", "x", null, 2, 12, 13], "#
+        + #"[3, "read", "x", null, 2, 10, 11], [3, "read", "x", null, 1, 12, 13]"#, ["causal"]
+    ),
+  ])
+  func `a broken promise has its name`(operations: String, due: [String]) throws {
+    #expect(try broken(operations) == due)
+  }
+
+  @Test func `who keeps one order for all keeps causes in order, too`() throws {
+    var counts = [true: 0, false: 0]
+    for seed in 0..<2000 as Range<UInt64> {
+      var random = SeededRandom(seed: seed)
+      var operations: [Operation] = []
+      for number in 0..<(3 + random.below(6)) {
+        let key = random.below(2)
+        let isRead = random.chance(1, in: 2)
+        let written = operations.compactMap { operation -> HistoryValue? in
+          if case .write(let value) = operation.action, operation.key == key { value } else { nil }
+        }
+        let answer: HistoryValue =
+          isRead && !written.isEmpty && random.chance(4, in: 5)
+          ? Gen.oneOf(&random, written) : .nothing
+        operations.append(
+          Operation(
+            client: random.below(3), key: key, action: isRead ? .read : .write(.number(number)),
+            answer: answer, call: number * 2, end: number * 2 + 1))
+      }
+      let history = ObjectHistory(.register, operations, keyCount: 2)
+      let versions = try #require(RegisterVersions(history))
+      let isCausal = CausalOrder.isKept(in: versions)
+      #expect(SequentialOrder.judge(history) != true || isCausal, "seed \(seed)")
+      let sessions = SessionGuarantees(versions)
+      if Linearizability.judge(history) == true {
+        #expect(
+          sessions.hasOwnWrites && sessions.hasMonotonicReads && sessions.hasMonotonicWrites
+            && sessions.hasWritesBehindReads, "seed \(seed)")
+      }
+      counts[isCausal, default: 0] += 1
+    }
+    #expect(counts[true, default: 0] > 200 && counts[false, default: 0] > 200)
+  }
+
+  @Test(arguments: [
+    ("counter", #"[0, "add", 0, 5, null, 1, 2], [1, "read", 0, null, 5, 3, 4]"#, []),
+    ("counter", #"[0, "add", 0, 5, null, 1, 9], [1, "read", 0, null, 0, 3, 4]"#, []),
+    (
+      "counter", #"[0, "add", 0, 5, null, 1, 2], [1, "read", 0, null, 0, 3, 4]"#,
+      ["within_bounds"]
+    ),
+    (
+      "g-set",
+      #"[0, "add", 0, 1, null, 1, 2], [1, "read", 0, null, [], 3, 4], "#
+        + #"[1, "read", 0, null, [1], 5, 6]"#,
+      ["nothing_stale"]
+    ),
+    (
+      "g-set", #"[0, "add", 0, 1, null, 1, 2], [1, "read", 0, null, [2], 3, 4]"#,
+      ["nothing_lost", "nothing_stale", "nothing_made_up"]
+    ),
+    (
+      "fifo-queue",
+      #"[0, "enqueue", 0, 1, null, 1, 2], [0, "enqueue", 0, 2, null, 3, 4], "#
+        + #"[1, "dequeue", 0, null, 2, 5, 6], [1, "dequeue", 0, null, 2, 7, 8], "#
+        + #"[1, "dequeue", 0, null, null, 9, 10]"#, ["nothing_lost", "nothing_twice"]
+    ),
+    (
+      "bank",
+      #"[0, "read", null, null, {"a": 60, "b": 40}, 1, 2], "#
+        + #"[0, "transfer", null, ["a", "b", 70], null, 3, 4], "#
+        + #"[0, "read", null, null, {"a": -10, "b": 40}, 5, 6]"#, ["total_kept", "never_negative"]
+    ),
+  ])
+  func `counting finds what is lost, doubled or made up`(
+    model: String, operations: String, due: [String]
+  ) throws { #expect(try broken(operations, model: model) == due) }
+}

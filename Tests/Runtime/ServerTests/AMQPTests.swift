@@ -1,0 +1,83 @@
+import Server
+import Testing
+
+struct AMQPTests {
+  /// A method's frame.
+  private func frame(_ channel: UInt8, _ payload: [UInt8], type: UInt8 = 1) -> [UInt8] {
+    [type, 0, channel, 0, 0, UInt8(payload.count >> 8), UInt8(payload.count & 0xFF)] + payload
+      + [0xCE]
+  }
+
+  private func text(_ text: String) -> [UInt8] { [UInt8(text.utf8.count)] + Array(text.utf8) }
+
+  /// The classes and methods of frames, `50.11` for `queue.declare-ok`; messages as `body`.
+  private func names(_ bytes: [UInt8]) -> [String] {
+    var names: [String] = []
+    var index = 0
+    while index + 7 < bytes.count {
+      let size = bytes[index + 3..<index + 7].reduce(0) { $0 << 8 | Int($1) }
+      let payload = bytes[index + 7..<index + 7 + size]
+      switch bytes[index] {
+      case 1: names.append("\(payload[payload.startIndex + 1]).\(payload[payload.startIndex + 3])")
+      case 3: names.append(String(decoding: payload, as: UTF8.self))
+      default: break
+      }
+      index += size + 8
+    }
+    return names
+  }
+
+  /// A client that has logged in and opened channel 1.
+  private func harness() -> Harness {
+    let harness = Harness()
+    harness.open(1, "queue")
+    #expect(names(harness.send(Array("AMQP".utf8) + [0, 0, 9, 1], from: 1)) == ["10.10"])
+    let login =
+      [0, 10, 0, 11, 0, 0, 0, 0] + text("PLAIN")
+      + [0, 0, 0, 12] + Array("\0guest\0guest".utf8) + text("en_US")
+    #expect(names(harness.send(frame(0, login), from: 1)) == ["10.30"])
+    let rest =
+      frame(0, [0, 10, 0, 31, 0, 0, 0, 0, 0, 0, 0, 0])
+      + frame(0, [0, 10, 0, 40] + text("/") + [0, 0])
+      + frame(1, [0, 20, 0, 10, 0])
+    #expect(names(harness.send(rest, from: 1)) == ["10.41", "20.11"])
+    return harness
+  }
+
+  private func declare(_ name: String) -> [UInt8] {
+    frame(1, [0, 50, 0, 10, 0, 0] + text(name) + [0, 0, 0, 0, 0])
+  }
+
+  private func publish(_ body: String, to key: String) -> [UInt8] {
+    frame(1, [0, 60, 0, 40, 0, 0] + text("") + text(key) + [0])
+      + frame(1, [0, 60, 0, 0, 0, 0, 0, 0, 0, 0, 0, UInt8(body.utf8.count), 0, 0], type: 2)
+      + frame(1, Array(body.utf8), type: 3)
+  }
+
+  @Test func deliversWhatIsPublished() {
+    let harness = harness()
+    #expect(names(harness.send(declare("jobs"), from: 1)) == ["50.11"])
+    let consume = frame(1, [0, 60, 0, 20, 0, 0] + text("jobs") + text("me") + [2, 0, 0, 0, 0])
+    #expect(names(harness.send(consume, from: 1)) == ["60.21"])
+    #expect(names(harness.send(publish("hi", to: "jobs"), from: 1)) == ["60.60", "hi"])
+  }
+
+  @Test func closesTheChannelThatWasRefused() {
+    let harness = harness()
+    let look = frame(1, [0, 50, 0, 10, 0, 0] + text("nope") + [1, 0, 0, 0, 0])
+    #expect(names(harness.send(look, from: 1)) == ["20.40"])
+    // What it says now does not count, until it has agreed.
+    #expect(names(harness.send(declare("jobs"), from: 1)) == [])
+    let again = frame(1, [0, 20, 0, 41]) + frame(1, [0, 20, 0, 10, 0])
+    #expect(names(harness.send(again + declare("jobs"), from: 1)) == ["20.11", "50.11"])
+    #expect(harness.ended.isEmpty)
+  }
+
+  @Test func endsWithFramesThatAreNone() {
+    for bytes in [[1, 0, 0, 255, 0, 0, 0], [9, 0, 0, 0, 0, 0, 0, 0]] as [[UInt8]] {
+      let harness = harness()
+      #expect(names(harness.send(bytes, from: 1)) == ["10.50"])
+      #expect(harness.ended == [1])
+    }
+  }
+}

@@ -1,0 +1,78 @@
+import Core
+import DocumentEngine
+import GraphEngine
+import EngineHost
+import KeyValueEngine
+import QueueEngine
+import Rendering
+import SQLEngine
+import SearchEngine
+import Server
+import Shell
+import StreamEngine
+import WideColumnEngine
+
+/// A prompt whose `\connect` reaches another workbench: both doors, without a socket between them.
+final class ConnectedPrompt {
+  static let families = [
+    keyValueFamily, sqlFamily, documentFamily, wideColumnFamily, graphFamily, searchFamily,
+    streamFamily, queueFamily,
+  ]
+
+  let network = LoopbackNetwork(Harness(families))
+  let console: Console
+  let files = Files()
+  private let output = TextBuffer()
+
+  /// Files by name.
+  final class Files: FileStore {
+    var contents: [String: TextBuffer] = [:]
+
+    func open(_ path: String) throws(EngineError) -> any InputSource {
+      guard let file = contents[path] else { throw EngineError("file", .device, "no \(path)") }
+      return MemoryInput(file.text)
+    }
+
+    func hasContent(_ path: String) -> Bool { false }
+
+    func create(_ path: String) -> any TextOutput {
+      let file = TextBuffer()
+      contents[path] = file
+      return file
+    }
+
+    func paths(startingWith prefix: String) -> [String] { [] }
+  }
+
+  init() {
+    let workbench = Workbench(
+      families: Self.families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
+      interrupt: InterruptFlag())
+    workbench.findServer = { [network] (address) throws(EngineError) in
+      try RemoteSystem.family(at: address, among: Self.families, over: network)
+    }
+    console = Console(
+      workbench: workbench, presentation: Presentation(), output: output, errors: output,
+      files: files)
+  }
+
+  /// What a line brings. Lines in brackets are what happens beside the prompt.
+  func reply(_ line: String) -> String {
+    let rest = String(line.drop { $0 != ")" }.dropFirst(2))
+    switch line.prefix(while: { $0 != ")" }) {
+    case "(the server goes away": network.server = nil
+    case "(a new server is there": network.server = Harness(Self.families)
+    case "(prompt": return String(console.prompt.dropLast())
+    case "(write":
+      let name = String(rest.prefix { $0 != " " })
+      if files.contents[name] == nil { _ = files.create(name) }
+      files.contents[name]?.write(rest.dropFirst(name.count + 1) + "\n")
+    case "(read": return String(files.contents[rest]?.text.dropLast() ?? "")
+    case "(complete":
+      let list = Typing(console).completions(in: rest, at: rest.utf8.count)
+      return list.candidates.map(\.text).joined(separator: " ")
+    default: _ = console.runText(line)
+    }
+    return String(output.take().dropLast())
+  }
+}

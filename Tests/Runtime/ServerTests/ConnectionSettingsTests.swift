@@ -1,0 +1,117 @@
+import Core
+import Testing
+
+@testable import Server
+
+/// Each option and variable of an address is applied, or is an error before anything is sent.
+struct ConnectionSettingsTests {
+  private struct Variables: Network {
+    var values: [String: String]
+
+    func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
+      throw .connection("no server")
+    }
+
+    func variable(_ name: String) -> String? { values[name] }
+
+    func nonce() -> String { "nonce" }
+  }
+
+  /// - Parameter line: `NAME=VALUE` for each variable, then the address.
+  private static func settings(_ line: String) throws -> ConnectionSettings {
+    var words = line.split(separator: " ").map(String.init)
+    let text = words.removeLast()
+    let pairs = words.map { $0.split(separator: "=", maxSplits: 1).map(String.init) }
+    let variables = Variables(
+      values: Dictionary(uniqueKeysWithValues: pairs.map { ($0[0], $0[1]) }))
+    let scheme = ServerAddress.scheme(of: text)
+    let system = try #require(RemoteSystem.all.first { $0.schemes.contains(scheme) })
+    return try ConnectionSettings(
+      try ServerAddress(text, usualPort: system.service.port), of: system, variables)
+  }
+
+  @Test(arguments: [
+    ("redis://h", "none"), ("redis://h?ssl=True", "verified"), ("mongodb://h?TLS=ON", "verified"),
+    ("rediss://h?ssl_cert_reqs=none", "required"), ("rediss://h?insecure=false", "verified"),
+    ("amqp://h?cacertfile=f", "verified"), ("amqp://h?verify=verify_peer", "verified"),
+    ("mongodb://h?authSource=a;tls=true", "verified"), ("bolt+ssc://h", "required"),
+    ("mongodb://h?tlsCAFile=f&tlsAllowInvalidHostnames=true", "signed"),
+    ("kafka://u@h?security.protocol=sasl_ssl", "verified"), ("http://h?use_ssl=1", "verified"),
+    ("postgresql://h", "offered"), ("postgresql://h?ssl=false", "none"),
+    ("postgresql://h?sslmode=REQUIRE", "required"), ("postgresql://h?requiressl=1", "required"),
+    ("postgresql://h?sslmode=require&sslrootcert=f", "signed"),
+    ("postgresql://h?sslmode=disable&sslrootcert=f", "none"),
+    ("postgresql://h?sslrootcert=system", "verified"),
+    ("PGSSLMODE=verify-full postgresql://h", "verified"),
+    ("PGSSLMODE=verify-full postgresql://h?sslmode=disable", "none"),
+    ("PGSSLMODE=disable postgresql://h?ca=f", "verified"),
+    ("PGSSLMODE=require PGSSLROOTCERT=f postgresql://h", "signed"),
+    ("PGREQUIRESSL=1 postgresql://h", "required"), ("PGSSLMODE=require redis://h", "none"),
+  ])
+  func `TLS is what the address asks for`(line: String, level: String) throws {
+    #expect("\(try Self.settings(line).encryption.level)" == level)
+  }
+
+  @Test(arguments: [
+    ("postgresql://h/a?dbname=b&host=x,y&port=1,2", "x:1,y:2/b"),
+    ("PGHOST=x PGPORT=1 PGDATABASE=b postgresql://", "x:1/b"),
+    ("PGHOST=x PGPORT=1 PGDATABASE=b postgresql://h:5432/a", "h:5432/a"),
+    ("PGPORT=1 PGDATABASE=b postgresql://h?dbname=c", "h:1/c"),
+    ("postgresql://?hostaddr=::1", "[::1]:5432/"), ("redis://h/1?db=2", "h:6379/2"),
+    ("cassandra://h?keyspace=k", "h:9042/k"), ("NEO4J_DATABASE=d bolt://h", "h:7687/d"),
+  ])
+  func `the target is what the address asks for`(line: String, target: String) throws {
+    let address = try Self.settings(line).address
+    #expect(address.places.map(\.description).joined(separator: ",") + "/" + address.path == target)
+  }
+
+  @Test(arguments: [
+    ("redis://h?ssl=maybe", "'ssl'"), ("rediss://h?ssl=false", "conflicts"),
+    ("redis://h?ssl=true&ssl=false", "two values"), ("redis://h?tls=1&ssl=0", "conflicts"),
+    ("rediss://h?sslmode=disable", "conflicts"), ("redis://h?tls=false&ca=f", "conflicts"),
+    ("redis://h:1,ssl=true", "host name"), ("redis://h/0&ssl=true", "number"),
+    ("redis://h?port=2", "'port'"), ("redis://:1?secret@h", "an option of the address"),
+    ("postgresql://h?sslmode=verify-full&insecure=true", "conflicts"),
+    ("postgresql://h?sslcert=f", "'sslcert'"), ("postgresql://h?host=/tmp", "'host'"),
+    ("postgresql://h?hostaddr=::1", "'hostaddr'"), ("postgresql://h/a%00b", "zero byte"),
+    ("postgresql://h?port=1,2", "2 port numbers"), ("PGPORT=x postgresql://h", "PGPORT"),
+    ("PGSSLMODE=strict postgresql://h", "PGSSLMODE"), ("PGSERVICE=s postgresql://h", "PGSERVICE"),
+    ("PGCHANNELBINDING=require postgresql://h", "PGCHANNELBINDING"),
+    ("mongodb://h?w=0", "'w'"), ("mongodb://h?readPreference=secondary", "'readpreference'"),
+    ("mongodb://a,b?directConnection=true", "one host"), ("kafka://h/topic", "no path"),
+    ("kafka://u:p@h?mechanism=GSSAPI", "'mechanism'"), ("amqp://h?certfile=f", "'certfile'"),
+    ("kafka://h?security.protocol=SASL_SSL", "user name"), ("bolt://h?policy=p", "'policy'"),
+    ("cassandra://h?consistency=ALL", "'consistency'"), ("http://h?index=i", "'index'"),
+  ])
+  func `what is not applied is refused by name`(line: String, reason: String) {
+    let error = #expect(throws: EngineError.self) { try Self.settings(line) }
+    #expect(error?.message.contains(reason) == true)
+  }
+
+  @Test func `MongoDB's concerns go to the commands that take them`() throws {
+    let settings = try Self.settings("mongodb://h?w=2&journal=true&readConcernLevel=majority")
+    func added(_ command: Value) -> [String] {
+      let fields = BSONFields(settings.mongoDB.completing(command.bson))
+      return ["writeConcern", "readConcern"].filter { fields[$0] != nil }
+    }
+    #expect(added(["insert": "c"]) == ["writeConcern"] && added(["find": "c"]) == ["readConcern"])
+    #expect(added(["aggregate": "c", "pipeline": [["$out": "d"]]]).count == 2)
+    #expect(added(["insert": "c", "autocommit": false]).isEmpty)
+    #expect(added(["commitTransaction": 1, "autocommit": false]) == ["writeConcern"])
+    let own: Value = ["insert": "c", "writeConcern": ["w": 1]]
+    #expect(settings.mongoDB.completing(own.bson) == own.bson)
+  }
+
+  @Test(arguments: [
+    (#"{"took": 1, "timed_out": false, "_shards": {"total": 2, "failed": 0}}"#, nil),
+    (#"{"took": 1, "_shards": {"total": 2, "failed": 1}}"#, "1 of 2 shards failed"),
+    (#"{"took": 1, "timed_out": true}"#, "the request timed out"),
+    (#"{"responses": [{"took": 1, "timed_out": true}]}"#, "the request timed out"),
+    (#"{"took": 1, "failures": [{}]}"#, "the request failed for 1 of its documents"),
+    (#"{"_source": {"took": 1, "timed_out": true}}"#, nil),
+  ])
+  func `a partial result of a search server is an error`(body: String, reason: String?) {
+    let message = Response(status: 200, body: Array(body.utf8)).partialFailure?.message
+    #expect(message == reason.map { $0 + "; the result is incomplete" })
+  }
+}

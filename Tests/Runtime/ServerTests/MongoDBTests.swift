@@ -1,0 +1,221 @@
+import Core
+import EngineHost
+import TestKit
+import Testing
+
+@testable import DocumentEngine
+@testable import Server
+@testable import Shell
+
+/// MongoDB's protocol, from bytes to bytes.
+@Suite struct MongoDBTests {
+  private let harness = Harness([documentFamily])
+
+  /// A command in a message of its own.
+  private static func message(_ command: BSONDocument, id: Int32 = 7) -> [UInt8] {
+    var bytes: [UInt8] = []
+    bytes.append(littleEndian: Int32(21 + command.bytes.count))
+    for number in [id, 0, 2013, 0] { bytes.append(littleEndian: number) }
+    return bytes + [0] + command.bytes
+  }
+
+  /// The documents of answers, without what is told with all of them.
+  private static func documents(in output: [UInt8]) -> [BSONDocument] {
+    var (documents, rest) = ([BSONDocument](), output[...])
+    while let size = BSONFields.int32(rest, at: rest.startIndex), size <= rest.count {
+      let document = BSONDocument(trusting: Array(rest.prefix(size).dropFirst(21)))
+      documents.append(document.removing("operationTime"))
+      rest = rest.dropFirst(size)
+    }
+    return documents
+  }
+
+  private func run(_ command: BSONDocument, from socket: Int) -> String {
+    let answers = Self.documents(in: harness.send(Self.message(command), from: socket))
+    return answers.map { ExtendedJSONWriter.text(of: $0.removing("ok")) }.joined(separator: "\n")
+  }
+
+  @Test func `a recorded driver gets what MongoDB would answer`() {
+    let socket = harness.connect()
+    var cursor = Recordings.pymongoCursor
+    var answers: [String] = []
+    for recorded in Recordings.pymongo {
+      var message = Recordings.bytes(of: recorded)
+      for place in message.indices.dropLast(8) {
+        let found = message[place..<place + 8].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+        guard found == UInt64(bitPattern: Recordings.pymongoCursor) else { continue }
+        for index in 0..<8 {
+          message[place + index] = UInt8(truncatingIfNeeded: cursor >> (8 * Int64(index)))
+        }
+      }
+      for var answer in Self.documents(in: harness.send(message, from: socket)) {
+        if let open = answer["cursor"]?.document, case .int64(let id)? = open["id"], id != 0 {
+          cursor = id
+          answer = answer.setting("cursor", .document(open.setting("id", "open")))
+        }
+        answers.append(ExtendedJSONWriter.text(of: answer.removing("ok")))
+      }
+    }
+    #expect(answers.first?.contains(#""hosts":["127.0.0.1:27017"],"setName":"rs0""#) == true)
+    let duplicate =
+      "E11000 duplicate key error collection: shop.pens index: _id_ dup key: { _id: 1 }"
+    let due = [
+      #"{"n":3}"#,
+      #"{"cursor":{"firstBatch":[{"_id":1,"colour":"red"}],"id":"open","ns":"shop.pens"}}"#,
+      #"{"cursor":{"nextBatch":[{"_id":2,"colour":"red"}],"id":"open","ns":"shop.pens"}}"#,
+      #"{"cursor":{"nextBatch":[],"id":0,"ns":"shop.pens"}}"#, #"{"n":1,"nModified":1}"#, "{}",
+      #"{"n":0,"writeErrors":[{"index":0,"code":11000,"errmsg":"\#(duplicate)","#
+        + #""keyPattern":{"_id":1},"keyValue":{"_id":1}}]}"#,
+      "{}",
+    ]
+    #expect(Array(answers.dropFirst()) == due)
+    #expect(harness.reception.workbench.clients.first?.program == "books")
+  }
+
+  /// Bytes that are no message, and a part of the last answer.
+  private static let broken: [(bytes: [UInt8], answer: String)] = [
+    (Array("GET / HTTP/1.1\r\n".utf8), "over HTTP on the native driver port"),
+    ([0, 0, 0, 7] + [UInt8](repeating: 0, count: 12), "48000000 bytes"),
+    ([16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0], "operation 9 is not supported"),
+    ([20, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0xDD, 7, 0, 0, 0, 0, 0, 0], "no command"),
+    ([20, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0xDD, 7, 0, 0, 4, 0, 0, 0], "flags"),
+    (
+      [26, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0xDD, 7, 0, 0, 0, 0, 0, 0, 0, 99, 0, 0, 0, 0],
+      "a section that can't be"
+    ),
+  ]
+
+  @Test(arguments: broken.indices)
+  func `a broken message ends its connection with a reason`(index: Int) {
+    let (socket, other) = (harness.connect(), harness.connect())
+    let answer = harness.send(Self.broken[index].bytes, from: socket)
+    #expect(String(decoding: answer, as: UTF8.self).contains(Self.broken[index].answer))
+    #expect(harness.ended == [socket])
+    #expect(run(["ping": 1, "$db": "admin"], from: other) == "{}")
+  }
+
+  @Test func `documents that are none are refused, and the connection goes on`() {
+    let socket = harness.connect()
+    var deep: BSONDocument = ["a": 1]
+    for _ in 0..<300 { deep = ["a": .document(deep)] }
+    #expect(
+      run(["find": "a", "filter": .document(deep), "$db": "t"], from: socket).contains("nested"))
+    #expect(run(["nonsense": 1, "$db": "t"], from: socket).contains(#""code":59"#))
+    #expect(run(["ping": 1], from: socket).contains("$db"))
+    #expect(run(["ping": 1, "$db": "t"], from: socket) == "{}")
+  }
+
+  @Test func `answers wait until there is news, or time is over`() throws {
+    let (monitor, reader, writer) = (harness.connect(), harness.connect(), harness.connect())
+    let hello = Self.documents(
+      in: harness.send(Self.message(["hello": 1, "$db": "admin"]), from: monitor))[0]
+    let version = try #require(hello["topologyVersion"])
+    let next: BSONDocument = [
+      "hello": 1, "topologyVersion": version, "maxAwaitTimeMS": 10_000, "$db": "admin",
+    ]
+    #expect(harness.send(Self.message(next), from: monitor).isEmpty)
+    _ = run(["create": "c", "$db": "t"], from: writer)
+    let watch: BSONDocument = [
+      "aggregate": "c", "pipeline": [["$changeStream": [:]]], "cursor": [:], "$db": "t",
+    ]
+    let stream = Self.documents(in: harness.send(Self.message(watch), from: reader))[0]
+    let more: BSONDocument = [
+      "getMore": try #require(stream["cursor"]?.document?["id"]), "collection": "c", "$db": "t",
+    ]
+    #expect(harness.send(Self.message(more), from: reader).isEmpty)
+    _ = run(["insert": "other", "documents": [["_id": 1]], "$db": "t"], from: writer)
+    #expect(harness.take(reader).isEmpty)
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: writer)
+    let news = Self.documents(in: harness.take(reader))
+    #expect(news.first?.value(at: "cursor.nextBatch")?.array?.count == 1)
+    #expect(harness.send(Self.message(more), from: reader).isEmpty)
+    harness.wait(milliseconds: 1000)
+    #expect(Self.documents(in: harness.take(reader)).count == 1)
+    #expect(harness.take(monitor).isEmpty)
+    harness.wait(milliseconds: 9000)
+    #expect(Self.documents(in: harness.take(monitor)).count == 1)
+  }
+
+  private static let session: BSONValue = ["id": .binary(Array(0..<16), subtype: 4)]
+
+  private static func inTransaction(_ command: BSONDocument, isFirst: Bool = false) -> BSONDocument
+  {
+    var command = command
+    for (name, value) in [("lsid", session), ("txnNumber", .int64(5)), ("autocommit", false)] {
+      command.append(name, value)
+    }
+    if isFirst { command.append("startTransaction", true) }
+    return command
+  }
+
+  @Test func `a transaction belongs to its session, over all connections`() {
+    let (first, second) = (harness.connect(), harness.connect())
+    let insert: BSONDocument = ["insert": "c", "documents": [["_id": 1]], "$db": "t"]
+    let count: BSONDocument = ["count": "c", "$db": "t"]
+    #expect(run(Self.inTransaction(insert, isFirst: true), from: first) == #"{"n":1}"#)
+    #expect(run(count, from: second) == #"{"n":0}"#)
+    #expect(run(Self.inTransaction(count), from: second) == #"{"n":1}"#)
+    // The session lives as long as one of the connections that have used it.
+    harness.reception.close(first)
+    let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
+    #expect(run(commit, from: second) == "{}")
+    #expect(run(count, from: second) == #"{"n":1}"#)
+    let more: BSONDocument = ["insert": "c", "documents": [["_id": 2]], "$db": "t"]
+    _ = run(Self.inTransaction(more, isFirst: true), from: second)
+    harness.reception.close(second)
+    let third = harness.connect()
+    #expect(run(commit, from: third).contains("NoSuchTransaction"))
+    #expect(run(count, from: third) == #"{"n":1}"#)
+  }
+
+  @Test func `a write that comes again is done once, and so it is after going back`() throws {
+    let socket = harness.connect()
+    _ = run(["insert": "c", "documents": [["_id": 1, "n": 0]], "$db": "t"], from: socket)
+    let update: BSONDocument = [
+      "update": "c", "updates": [["q": [:], "u": ["$inc": ["n": 1]]]], "$db": "t",
+      "lsid": Self.session, "txnNumber": .int64(1),
+    ]
+    let find: BSONDocument = ["distinct": "c", "key": "n", "$db": "t"]
+    for _ in 0..<2 { #expect(run(update, from: socket) == #"{"n":1,"nModified":1}"#) }
+    #expect(run(find, from: socket) == #"{"values":[1]}"#)
+    let undone = try harness.workbench.undo(in: nil)
+    #expect(undone.map(\.description) == ["update t.c"])
+    #expect(run(find, from: socket) == #"{"values":[0]}"#)
+  }
+
+  @Test func `a database that exists is not a copy, even with @ in its name`() throws {
+    let prompt = try harness.workbench.currentConversation().session
+    _ = try prompt.execute("db.getSiblingDB('t@x').c.insertOne({})")
+    let socket = harness.connect()
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t@x"], from: socket)
+    harness.leave(socket)
+    #expect(run(["count": "c", "$db": "t@x"], from: harness.connect()) == #"{"n":2}"#)
+    #expect(run(["count": "c", "$db": "t"], from: harness.connect()) == #"{"n":0}"#)
+  }
+
+  @Test func `a transaction outside of a copy commits on a connection that has used one`() {
+    let (socket, other) = (harness.connect(), harness.connect())
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: socket)
+    _ = run(["find": "c", "$db": "t@x"], from: other)
+    let insert: BSONDocument = ["insert": "c", "documents": [["_id": 2]], "$db": "t"]
+    _ = run(Self.inTransaction(insert, isFirst: true), from: socket)
+    #expect(run(Self.inTransaction(["commitTransaction": 1, "$db": "admin"]), from: other) == "{}")
+    #expect(run(["count": "c", "$db": "t"], from: socket) == #"{"n":2}"#)
+  }
+
+  @Test func `a name with @ is a copy, and its transactions end there`() {
+    let (socket, other) = (harness.connect(), harness.connect())
+    let count: BSONDocument = ["count": "c", "$db": "t"]
+    _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: socket)
+    let insert: BSONDocument = ["insert": "c", "documents": [["_id": 2]], "$db": "t@x"]
+    _ = run(Self.inTransaction(insert, isFirst: true), from: socket)
+    #expect(run(count, from: socket) == #"{"n":1}"#)
+    _ = run(["find": "c", "$db": "t@x"], from: other)
+    _ = run(count, from: other)
+    let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
+    #expect(run(commit, from: other) == "{}")
+    #expect(run(["count": "c", "$db": "t@x"], from: socket) == #"{"n":2}"#)
+    #expect(run(["find": "c", "$db": "t@x"], from: socket).contains(#""ns":"t@x.c""#))
+    #expect(run(count, from: socket) == #"{"n":1}"#)
+  }
+}

@@ -1,0 +1,77 @@
+import Core
+import TLS
+import TestKit
+import Testing
+
+@testable import Server
+@testable import Shell
+
+/// `\connect`: real servers behind the prompt.
+struct ServerTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Servers"))
+  func `a server answers as its scripts say`(script: GoldenScript) {
+    Fuzzing.onLargeStack {
+      let prompt = ConnectedPrompt()
+      script.check { prompt.reply($0) }
+    }
+  }
+
+  @Test(arguments: [
+    ("redis://:pw@h:1/2", "redis://@h:1/2"), ("\\c amqp://a:p@ss@h x", "\\c amqp://a@h x"),
+    ("postgresql://a:p/w@h/db", "postgresql://a@h/db"),
+    ("http://h?ApiKey=k&ca=f", "http://h?ca=f"), ("bolt://h?password=p", "bolt://h"),
+    ("postgresql://a@h:5432/shop@test-1", nil), ("postgresql://h:5432/shop@test-1", nil),
+    ("SELECT 1/2, 'a:b@c'", nil),
+  ])
+  func `secrets are taken out of addresses`(text: String, cleaned: String?) {
+    #expect(AddressSecret.removed(from: text) == cleaned ?? text)
+    #expect(Typing(ConnectedPrompt().console).isSensitive(text) == (cleaned != nil))
+  }
+
+  @Test func `a statement that was begun does not go to another server`() {
+    let prompt = ConnectedPrompt()
+    _ = prompt.reply("sql")
+    let typing = Typing(prompt.console)
+    #expect(typing.take("DELETE FROM t\n\\conninfo") == "\\conninfo")
+    #expect(typing.take(";") == "DELETE FROM t\n;")
+    _ = prompt.reply(typing.take("DELETE FROM t\n\\connect postgresql://localhost") ?? "")
+    #expect(typing.take("SELECT 1;") == "SELECT 1;")
+  }
+
+  @Test func `an address has all its parts`() throws {
+    let address = try ServerAddress("Redis://a%20b:p%2F@[::1]:7,h/x@y?TLS=true", usualPort: 9)
+    #expect(address.scheme == "redis" && address.user == "a b" && address.password == "p/")
+    #expect(address.places.map(\.description) == ["[::1]:7", "h:9"] && address.path == "x@y")
+    #expect(address.options == ["tls": "true"])
+  }
+
+  /// The example of RFC 7677.
+  @Test func `SCRAM proves a password, and refuses a server that does not know it`() throws {
+    var scram = SCRAM(.sha256, user: "user", password: "pencil", nonce: "rOprNGfwEbeRWgbNEkqO")
+    let nonce = "rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0"
+    let proof = try scram.proof(for: Array("r=\(nonce),s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096".utf8))
+    #expect(proof.text == "c=biws,r=\(nonce),p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=")
+    try scram.check(Array("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=".utf8))
+    #expect(throws: EngineError.self) { try scram.check(Array("v=AAAA".utf8)) }
+  }
+
+  @Test func `redirections of a Redis Cluster are followed`() {
+    let prompt = ConnectedPrompt()
+    var asked: [String] = []
+    func node(_ port: Int, _ answers: [String: String]) {
+      prompt.network.others[port] = { bytes in
+        guard let word = bytes.text.split(separator: "\r\n").last else { return [] }
+        asked.append("\(port) \(word)")
+        return Array("\(answers[String(word)] ?? "-ERR no")\r\n".utf8)
+      }
+    }
+    node(1, ["moved": "-MOVED 7 :2", "moving": "-ASK 8 h:2", "own": ":1", "loop": "-MOVED 9 :1"])
+    node(2, ["moved": ":2", "moving": ":3", "ASKING": "+OK", "own": "-MOVED 1 :1"])
+    _ = prompt.reply("\\connect redis://h:1")
+    #expect(prompt.reply("GET moving") == "3" && prompt.reply("(prompt)") == "kv=h:1>")
+    #expect(asked.suffix(2) == ["2 ASKING", "2 moving"])
+    #expect(prompt.reply("GET moved") == "2" && prompt.reply("(prompt)") == "kv=h:1@2>")
+    #expect(prompt.reply("GET own") == "1")
+    #expect(prompt.reply("GET loop").hasSuffix("the nodes send the command on and on"))
+  }
+}
