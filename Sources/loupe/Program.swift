@@ -105,7 +105,8 @@ struct Program {
     switch options.command {
     case .learn: finish(console, learn(options, console))
     case .test:
-      let runner = LessonRunner(with: StageRecipe(of: console), output: output, errors: errors)
+      let runner = LessonRunner(
+        with: SandboxConfiguration(of: console), output: output, errors: errors)
       finish(
         console,
         runner.test(
@@ -182,7 +183,7 @@ struct Program {
     console.keepsGoing = options.keepsGoing
     for variable in options.variables { console.variables[variable.name] = variable.value }
     console.settleDraft = { [unowned console, output, errors] (path) throws(EngineError) in
-      try LessonRunner(with: StageRecipe(of: console), output: output, errors: errors)
+      try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
         .settleDraft(path)
     }
     console.sleep = { milliseconds in
@@ -235,7 +236,7 @@ struct Program {
     case .text(let text): return console.runText(text)
     case .file(let path):
       if LessonPlaces.isLesson(path) {
-        return LessonRunner(with: StageRecipe(of: console), output: output, errors: errors)
+        return LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
           .transcribe(
             path, castPath: options.castPath, sleep: options.hasHumanPace ? console.sleep : nil)
       }

@@ -44,7 +44,7 @@ for load in loads {
   }
   let words = load.split(separator: " ").map(String.init)
   try measure(load) {
-    let report = try Shaking.shake(words, seed: 0, InterruptFlag())
+    let report = try Nemesis.shake(words, seed: 0, InterruptFlag())
     if !report.holds { print(report) }
     return report.eventCount
   }

@@ -7,9 +7,9 @@ struct ColumnSurvey {
 
   private(set) var valueCount = 0
   /// Of the cells that agree with each other; nil before the first.
-  private(set) var readings: Readings?
+  private(set) var readings: TypeCandidates?
   /// What texts might mean, were they no texts.
-  private(set) var textReadings: Readings?
+  private(set) var textReadings: TypeCandidates?
   /// The first cell whose digits can be read in two ways.
   private(set) var ambiguous: String?
   private var oddCount = 0
@@ -63,7 +63,7 @@ struct ColumnSurvey {
   }
 
   /// What all cells may mean; empty if that is nothing but text, nil if there are none.
-  var commonReadings: Readings? {
+  var commonReadings: TypeCandidates? {
     guard valueCount > 0 else { return nil }
     let isText = hasEmptyText && hasOnlyTexts
     if oddCount > 0 || readings == nil || isText { return hasNested ? .json : [] }
@@ -79,7 +79,7 @@ struct ColumnSurvey {
   var oddLine: Int? { oddCount == 1 && valueCount > 2 ? odd?.line : nil }
 
   /// What the column would be but for a few cells; nil if there are none, or many.
-  var nearlyReadings: Readings? {
+  var nearlyReadings: TypeCandidates? {
     guard oddCount > 0, oddCount * Self.oddShare <= valueCount else { return nil }
     return readings
   }

@@ -28,9 +28,9 @@ public final class TableFile {
   var layout = Layout()
   /// Of the columns that are kept: their places in the file, and how they are read.
   var places: [Int] = []
-  var readings: [Readings?] = []
+  var readings: [TypeCandidates?] = []
   /// What cells may mean but for those that are unlike most.
-  var looseReadings: [Readings?] = []
+  var looseReadings: [TypeCandidates?] = []
   var preference = ColumnReading.Preference()
   /// What the table is; its name is the file's unless another was said.
   public internal(set) var shape: TableShape

@@ -1,7 +1,7 @@
 import Core
 
 extension EngineHost {
-  func beginJournal(seed: UInt64, cause: Journal.Cause?) {
+  func beginJournal(seed: UInt64, cause: UndoHistory.Cause?) {
     guard recipe.journalRefusal == nil else { return }
     do throws(DiskError) {
       let image = try disk.image()
@@ -26,7 +26,7 @@ extension EngineHost {
       return try work()
     }
     journal.isPaused = true
-    var cause = Journal.Cause(description: name, step: recipe.steps.next())
+    var cause = UndoHistory.Cause(description: name, step: recipe.steps.next())
     do throws(EngineError) {
       let result = try work()
       journal.isPaused = false
@@ -43,11 +43,11 @@ extension EngineHost {
   /// Takes an image if nothing stands in the way; if something does for long, the past is
   /// forgotten.
   /// - Parameter cause: what was done without being recorded, so that only an image tells of it.
-  public func takeImage(after cause: Journal.Cause? = nil) {
+  public func takeImage(after cause: UndoHistory.Cause? = nil) {
     guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       let isTooLong =
-        (journal.segments.last?.bytes.count ?? 0) > Journal.sizeBytesMax
+        (journal.segments.last?.bytes.count ?? 0) > UndoHistory.sizeBytesMax
       if isTooLong || cause != nil {
         journal.giveUp("a transaction was open for too many statements")
       }
@@ -75,25 +75,25 @@ extension EngineHost {
   }
 
   private func isWorthImage(_ sizeBytes: Int) -> Bool {
-    guard journal.isRecording, sizeBytes > Journal.sizeBytesPerImage else { return false }
+    guard journal.isRecording, sizeBytes > UndoHistory.sizeBytesPerImage else { return false }
     return recipe.hasCheapImages
-      || sizeBytes > min(journal.imageSizeBytes, Journal.sizeBytesMax / 2)
+      || sizeBytes > min(journal.imageSizeBytes, UndoHistory.sizeBytesMax / 2)
   }
 
   /// A copy of a real folder is worth its cost only after as many bytes of statements.
   private var isImageTooDear: Bool {
     guard let last = journal.segments.last else { return false }
-    return last.bytes.count < max(Journal.sizeBytesPerImage, journal.imageSizeBytes)
+    return last.bytes.count < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)
   }
 
-  func sessionRecipes() -> [Journal.SessionRecipe]? {
-    var recipes: [Journal.SessionRecipe] = []
+  func sessionRecipes() -> [UndoHistory.SessionRecipe]? {
+    var recipes: [UndoHistory.SessionRecipe] = []
     for conversation in conversations {
       guard !conversation.isWaiting, let preamble = conversation.session.preamble else {
         return nil
       }
       recipes.append(
-        Journal.SessionRecipe(
+        UndoHistory.SessionRecipe(
           name: conversation.name, preamble: preamble, savedState: conversation.session.savedState))
     }
     return recipes

@@ -2,7 +2,7 @@ import Core
 
 extension EngineHost {
   /// A session that can't be taken along: it waits, or it has an open transaction.
-  public var unsettledConversation: Conversation? {
+  public var unsettledConversation: HostedSession? {
     conversations.first { $0.isWaiting || $0.session.preamble == nil }
   }
 
@@ -15,7 +15,7 @@ extension EngineHost {
       throw EngineError("unsettled", .conflict, "the \(family.name) family has an open transaction")
     }
     try engine.settle()
-    var journal = Journal()
+    var journal = UndoHistory()
     do throws(DiskError) {
       journal.begin(
         image: try self.disk.image(), seed: recipe.seed, enginePreamble: enginePreamble,

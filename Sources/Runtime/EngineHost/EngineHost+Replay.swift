@@ -3,7 +3,7 @@ import Core
 extension EngineHost {
   /// Replays events over the image of a segment, from which the engine has just been opened. What
   /// the statements answer is dropped: it was shown when they were typed.
-  func replay(from first: Int, upTo end: Journal.Position) throws(EngineError) {
+  func replay(from first: Int, upTo end: UndoHistory.Position) throws(EngineError) {
     try restorePreambles(journal.segments[first])
     for segment in first...end.segment {
       if segment > first {
@@ -19,7 +19,7 @@ extension EngineHost {
 
   private func replay(_ segment: Int, eventCount: Int) throws(EngineError) {
     var parameters = Parameters.none
-    var position = Journal.Position(segment: segment, event: 0)
+    var position = UndoHistory.Position(segment: segment, event: 0)
     while position.event < eventCount, let event = journal.event(at: position) {
       clock.nowMilliseconds &+= event.millisecondsPassed
       if event.kind == .parameters, case .text(let text) = event.payload {
@@ -32,7 +32,7 @@ extension EngineHost {
     }
   }
 
-  private func restorePreambles(_ segment: Journal.Segment) throws(EngineError) {
+  private func restorePreambles(_ segment: UndoHistory.Segment) throws(EngineError) {
     if !segment.enginePreamble.isEmpty {
       let session = try engine.openSession(named: "preamble")
       for statement in segment.enginePreamble { _ = try session.execute(statement) }
@@ -45,9 +45,9 @@ extension EngineHost {
     }
   }
 
-  private func replay(_ event: Journal.Event, _ parameters: Parameters) throws(EngineError) {
+  private func replay(_ event: UndoHistory.Event, _ parameters: Parameters) throws(EngineError) {
     let names = journal.sessionNames
-    let name = event.session < names.count ? names[event.session] : Conversation.mainName
+    let name = event.session < names.count ? names[event.session] : HostedSession.mainName
     switch event.kind {
     case .statement, .words:
       try replayStatement(event, parameters, in: try conversationForReplay(name))
@@ -67,14 +67,14 @@ extension EngineHost {
     _ = takeFinishedWaits()
   }
 
-  private func conversationForReplay(_ name: String) throws(EngineError) -> Conversation {
+  private func conversationForReplay(_ name: String) throws(EngineError) -> HostedSession {
     if let open = openConversation(named: name) { return open }
     return try addConversation(name, journal.number(ofSession: name))
   }
 
   /// Runs a statement again; that it fails is part of what happened.
   private func replayStatement(
-    _ event: Journal.Event, _ parameters: Parameters, in conversation: Conversation
+    _ event: UndoHistory.Event, _ parameters: Parameters, in conversation: HostedSession
   ) throws(EngineError) {
     do throws(EngineError) {
       try engine.advance()

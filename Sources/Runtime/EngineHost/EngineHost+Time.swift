@@ -4,7 +4,7 @@ extension EngineHost {
   /// A future that was left by going back.
   public struct Undone {
     /// As it was before.
-    var journal: Journal
+    var journal: UndoHistory
     /// Counts across hosts: what was left together has one number.
     public var number: UInt64
   }
@@ -14,7 +14,7 @@ extension EngineHost {
   /// Goes back to a position of the journal. What came after can be taken up again until something
   /// else changes.
   /// - Parameter number: of the journey, see ``Undone/number``.
-  public func rewind(to position: Journal.Position, number: UInt64 = 0) throws(EngineError) {
+  public func rewind(to position: UndoHistory.Position, number: UInt64 = 0) throws(EngineError) {
     let future = Undone(journal: journal, number: number)
     try travel(to: position, of: journal)
     journal.cut(at: position)
@@ -32,7 +32,9 @@ extension EngineHost {
   /// Becomes what a journal says of a moment. The past is built beside the present and takes its
   /// place in one step: whatever ends this before, an error, an interrupt or the process's end,
   /// leaves all as it is.
-  private func travel(to position: Journal.Position, of journal: Journal) throws(EngineError) {
+  private func travel(to position: UndoHistory.Position, of journal: UndoHistory)
+    throws(EngineError)
+  {
     let memory = MemoryDisk()
     guard !recipe.hasCheapImages else {
       become(try EngineHost(replaying: journal, upTo: position, of: recipe, disk: memory), memory)
@@ -76,6 +78,6 @@ extension EngineHost {
     undone.removeAll()
     try openEngineAnew()
     beginJournal(
-      seed: recipe.seed, cause: Journal.Cause(description: cause, step: recipe.steps.next()))
+      seed: recipe.seed, cause: UndoHistory.Cause(description: cause, step: recipe.steps.next()))
   }
 }

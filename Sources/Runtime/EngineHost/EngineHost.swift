@@ -41,11 +41,11 @@ public final class EngineHost {
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
   public private(set) var engine: any Engine
-  public private(set) var conversations: [Conversation] = []
-  public internal(set) var journal: Journal
+  public private(set) var conversations: [HostedSession] = []
+  public internal(set) var journal: UndoHistory
   /// Futures that were left, the last one at the end; empty again after the next change.
   public internal(set) var undone: [Undone] = []
-  private var byName: [String: Conversation] = [:]
+  private var byName: [String: HostedSession] = [:]
   /// The number of images taken, from which each image's seed is derived.
   var imageCount: UInt64 = 0
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
@@ -59,18 +59,19 @@ public final class EngineHost {
     self.disk = disk
     clock = StatementClock(stopwatch: recipe.clock.stopwatch)
     recipe.clock.set(clock)
-    journal = recipe.journalRefusal.map { Journal(unavailable: $0) } ?? Journal()
+    journal = recipe.journalRefusal.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
     engine = try Self.openEngine(recipe, disk, clock, seed: recipe.seed)
     beginJournal(seed: recipe.seed, cause: nil)
   }
 
   /// A host that goes on from another's state: the body of a fork.
   public init(
-    replaying journal: Journal, upTo end: Journal.Position, of recipe: Recipe, disk: any Disk
+    replaying journal: UndoHistory, upTo end: UndoHistory.Position, of recipe: Recipe,
+    disk: any Disk
   ) throws(EngineError) {
     self.recipe = recipe
     self.disk = disk
-    self.journal = Journal()
+    self.journal = UndoHistory()
     let (first, image) = journal.beginning(before: end)
     let segment = journal.segments[first]
     clock = StatementClock(
@@ -111,11 +112,11 @@ public final class EngineHost {
   // Sessions.
 
   /// The open session of a name, nil if there is none.
-  public func openConversation(named name: String) -> Conversation? { byName[name] }
+  public func openConversation(named name: String) -> HostedSession? { byName[name] }
 
   /// The session of a name, opened if need be.
   /// - Throws: what the engine says if it lets no such session in.
-  public func conversation(named name: String) throws(EngineError) -> Conversation {
+  public func conversation(named name: String) throws(EngineError) -> HostedSession {
     if let open = byName[name] { return open }
     let number = journal.number(ofSession: name)
     let conversation = try addConversation(name, number)
@@ -123,8 +124,8 @@ public final class EngineHost {
     return conversation
   }
 
-  func addConversation(_ name: String, _ number: Int) throws(EngineError) -> Conversation {
-    let conversation = Conversation(
+  func addConversation(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {
+    let conversation = HostedSession(
       name: name, session: try engine.openSession(named: name), host: self, journalNumber: number,
       interrupt: InterruptFlag.Holder(of: recipe.budget.interrupt))
     conversations.append(conversation)
@@ -132,12 +133,12 @@ public final class EngineHost {
     return conversation
   }
 
-  public func close(_ conversation: Conversation) {
+  public func close(_ conversation: HostedSession) {
     journal.record(.close, isStep: false, by: origin(conversation.journalNumber, isStep: false))
     remove(conversation)
   }
 
-  func remove(_ conversation: Conversation) {
+  func remove(_ conversation: HostedSession) {
     conversation.isOpen = false
     conversation.session.close()
     byName[conversation.name] = nil
@@ -155,7 +156,7 @@ public final class EngineHost {
   // Statements.
 
   public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: Conversation
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
   ) throws(EngineError) -> Outcome {
     let engine = engine
     recipe.clock.set(clock)
@@ -178,7 +179,7 @@ public final class EngineHost {
     }
   }
 
-  public func execute(words: [[UInt8]], in conversation: Conversation) throws(EngineError)
+  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
     -> Outcome
   {
     let engine = engine
@@ -202,7 +203,7 @@ public final class EngineHost {
 
   /// After a statement: whether it waits, whether it changed anything, whether an image is due.
   private func finish(
-    _ conversation: Conversation, _ engine: any Engine, _ changes: Int?, _ outcome: Outcome
+    _ conversation: HostedSession, _ engine: any Engine, _ changes: Int?, _ outcome: Outcome
   ) {
     if case .blocked = outcome {
       conversation.waitCount += 1
@@ -237,15 +238,15 @@ public final class EngineHost {
   }
 
   /// Whose doing the next event is.
-  private func origin(_ session: Int, isStep: Bool) -> Journal.Origin {
-    Journal.Origin(
+  private func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
+    UndoHistory.Origin(
       session: session, step: isStep ? recipe.steps.next() : recipe.steps.last, clock: clock)
   }
 
   public func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     recipe.clock.set(clock)
     try engine.advance()
-    let kind: Journal.Kind =
+    let kind: UndoHistory.Kind =
       switch task {
       case .checkpoint: .checkpoint
       case .flush: .flush
@@ -267,7 +268,7 @@ public final class EngineHost {
   /// Hands what the engine buffers to the disk: nothing more is at hand to be run.
   public func settle() throws(EngineError) { try engine.settle() }
 
-  public func cancelWait(of conversation: Conversation) {
+  public func cancelWait(of conversation: HostedSession) {
     recipe.clock.set(clock)
     journal.record(
       .cancelWait, isStep: false, by: origin(conversation.journalNumber, isStep: false))

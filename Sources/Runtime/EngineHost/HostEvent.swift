@@ -2,10 +2,10 @@ import Core
 
 /// What happened besides the answer to a statement, with the session that it concerns.
 public enum HostEvent {
-  case finished(Conversation, Result<Outcome, EngineError>)
-  case pushed(Conversation, Push)
+  case finished(HostedSession, Result<Outcome, EngineError>)
+  case pushed(HostedSession, Push)
   /// So many messages were given up, as nobody took them.
-  case dropped(Conversation, Int)
+  case dropped(HostedSession, Int)
 }
 
 extension EngineHost {
@@ -23,7 +23,7 @@ extension EngineHost {
   }
 
   /// What one session was sent.
-  public func takePushes(of conversation: Conversation) -> [HostEvent] {
+  public func takePushes(of conversation: HostedSession) -> [HostEvent] {
     if engine.events.isEmpty { return [] }
     return engine.events.take { event in
       if case .finished = event { return false }

@@ -6,7 +6,7 @@ final class HostedRows: RowSource {
   private let rows: any RowSource
   private let host: EngineHost
   /// Where the journal stood behind the statement.
-  private let end: Journal.Position
+  private let end: UndoHistory.Position
 
   init(_ rows: any RowSource, of host: EngineHost) {
     self.rows = rows

@@ -22,10 +22,10 @@ public final class Connection {
   /// Of its socket.
   var id = 0
   /// Tells the reception that it has something to do or to send.
-  var stir: (Connection) -> Void = { _ in }
+  var markReady: (Connection) -> Void = { _ in }
   /// The reception knows that already.
   var isStirred = false
-  private var dialogue: (any Dialogue)?
+  private var dialogue: (any ProtocolHandler)?
   private var input: [UInt8] = []
   private var start = 0
   private var isReceiving = false
@@ -54,11 +54,11 @@ public final class Connection {
     dialogue = service.makeDialogue(self)
     client.goOn = { [unowned self] in
       isReady = true
-      stir(self)
+      markReady(self)
     }
     client.takePush = { [unowned self] push, session in
       dialogue?.take(push, for: session)
-      stir(self)
+      markReady(self)
     }
   }
 

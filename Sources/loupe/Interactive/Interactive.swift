@@ -13,7 +13,7 @@ struct Interactive {
   private let console: Console
   private let runningLine: RunningLine
   private let history: StatementHistory
-  private let typing: Typing
+  private let typing: InputRewriter
   /// Nil where nothing is to be written.
   private let historyPath: String?
 
@@ -22,7 +22,7 @@ struct Interactive {
     self.runningLine = runningLine
     historyPath = keepsHistory ? Self.historyPath : nil
     history = StatementHistory(path: historyPath)
-    typing = Typing(console)
+    typing = InputRewriter(console)
     console.knowsHabits = true
     let history = history
     console.history = { Array(history.entries.suffix($0)) }
@@ -185,9 +185,9 @@ struct Interactive {
 
 /// Joins the editor, which knows no shell, with the shell, which knows no editor.
 private final class AssistantBridge: LineAssistant {
-  private let typing: Typing
+  private let typing: InputRewriter
 
-  init(_ typing: Typing) { self.typing = typing }
+  init(_ typing: InputRewriter) { self.typing = typing }
 
   func isComplete(_ text: String) -> Bool { typing.isComplete(text) }
 

@@ -40,7 +40,7 @@ struct LessonLoop {
     (presentation.format, presentation.isTerminal) = (.aligned, true)
     presentation.hasPrompt = false
     let tutor = try Tutor(
-      with: StageRecipe(of: console, presentation), on: page,
+      with: SandboxConfiguration(of: console, presentation), on: page,
       lessons: StaticFiles(BundledLessons.files), folder: BundledLessons.folder,
       progressPath: LessonPlaces.progressPath)
     follow(tutor)
@@ -108,11 +108,11 @@ struct LessonLoop {
 private final class TutorAssistant: LineAssistant {
   private let tutor: Tutor
   /// Nil in the list of lessons.
-  private let typing: Typing?
+  private let typing: InputRewriter?
 
   init(_ tutor: Tutor) {
     self.tutor = tutor
-    typing = tutor.console.map(Typing.init)
+    typing = tutor.console.map(InputRewriter.init)
   }
 
   func isComplete(_ text: String) -> Bool {
@@ -139,9 +139,9 @@ private final class TutorAssistant: LineAssistant {
   func isSensitive(_ text: String) -> Bool { typing?.isSensitive(text) ?? false }
 }
 
-extension StageRecipe {
+extension SandboxConfiguration {
   /// Lessons have what the console has, but for its data.
-  init(of console: Console, _ presentation: Presentation = StageRecipe.page) {
+  init(of console: Console, _ presentation: Presentation = SandboxConfiguration.page) {
     self.init(
       families: console.workbench.families, budget: console.workbench.budget,
       callDepthMax: StackLimit.callDepthMax(), files: console.files, presentation: presentation)

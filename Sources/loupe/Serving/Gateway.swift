@@ -21,14 +21,14 @@ final class Gateway {
     var port: Int
   }
 
-  private let reception: Reception
+  private let reception: ConnectionManager
   private let server: SocketServer
   private let host: String
   private(set) var places: [Place] = []
 
   /// - Parameter tls: nil if there is no certificate.
   init(_ workbench: Workbench, host: String, tls: TLSContext?) {
-    reception = Reception(
+    reception = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
     self.host = host

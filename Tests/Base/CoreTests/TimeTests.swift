@@ -60,10 +60,10 @@ import Testing
       (253_402_300_800_000, "+010000-01-01T00:00:00.000Z"),
       (-62_198_755_200_000, "-000001-01-01T00:00:00.000Z"),
     ] as [(Int64, String)] {
-      checkEqual(MomentText.text(ofMilliseconds: milliseconds, extendsYear: true), due, due)
+      checkEqual(InstantText.text(ofMilliseconds: milliseconds, extendsYear: true), due, due)
     }
     checkEqual(
-      MomentText.text(ofMilliseconds: 253_402_300_800_000, separator: " "),
+      InstantText.text(ofMilliseconds: 253_402_300_800_000, separator: " "),
       "10000-01-01 00:00:00.000Z", "plain")
   }
 }

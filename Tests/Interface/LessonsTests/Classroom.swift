@@ -20,8 +20,8 @@ final class Classroom: FileStore {
   var contents: [String: String] = [:]
   private(set) var written: [String: TextBuffer] = [:]
 
-  var recipe: StageRecipe {
-    StageRecipe(
+  var recipe: SandboxConfiguration {
+    SandboxConfiguration(
       families: [
         keyValueFamily, sqlFamily, documentFamily, wideColumnFamily, graphFamily, searchFamily,
         streamFamily, queueFamily,

@@ -15,10 +15,10 @@ import Testing
     TutorialTests.course.lessons.compactMap { $0.path.split(separator: "/").last.map(String.init) })
 
   /// A workbench to ask.
-  private static func stage() -> Stage {
+  private static func stage() -> LessonSandbox {
     var lesson = Lesson(path: "")
     lesson.families = ["kv"]
-    return Stage(for: lesson, with: Classroom().recipe)
+    return LessonSandbox(for: lesson, with: Classroom().recipe)
   }
 
   @Test func `every cell of the guide leads somewhere`() throws {
@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  private func expect(_ command: String, on stage: Stage) {
+  private func expect(_ command: String, on stage: LessonSandbox) {
     let words = command.split(separator: " ")
     if words[0] == "\\learn" {
       #expect(words.count == 1 || Self.lessons.contains(String(words[1])), "\(command)")
@@ -104,7 +104,7 @@ import Testing
   func `a sample answers its question, and can be taken back`(family: String, sample: String) {
     var lesson = Lesson(path: "")
     lesson.families = [family]
-    let stage = Stage(for: lesson, with: Classroom().recipe)
+    let stage = LessonSandbox(for: lesson, with: Classroom().recipe)
     let first = stage.run("\\sample \(sample)")
     #expect(!first.hasFailed && first.lines.count > 1, "\(first.lines)")
     let question = first.lines.dropFirst().map(\.trimmed).joined(separator: " ")

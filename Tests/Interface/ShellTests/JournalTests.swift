@@ -130,7 +130,7 @@ import Testing
 
   @Test func `images are taken, thinned and dropped, and going back still is exact`() {
     let stage = Stage()
-    let count = 3 * Journal.eventCountPerImage
+    let count = 3 * UndoHistory.eventCountPerImage
     var script = ""
     for index in 0..<count {
       script += index % 100 == 0 ? "draw\n" : "set k\(index % 500) v\(index)\n"
@@ -152,7 +152,7 @@ import Testing
     let stage = Stage()
     let host = try stage.workbench.host(0)
     var drawn: [String] = []
-    for _ in 0..<(2 * Journal.imageCountMax) {
+    for _ in 0..<(2 * UndoHistory.imageCountMax) {
       _ = stage.answer("draw")
       drawn.append(stage.answer("get drawn"))
       host.takeImage()
@@ -167,7 +167,7 @@ import Testing
   @Test func `an open transaction puts images off`() {
     let stage = Stage()
     _ = stage.answer("begin")
-    _ = stage.answer(String(repeating: "incr a\n", count: Journal.eventCountPerImage + 10))
+    _ = stage.answer(String(repeating: "incr a\n", count: UndoHistory.eventCountPerImage + 10))
     let host = try? stage.workbench.host(0)
     check(host?.journal.segments.count == 1, "no image within a transaction")
     _ = stage.answer("commit")
@@ -175,25 +175,25 @@ import Testing
   }
 
   @Test func `a journal stays within its bounds`() {
-    var journal = Journal()
+    var journal = UndoHistory()
     var step: UInt64 = 0
     let clock = StatementClock()
     let statement = [UInt8](repeating: 0x61, count: 4000)
     for image in 0..<200 {
       journal.begin(
         image: DiskImage(), seed: UInt64(image), enginePreamble: [], sessions: [], clock: clock,
-        cause: image % 7 == 0 ? Journal.Cause(description: "\\reset", step: step) : nil)
+        cause: image % 7 == 0 ? UndoHistory.Cause(description: "\\reset", step: step) : nil)
       for _ in 0..<100 {
         step += 1
-        let origin = Journal.Origin(session: 0, step: step, clock: clock)
+        let origin = UndoHistory.Origin(session: 0, step: step, clock: clock)
         journal.record(statement: statement.span, by: origin)
       }
     }
     let size = journal.segments.reduce(0) { $0 + $1.bytes.count }
-    check(journal.imageCount <= Journal.imageCountMax, "bounded images")
-    check(size <= Journal.sizeBytesMax + (1 << 20), "bounded bytes: \(size)")
+    check(journal.imageCount <= UndoHistory.imageCountMax, "bounded images")
+    check(size <= UndoHistory.sizeBytesMax + (1 << 20), "bounded bytes: \(size)")
     check(journal.wayBack(stepCount: 100, skipsIdle: false) != nil, "reaches back")
-    let position = Journal.Position(segment: 0, event: 0)
+    let position = UndoHistory.Position(segment: 0, event: 0)
     check(journal.event(at: position)?.payload == .text(statement), "events can be read")
   }
 

@@ -58,7 +58,7 @@ import Testing
     check(
       status == .ok && output.lineCount == Self.lineCount,
       "all lines ran: \(output.lineCount)")
-    check(journalSize <= Journal.sizeBytesMax, "the journal is bounded: \(journalSize)")
+    check(journalSize <= UndoHistory.sizeBytesMax, "the journal is bounded: \(journalSize)")
   }
 
   /// Statements over many lines, in pieces of every size.

@@ -34,7 +34,7 @@ import Testing
   @Test func `words and commands work wherever they are typed`() {
     for (texts, due) in Self.typed {
       let stage = Stage(families: [makeToyFamily("kv"), makeToyFamily("sql")])
-      let typing = Typing(stage.console)
+      let typing = InputRewriter(stage.console)
       var found: String?
       for text in texts { found = typing.take(text) }
       #expect(found == due, "\(texts)")
@@ -43,7 +43,7 @@ import Testing
 
   @Test func `what other shells know gets the line to type`() {
     let stage = Stage(families: [makeToyFamily("kv"), makeToyFamily("sql")])
-    let habits = Habits(stage.workbench)
+    let habits = CommandAliases(stage.workbench)
     let error = EngineError("x", .syntax, "no")
     for (name, typed, due) in Self.habits {
       let family = stage.workbench.families.first { $0.name == name }

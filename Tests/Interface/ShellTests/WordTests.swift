@@ -55,7 +55,7 @@ import Testing
       (0, "1970-01-01T00:00:00.000Z"), (951_782_400_123, "2000-02-29T00:00:00.123Z"),
       (-1, "1969-12-31T23:59:59.999Z"), (4_102_444_799_999, "2099-12-31T23:59:59.999Z"),
     ] as [(Int64, String)] {
-      check(MomentText.text(ofMilliseconds: milliseconds), due, "\(milliseconds)")
+      check(InstantText.text(ofMilliseconds: milliseconds), due, "\(milliseconds)")
     }
   }
 

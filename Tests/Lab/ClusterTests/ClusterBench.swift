@@ -79,7 +79,7 @@ final class ClusterBench {
   }
 
   private func execute(_ line: String) throws(EngineError) -> String {
-    var (name, text) = (Conversation.mainName, line)
+    var (name, text) = (HostedSession.mainName, line)
     if let colon = line.firstIndex(of: ":"), line[colon...].hasPrefix(": "),
       line[..<colon].allSatisfy({ $0.isLetter || $0.isNumber || $0 == "@" })
     {

@@ -77,13 +77,15 @@ struct EtcdPlayer {
 
   // Messages as etcd prints them, without what entries hold.
 
-  static func skeleton(_ letter: RaftTable.Letter) -> String {
+  static func skeleton(_ letter: RaftTable.Envelope) -> String {
     let (name, log, rest) = parts(of: letter.message.content)
     return "\(letter.sender + 1)->\(letter.receiver + 1) \(name) Term:\(letter.message.term) "
       + "Log:\(log)\(rest)"
   }
 
-  static func name(of letter: RaftTable.Letter) -> String { parts(of: letter.message.content).name }
+  static func name(of letter: RaftTable.Envelope) -> String {
+    parts(of: letter.message.content).name
+  }
 
   private static func parts(of content: RaftMessage.Content)
     -> (name: String, log: String, rest: String)

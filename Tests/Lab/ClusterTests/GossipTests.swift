@@ -28,7 +28,7 @@ import Testing
       (0..<12).map { SwimNode(id: $0, nodeCount: 12) },
       latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: 3)
     world.start()
-    func states(of node: Int) -> [Standing.State] {
+    func states(of node: Int) -> [MemberState.State] {
       world.members.indices.filter { $0 != node }
         .map { world.members[$0].node.standings[node].state }
     }

@@ -4,7 +4,7 @@ import Core
 
 /// Nodes that a test moves by hand: every message waits until it is delivered.
 struct HandTable<Node: NodeLogic> {
-  struct Letter {
+  struct Envelope {
     var sender: Int
     var receiver: Int
     var message: Node.Message
@@ -13,10 +13,10 @@ struct HandTable<Node: NodeLogic> {
   private(set) var nodes: [Node]
   private var disks: [[Node.Record]]
   /// Said by a node, and not sent yet.
-  private var outboxes: [[Letter]]
+  private var outboxes: [[Envelope]]
   /// On their way.
-  private(set) var letters: [Letter] = []
-  private(set) var delivered: [Letter] = []
+  private(set) var letters: [Envelope] = []
+  private(set) var delivered: [Envelope] = []
   private var clocks: [Tick]
   private var deadlines: [[Int: Tick]]
   var isCut: (Int, Int) -> Bool = { _, _ in false }
@@ -38,7 +38,7 @@ struct HandTable<Node: NodeLogic> {
   ) {
     let nodeCount = nodes.count
     (self.nodes, self.disks, self.inspect) = (nodes, disks, inspect)
-    outboxes = [[Letter]](repeating: [], count: nodeCount)
+    outboxes = [[Envelope]](repeating: [], count: nodeCount)
     clocks = [Tick](repeating: 0, count: nodeCount)
     deadlines = [[Int: Tick]](repeating: [:], count: nodeCount)
     for node in nodes.indices { start(node) }
@@ -74,7 +74,7 @@ struct HandTable<Node: NodeLogic> {
       deadlines[node][change.timer] = change.delay.map { clocks[node] + $0 }
     }
     outboxes[node] += effects.messages.map {
-      Letter(sender: node, receiver: $0.receiver, message: $0.message)
+      Envelope(sender: node, receiver: $0.receiver, message: $0.message)
     }
     replies += effects.replies
     broken = broken ?? inspect(nodes[node], effects.records)
@@ -111,8 +111,8 @@ struct HandTable<Node: NodeLogic> {
   /// Delivers what is on its way to a node.
   /// - Returns: whether there was anything.
   @discardableResult
-  mutating func deliver(to node: Int, where isWanted: (Letter) -> Bool = { _ in true }) -> Bool {
-    func isMeant(_ letter: Letter) -> Bool { letter.receiver == node && isWanted(letter) }
+  mutating func deliver(to node: Int, where isWanted: (Envelope) -> Bool = { _ in true }) -> Bool {
+    func isMeant(_ letter: Envelope) -> Bool { letter.receiver == node && isWanted(letter) }
     let due = letters.filter(isMeant)
     letters.removeAll(where: isMeant)
     for letter in due {
@@ -150,7 +150,7 @@ struct HandTable<Node: NodeLogic> {
     return written
   }
 
-  mutating func takeDelivered() -> [Letter] {
+  mutating func takeDelivered() -> [Envelope] {
     defer { delivered = [] }
     return delivered
   }

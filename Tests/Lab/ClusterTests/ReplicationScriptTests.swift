@@ -91,7 +91,7 @@ import WideColumnEngine
     let interrupt = InterruptFlag()
     interrupt.set()
     #expect(throws: EngineError.interrupted()) {
-      try Simulating.run(until: interrupt) { () throws(EngineError) in try Shaking.replay(text) }
+      try Simulating.run(until: interrupt) { () throws(EngineError) in try Nemesis.replay(text) }
     }
   }
 

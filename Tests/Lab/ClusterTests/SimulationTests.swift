@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test func `the same schedule gives the same trace, and a copy goes on alike`() {
-    for subject in [.raft, .quorum, .asynchronous] as [TrialSubject.Replication] {
+    for subject in [.raft, .quorum, .asynchronous] as [SimulationSubject.Replication] {
       let schedule = Schedule.drawn(.init(replication: subject), seed: 7)
       check(schedule.run() == schedule.run(), "\(subject) came out differently")
     }

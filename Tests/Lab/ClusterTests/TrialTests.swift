@@ -13,8 +13,8 @@ import Testing
 
   @Test(arguments: ["raft", "quorum", "sync", "semi"])
   func `no schedule breaks a protocol`(name: String) throws {
-    let subject = try TrialSubject(parsing: name[...])
-    let report = try Shaking.shake(
+    let subject = try SimulationSubject(parsing: name[...])
+    let report = try Nemesis.shake(
       subject, seeds: 0..<Self.seedCount, duration: Ticks.second, InterruptFlag())
     if let shortest = report.shortest {
       Issue.record(Comment(rawValue: "\(report.witness ?? "")\n\(shortest.text)"))
@@ -58,14 +58,14 @@ import Testing
 
   @Test(arguments: defects)
   func `checkers notice a mistake`(subject: String, firstSeed: UInt64) throws {
-    let subject = try TrialSubject(parsing: subject[...])
+    let subject = try SimulationSubject(parsing: subject[...])
     let broken = (firstSeed..<firstSeed + 400).lazy
       .map { Schedule.drawn(subject, seed: $0) }.first { $0.run().broken != nil }
     if broken == nil { Issue.record("\(subject) was not noticed") }
   }
 
   @Test func `a schedule that breaks something is made shorter`() {
-    let subject = TrialSubject(replication: .quorum, defect: "no-repair")
+    let subject = SimulationSubject(replication: .quorum, defect: "no-repair")
     let schedule = (0..<50 as Range<UInt64>).lazy.map { Schedule.drawn(subject, seed: $0) }
       .first { $0.run().broken != nil }
     guard let schedule else {

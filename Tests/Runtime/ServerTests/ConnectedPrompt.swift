@@ -69,7 +69,7 @@ final class ConnectedPrompt {
       files.contents[name]?.write(rest.dropFirst(name.count + 1) + "\n")
     case "(read": return String(files.contents[rest]?.text.dropLast() ?? "")
     case "(complete":
-      let list = Typing(console).completions(in: rest, at: rest.utf8.count)
+      let list = InputRewriter(console).completions(in: rest, at: rest.utf8.count)
       return list.candidates.map(\.text).joined(separator: " ")
     default: _ = console.runText(line)
     }

@@ -10,7 +10,7 @@ import Shell
 /// still until it is moved.
 final class Harness {
   let workbench: Workbench
-  let reception: Reception
+  let reception: ConnectionManager
   private var received: [Int: [UInt8]] = [:]
   private var lastID = 0
   /// Clients whose connection the server has closed.
@@ -20,7 +20,7 @@ final class Harness {
     workbench = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
-    reception = Reception(workbench)
+    reception = ConnectionManager(workbench)
   }
 
   /// A client of a family comes.

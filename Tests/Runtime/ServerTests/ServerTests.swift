@@ -25,13 +25,13 @@ struct ServerTests {
   ])
   func `secrets are taken out of addresses`(text: String, cleaned: String?) {
     #expect(AddressSecret.removed(from: text) == cleaned ?? text)
-    #expect(Typing(ConnectedPrompt().console).isSensitive(text) == (cleaned != nil))
+    #expect(InputRewriter(ConnectedPrompt().console).isSensitive(text) == (cleaned != nil))
   }
 
   @Test func `a statement that was begun does not go to another server`() {
     let prompt = ConnectedPrompt()
     _ = prompt.reply("sql")
-    let typing = Typing(prompt.console)
+    let typing = InputRewriter(prompt.console)
     #expect(typing.take("DELETE FROM t\n\\conninfo") == "\\conninfo")
     #expect(typing.take(";") == "DELETE FROM t\n;")
     _ = prompt.reply(typing.take("DELETE FROM t\n\\connect postgresql://localhost") ?? "")

@@ -33,7 +33,7 @@ public final class FamilyHarness {
   public private(set) var host: EngineHost
   private let clock = VirtualClock()
   private var renderer = Renderer.unlimited()
-  private var last: Conversation?
+  private var last: HostedSession?
   /// Looks again at what was looked at last.
   private var look: (() throws(EngineError) -> (any Snapshot)?)?
   /// Whether the last line ended because the disk refused something.
@@ -76,7 +76,7 @@ public final class FamilyHarness {
   }
 
   private func execute(_ line: String) throws(EngineError) -> Outcome {
-    var (name, text) = (Conversation.mainName, line)
+    var (name, text) = (HostedSession.mainName, line)
     if let colon = line.firstIndex(of: ":"), !line[..<colon].isEmpty,
       line[..<colon].allSatisfy({ $0.isLetter || $0.isNumber }),
       line[colon...].hasPrefix(": ")
@@ -140,7 +140,7 @@ public final class FamilyHarness {
 
   private func render(_ event: HostEvent, to output: any TextOutput) {
     let own = TextBuffer()
-    let session: Conversation
+    let session: HostedSession
     switch event {
     case .finished(let conversation, let result):
       session = conversation

@@ -37,7 +37,7 @@ public struct ReplayProperty {
   }
 
   /// The main session does as much as the others together.
-  private let sessions = [String](repeating: Conversation.mainName, count: 3)
+  private let sessions = [String](repeating: HostedSession.mainName, count: 3)
 
   /// Draws a run.
   public func steps(_ random: inout SeededRandom, countMax: Int) -> [Step] {
@@ -64,7 +64,7 @@ public struct ReplayProperty {
       family: family, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: 7)
     let host = try EngineHost(recipe, disk: MemoryDisk())
-    for statement in workload.setup { _ = answer(statement, host, Conversation.mainName) }
+    for statement in workload.setup { _ = answer(statement, host, HostedSession.mainName) }
     host.takeImage()
     for step in steps { try run(step, host, clock) }
     return (host, recipe)

@@ -2,7 +2,7 @@
 /// Owned by one caller, and therefore not `Sendable`.
 ///
 /// This is what every client needs, a program as much as a person. What only a prompt asks for is
-/// ``Prompting``, what moves data in and out is ``Exchanging``, what drivers ask beside their
+/// ``Prompting``, what moves data in and out is ``ImportExportSupport``, what drivers ask beside their
 /// statements is ``Preparing``: a family that has them says so by conforming, and a session without
 /// them is whole.
 public protocol Session: AnyObject {
@@ -21,7 +21,7 @@ public protocol Session: AnyObject {
   /// Hears of statements that are to be run next, and may fetch what they need into the processor's
   /// caches. Nothing changes.
   /// - Returns: how many bytes it has looked at, or need not hear of again.
-  func foresee(_ text: Span<UInt8>) -> Int
+  func prefetch(_ text: Span<UInt8>) -> Int
   /// Gives up the wait that the last statement is in (Ctrl-C, a closed connection).
   func cancelWait()
   /// Ends the conversation: rolls back, unsubscribes, unblocks.
@@ -42,7 +42,7 @@ public protocol Session: AnyObject {
   /// What serves the prompt; nil if nothing does.
   var prompting: (any Prompting)? { get }
   /// What moves data in and out; nil if nothing does.
-  var exchanging: (any Exchanging)? { get }
+  var importExport: (any ImportExportSupport)? { get }
   /// What serves drivers that prepare statements; nil if nothing does.
   var preparing: (any Preparing)? { get }
 }
@@ -50,7 +50,7 @@ public protocol Session: AnyObject {
 extension Session {
   public func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? { nil }
 
-  public func foresee(_ text: Span<UInt8>) -> Int { text.count }
+  public func prefetch(_ text: Span<UInt8>) -> Int { text.count }
 
   /// Waits are given up where there are any.
   public func cancelWait() {}
@@ -69,7 +69,7 @@ extension Session {
 
   public var prompting: (any Prompting)? { nil }
 
-  public var exchanging: (any Exchanging)? { nil }
+  public var importExport: (any ImportExportSupport)? { nil }
 
   public var preparing: (any Preparing)? { nil }
 
@@ -87,8 +87,8 @@ extension Session where Self: Prompting {
   public var prompting: (any Prompting)? { self }
 }
 
-extension Session where Self: Exchanging {
-  public var exchanging: (any Exchanging)? { self }
+extension Session where Self: ImportExportSupport {
+  public var importExport: (any ImportExportSupport)? { self }
 }
 
 extension Session where Self: Preparing {

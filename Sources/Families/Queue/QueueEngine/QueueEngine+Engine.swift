@@ -47,7 +47,7 @@ extension QueueEngine {
     broker.random = SeededRandom(seed: StableHash.hash("queue.names", seed: seed))
   }
 
-  var preamble: [String]? { Continuation.statements(for: broker) }
+  var preamble: [String]? { TransientState.statements(for: broker) }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {

@@ -62,8 +62,8 @@ final class QueueEngine: Engine {
       return try command.run(call)
     }
     let name = String(decoding: first, as: UTF8.self)
-    if name == Continuation.command {
-      return try Continuation.resume(words.dropFirst().first ?? [], broker)
+    if name == TransientState.command {
+      return try TransientState.resume(words.dropFirst().first ?? [], broker)
     }
     if name == SessionDirectory.remoteCommand {
       broker.sessions.markRemote(session.name)

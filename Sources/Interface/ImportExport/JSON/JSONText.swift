@@ -2,7 +2,7 @@ import Core
 
 /// Cells that are JSON.
 enum JSONText {
-  static func readings(_ cell: ArraySlice<UInt8>) -> Readings {
+  static func readings(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
     (try? JSON(parsing: Array(cell))) == nil ? [] : .json
   }
 }

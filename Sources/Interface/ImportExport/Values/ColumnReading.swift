@@ -25,7 +25,7 @@ struct ColumnReading: Equatable {
 
   /// The narrowest type that all cells have.
   /// - Parameter readings: nil if no cell has a value.
-  init(_ readings: Readings?, _ preference: Preference) {
+  init(_ readings: TypeCandidates?, _ preference: Preference) {
     guard let readings else {
       self.init(.text)
       return
@@ -45,7 +45,7 @@ struct ColumnReading: Equatable {
     }
   }
 
-  private init(momentIn readings: Readings, _ preference: Preference) {
+  private init(momentIn readings: TypeCandidates, _ preference: Preference) {
     let orders: [DateOrder] =
       preference.startsWithDay
       ? [.yearFirst, .dayFirst, .monthFirst] : [.yearFirst, .monthFirst, .dayFirst]
@@ -63,7 +63,7 @@ struct ColumnReading: Equatable {
   }
 
   /// Whether a comma stands before decimals.
-  static func hasComma(_ readings: Readings, _ preference: Preference) -> Bool {
+  static func hasComma(_ readings: TypeCandidates, _ preference: Preference) -> Bool {
     guard readings.contains(.comma) else { return false }
     guard readings.contains(.point) else { return true }
     guard isAmbiguousNumber(readings) else { return false }
@@ -72,11 +72,11 @@ struct ColumnReading: Equatable {
   }
 
   /// `1.234` may be more than a thousand, or little more than one.
-  static func isAmbiguousNumber(_ readings: Readings) -> Bool {
+  static func isAmbiguousNumber(_ readings: TypeCandidates) -> Bool {
     readings.contains([.point, .comma]) && !readings.contains([.wholePoint, .wholeComma])
   }
 
-  static func isAmbiguousDate(_ readings: Readings) -> Bool {
+  static func isAmbiguousDate(_ readings: TypeCandidates) -> Bool {
     !readings.contains(.ymd) && readings.contains([.dmy, .mdy])
       || !readings.contains(.stampYMD) && readings.contains([.stampDMY, .stampMDY])
   }

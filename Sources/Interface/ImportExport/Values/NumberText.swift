@@ -5,7 +5,7 @@
 struct NumberText {
   /// There is nothing behind the decimal mark.
   var isWhole = true
-  /// See ``Readings/tight``.
+  /// See ``TypeCandidates/tight``.
   var isTight = true
   var hasExponent = false
 

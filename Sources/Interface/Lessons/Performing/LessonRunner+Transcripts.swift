@@ -19,7 +19,7 @@ extension LessonRunner {
     let recording = castPath.map { _ in
       Recording(title: lesson.title, width: recipe.presentation.width, height: 24)
     }
-    let recital = Recital(to: output, recording: recording, sleep: sleep)
+    let recital = TranscriptPlayer(to: output, recording: recording, sleep: sleep)
     let status = perform(lesson, recital)
     guard let castPath, let text = recital.recordedText else { return status }
     do throws(EngineError) {
@@ -33,8 +33,8 @@ extension LessonRunner {
     return status
   }
 
-  private func perform(_ lesson: Lesson, _ recital: Recital) -> ExitStatus {
-    let stage = Stage(for: lesson, with: recipe)
+  private func perform(_ lesson: Lesson, _ recital: TranscriptPlayer) -> ExitStatus {
+    let stage = LessonSandbox(for: lesson, with: recipe)
     var isAsMarked = true
     for (number, step) in lesson.steps.enumerated() {
       if number > 0 { recital.write("\n") }
@@ -55,7 +55,9 @@ extension LessonRunner {
   }
 
   /// - Returns: whether those statements failed, and no others, that are to.
-  private func perform(_ dialogue: Dialogue, on stage: Stage, _ recital: Recital) -> Bool {
+  private func perform(_ dialogue: Dialogue, on stage: LessonSandbox, _ recital: TranscriptPlayer)
+    -> Bool
+  {
     recital.write("\n")
     var isAsMarked = true
     for exchange in dialogue.exchanges {

@@ -9,7 +9,7 @@ struct GoalWatch {
   private var hintCount = 0
 
   /// - Parameter stage: as the learner finds it.
-  init(_ goal: Goal, on stage: Stage) throws(EngineError) {
+  init(_ goal: Goal, on stage: LessonSandbox) throws(EngineError) {
     self.goal = goal
     lastSight = try goal.look(at: stage)
     sightsOfWrongAttempts = try goal.sightsOfWrongAttempts(from: stage)
@@ -17,7 +17,7 @@ struct GoalWatch {
 
   /// Looks at what a statement has done.
   /// - Returns: what is said to the learner, if it was a step into a known wrong direction.
-  mutating func look(at stage: Stage) throws(EngineError) -> String? {
+  mutating func look(at stage: LessonSandbox) throws(EngineError) -> String? {
     let sight = try goal.look(at: stage)
     defer { lastSight = sight }
     isReached = sight.isReached

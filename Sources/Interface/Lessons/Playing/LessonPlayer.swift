@@ -20,8 +20,8 @@ final class LessonPlayer {
 
   let lesson: Lesson
   let page: Page
-  private let recipe: StageRecipe
-  private(set) var stage: Stage
+  private let recipe: SandboxConfiguration
+  private(set) var stage: LessonSandbox
   private(set) var stepNumber = 0
   /// Of the part that comes next.
   private var partIndex = 0
@@ -35,14 +35,14 @@ final class LessonPlayer {
   var presentation: Presentation { stage.console.presentation }
 
   init(
-    _ lesson: Lesson, with recipe: StageRecipe, on page: Page, from step: Int = 0,
+    _ lesson: Lesson, with recipe: SandboxConfiguration, on page: Page, from step: Int = 0,
     doneSteps: Set<Int> = []
   ) throws(EngineError) {
     self.lesson = lesson
     self.page = page
     self.doneSteps = doneSteps
     self.recipe = recipe
-    stage = Stage(for: lesson, with: recipe)
+    stage = LessonSandbox(for: lesson, with: recipe)
     try begin(step)
   }
 
@@ -50,7 +50,7 @@ final class LessonPlayer {
   func begin(_ number: Int) throws(EngineError) {
     stepNumber = min(max(0, number), lesson.steps.count - 1)
     let size = presentation
-    stage = Stage(for: lesson, before: stepNumber, with: recipe)
+    stage = LessonSandbox(for: lesson, before: stepNumber, with: recipe)
     stage.console.presentation.width = size.width
     stage.console.presentation.height = size.height
     partIndex = 0

@@ -4,7 +4,7 @@ import Shell
 
 /// `loupe learn` and `\learn`: the list of lessons, the one that is played, and what is remembered.
 public final class Tutor {
-  private let recipe: StageRecipe
+  private let recipe: SandboxConfiguration
   private let page: Page
   private let course: Course
   private let courseFiles: any FileStore
@@ -19,7 +19,7 @@ public final class Tutor {
   ///   - progressPath: the file that remembers what is done; nil for none.
   /// - Throws: if there is such a file and it can't be read.
   public init(
-    with recipe: StageRecipe, on page: Page, lessons: any FileStore, folder: String,
+    with recipe: SandboxConfiguration, on page: Page, lessons: any FileStore, folder: String,
     progressPath: String?
   ) throws(EngineError) {
     self.recipe = recipe

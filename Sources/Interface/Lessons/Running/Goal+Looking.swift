@@ -8,7 +8,7 @@ extension Goal {
   }
 
   /// Runs the checks in a copy: looking changes nothing.
-  func look(at stage: Stage) throws(EngineError) -> Sight {
+  func look(at stage: LessonSandbox) throws(EngineError) -> Sight {
     let copy = try stage.copied()
     var sight = Sight()
     for check in checks {
@@ -25,7 +25,7 @@ extension Goal {
   }
 
   /// What the checks see after each of the wrong attempts: by that they are known.
-  func sightsOfWrongAttempts(from stage: Stage) throws(EngineError) -> [Sight] {
+  func sightsOfWrongAttempts(from stage: LessonSandbox) throws(EngineError) -> [Sight] {
     try wrongAttempts.map { (attempt) throws(EngineError) in
       let copy = try stage.copied()
       _ = copy.run(attempt.dialogue)

@@ -3,11 +3,11 @@ import Shell
 
 /// `loupe test` and `loupe run` for lessons: files in, text and a status out.
 public struct LessonRunner {
-  let recipe: StageRecipe
+  let recipe: SandboxConfiguration
   let output: any TextOutput
   let errors: any TextOutput
 
-  public init(with recipe: StageRecipe, output: any TextOutput, errors: any TextOutput) {
+  public init(with recipe: SandboxConfiguration, output: any TextOutput, errors: any TextOutput) {
     self.recipe = recipe
     self.output = output
     self.errors = errors

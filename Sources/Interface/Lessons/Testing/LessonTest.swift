@@ -55,15 +55,15 @@ struct LessonTest {
 
   init(_ lesson: Lesson) { self.lesson = lesson }
 
-  mutating func run(with recipe: StageRecipe) throws(EngineError) {
-    let stage = Stage(for: lesson, with: recipe)
+  mutating func run(with recipe: SandboxConfiguration) throws(EngineError) {
+    let stage = LessonSandbox(for: lesson, with: recipe)
     for (number, step) in lesson.steps.enumerated() {
       stepNumber = number
       for part in step.parts { try run(part, on: stage) }
     }
   }
 
-  private mutating func run(_ part: Step.Part, on stage: Stage) throws(EngineError) {
+  private mutating func run(_ part: Step.Part, on stage: LessonSandbox) throws(EngineError) {
     switch part {
     case .prose, .prediction: break
     case .dialogue(let dialogue): compare(dialogue, on: stage)
@@ -81,14 +81,14 @@ struct LessonTest {
 
   // Sessions.
 
-  private mutating func compare(_ dialogue: Dialogue, on stage: Stage) {
+  private mutating func compare(_ dialogue: Dialogue, on stage: LessonSandbox) {
     for exchange in dialogue.exchanges {
       statementCount += 1
       compare(exchange, stage.run(exchange.input))
     }
   }
 
-  private mutating func compare(_ exchange: Exchange, _ answer: Stage.Answer) {
+  private mutating func compare(_ exchange: Exchange, _ answer: LessonSandbox.Answer) {
     let input = exchange.input
     let expected = ExpectedAnswer(exchange.expected)
     let given = answer.lines.map(PromptLine.escaped)
@@ -114,7 +114,7 @@ struct LessonTest {
         rewrite: canRewrite ? Rewrite(range: exchange.expectedRange, lines: given) : nil))
   }
 
-  private mutating func runUnseen(_ dialogue: Dialogue, on stage: Stage) {
+  private mutating func runUnseen(_ dialogue: Dialogue, on stage: LessonSandbox) {
     statementCount += dialogue.exchanges.count
     guard let (input, answer) = stage.run(dialogue) else { return }
     note(
@@ -124,7 +124,7 @@ struct LessonTest {
 
   // Goals.
 
-  private mutating func test(_ goal: Goal, on stage: Stage) throws(EngineError) {
+  private mutating func test(_ goal: Goal, on stage: LessonSandbox) throws(EngineError) {
     let start = try goal.look(at: stage)
     proofs.goals += 1
     if start.isReached {

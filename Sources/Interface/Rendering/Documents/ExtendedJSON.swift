@@ -28,7 +28,7 @@ public enum ExtendedJSON {
       guard let milliseconds = dateMilliseconds(payload),
         (0..<253_402_300_800_000).contains(milliseconds)
       else { return nil }
-      return ["$date": .string(MomentText.text(ofMilliseconds: milliseconds, extendsYear: true))]
+      return ["$date": .string(InstantText.text(ofMilliseconds: milliseconds, extendsYear: true))]
     default: return nil
     }
   }

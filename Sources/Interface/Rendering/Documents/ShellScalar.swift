@@ -17,7 +17,7 @@ enum ShellScalar {
     case "$code": return text.map { "Code(\(quoted($0)))" }
     case "$date":
       return ExtendedJSON.dateMilliseconds(payload).map {
-        "ISODate('\(MomentText.text(ofMilliseconds: $0, extendsYear: true))')"
+        "ISODate('\(InstantText.text(ofMilliseconds: $0, extendsYear: true))')"
       }
     case "$timestamp":
       guard case .number(let time)? = payload["t"], case .number(let increment)? = payload["i"]

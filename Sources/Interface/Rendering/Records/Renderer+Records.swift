@@ -63,7 +63,7 @@ extension Renderer {
 
   func write(notices: [String], to output: any TextOutput) {
     for notice in notices {
-      let remark = Remark(notice)
+      let remark = Notice(notice)
       let label = palette.painted(remark.severity + ":", as: .warning)
       let lines = VisibleText.lines(ArraySlice(remark.text.utf8))
       output.write("\(label) \(lines.joined(separator: "\n"))\n")

@@ -14,7 +14,7 @@ public final class ClientSession {
   let copyName: String?
   private let client: Client
   private let host: EngineHost
-  private var conversation: Conversation
+  private var conversation: HostedSession
   private var takeAnswer: ((Answer) -> Void)?
 
   init(named name: String, of client: Client, at host: EngineHost) throws(EngineError) {
@@ -86,7 +86,7 @@ public final class ClientSession {
   /// Writes a request down where `\record` is on.
   private func record(_ line: () -> String?) {
     guard let record = client.workbench.recordClient else { return }
-    let label = host.family.name + Conversation.suffix(of: name)
+    let label = host.family.name + HostedSession.suffix(of: name)
     record(label, line().map(closed))
   }
 
@@ -103,7 +103,7 @@ public final class ClientSession {
 
   private func answer(
     _ take: @escaping (Answer) -> Void,
-    _ work: (Conversation) throws(EngineError) -> Outcome
+    _ work: (HostedSession) throws(EngineError) -> Outcome
   ) {
     do throws(EngineError) {
       let conversation = try present()
@@ -127,7 +127,7 @@ public final class ClientSession {
   }
 
   /// Lets the engine itself fail where it can, so that an open transaction has failed, too.
-  private func fail(_ conversation: Conversation, _ code: String, _ message: String)
+  private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
     if host.family.name == "sql" {
@@ -149,7 +149,7 @@ public final class ClientSession {
   }
 
   /// The session as it is now: going back in time has put another one in its place.
-  private func present() throws(EngineError) -> Conversation {
+  private func present() throws(EngineError) -> HostedSession {
     if conversation.isOpen { return conversation }
     guard let other = host.openConversation(named: name) else {
       client.isLost = true
@@ -181,7 +181,7 @@ public final class ClientSession {
     }
   }
 
-  private func move(to other: Conversation) {
+  private func move(to other: HostedSession) {
     conversation.listener = nil
     conversation = other
     listen()

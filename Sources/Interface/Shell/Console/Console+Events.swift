@@ -5,7 +5,7 @@ import Rendering
 /// What happens besides the answers: waits that end, messages that come.
 extension Console {
   /// Shows waits that have ended and messages that have come.
-  func showEvents(of conversation: Conversation) {
+  func showEvents(of conversation: HostedSession) {
     show(conversation.host.takeEvents(), beside: conversation)
   }
 
@@ -31,7 +31,7 @@ extension Console {
   }
 
   func show(
-    _ events: [HostEvent], beside current: Conversation?, to output: (any TextOutput)? = nil
+    _ events: [HostEvent], beside current: HostedSession?, to output: (any TextOutput)? = nil
   ) {
     if !workbench.servers.isEmpty { showRemarksOfServers(to: output) }
     guard !events.isEmpty else { return }
@@ -69,7 +69,7 @@ extension Console {
   /// Writes lines with the name of their session in front, unless it is the one that was just typed
   /// to.
   private func write(
-    of conversation: Conversation, _ current: Conversation?, to output: any TextOutput,
+    of conversation: HostedSession, _ current: HostedSession?, to output: any TextOutput,
     _ write: (any TextOutput) throws(EngineError) -> Void
   ) {
     let buffer = TextBuffer()
@@ -96,7 +96,7 @@ extension Console {
   // Waiting.
 
   /// Before the next statement of a session that waits: sleeps until its time-out ends the wait.
-  func awaitAnswer(of conversation: Conversation, at place: Place?) -> ExitStatus? {
+  func awaitAnswer(of conversation: HostedSession, at place: Place?) -> ExitStatus? {
     while conversation.isWaiting {
       guard let milliseconds = workbench.millisecondsToDeadline else {
         return report(.stillWaiting(conversation.label), in: "", at: place)

@@ -21,7 +21,7 @@ extension Console {
     } else if fork != Workbench.mainFork {
       text += fork.hasPrefix("@") ? fork : "~\(fork)"
     }
-    text += Conversation.suffix(of: workbench.currentSessionName)
+    text += HostedSession.suffix(of: workbench.currentSessionName)
     if let conversation = workbench.currentConversationIfOpen {
       text += conversation.session.prompting?.promptMark ?? ""
       let unsafeCount = conversation.host.engine.exposure.recordCount

@@ -14,7 +14,7 @@ extension Console {
 
   /// Runs a statement as the command behind it wants it.
   func send(
-    _ statement: Span<UInt8>, as line: String, in conversation: Conversation, at place: Place?
+    _ statement: Span<UInt8>, as line: String, in conversation: HostedSession, at place: Place?
   ) -> ExitStatus? {
     let words = MetaCall.words(of: variables.substituting(line))
     let argument = words.count > 1 ? words[1] : nil
@@ -49,7 +49,7 @@ extension Console {
     return try work()
   }
 
-  private func answer(_ statement: Span<UInt8>, in conversation: Conversation)
+  private func answer(_ statement: Span<UInt8>, in conversation: HostedSession)
     throws(EngineError) -> Outcome
   {
     let text =
@@ -64,7 +64,7 @@ extension Console {
     }
   }
 
-  private func rows(_ statement: Span<UInt8>, in conversation: Conversation) throws(EngineError)
+  private func rows(_ statement: Span<UInt8>, in conversation: HostedSession) throws(EngineError)
     -> any RowSource
   {
     guard case .rows(let source) = try answer(statement, in: conversation) else {
@@ -73,7 +73,7 @@ extension Console {
     return source
   }
 
-  private func write(_ statement: Span<UInt8>, to path: String, in conversation: Conversation)
+  private func write(_ statement: Span<UInt8>, to path: String, in conversation: HostedSession)
     throws(EngineError)
   {
     guard !path.hasPrefix("|") else { throw .notThereYet("\\g into a program") }
@@ -84,7 +84,7 @@ extension Console {
   }
 
   private func setVariables(
-    from statement: Span<UInt8>, prefix: String, in conversation: Conversation
+    from statement: Span<UInt8>, prefix: String, in conversation: HostedSession
   ) throws(EngineError) {
     let source = try rows(statement, in: conversation)
     var values: [String?]?
@@ -107,7 +107,7 @@ extension Console {
 
   /// Each value of the answer is a statement.
   private func runAnswers(
-    of statement: Span<UInt8>, in conversation: Conversation, at place: Place?
+    of statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
   ) throws(EngineError) -> ExitStatus? {
     let source = try rows(statement, in: conversation)
     var texts: [[UInt8]] = []
@@ -127,7 +127,7 @@ extension Console {
     return worst
   }
 
-  private func describe(_ statement: Span<UInt8>, in conversation: Conversation)
+  private func describe(_ statement: Span<UInt8>, in conversation: HostedSession)
     throws(EngineError)
   {
     let source = try rows(statement, in: conversation)
@@ -142,7 +142,7 @@ extension Console {
 
   /// Until Ctrl-C, a failure or a closed output.
   func `repeat`(
-    _ statement: Span<UInt8>, every text: String, in conversation: Conversation, at place: Place?
+    _ statement: Span<UInt8>, every text: String, in conversation: HostedSession, at place: Place?
   ) throws(EngineError) -> ExitStatus? {
     guard let seconds = Double(text), seconds >= 0, seconds < 1e6 else {
       throw .usage("\\watch: incorrect interval value \"\(text)\"")

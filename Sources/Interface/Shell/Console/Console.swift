@@ -41,7 +41,7 @@ public final class Console {
     }
   }
   /// What `\watch 2` repeats: the last statement that was typed.
-  var lastStatement: (text: [UInt8], conversation: Conversation)?
+  var lastStatement: (text: [UInt8], conversation: HostedSession)?
   /// Text in another encoding than UTF-8 has been reported.
   private var hasToldOfEncoding = false
   public var showsTiming = false
@@ -54,7 +54,7 @@ public final class Console {
   /// What `\history` shows, oldest first.
   public var history: (_ countMax: Int) -> [String] = { _ in [] }
   /// Set where a person types: errors say what does the same here.
-  var habits: Habits?
+  var habits: CommandAliases?
   /// Set for scripts: an error says so if its statement looks like another family's.
   public var familyHints: FamilyHints?
   /// Whether a script's file extension selects its family; `--family` turns that off.
@@ -121,12 +121,13 @@ public final class Console {
 
   /// Runs one statement and shows its answer.
   /// - Returns: nil if it succeeded.
-  func run(_ statement: Span<UInt8>, in conversation: Conversation, at place: Place?) -> ExitStatus?
+  func run(_ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?)
+    -> ExitStatus?
   {
     if conversation.isWaiting, let failure = awaitAnswer(of: conversation, at: place) {
       return failure
     }
-    if let line = conversation.session.exchanging?.workbenchLine(for: statement),
+    if let line = conversation.session.importExport?.workbenchLine(for: statement),
       (try? workbench.currentConversation()) === conversation
     {
       let status = runCommand(line, at: place)
@@ -183,7 +184,7 @@ public final class Console {
   }
 
   private func runWithExtras(
-    _ statement: Span<UInt8>, in conversation: Conversation, at place: Place?
+    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
   ) -> ExitStatus? {
     if let replaced = variables.substituting(statement) {
       return runReplaced(replaced, in: conversation, at: place)
@@ -192,7 +193,7 @@ public final class Console {
   }
 
   /// Values of variables may hold several statements.
-  private func runReplaced(_ text: [UInt8], in conversation: Conversation, at place: Place?)
+  private func runReplaced(_ text: [UInt8], in conversation: HostedSession, at place: Place?)
     -> ExitStatus?
   {
     var start = 0
@@ -213,7 +214,7 @@ public final class Console {
   }
 
   private func runExactly(
-    _ statement: Span<UInt8>, in conversation: Conversation, at place: Place?
+    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
   ) -> ExitStatus? {
     guard comparedRun?.begin(text(statement), in: conversation, at: place) != false else {
       return nil
@@ -293,7 +294,8 @@ public final class Console {
 
   /// Says once that a file is not in UTF-8: what its bytes mean is the families' business, and a
   /// name may come out wrong.
-  private func tellOfEncoding(_ text: Span<UInt8>, in conversation: Conversation, at place: Place) {
+  private func tellOfEncoding(_ text: Span<UInt8>, in conversation: HostedSession, at place: Place)
+  {
     guard !hasToldOfEncoding else { return }
     let isWrong = text.withUnsafeBufferPointer { bytes in
       // sql has `client_encoding`, and says itself what does not fit.

@@ -65,7 +65,7 @@ final class Recorder {
       """)
   }
 
-  func record(_ statement: Span<UInt8>, in conversation: Conversation, of console: Console) {
+  func record(_ statement: Span<UInt8>, in conversation: HostedSession, of console: Console) {
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard !conversation.session.hasPassword(in: text) else { return omit(of: console) }
     guard runDepth == 0 else { return }

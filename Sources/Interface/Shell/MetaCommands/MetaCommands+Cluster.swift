@@ -91,7 +91,7 @@ extension MetaCommand {
         "Each fault schedule cuts links, crashes and pauses nodes, and drops and duplicates "
           + "messages while clients read and write. If a guarantee is violated, a minimized "
           + "schedule that reproduces the violation is shown.",
-        "PROTOCOL: " + Shaking.subjects.joined(separator: ", ")
+        "PROTOCOL: " + Nemesis.subjects.joined(separator: ", ")
           + ". DEFECT injects a bug, such as forget-vote, skip-fsync or small-quorum, to test "
           + "whether the checkers detect it.",
       ],
@@ -99,10 +99,10 @@ extension MetaCommand {
         .init("\\shake 1000 raft", "runs 1,000 schedules; finds no violation"),
         .init("\\shake async", "shows writes lost when the leader crashes"),
       ],
-      argument: .words(Shaking.subjects)
+      argument: .words(Nemesis.subjects)
     ) { (call) throws(EngineError) in
       let interrupt = call.workbench.interrupt
-      return .view(name: "shake", try Shaking.shake(call.arguments, seed: 0, interrupt))
+      return .view(name: "shake", try Nemesis.shake(call.arguments, seed: 0, interrupt))
     },
     MetaCommand(
       name: "replay", group: .cluster, syntax: "FILE",
@@ -111,7 +111,7 @@ extension MetaCommand {
       try call.expect(1...1)
       let bytes = try call.files.open(call.arguments[0]).readAll()
       let report = try Simulating.run(until: call.workbench.interrupt) {
-        () throws(EngineError) in try Shaking.replay(String(decoding: bytes, as: UTF8.self))
+        () throws(EngineError) in try Nemesis.replay(String(decoding: bytes, as: UTF8.self))
       }
       return .view(name: "replay", report)
     },

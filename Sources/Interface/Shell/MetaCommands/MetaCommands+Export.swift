@@ -30,7 +30,7 @@ extension MetaCommand {
     let conversation = try call.workbench.currentConversation()
     if let outcome = try ExportRequest.whole(call, in: conversation) { return outcome }
     let request = try ExportRequest(parsing: call)
-    guard let exported = try conversation.session.exchanging?.exported(request.source) else {
+    guard let exported = try conversation.session.importExport?.exported(request.source) else {
       throw .usage("\(conversation.host.family.name) has no rows to write")
     }
     let rows = try request.rows(of: exported, in: conversation, call.workbench)
@@ -80,10 +80,10 @@ private struct ExportRequest {
 
   /// Writes a file whose form the family knows itself; nil if it does not.
   static func whole(
-    _ call: MetaCall, in conversation: Conversation
+    _ call: MetaCall, in conversation: HostedSession
   ) throws(EngineError) -> Outcome? {
     guard let (source, rest) = split(call.rest), let path = MetaCall.words(of: rest).first,
-      let statement = try conversation.session.exchanging?.exportStatement(source, file: path)
+      let statement = try conversation.session.importExport?.exportStatement(source, file: path)
     else { return nil }
     let text = Array(statement.utf8)
     guard
@@ -120,7 +120,7 @@ private struct ExportRequest {
   }
 
   func rows(
-    of exported: ExportedRows, in conversation: Conversation, _ workbench: Workbench
+    of exported: ExportedRows, in conversation: HostedSession, _ workbench: Workbench
   ) throws(EngineError) -> any RowSource {
     switch exported {
     case .rows(let rows): return rows

@@ -31,7 +31,8 @@ extension MetaCommand {
     guard let path = call.arguments.first else { throw call.wrongUsage() }
     let options = try ImportOptions(parsing: call.arguments.dropFirst())
     let conversation = try call.workbench.currentConversation()
-    let own = try conversation.session.exchanging?.importStatement(file: path, into: options.target)
+    let own = try conversation.session.importExport?.importStatement(
+      file: path, into: options.target)
     if let statement = own {
       let text = Array(statement.utf8)
       return try call.workbench.execute(text.span, in: conversation, call.files)
@@ -44,17 +45,17 @@ extension MetaCommand {
 /// Moves the rows of one file into a family.
 private struct ImportRun {
   private let workbench: Workbench
-  private let conversation: Conversation
+  private let conversation: HostedSession
   private let source: ReopenedFile
 
-  init(_ workbench: Workbench, _ conversation: Conversation, _ source: ReopenedFile) {
+  init(_ workbench: Workbench, _ conversation: HostedSession, _ source: ReopenedFile) {
     self.workbench = workbench
     self.conversation = conversation
     self.source = source
   }
 
   func run(_ options: ImportOptions) throws(EngineError) -> ImportReport {
-    let session = conversation.session.exchanging
+    let session = conversation.session.importExport
     let file = try TableFile(
       source.path, options, findsKey: session?.wantsKeys ?? false, budget: workbench.budget
     ) { () throws(EngineError) in try source.open() }
@@ -74,7 +75,7 @@ private struct ImportRun {
       assumptions: file.assumptions + intake.assumptions)
   }
 
-  private func move(_ rows: TableRows, _ intake: any RowIntake) throws(EngineError) {
+  private func move(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) {
     do throws(EngineError) {
       try execute(intake.opening)
       while let batch = try rows.nextBatch() {
@@ -99,7 +100,7 @@ private struct ImportRun {
   }
 
   /// Takes back what was begun, also after Ctrl-C.
-  private func abandon(_ intake: any RowIntake, after error: EngineError) -> EngineError {
+  private func abandon(_ intake: any BulkLoader, after error: EngineError) -> EngineError {
     let wasAsked = workbench.interrupt.isSet
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }

@@ -66,7 +66,7 @@ extension Workbench {
     return script
   }
 
-  private func isThere(_ probe: String, in conversation: Conversation) -> Bool {
+  private func isThere(_ probe: String, in conversation: HostedSession) -> Bool {
     do throws(EngineError) {
       return switch try execute(Array(probe.utf8).span, in: conversation) {
       case .reply(let reply): reply != .integer(0)

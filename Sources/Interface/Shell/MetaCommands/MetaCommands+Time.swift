@@ -140,7 +140,7 @@ private enum ClockCommand {
       try call.workbench.moveClock(byMilliseconds: duration)
     }
     let clock = call.workbench.clock
-    var text = MomentText.text(ofMilliseconds: clock.nowMilliseconds)
+    var text = InstantText.text(ofMilliseconds: clock.nowMilliseconds)
     if clock.isVirtual { text += " (virtual)" }
     if clock.offsetMilliseconds > 0 { text += " (real time +\(clock.offsetMilliseconds) ms)" }
     return .said(text)

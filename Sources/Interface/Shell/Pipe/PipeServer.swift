@@ -89,7 +89,7 @@ public final class PipeServer {
   }
 
   private func run(
-    _ request: PipeRequest, in conversation: Conversation, _ result: inout PipeResult
+    _ request: PipeRequest, in conversation: HostedSession, _ result: inout PipeResult
   ) {
     switch request.body {
     case .words(let words):
@@ -112,7 +112,7 @@ public final class PipeServer {
   /// Runs statements until the end, an error, or one that waits.
   /// - Returns: what is left to run after the wait; nil if there is none.
   private func runStatements(
-    _ statements: PipeStatements, in conversation: Conversation, _ result: inout PipeResult
+    _ statements: PipeStatements, in conversation: HostedSession, _ result: inout PipeResult
   ) -> PipeStatements? {
     var statements = statements
     while let range = statements.next(in: conversation) {
@@ -142,7 +142,8 @@ public final class PipeServer {
   }
 
   /// Puts what the session was sent into the last outcome, or into one of its own.
-  private func addPushes(of conversation: Conversation, isAsked: Bool, _ result: inout PipeResult) {
+  private func addPushes(of conversation: HostedSession, isAsked: Bool, _ result: inout PipeResult)
+  {
     let pushes = conversation.host.takePushes(of: conversation).compactMap(Self.push)
     guard isAsked || !pushes.isEmpty else { return }
     result.add(PipeAnswer.pushes(pushes))
@@ -171,7 +172,7 @@ public final class PipeServer {
     }
   }
 
-  private func complete(_ answer: Result<Outcome, EngineError>, of conversation: Conversation) {
+  private func complete(_ answer: Result<Outcome, EngineError>, of conversation: HostedSession) {
     guard let wait = waits.removeFirst(of: conversation) else { return }
     var result = PipeResult(outcomes: wait.outcomes)
     do throws(EngineError) {

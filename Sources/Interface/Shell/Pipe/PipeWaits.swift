@@ -11,13 +11,13 @@ struct PipeWaits {
     var rest: PipeStatements?
   }
 
-  private var waits: [(conversation: Conversation, wait: Wait)] = []
+  private var waits: [(conversation: HostedSession, wait: Wait)] = []
 
-  mutating func add(_ wait: Wait, of conversation: Conversation) {
+  mutating func add(_ wait: Wait, of conversation: HostedSession) {
     waits.append((conversation, wait))
   }
 
-  mutating func removeFirst(of conversation: Conversation) -> Wait? {
+  mutating func removeFirst(of conversation: HostedSession) -> Wait? {
     guard let index = waits.firstIndex(where: { $0.conversation === conversation }) else {
       return nil
     }
@@ -46,7 +46,7 @@ struct PipeStatements {
   }
 
   /// The range of the next statement, nil after the last.
-  mutating func next(in conversation: Conversation) -> Range<Int>? {
+  mutating func next(in conversation: HostedSession) -> Range<Int>? {
     guard start < text.count else { return nil }
     let text = text
     let rest = text.span.extracting(start..<text.count)

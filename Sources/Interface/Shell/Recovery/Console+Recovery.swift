@@ -12,7 +12,7 @@ extension Console {
 
   /// Writes a statement down, unless it holds a secret or goes to a real server, which keeps it.
   /// - Returns: whether it did.
-  func log(_ statement: Span<UInt8>, in conversation: Conversation) -> Bool {
+  func log(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
     guard let statementLog, !workbench.isAtServer(conversation) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard !conversation.session.hasPassword(in: text) else { return false }
@@ -41,7 +41,7 @@ extension Console {
   }
 
   /// Without it a wait that had timed out would be served when everything runs again.
-  func logEndOfWait(of conversation: Conversation) {
+  func logEndOfWait(of conversation: HostedSession) {
     guard !workbench.isAtServer(conversation) else { return }
     statementLog?.append([LoggedStatement(session: conversation.label, text: "")])
   }

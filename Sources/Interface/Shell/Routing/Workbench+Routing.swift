@@ -44,6 +44,6 @@ extension Workbench {
 
   /// The current family and session as a line prefix: `sql`, `kv/B`, `cql@n2`.
   var currentLabel: String {
-    (currentFamily?.name ?? "") + Conversation.suffix(of: currentSessionName)
+    (currentFamily?.name ?? "") + HostedSession.suffix(of: currentSessionName)
   }
 }

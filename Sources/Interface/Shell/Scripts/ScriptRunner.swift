@@ -72,14 +72,14 @@ public struct ScriptRunner {
       return true
     }
     do throws(EngineError) {
-      let conversation: Conversation
+      let conversation: HostedSession
       if let route = route(first..<lineEnd) {
         guard let target = try resolve(route, lineEnd) else { return true }
         conversation = target
       } else {
         conversation = try console.workbench.currentConversation()
       }
-      foresee(in: conversation, lineEnd)
+      prefetch(in: conversation, lineEnd)
       return runStatements(of: conversation, lineEnd)
     } catch {
       let isGoingOn = fail(error)
@@ -144,7 +144,7 @@ public struct ScriptRunner {
   /// Runs what stands before a command as the command wants it.
   /// - Returns: false if the script stops here.
   private mutating func runSent(
-    _ count: Int, in conversation: Conversation, commandEnd end: Int
+    _ count: Int, in conversation: HostedSession, commandEnd end: Int
   ) -> Bool {
     let start = reader.start
     let bytes = reader.buffer
@@ -163,7 +163,7 @@ public struct ScriptRunner {
   }
 
   /// Whether a statement ends with its line: then a command in the next one comes after it.
-  private func isOver(_ statement: Span<UInt8>, in conversation: Conversation) -> Bool {
+  private func isOver(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
     guard statement.count > 0, statement[statement.count - 1] == 0x0A else { return false }
     switch conversation.session.extent(of: statement, isAtEnd: false) {
     case .statement, .statementUnlessContinued: return true
@@ -178,7 +178,7 @@ public struct ScriptRunner {
   /// The session that a route names, and the reader moved behind the route; nil if the line did no
   /// more than switch there.
   private mutating func resolve(_ route: RoutingTable.Route, _ lineEnd: Int) throws(EngineError)
-    -> Conversation?
+    -> HostedSession?
   {
     let workbench = console.workbench
     var session = route.session.map(text) ?? Workbench.mainSession
@@ -208,7 +208,7 @@ public struct ScriptRunner {
   }
 
   /// Runs the statements of a line, and the lines after it that the last of them needs.
-  private mutating func runStatements(of conversation: Conversation, _ lineEnd: Int) -> Bool {
+  private mutating func runStatements(of conversation: HostedSession, _ lineEnd: Int) -> Bool {
     var windowEnd = lineEnd
     var extensionCount = 0
     while reader.start < windowEnd {
@@ -278,7 +278,7 @@ public struct ScriptRunner {
 
   /// Where the statement ends that a text begins with.
   private mutating func extent(
-    of text: Span<UInt8>, in conversation: Conversation, isAtEnd: Bool, _ windowEnd: Int
+    of text: Span<UInt8>, in conversation: HostedSession, isAtEnd: Bool, _ windowEnd: Int
   ) -> StatementExtent {
     let extent = conversation.session.extent(of: text, isAtEnd: isAtEnd)
     guard case .statementUnlessContinued(let count) = extent else { return extent }
@@ -302,10 +302,10 @@ public struct ScriptRunner {
   }
 
   /// Tells a session of the lines that have been read ahead, some at a time.
-  private mutating func foresee(in conversation: Conversation, _ lineEnd: Int) {
+  private mutating func prefetch(in conversation: HostedSession, _ lineEnd: Int) {
     if foreseenCount <= 0 {
       let (bytes, ahead) = (reader.buffer, reader.start..<reader.end)
-      foreseenCount = conversation.session.foresee(bytes.span.extracting(ahead))
+      foreseenCount = conversation.session.prefetch(bytes.span.extracting(ahead))
     }
     foreseenCount -= lineEnd - reader.start
   }

@@ -21,7 +21,7 @@ final class ComparedRun {
   init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
 
   /// - Returns: whether the statement is to be run.
-  func begin(_ statement: String, in conversation: Conversation, at place: Place?) -> Bool {
+  func begin(_ statement: String, in conversation: HostedSession, at place: Place?) -> Bool {
     endStep()
     isCompared = conversation.host.family.name == family
     guard isCompared else { return runsOthers }

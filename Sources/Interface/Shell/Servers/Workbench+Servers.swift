@@ -55,7 +55,7 @@ extension Workbench {
     servers.first { $0.familyIndex == familyIndex && $0.isChosen }
   }
 
-  func isAtServer(_ conversation: Conversation) -> Bool {
+  func isAtServer(_ conversation: HostedSession) -> Bool {
     servers.contains { $0.host === conversation.host }
   }
 

@@ -56,7 +56,7 @@ extension EngineError {
   }
 
   /// A session that has to come to an end of what it does before its data moves.
-  static func unsettled(_ conversation: Conversation) -> EngineError {
+  static func unsettled(_ conversation: HostedSession) -> EngineError {
     let what = conversation.isWaiting ? "waits" : "has an open transaction"
     let (family, name) = (conversation.host.family.name, conversation.name)
     return EngineError(

@@ -4,10 +4,10 @@ import EngineHost
 extension Workbench {
   /// Runs a statement, with the files that it reads behind it.
   func execute(
-    _ statement: Span<UInt8>, in conversation: Conversation, _ files: any FileStore,
+    _ statement: Span<UInt8>, in conversation: HostedSession, _ files: any FileStore,
     parameters: Parameters = .none
   ) throws(EngineError) -> Outcome {
-    guard let names = conversation.session.exchanging?.filesRead(by: statement), !names.isEmpty
+    guard let names = conversation.session.importExport?.filesRead(by: statement), !names.isEmpty
     else { return try execute(statement, parameters: parameters, in: conversation) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
     let attached = try read(names, for: conversation, files)
@@ -16,7 +16,7 @@ extension Workbench {
   }
 
   /// Files that are read may read others.
-  private func read(_ names: [String], for conversation: Conversation, _ files: any FileStore)
+  private func read(_ names: [String], for conversation: HostedSession, _ files: any FileStore)
     throws(EngineError) -> [AttachedFiles.File]
   {
     var open = names
@@ -28,7 +28,7 @@ extension Workbench {
         throw .interrupted()
       }
       found.append((name, content))
-      open += conversation.session.exchanging?.filesRead(by: content.span) ?? []
+      open += conversation.session.importExport?.filesRead(by: content.span) ?? []
     }
     return found
   }

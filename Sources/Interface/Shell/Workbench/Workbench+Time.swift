@@ -118,7 +118,7 @@ extension Workbench {
     }
   }
 
-  private func name(of step: Journal.UndoneStep, in journal: Journal) -> String {
+  private func name(of step: UndoHistory.UndoneStep, in journal: UndoHistory) -> String {
     // What a flow did follows from what somebody typed elsewhere.
     journal.session(of: step) == Self.flowSession
       ? "\\flow" : steps.name(of: step.step) ?? journal.description(of: step)

@@ -18,7 +18,7 @@ import EngineHost
 /// 2. The engine's clock stands still while a statement runs and is never read from outside.
 /// 3. It imports no engine: families arrive as values.
 public final class Workbench {
-  public static let mainSession = Conversation.mainName
+  public static let mainSession = HostedSession.mainName
   public static let mainFork = "main"
 
   /// How a workbench is set up.
@@ -59,9 +59,9 @@ public final class Workbench {
   private(set) var currentFamilyIndex: Int
   private(set) var currentSessionName = Workbench.mainSession
   /// The current session, found before; nil after going elsewhere.
-  private var currentFound: Conversation?
+  private var currentFound: HostedSession?
   /// Where the last statement ran, and why it failed if it did.
-  private var lastConversation: Conversation?
+  private var lastConversation: HostedSession?
   private var lastFailure: FailureSnapshot?
   /// What `\prove` is about.
   var lastSight: Sight?
@@ -195,13 +195,13 @@ public final class Workbench {
 
   /// The session of an address, opened if need be.
   public func conversation(family familyIndex: Int, session: String) throws(EngineError)
-    -> Conversation
+    -> HostedSession
   {
     try spokenHost(familyIndex).conversation(named: session)
   }
 
   /// The session that a line without a family's name goes to.
-  public func currentConversation() throws(EngineError) -> Conversation {
+  public func currentConversation() throws(EngineError) -> HostedSession {
     if let found = currentFound, found.isOpen { return found }
     guard !families.isEmpty else { throw .noFamilies() }
     let found = try spokenHost(currentFamilyIndex).conversation(named: currentSessionName)
@@ -210,7 +210,7 @@ public final class Workbench {
   }
 
   /// The current session if it is open: what a prompt shows, without opening anything.
-  public var currentConversationIfOpen: Conversation? {
+  public var currentConversationIfOpen: HostedSession? {
     guard !families.isEmpty else { return nil }
     let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
     return host?.openConversation(named: currentSessionName)
@@ -232,7 +232,7 @@ public final class Workbench {
 
   /// Runs one statement as typed.
   public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: Conversation
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
   ) throws(EngineError) -> Outcome {
     lastConversation = conversation
     if case .some = lastFailure { lastFailure = nil }
@@ -246,7 +246,7 @@ public final class Workbench {
   }
 
   /// Runs one command whose words are already split.
-  public func execute(words: [[UInt8]], in conversation: Conversation) throws(EngineError)
+  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
     -> Outcome
   {
     lastConversation = conversation
@@ -270,12 +270,12 @@ public final class Workbench {
   public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
 
   /// Gives up the wait of a session.
-  public func cancelWait(of conversation: Conversation) {
+  public func cancelWait(of conversation: HostedSession) {
     conversation.host.cancelWait(of: conversation)
   }
 
   /// Closes a session: it rolls back, unsubscribes, and frees its name.
-  func closeConversation(_ conversation: Conversation) { conversation.host.close(conversation) }
+  func closeConversation(_ conversation: HostedSession) { conversation.host.close(conversation) }
 
   /// Ends the engines. What is in memory only is left to the end of the process, which is faster.
   public func close() throws(EngineError) {

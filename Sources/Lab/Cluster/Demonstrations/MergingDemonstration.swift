@@ -96,7 +96,7 @@ private struct MergingExperiment {
         Verdict("counters: lost", lost[2], expected: 0),
         Verdict(
           "all three nodes hold the same in the end",
-          holds: outcomes.allSatisfy { RingTrial.difference(in: $0.world) == nil }),
+          holds: outcomes.allSatisfy { RingSimulation.difference(in: $0.world) == nil }),
         Verdict("writes of a node whose clock is 10 s behind that win", oldWins, expected: 0),
       ],
       conclusion: "where the last write wins, \(lost[0]) of \(acknowledged[0]) acknowledged writes "

@@ -31,10 +31,10 @@ private struct PartitionExperiment {
     self.workload = workload
   }
 
-  private func play<Node: NodeLogic>(_ nodes: [Node]) -> Trial<Node> {
+  private func play<Node: NodeLogic>(_ nodes: [Node]) -> SimulationRun<Node> {
     let world = World(
       nodes, latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
-    var trial = Trial(
+    var trial = SimulationRun(
       world, workload,
       [.init(Self.cut, .partition(Self.sides)), .init(Self.mended, .heal)])
     trial.lastCall = Self.mended + Ticks.second
@@ -78,7 +78,8 @@ private struct PartitionExperiment {
           "R=W=1: answered by both sides", min(shares[2], shares[3]).percent, rule: "100 %",
           isAsExpected: shares[2] == 1 && shares[3] == 1),
         Verdict(
-          "R=W=1: all replicas equal afterwards", holds: RingTrial.difference(in: ring.world) == nil
+          "R=W=1: all replicas equal afterwards",
+          holds: RingSimulation.difference(in: ring.world) == nil
         ),
       ],
       conclusion: "while the network is cut, either the smaller side refuses "

@@ -60,7 +60,7 @@ private struct ReplicationExperiment {
     (workload.place, workload.writeShare, workload.swapShare) = (.node(leader), 1, 0)
     // Twenty clients, each of which writes every twentieth time, at moments of their own.
     workload.pause = .uniform(0, 2 * Self.pause * workload.clientCount)
-    var trial = Trial(world, workload, [.init(crash + Ticks.second / 5, .stop(leader))])
+    var trial = SimulationRun(world, workload, [.init(crash + Ticks.second / 5, .stop(leader))])
     trial.start()
     _ = trial.run(until: crash + 2 * Ticks.second)
     let acknowledged = trial.history.operations.filter(\.hasSucceeded)

@@ -39,7 +39,7 @@ private struct SessionExperiment {
     (workload.swapShare, workload.keyCount, workload.operationCountMax) = (0, 10, count)
     workload.place = isSticky ? .node(leader) : .writesAt(leader)
     workload.pause = .uniform(5 * Ticks.millisecond, 50 * Ticks.millisecond)
-    var trial = Trial(world, workload)
+    var trial = SimulationRun(world, workload)
     trial.start()
     _ = trial.run(until: world.now + count * 4 * Ticks.millisecond)
     guard let sessions = trial.history.sessions else { return Outcome() }

@@ -24,7 +24,7 @@ struct Schedule: Equatable, Sendable {
   static let clientCountMax = 100
   static let durationMax = 3600 * Ticks.second
 
-  var subject: TrialSubject
+  var subject: SimulationSubject
   var seed: UInt64
   var nodeCount: Int
   var clientCount: Int
@@ -56,7 +56,7 @@ struct Schedule: Equatable, Sendable {
   }
 
   init(
-    _ subject: TrialSubject, seed: UInt64, nodeCount: Int, clientCount: Int, duration: Tick,
+    _ subject: SimulationSubject, seed: UInt64, nodeCount: Int, clientCount: Int, duration: Tick,
     steps: [Step] = []
   ) {
     (self.subject, self.seed, self.nodeCount) = (subject, seed, nodeCount)
@@ -67,7 +67,7 @@ struct Schedule: Equatable, Sendable {
     let words = line.split(separator: " ", maxSplits: 1)
     let (name, rest) = (words[0], words.count > 1 ? words[1] : "")
     switch name {
-    case "protocol": subject = try TrialSubject(parsing: rest)
+    case "protocol": subject = try SimulationSubject(parsing: rest)
     case "seed": seed = try Self.number(rest, in: 0...UInt64.max)
     case "nodes":
       guard steps.isEmpty else { throw .cluster("'nodes' stands before the first 'at'") }

@@ -42,7 +42,7 @@ struct SwimNode: NodeLogic {
   let nodeCount: Int
   let options: SwimOptions
   /// By node.
-  private(set) var standings: [Standing]
+  private(set) var standings: [MemberState]
   private var broadcasts = Broadcasts()
   /// Who is asked in the next periods: each node comes once before any comes twice.
   private var round: [Int] = []
@@ -53,7 +53,7 @@ struct SwimNode: NodeLogic {
 
   init(id: Int, nodeCount: Int, options: SwimOptions = SwimOptions()) {
     (self.id, self.nodeCount, self.options) = (id, nodeCount, options)
-    standings = [Standing](repeating: Standing(), count: nodeCount)
+    standings = [MemberState](repeating: MemberState(), count: nodeCount)
     suspicionEnds = [Tick?](repeating: nil, count: nodeCount)
   }
 
@@ -126,10 +126,10 @@ struct SwimNode: NodeLogic {
 
   private mutating func accuse(_ node: Int, _ effects: inout Changes) {
     guard standings[node].state == .alive else { return }
-    let state: Standing.State = options.suspectsFirst ? .suspected : .dead
+    let state: MemberState.State = options.suspectsFirst ? .suspected : .dead
     learn(
       StandingUpdate(
-        node: node, standing: Standing(incarnation: standings[node].incarnation, state: state)),
+        node: node, standing: MemberState(incarnation: standings[node].incarnation, state: state)),
       &effects)
   }
 
@@ -139,7 +139,7 @@ struct SwimNode: NodeLogic {
       learn(
         StandingUpdate(
           node: node,
-          standing: Standing(incarnation: standings[node].incarnation, state: .dead)), &effects)
+          standing: MemberState(incarnation: standings[node].incarnation, state: .dead)), &effects)
     }
     waitForObjections(&effects)
   }
@@ -157,7 +157,7 @@ struct SwimNode: NodeLogic {
     var update = update
     if update.node == id, update.standing.state != .alive {
       // That is wrong, and only this node can say so.
-      update.standing = Standing(incarnation: update.standing.incarnation + 1)
+      update.standing = MemberState(incarnation: update.standing.incarnation + 1)
       effects.tell("objects: it is alive")
     }
     standings[update.node] = update.standing

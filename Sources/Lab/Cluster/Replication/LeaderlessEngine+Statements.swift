@@ -43,7 +43,7 @@ extension LeaderlessEngine {
     _ statement: ClientStatement, at node: Int, as name: String, _ use: (Place) -> Void
   ) throws(EngineError) -> Outcome {
     world.trace.forgetLines()
-    talk = Talk(start: world.now)
+    talk = MessageTrace(start: world.now)
     defer { talk.lines = lines }
     guard world.members[node].state == .running else { throw ReplicationErrors.down(node) }
     if family.name == "cql", let conditional = ConditionalStatement(statement) {

@@ -69,9 +69,9 @@ final class LeaderlessEngine: ClusterEngine {
   var replicas: [Replica?]
   /// Has done every write, wherever it is known.
   private var archive: Replica?
-  var serialOrder: SerialOrder
+  var serialOrder: PaxosLog
   var changes = 0
-  var talk = Talk()
+  var talk = MessageTrace()
   /// Statements so far: each draws for itself.
   private var statementCount: UInt64 = 0
   /// Statements that bring a client's session back at another engine.
@@ -93,7 +93,7 @@ final class LeaderlessEngine: ClusterEngine {
       world.network.places = (0..<count).map(topology.dataCentre(of:))
       world.network.distance = Self.distance
     }
-    serialOrder = SerialOrder(nodeCount: count, seed: environment.seed)
+    serialOrder = PaxosLog(nodeCount: count, seed: environment.seed)
     world.trace.isTold = true
     world.start()
     _ = try replica(of: 0)

@@ -13,7 +13,7 @@ struct MessagesSnapshot: Snapshot {
   var arrivalCount: Int
   var lossCount: Int
 
-  init(_ family: String, _ talk: Talk) {
+  init(_ family: String, _ talk: MessageTrace) {
     (self.family, start) = (family, talk.start)
     let all = talk.lines.filter { !$0.words.hasPrefix("heartbeat") }
       .filter { $0.words != "still with you" }

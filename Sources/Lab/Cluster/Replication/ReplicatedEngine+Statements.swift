@@ -1,7 +1,7 @@
 import Core
 
 /// What the nodes told each other for a statement.
-struct Talk: Equatable, Sendable {
+struct MessageTrace: Equatable, Sendable {
   var start: Tick = 0
   var lines: [Trace.Line] = []
 }
@@ -26,7 +26,7 @@ extension ReplicatedEngine {
     _ use: (ReplicaMachine.Place) -> Void
   ) throws(EngineError) -> Outcome {
     world.trace.forgetLines()
-    talk = Talk(start: world.now)
+    talk = MessageTrace(start: world.now)
     defer { talk.lines = world.trace.lines }
     if let count = try followerCount(in: statement) {
       return .reply(
@@ -194,9 +194,9 @@ extension ReplicatedEngine {
     }
   }
 
-  private func confirmations(for demand: ReplicationDemand?) -> [Confirmation] {
+  private func confirmations(for demand: ReplicationDemand?) -> [WriteConcern] {
     guard let copies = demand?.copies else { return [standardConfirmation] }
-    let wanted: Confirmation =
+    let wanted: WriteConcern =
       switch copies {
       case .nodes(let count): count <= 1 ? .leader : .followers(count - 1)
       case .majority: .majority

@@ -32,11 +32,11 @@ final class ReplicatedEngine: ClusterEngine {
   var steps = StepStore()
   var committed = CommittedLog()
   var kept = KeptLog()
-  var clients = ClientBook()
+  var clients = ClientSessionState()
   /// Faults and writes.
   var changes = 0
   /// Of the last statement: for `\view messages`.
-  var talk = Talk()
+  var talk = MessageTrace()
   /// Requests of this engine's own count down, those of the world up.
   private var requestNumber = 0
   /// What engines have told that are gone, or that nobody has asked yet.

@@ -50,6 +50,6 @@ final class ReplicatedSession: Session {
   func whyRefused() -> (any Snapshot)? { last.session.whyRefused() }
   var prompting: (any Prompting)? { last.session.prompting }
   /// It says which statements move data; those come here like all others.
-  var exchanging: (any Exchanging)? { last.session.exchanging }
+  var importExport: (any ImportExportSupport)? { last.session.importExport }
   var preparing: (any Preparing)? { last.session.preparing }
 }

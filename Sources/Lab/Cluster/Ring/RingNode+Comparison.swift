@@ -23,7 +23,7 @@ extension RingNode {
 
   mutating func beginComparison(with other: Int, _ effects: inout Changes) {
     hashCount += 1
-    let hash = HashTree.hash(of: .root, cells(sharedWith: other))
+    let hash = MerkleTree.hash(of: .root, cells(sharedWith: other))
     effects.send(.compare(.root, [hash]), to: other)
   }
 
@@ -34,7 +34,7 @@ extension RingNode {
     let shared = cells(sharedWith: other)
     for (offset, theirs) in hashes.enumerated() {
       let place = HashTreePlace(level: first.level, index: first.index + offset)
-      guard HashTree.hash(of: place, shared) != theirs else { continue }
+      guard MerkleTree.hash(of: place, shared) != theirs else { continue }
       guard place.level < options.treeDepth else {
         sendRange(place, to: other, wantsAnswer: true, &effects)
         continue
@@ -43,7 +43,7 @@ extension RingNode {
       let right = HashTreePlace(level: left.level, index: left.index + 1)
       hashCount += 2
       effects.send(
-        .compare(left, [HashTree.hash(of: left, shared), HashTree.hash(of: right, shared)]),
+        .compare(left, [MerkleTree.hash(of: left, shared), MerkleTree.hash(of: right, shared)]),
         to: other)
     }
   }

@@ -20,7 +20,7 @@ struct Member<Node: NodeLogic>: Sendable {
   /// When each life ended.
   private var ends: [Tick] = []
   /// What came while it was paused.
-  var held: [World<Node>.Letter] = []
+  var held: [World<Node>.Envelope] = []
   var missedTimers: [Int] = []
 
   init(node: Node, random: SeededRandom) {
@@ -49,7 +49,7 @@ struct Member<Node: NodeLogic>: Sendable {
     number == 0 || number == life && state != .stopped || ends[number - 1] >= departure
   }
 
-  mutating func takeMissed() -> ([World<Node>.Letter], [Int]) {
+  mutating func takeMissed() -> ([World<Node>.Envelope], [Int]) {
     defer { (held, missedTimers) = ([], []) }
     return (held, missedTimers)
   }

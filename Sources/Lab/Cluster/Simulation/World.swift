@@ -14,7 +14,7 @@ import Core
 /// 3. A node that is down gets nothing, and what it had not sent is gone.
 struct World<Node: NodeLogic>: Sendable {
   /// Something on its way to a node.
-  struct Letter: Sendable {
+  struct Envelope: Sendable {
     enum Content: Sendable {
       case message(Node.Message)
       case request(Request)
@@ -31,7 +31,7 @@ struct World<Node: NodeLogic>: Sendable {
   }
 
   /// What came out of one event.
-  enum Happening: Equatable, Sendable {
+  enum StepResult: Equatable, Sendable {
     /// A node has done something.
     case step(node: Int)
     /// A client has an answer that was held back until the disk was done.
@@ -46,7 +46,7 @@ struct World<Node: NodeLogic>: Sendable {
   private(set) var eventCount = 0
   private var sequence = 0
   private var events = EventHeap()
-  private var letters = SlotTable<Letter>()
+  private var letters = SlotTable<Envelope>()
   var network: Network
   var members: [Member<Node>]
   var random: RandomStreams
@@ -79,7 +79,7 @@ struct World<Node: NodeLogic>: Sendable {
 
   /// Lets the next thing happen.
   /// - Returns: nil if nothing more happens until `end`; then that is the time.
-  mutating func next(until end: Tick) -> Happening? {
+  mutating func next(until end: Tick) -> StepResult? {
     guard let first = events.first, first.time <= end, let event = events.removeFirst() else {
       now = max(now, end)
       return nil
@@ -120,7 +120,7 @@ struct World<Node: NodeLogic>: Sendable {
     requestCount += 1
     let request = Request(number: requestCount, command: command)
     post(
-      Letter(
+      Envelope(
         content: .request(request), sender: nil, receiver: node, departure: now, senderLife: 0),
       at: now)
     return requestCount
@@ -131,7 +131,7 @@ struct World<Node: NodeLogic>: Sendable {
     return replies
   }
 
-  private mutating func post(_ letter: Letter, at time: Tick) {
+  private mutating func post(_ letter: Envelope, at time: Tick) {
     insert(.letter, node: letter.receiver, slot: letters.insert(letter), at: time)
   }
 
@@ -172,7 +172,7 @@ struct World<Node: NodeLogic>: Sendable {
         replies.append(reply)
         continue
       }
-      let letter = Letter(
+      let letter = Envelope(
         content: .reply(reply.request, reply.answer), sender: node, receiver: node,
         departure: departure, senderLife: members[node].life)
       post(letter, at: departure)
@@ -192,7 +192,7 @@ struct World<Node: NodeLogic>: Sendable {
     messageCount += 1
     let arrivals = network.arrivals(
       from: node, to: outgoing.receiver, departure: departure, &random.network)
-    let letter = Letter(
+    let letter = Envelope(
       content: .message(outgoing.message), sender: node, receiver: outgoing.receiver,
       departure: departure, senderLife: members[node].life)
     guard let first = arrivals.first else {
@@ -204,7 +204,7 @@ struct World<Node: NodeLogic>: Sendable {
 
   // Letters and timers.
 
-  private mutating func deliver(_ slot: Int32) -> Happening {
+  private mutating func deliver(_ slot: Int32) -> StepResult {
     guard let letter = letters.take(slot) else { return .nothing }
     let receiver = letter.receiver
     if let sender = letter.sender {
@@ -248,7 +248,7 @@ struct World<Node: NodeLogic>: Sendable {
     }
   }
 
-  private mutating func fire(_ event: Event) -> Happening {
+  private mutating func fire(_ event: Event) -> StepResult {
     let (node, timer) = (Int(event.node), Int(event.slot))
     switch members[node].timers.fire(timer, at: event.time) {
     case .stale: return .nothing
@@ -290,7 +290,7 @@ struct World<Node: NodeLogic>: Sendable {
 
   static func name(_ node: Int) -> String { "n\(node + 1)" }
 
-  private mutating func tellArrival(of letter: Letter) {
+  private mutating func tellArrival(of letter: Envelope) {
     guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
     else { return }
     trace.tell(
@@ -300,7 +300,7 @@ struct World<Node: NodeLogic>: Sendable {
         kind: .arrival(from: sender, to: letter.receiver, sent: letter.departure)))
   }
 
-  private mutating func tellLoss(of letter: Letter) {
+  private mutating func tellLoss(of letter: Envelope) {
     guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
     else { return }
     trace.tell(

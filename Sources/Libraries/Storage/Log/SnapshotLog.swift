@@ -5,7 +5,7 @@ public protocol LoggedStore: AnyObject {
   /// Takes in a record of the log, or a chunk of a snapshot.
   func apply(record: [UInt8]) throws(RecordFault)
   /// Hands over everything, in the order in which it can be taken in again.
-  func write(to snapshot: inout ThingWriter) throws(StorageError)
+  func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError)
   /// How much there is: `3 nodes`.
   var contents: String { get }
   /// What a record did, in a few words.
@@ -95,7 +95,7 @@ public final class SnapshotLog {
 
   private func writeSnapshot(lsn: UInt64) throws(StorageError) {
     do throws(StorageError) {
-      var writer = try ThingWriter(format, lsn: lsn, on: disk)
+      var writer = try CheckpointRecordWriter(format, lsn: lsn, on: disk)
       try store.write(to: &writer)
       snapshotSizeBytes = try writer.finish()
       try format.publish(lsn: lsn, on: disk)

@@ -6,7 +6,7 @@ extension EngineHost {
   ///
   /// - Parameter position: where in the journal the copy stands; nil for its end.
   /// - Throws: `history` if the journal does not tell how things came to be as they are.
-  public func copied(as recipe: Recipe, at position: Journal.Position? = nil)
+  public func copied(as recipe: Recipe, at position: UndoHistory.Position? = nil)
     throws(EngineError) -> EngineHost
   {
     guard journal.isRecording else {
@@ -62,7 +62,7 @@ extension EngineHost {
   }
 }
 
-extension Journal {
+extension UndoHistory {
   /// Before what was typed last; nil if it is forgotten. A step that is undone may be a whole file,
   /// so steps are not asked.
   fileprivate var beforeLastStatement: Position? {

@@ -17,7 +17,7 @@ final class AMQPChannel {
 
   let number: Int
   let session: ClientSession
-  private unowned let dialogue: AMQPDialogue
+  private unowned let dialogue: AMQPHandler
   /// What is being published.
   var publication: Publication?
   /// Closed by the broker; the client has not agreed yet, and nothing that it says counts.
@@ -26,7 +26,7 @@ final class AMQPChannel {
   private var publicationCount = 0
   private var sentCount = 0
 
-  init(_ number: Int, _ session: ClientSession, _ dialogue: AMQPDialogue) {
+  init(_ number: Int, _ session: ClientSession, _ dialogue: AMQPHandler) {
     (self.number, self.session, self.dialogue) = (number, session, dialogue)
   }
 

@@ -26,7 +26,7 @@ final class AMQPConnection {
     return session
   }
 
-  func openChannel(_ number: Int, of dialogue: AMQPDialogue) throws(EngineError) {
+  func openChannel(_ number: Int, of dialogue: AMQPHandler) throws(EngineError) {
     let session = try Self.openSession(named: ".\(number)", of: client)
     channels[number] = AMQPChannel(number, session, dialogue)
   }

@@ -27,17 +27,17 @@ struct AMQPFrames {
     }
   }
 
-  private typealias Kind = AMQPDialogue.FrameType
+  private typealias Kind = AMQPHandler.FrameType
 
   let wire: Wire
-  private var frameSize = AMQPDialogue.frameSizeMax
+  private var frameSize = AMQPHandler.frameSizeMax
   private(set) var product = "a broker of AMQP"
 
   /// Logs in.
   init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
     self.wire = wire
     let address = dialer.address
-    try wire.send(AMQPDialogue.greeting)
+    try wire.send(AMQPHandler.greeting)
     var start = try expect(10)
     _ = try start.fields("major:1 minor:1")
     if let told = try? start.reader.table(), let name = told["product"]?.stringValue {
@@ -78,14 +78,14 @@ struct AMQPFrames {
 
   func send(_ method: AMQPWriter, on channel: Int) throws(EngineError) {
     var bytes: [UInt8] = []
-    AMQPDialogue.write(.method, method.bytes[...], on: channel, to: &bytes)
+    AMQPHandler.write(.method, method.bytes[...], on: channel, to: &bytes)
     try wire.send(bytes)
   }
 
   /// The header and the body of a message.
   func send(properties: Value?, body: [UInt8], on channel: Int) throws(EngineError) {
     var bytes: [UInt8] = []
-    AMQPDialogue.write(properties, body, frameSize: frameSize, on: channel, to: &bytes)
+    AMQPHandler.write(properties, body, frameSize: frameSize, on: channel, to: &bytes)
     try wire.send(bytes)
   }
 

@@ -1,6 +1,6 @@
 extension Service {
   static let cassandra = Service(
-    family: "cql", protocolName: "CQL", port: 9042, makeDialogue: { CQLDialogue($0) }
+    family: "cql", protocolName: "CQL", port: 9042, makeDialogue: { CQLHandler($0) }
   ) { host, port in
     [
       ("CASSANDRA_HOST", host), ("CASSANDRA_PORT", "\(port)"),

@@ -1,7 +1,7 @@
 extension Service {
   /// Frameworks append the database to the address, so nothing stands behind the port.
   static let mongoDB = Service(
-    family: "doc", protocolName: "MongoDB", port: 27017, makeDialogue: { MessageDialogue($0) }
+    family: "doc", protocolName: "MongoDB", port: 27017, makeDialogue: { MessageHandler($0) }
   ) {
     let address = "mongodb://\($0):\($1)"
     return [("MONGODB_URI", address), ("MONGO_URL", address)]

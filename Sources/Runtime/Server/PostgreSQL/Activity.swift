@@ -5,13 +5,13 @@ import Core
 protocol Activity: AnyObject {
   func proceed() -> ActivityProgress
   /// Takes the client's messages while ``proceed()`` says that it listens.
-  var intake: CopyIntake? { get }
+  var intake: CopyLoader? { get }
   /// The client wants it to end, and no statement runs.
   func interrupt()
 }
 
 extension Activity {
-  var intake: CopyIntake? { nil }
+  var intake: CopyLoader? { nil }
 
   func interrupt() {}
 }
@@ -26,14 +26,14 @@ enum ActivityProgress {
 
 /// The statements of a Query, one after the other, up to the first that fails.
 final class SimpleQuery: Activity {
-  private unowned let dialogue: PostgreSQLDialogue
+  private unowned let dialogue: PostgreSQLHandler
   private let text: [UInt8]
   private let ranges: [Range<Int>]
   private var next = 0
   private var execution: Execution?
   private var hasFailed = false
 
-  init(_ text: [UInt8], _ ranges: [Range<Int>], of dialogue: PostgreSQLDialogue) {
+  init(_ text: [UInt8], _ ranges: [Range<Int>], of dialogue: PostgreSQLHandler) {
     self.text = text
     self.ranges = ranges
     self.dialogue = dialogue
@@ -44,7 +44,7 @@ final class SimpleQuery: Activity {
     }
   }
 
-  var intake: CopyIntake? { execution?.intake }
+  var intake: CopyLoader? { execution?.intake }
 
   func interrupt() { execution?.interrupt() }
 
@@ -107,10 +107,10 @@ final class SimpleQuery: Activity {
 
 /// Sync, or the end of a Query: what was one transaction ends, and the client may go on.
 final class Settlement: Activity {
-  private unowned let dialogue: PostgreSQLDialogue
+  private unowned let dialogue: PostgreSQLHandler
   private var end: PendingAnswer?
 
-  init(of dialogue: PostgreSQLDialogue, hasFailed: Bool = false) {
+  init(of dialogue: PostgreSQLHandler, hasFailed: Bool = false) {
     self.dialogue = dialogue
     guard dialogue.isGrouping else { return }
     end = dialogue.ask(words: hasFailed || dialogue.hasFailedGroup ? "rollback" : "commit")

@@ -15,13 +15,13 @@ final class Execution {
   }
 
   private enum Stage {
-    case listens(CopyIntake)
+    case listens(CopyLoader)
     case asked(PendingAnswer)
     case sends(any RowSource)
     case ended
   }
 
-  private unowned let dialogue: PostgreSQLDialogue
+  private unowned let dialogue: PostgreSQLHandler
   private let transfer: DataTransfer?
   private let forms: ResultForms
   private let describesRows: Bool
@@ -37,7 +37,7 @@ final class Execution {
 
   init(
     _ statement: [UInt8], _ transfer: DataTransfer?, parameters: Parameters = .none,
-    forms: ResultForms = ResultForms(), describesRows: Bool, of dialogue: PostgreSQLDialogue
+    forms: ResultForms = ResultForms(), describesRows: Bool, of dialogue: PostgreSQLHandler
   ) {
     self.dialogue = dialogue
     self.transfer = transfer
@@ -47,13 +47,13 @@ final class Execution {
       MessageWriter.write(
         "G", columnCount: transfer.types.count, isBinary: transfer.isBinary,
         to: &dialogue.connection.output)
-      stage = .listens(CopyIntake(transfer))
+      stage = .listens(CopyLoader(transfer))
     } else {
       stage = .asked(dialogue.ask(transfer?.statement ?? statement, parameters, self.forms))
     }
   }
 
-  var intake: CopyIntake? { if case .listens(let intake) = stage { intake } else { nil } }
+  var intake: CopyLoader? { if case .listens(let intake) = stage { intake } else { nil } }
 
   /// Ends the sending of rows.
   func interrupt() { isInterrupted = true }
@@ -125,7 +125,7 @@ final class Execution {
       MessageWriter.write(
         "H", columnCount: transfer.types.count, isBinary: transfer.isBinary,
         to: &dialogue.connection.output)
-      if transfer.isBinary { head = CopyIntake.signature + Array(repeating: 0, count: 8) }
+      if transfer.isBinary { head = CopyLoader.signature + Array(repeating: 0, count: 8) }
     } else if describesRows {
       MessageWriter.write(columns, forms, to: &dialogue.connection.output)
     }

@@ -108,7 +108,7 @@ struct ServerRemark {
   /// The server ends the connection behind it.
   var isFatal: Bool { severity == "FATAL" || severity == "PANIC" }
 
-  /// As ``Remark`` reads it.
+  /// As ``Notice`` reads it.
   var notice: String {
     (severity == "NOTICE" ? "" : "\(severity):  ") + message
       + (fields["D"].map { "\nDETAIL:  \($0)" } ?? "")

@@ -24,7 +24,7 @@ final class CatalogMirror {
       }
     }
     // cql completes the tables of the keyspace that is in use.
-    if remote.driver is CQLDriver {
+    if remote.driver is CQLClient {
       _ = try? session.execute("USE \"\(remote.dialer.address.path)\"")
     }
   }

@@ -4,7 +4,7 @@ import Core
 public struct RemoteSystem: Sendable {
   var service: Service
   var schemes: [String]
-  var makeDriver: @Sendable (Dialer) throws(EngineError) -> any Driver
+  var makeDriver: @Sendable (Dialer) throws(EngineError) -> any ProtocolClient
   /// Where the system's own client looks for a password.
   var passwordVariable: String?
   /// Reads the options that only this system has.
@@ -27,48 +27,48 @@ public struct RemoteSystem: Sendable {
 
   static let all = [
     RemoteSystem(
-      service: .postgreSQL, schemes: ["postgresql", "postgres"], makeDriver: PostgreSQLDriver.init,
+      service: .postgreSQL, schemes: ["postgresql", "postgres"], makeDriver: PostgreSQLClient.init,
       passwordVariable: "PGPASSWORD", readOptions: PostgreSQLSettings.read,
       harmlessOptions: PostgreSQLSettings.harmlessOptions, ending: PostgreSQLSessionTracker.ending,
       importsFiles: true, catalog: CatalogQuestion.postgreSQL),
     RemoteSystem(
-      service: .mongoDB, schemes: ["mongodb"], makeDriver: MongoDBDriver.init,
+      service: .mongoDB, schemes: ["mongodb"], makeDriver: MongoDBClient.init,
       readOptions: MongoDBSettings.read, harmlessOptions: MongoDBSettings.harmlessOptions,
       isStateless: true, importsFiles: true, catalog: CatalogQuestion.mongoDB),
     RemoteSystem(
-      service: .redis, schemes: ["redis", "rediss"], makeDriver: RESPDriver.init,
+      service: .redis, schemes: ["redis", "rediss"], makeDriver: RESPClient.init,
       passwordVariable: "REDISCLI_AUTH", readOptions: ConnectionSettings.readRedis,
       harmlessOptions: [
         "protocol", "client_name", "decode_responses", "encoding", "health_check_interval",
         "timeout", "socket_timeout", "socket_connect_timeout", "socket_keepalive",
         "retry_on_timeout", "max_connections",
-      ], ending: RESPDriver.ending, rollbackCommand: "DISCARD", catalog: CatalogQuestion.redis),
+      ], ending: RESPClient.ending, rollbackCommand: "DISCARD", catalog: CatalogQuestion.redis),
     RemoteSystem(
-      service: .cassandra, schemes: ["cassandra"], makeDriver: CQLDriver.init,
+      service: .cassandra, schemes: ["cassandra"], makeDriver: CQLClient.init,
       readOptions: ConnectionSettings.readCassandra, isStateless: true,
       catalog: CatalogQuestion.cassandra),
     RemoteSystem(
       service: .bolt, schemes: ["bolt", "bolt+s", "bolt+ssc", "neo4j", "neo4j+s", "neo4j+ssc"],
-      makeDriver: BoltDriver.init, passwordVariable: "NEO4J_PASSWORD",
-      readOptions: ConnectionSettings.readBolt, ending: BoltDriver.ending,
+      makeDriver: BoltClient.init, passwordVariable: "NEO4J_PASSWORD",
+      readOptions: ConnectionSettings.readBolt, ending: BoltClient.ending,
       rollbackCommand: ":rollback",
       catalog: CatalogQuestion.neo4j),
     RemoteSystem(
-      service: .elasticsearch, schemes: ["http", "https"], makeDriver: HTTPDriver.init,
+      service: .elasticsearch, schemes: ["http", "https"], makeDriver: HTTPClient.init,
       readOptions: ConnectionSettings.readElasticsearch, isStateless: true,
       catalog: CatalogQuestion.elasticsearch),
     RemoteSystem(
-      service: .kafka, schemes: ["kafka"], makeDriver: KafkaDriver.init,
+      service: .kafka, schemes: ["kafka"], makeDriver: KafkaClient.init,
       readOptions: ConnectionSettings.readKafka, harmlessOptions: ["client.id", "client_id"],
       isStateless: true, catalog: CatalogQuestion.kafka),
     RemoteSystem(
-      service: .rabbitmq, schemes: ["amqp", "amqps"], makeDriver: AMQPDriver.init,
+      service: .rabbitmq, schemes: ["amqp", "amqps"], makeDriver: AMQPClient.init,
       readOptions: ConnectionSettings.readAMQP,
       harmlessOptions: [
         "heartbeat", "connection_timeout", "channel_max", "frame_max", "locale", "retry_delay",
         "connection_attempts", "blocked_connection_timeout", "socket_timeout",
-      ], ending: AMQPDriver.ending, rollbackCommand: "tx.rollback",
-      comparable: AMQPDriver.withoutRoute),
+      ], ending: AMQPClient.ending, rollbackCommand: "tx.rollback",
+      comparable: AMQPClient.withoutRoute),
   ]
 
   /// The family whose statements go to the server of an address. Nothing is sent yet.

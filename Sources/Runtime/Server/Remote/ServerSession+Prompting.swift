@@ -45,14 +45,16 @@ extension ServerSession: Prompting {
 
 /// Files go to the server and come from it as statements. What would read or change the stand-in's
 /// own data in their place is refused.
-extension ServerSession: Exchanging {
-  private var importing: (any Exchanging)? { engine.system.importsFiles ? standIn.exchanging : nil }
+extension ServerSession: ImportExportSupport {
+  private var importing: (any ImportExportSupport)? {
+    engine.system.importsFiles ? standIn.importExport : nil
+  }
 
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
     try importing?.fileTransfer(text)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any RowIntake)? {
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     guard let importing else {
       throw .onlyHere(
         "\\import into this family",
@@ -62,7 +64,7 @@ extension ServerSession: Exchanging {
     let session = try freshMirror().session
     mirror?.isStale = true
     if driver?.isInTransaction == true { _ = try session.execute("BEGIN") }
-    return try session.exchanging?.intake(for: table)
+    return try session.importExport?.intake(for: table)
   }
 
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
@@ -72,7 +74,7 @@ extension ServerSession: Exchanging {
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
     let isAsked = engine.system.service.family == "stream"
     let source = isAsked ? try freshMirror().session : standIn
-    guard case .statement(let query)? = try? source.exchanging?.exported(text) else {
+    guard case .statement(let query)? = try? source.importExport?.exported(text) else {
       throw .onlyHere(
         "\\export from this family", hint: "`\\o FILE` writes answers into a file.")
     }
@@ -80,16 +82,16 @@ extension ServerSession: Exchanging {
   }
 
   func exportStatement(_ text: String, file: String) throws(EngineError) -> String? {
-    try standIn.exchanging?.exportStatement(text, file: file)
+    try standIn.importExport?.exportStatement(text, file: file)
   }
 
   func filesRead(by statement: Span<UInt8>) -> [String] {
     // What LOAD CSV names is a file of the server.
     engine.system.service.family == "cypher"
-      ? [] : standIn.exchanging?.filesRead(by: statement) ?? []
+      ? [] : standIn.importExport?.filesRead(by: statement) ?? []
   }
 
   func workbenchLine(for statement: Span<UInt8>) -> String? {
-    standIn.exchanging?.workbenchLine(for: statement)
+    standIn.importExport?.workbenchLine(for: statement)
   }
 }

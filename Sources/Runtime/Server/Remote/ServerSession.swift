@@ -15,17 +15,17 @@ final class ServerSession: Session, RemoteServer {
 
   unowned let engine: ServerEngine
   let standIn: any Session
-  let relay: any Relaying
+  let relay: any RemoteExecution
   let dialer: Dialer
   /// Nil while there is no connection.
-  private(set) var driver: (any Driver)?
+  private(set) var driver: (any ProtocolClient)?
   /// The state of the connection that ended, until it is restored or given up.
   private var lost = SessionState()
   /// The server's names, as they were; nil when a statement may have changed them.
   var mirror: CatalogMirror?
 
   init(_ standIn: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
-    guard let relay = standIn as? any Relaying else { throw .onlyHere("this family") }
+    guard let relay = standIn as? any RemoteExecution else { throw .onlyHere("this family") }
     (self.standIn, self.relay, self.dialer, self.engine) = (standIn, relay, dialer, engine)
     do throws(EngineError) { _ = try connect() } catch {
       standIn.close()
@@ -64,7 +64,7 @@ final class ServerSession: Session, RemoteServer {
   /// A wait for a lock is told by the name of the session that holds it.
   private func named(_ outcome: Outcome) -> Outcome {
     guard case .blocked(let process?) = outcome else { return outcome }
-    let holder = engine.sessions.first { ($0.driver as? PostgreSQLDriver)?.process == Int(process) }
+    let holder = engine.sessions.first { ($0.driver as? PostgreSQLClient)?.process == Int(process) }
     return .blocked(waitsFor: holder?.name)
   }
 
@@ -80,7 +80,7 @@ final class ServerSession: Session, RemoteServer {
       }
       return .tag(tag, notices: [])
     }
-    let isNewSession = engine.system.service.family == "sql" && PostgreSQLDriver.isConnect(words)
+    let isNewSession = engine.system.service.family == "sql" && PostgreSQLClient.isConnect(words)
     let before = lost
     if isNewSession { lost = SessionState() }
     do throws(EngineError) {
@@ -96,7 +96,7 @@ final class ServerSession: Session, RemoteServer {
   }
 
   /// Does something over the connection, which is made anew if it is over.
-  func using<Result>(_ work: (any Driver) throws(EngineError) -> Result) throws(EngineError)
+  func using<Result>(_ work: (any ProtocolClient) throws(EngineError) -> Result) throws(EngineError)
     -> Result
   {
     guard driver?.isWaiting != true else {
@@ -105,8 +105,8 @@ final class ServerSession: Session, RemoteServer {
     takeEvents()
     try refuseIfStateIsLost()
     let driver = if let driver { driver } else { try reconnect() }
-    (driver as? PostgreSQLDriver)?.neighbours = engine.sessions.compactMap {
-      $0 === self ? nil : ($0.driver as? PostgreSQLDriver)?.process
+    (driver as? PostgreSQLClient)?.neighbours = engine.sessions.compactMap {
+      $0 === self ? nil : ($0.driver as? PostgreSQLClient)?.process
     }
     let state = driver.sessionState
     do throws(EngineError) { return try work(driver) } catch {
@@ -136,7 +136,7 @@ final class ServerSession: Session, RemoteServer {
     }
   }
 
-  private func connect() throws(EngineError) -> any Driver {
+  private func connect() throws(EngineError) -> any ProtocolClient {
     let made = try engine.system.makeDriver(dialer)
     for request in lost.setup {
       do throws(EngineError) { _ = try made.ask(request) } catch {
@@ -152,7 +152,7 @@ final class ServerSession: Session, RemoteServer {
     return made
   }
 
-  private func reconnect() throws(EngineError) -> any Driver {
+  private func reconnect() throws(EngineError) -> any ProtocolClient {
     let restored = lost.setup.isEmpty ? "" : " and restored the session's settings"
     let made = try connect()
     if !engine.system.isStateless {

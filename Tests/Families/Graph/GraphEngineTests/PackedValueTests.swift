@@ -26,10 +26,10 @@ import Testing
     (.temporal(.duration(Duration(months: 1, days: -2, seconds: -3, nanoseconds: 4))), 6),
   ]
 
-  @Test(arguments: [PackedWriter.Form(), .init(hasElementIDs: false, usesUTC: false)])
-  func `values come back as they were, in the smallest form`(form: PackedWriter.Form) throws {
+  @Test(arguments: [PackStreamWriter.Form(), .init(hasElementIDs: false, usesUTC: false)])
+  func `values come back as they were, in the smallest form`(form: PackStreamWriter.Form) throws {
     for (value, sizeBytes) in Self.values {
-      var writer = PackedWriter(nil, form)
+      var writer = PackStreamWriter(nil, form)
       writer.beginMap(1)
       writer.write("v")
       let start = writer.bytes.count

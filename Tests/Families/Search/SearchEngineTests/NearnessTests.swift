@@ -47,7 +47,7 @@ import Testing
       vectors[document] = (0..<8).map { _ in Float(random.below(1000)) / 500 - 1 }
     }
     let index = try #require(VectorIndex(vectors, Field("v", .denseVector, ["dims": 8])))
-    let graph = try VectorGraph(index, StatementBudget(interrupt: InterruptFlag()))
+    let graph = try HNSWIndex(index, StatementBudget(interrupt: InterruptFlag()))
     var foundCount = 0
     for _ in 0..<20 {
       let target = VectorIndex.Target((0..<8).map { _ in Float(random.below(1000)) / 500 - 1 })

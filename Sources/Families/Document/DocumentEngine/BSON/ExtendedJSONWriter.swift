@@ -178,7 +178,7 @@ struct ExtendedJSONWriter: ~Copyable {
       wrap("$numberLong", String(milliseconds))
       return put("}")
     }
-    var text = MomentText.text(ofMilliseconds: milliseconds)
+    var text = InstantText.text(ofMilliseconds: milliseconds)
     if mode == .relaxed, milliseconds % 1000 == 0 { text = text.dropLast(5) + "Z" }
     wrap("$date", text)
   }

@@ -65,7 +65,7 @@ enum Conversion {
     case .double(let number): return text(of: number)
     case .decimal128(let number): return number.text
     case .objectID(let id): return id.text
-    case .date(let milliseconds): return MomentText.text(ofMilliseconds: milliseconds)
+    case .date(let milliseconds): return InstantText.text(ofMilliseconds: milliseconds)
     default: throw unsupported(value, .string)
     }
   }

@@ -49,7 +49,7 @@ extension ExpressionLibrary {
     case .int64(let number): return String(number)
     case .double(let number): return Conversion.text(of: number)
     case .decimal128(let number): return number.text
-    case .date(let milliseconds): return MomentText.text(ofMilliseconds: milliseconds)
+    case .date(let milliseconds): return InstantText.text(ofMilliseconds: milliseconds)
     case .timestamp(let timestamp):
       let time = LocalTime(Int64(timestamp.seconds) * 1000)
       func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }

@@ -21,7 +21,7 @@ enum CheckpointFile {
   static func write(_ catalog: Catalog, _ operations: OperationLog, lsn: UInt64, on disk: any Disk)
     throws(StorageError) -> Int
   {
-    var writer = try ThingWriter(format, lsn: lsn, on: disk)
+    var writer = try CheckpointRecordWriter(format, lsn: lsn, on: disk)
     try writer.add(.counters) { bytes in
       bytes.append(number: catalog.nextID)
       bytes.append(littleEndian: operations.last.word)
@@ -61,7 +61,7 @@ enum CheckpointFile {
   }
 }
 
-extension ThingWriter {
+extension CheckpointRecordWriter {
   /// Adds a thing.
   fileprivate mutating func add(_ kind: CheckpointFile.Kind, _ write: (inout [UInt8]) -> Void)
     throws(StorageError)

@@ -181,10 +181,10 @@ struct PathExpander {
     }
   }
 
-  private func links(of place: Place, _ store: GraphStore) -> [LinkList.Link] {
+  private func links(of place: Place, _ store: GraphStore) -> [AdjacencyList.Link] {
     let rules = links.isEmpty ? [] : links[place.depth % links.count]
     let node = Int(place.node)
-    func takes(_ link: LinkList.Link, out: Bool) -> Bool {
+    func takes(_ link: AdjacencyList.Link, out: Bool) -> Bool {
       rules.isEmpty
         || rules.contains {
           (out ? $0.goesOut : $0.goesIn) && ($0.type == nil || $0.type == link.type)
@@ -197,7 +197,7 @@ struct PathExpander {
   }
 
   private func isFree(
-    _ link: LinkList.Link, at index: Int, _ places: [Place], _ seen: inout Set<UInt32>
+    _ link: AdjacencyList.Link, at index: Int, _ places: [Place], _ seen: inout Set<UInt32>
   ) -> Bool {
     switch uniqueness {
     case .none: return true

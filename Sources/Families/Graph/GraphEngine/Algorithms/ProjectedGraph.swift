@@ -61,7 +61,7 @@ struct ProjectedGraph {
     starts.reserveCapacity(nodes.count + 1)
     for node in nodes {
       let index = Int(node.number)
-      var lists: [LinkList] = []
+      var lists: [AdjacencyList] = []
       if orientation != .reverse { lists.append(store.outgoing[index]) }
       if orientation != .natural { lists.append(store.incoming[index]) }
       for list in lists {

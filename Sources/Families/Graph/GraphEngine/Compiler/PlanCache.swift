@@ -12,7 +12,7 @@ final class PlanCache {
     let query: CompiledQuery
     let slotCount: Int
     let snapshot: PlanSnapshot
-    let remarks: [QueryRemark]
+    let remarks: [QueryNotification]
     fileprivate let statistics: PlanStatistics
     fileprivate var lastUse = 0
     /// One that has run to its end, and can run again.
@@ -26,7 +26,7 @@ final class PlanCache {
 
     init(
       _ query: CompiledQuery, _ compiler: QueryCompiler, _ snapshot: PlanSnapshot,
-      remarks: [QueryRemark]
+      remarks: [QueryNotification]
     ) {
       self.query = query
       slotCount = compiler.slotCount

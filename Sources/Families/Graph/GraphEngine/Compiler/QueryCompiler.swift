@@ -51,7 +51,7 @@ final class QueryCompiler {
 
   /// What the next clause looks at and changes.
   func footprint(of clause: Clause, in scope: Scope) -> Footprint {
-    let sight = GraphSight(
+    let sight = EagerAnalyzer(
       scope: scope, knowsEntities: knowsEntities, parametersHoldEntities: parametersHoldEntities)
     let footprint = sight.footprint(of: clause)
     knowsEntities = knowsEntities || footprint != Footprint()

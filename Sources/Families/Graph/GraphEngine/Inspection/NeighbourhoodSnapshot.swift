@@ -49,7 +49,7 @@ struct NeighbourhoodSnapshot: Snapshot {
   }
 
   private static func links(of node: NodeID, in store: GraphStore) -> [(
-    LinkList.Link, isOutgoing: Bool
+    AdjacencyList.Link, isOutgoing: Bool
   )] {
     store.outgoing[Int(node.number)].links.map { ($0, true) }
       + store.incoming[Int(node.number)].links.filter { $0.neighbour != node.number }.map {

@@ -9,7 +9,7 @@ extension GraphStore: LoggedStore {
     for change in try GraphChange.changes(in: record) { apply(change) }
   }
 
-  func write(to snapshot: inout ThingWriter) throws(StorageError) {
+  func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError) {
     func add(_ change: GraphChange) throws(StorageError) {
       try snapshot.add { change.append(to: &$0) }
     }

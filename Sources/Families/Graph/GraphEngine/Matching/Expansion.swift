@@ -72,7 +72,7 @@ struct Expansion {
   }
 
   private func follow(
-    _ links: UnsafeBufferPointer<LinkList.Link>, _ frame: Frame, skippingLoopsOf node: UInt32?,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, _ frame: Frame, skippingLoopsOf node: UInt32?,
     _ next: (Frame) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
     var target: UInt32?
@@ -153,10 +153,10 @@ struct Expansion {
   /// The next link that the path can go on with.
   private func step(
     _ place: inout Place, _ frame: Frame, _ path: [UInt32], _ onPath: Set<UInt32>
-  ) throws(EngineError) -> LinkList.Link? {
+  ) throws(EngineError) -> AdjacencyList.Link? {
     let node = Int(place.node)
     while true {
-      let link: LinkList.Link
+      let link: AdjacencyList.Link
       if goesOut, place.outIndex < frame.store.outgoing.base[node].links.count {
         link = frame.store.outgoing.base[node].links[place.outIndex]
         place.outIndex += 1

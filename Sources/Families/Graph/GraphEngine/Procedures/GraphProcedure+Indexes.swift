@@ -116,7 +116,7 @@ extension GraphProcedure {
       name: "db.index.fulltext.listAvailableAnalyzers", summary: "how texts are cut into words",
       columns: [("analyzer", .text), ("description", .text)]
     ) { (_, _, emit) throws(EngineError) in
-      for (name, summary) in WordIndex.analyzers {
+      for (name, summary) in FullTextIndex.analyzers {
         guard try emit([.text(name), .text(summary)]) else { return }
       }
     },

@@ -18,7 +18,9 @@ indirect enum WordQuery {
   case several([(need: Need, query: WordQuery)])
 
   /// Entities with their scores.
-  func scores(in index: WordIndex, _ names: [String], _ fields: [Int]? = nil) -> [UInt32: Double] {
+  func scores(in index: FullTextIndex, _ names: [String], _ fields: [Int]? = nil) -> [UInt32:
+    Double]
+  {
     let fields = fields ?? Array(names.indices)
     func sum(_ found: (Int) -> [UInt32: Double]) -> [UInt32: Double] {
       fields.reduce(into: [:]) { $0.merge(found($1), uniquingKeysWith: +) }
@@ -85,7 +87,7 @@ indirect enum WordQuery {
   }
 
   /// Where the words of a phrase follow each other.
-  private static func places(of text: [UInt8], _ slop: Int, in index: WordIndex, _ field: Int)
+  private static func places(of text: [UInt8], _ slop: Int, in index: FullTextIndex, _ field: Int)
     -> [(entity: UInt32, count: Int)]
   {
     let terms = index.analyzer.terms(in: text.span)

@@ -12,11 +12,11 @@ struct GraphAnswer {
   private let entities: [GraphValue]
   private let store: GraphStore
 
-  init(of plan: PlanCache.Plan, _ context: QueryContext, packing form: PackedWriter.Form?)
+  init(of plan: PlanCache.Plan, _ context: QueryContext, packing form: PackStreamWriter.Form?)
     throws(EngineError)
   {
     let run = plan.takeRun(context.store)
-    run.rows.packer = form.map { PackedWriter(context.store, $0) }
+    run.rows.packer = form.map { PackStreamWriter(context.store, $0) }
     let frame = Frame(slotCount: plan.slotCount, context)
     let isComplete = try run.flow.push(frame)
     try run.flow.finish(frame)
@@ -53,7 +53,7 @@ final class AnswerRows {
   private var sizeBytes = 0
   private var admittedSizeBytes = 0
   /// Set for a driver, which gets values and no texts.
-  var packer: PackedWriter?
+  var packer: PackStreamWriter?
   private(set) var batch: RowBatch
   private(set) var kinds: [Column.Kind?]
   /// Nodes, relationships and paths, for a drawing.

@@ -12,7 +12,7 @@ final class GraphSession: Session {
   /// What the steps of the last profiled query did.
   private var work: [StepWork] = []
   /// How a driver wants its answer; nil for people.
-  var packedForm: PackedWriter.Form?
+  var packedForm: PackStreamWriter.Form?
   /// A driver has said that it only reads.
   var isReadOnly = false
   /// The plan of the last query, for `\why`.
@@ -138,7 +138,8 @@ final class GraphSession: Session {
     let snapshot = PlanSnapshot(
       lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 60))
     if mode == .explain { return outcome(of: snapshot) }
-    let plan = PlanCache.Plan(compiled, compiler, snapshot, remarks: QueryRemark.all(in: query))
+    let plan = PlanCache.Plan(
+      compiled, compiler, snapshot, remarks: QueryNotification.all(in: query))
     if mode == .run, database.choices == PlannerChoices() { database.plans.keep(plan, for: text) }
     return try run(plan, mode, text, parameters)
   }

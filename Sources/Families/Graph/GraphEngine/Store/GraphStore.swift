@@ -11,7 +11,7 @@ struct Property: Sendable {
 ///
 ///     nodes          0        1        2          labels, links out, links in, properties
 ///                    │
-///                    └─► links out: [rel 0 → node 2] [rel 3 → node 1]      (``LinkList``)
+///                    └─► links out: [rel 0 → node 2] [rel 3 → node 1]      (``AdjacencyList``)
 ///     relationships  0: node 0 ─KNOWS─► node 2
 ///
 /// Invariants:
@@ -34,8 +34,8 @@ final class GraphStore {
 
   // Nodes.
   private(set) var labelSetOfNode = RawColumn<UInt32>()
-  private(set) var outgoing = RawColumn<LinkList>()
-  private(set) var incoming = RawColumn<LinkList>()
+  private(set) var outgoing = RawColumn<AdjacencyList>()
+  private(set) var incoming = RawColumn<AdjacencyList>()
   private(set) var nodeProperties = RawColumn<PropertyList>()
   private(set) var nodeCount = 0
 
@@ -162,8 +162,8 @@ final class GraphStore {
     let index = Int(node.number)
     while labelSetOfNode.count <= index {
       labelSetOfNode.append(Self.deletedMark)
-      outgoing.append(LinkList())
-      incoming.append(LinkList())
+      outgoing.append(AdjacencyList())
+      incoming.append(AdjacencyList())
       nodeProperties.append(PropertyList())
     }
     let old = labelSetOfNode[index]
@@ -264,8 +264,8 @@ final class GraphStore {
   func reserve(nodes: Int, relationships relationshipNumber: Int) {
     while labelSetOfNode.count < nodes {
       labelSetOfNode.append(Self.deletedMark)
-      outgoing.append(LinkList())
-      incoming.append(LinkList())
+      outgoing.append(AdjacencyList())
+      incoming.append(AdjacencyList())
       nodeProperties.append(PropertyList())
     }
     while relationships.count < relationshipNumber {

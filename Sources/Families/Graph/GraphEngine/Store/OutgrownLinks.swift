@@ -3,7 +3,7 @@
 /// A query may be on its way along a node's links while something behind it adds more to them. So
 /// the memory that it looks at stays until the query is done.
 struct OutgrownLinks {
-  private var lists: [UnsafeMutablePointer<LinkList.Link>] = []
+  private var lists: [UnsafeMutablePointer<AdjacencyList.Link>] = []
 
   /// Whether a query runs.
   var isWalked = false {
@@ -14,7 +14,7 @@ struct OutgrownLinks {
     }
   }
 
-  mutating func add(_ list: UnsafeMutablePointer<LinkList.Link>) {
+  mutating func add(_ list: UnsafeMutablePointer<AdjacencyList.Link>) {
     if isWalked { lists.append(list) } else { list.deallocate() }
   }
 }

@@ -14,7 +14,7 @@ struct PropertyIndex {
   /// Answers `<`, `>` and STARTS WITH; made when it is first asked for.
   var ordered: OrderedEntries?
   /// Answers `db.index.fulltext.queryNodes`; made when it is first asked for.
-  var words: WordIndex?
+  var words: FullTextIndex?
 
   /// Whether it finds entities by whole values.
   var holdsValues: Bool { [.range, .text, .point].contains(definition.kind) }

@@ -1,6 +1,6 @@
 import Core
 
-/// Hashes whose keys begin alike, as rows: what ``HashIntake`` makes, read back.
+/// Hashes whose keys begin alike, as rows: what ``HashLoader`` makes, read back.
 ///
 /// Their fields are the columns, in the order in which they first come. What the keys end with is a
 /// column `key`, unless a field says it too or it only numbers the rows.

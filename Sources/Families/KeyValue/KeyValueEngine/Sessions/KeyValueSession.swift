@@ -2,7 +2,7 @@ import Core
 
 /// One client of the kv engine: a selected database, a protocol, perhaps a transaction,
 /// subscriptions, a wait.
-final class KeyValueSession: Session, Prompting, Exchanging {
+final class KeyValueSession: Session, Prompting, ImportExportSupport {
   let name: String
   /// As CLIENT ID has it.
   var id: Int64
@@ -81,7 +81,7 @@ final class KeyValueSession: Session, Prompting, Exchanging {
 
   /// A key is found by two reads from far away, its slot and its entry. Those of the next
   /// commands are begun together, so that they are waited for once.
-  func foresee(_ text: Span<UInt8>) -> Int {
+  func prefetch(_ text: Span<UInt8>) -> Int {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
     guard table.count > Self.cachedKeyCountMax else { return text.count }
     return withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in

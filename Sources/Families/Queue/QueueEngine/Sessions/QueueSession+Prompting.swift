@@ -162,7 +162,7 @@ extension QueueSession: Prompting {
 }
 
 /// Definitions go to files and come from them.
-extension QueueSession: Exchanging {
+extension QueueSession: ImportExportSupport {
   /// `\copy definitions from FILE` and `\copy definitions to FILE`.
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
     let words = WordSplitter.words(of: Array(text.utf8)).words

@@ -1,7 +1,7 @@
 /// The open sessions, by the connection that they belong to.
 ///
 /// A connection lasts as long as any of its sessions, whether or not it has an open channel. It is
-/// not part of a ``Continuation``: the host reopens sessions itself, with their preambles.
+/// not part of a ``TransientState``: the host reopens sessions itself, with their preambles.
 struct SessionDirectory {
   /// Marks the session that runs it as that of an AMQP client. It is not meant to be typed.
   static let remoteCommand = "session.remote"

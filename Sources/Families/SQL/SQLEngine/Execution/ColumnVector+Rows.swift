@@ -295,10 +295,10 @@ extension ColumnVector {
       return (0..<count).filter { isTrue(at: $0) }
     }
     return values.withUnsafeBufferPointer { values in
-      guard hasNulls else { return RowPicking.rows(below: values.count) { values[$0] } }
+      guard hasNulls else { return SelectionVector.rows(below: values.count) { values[$0] } }
       precondition(nulls.count == values.count)
       return nulls.withUnsafeBufferPointer { nulls in
-        RowPicking.rows(below: values.count) { values[$0] && !nulls[$0] }
+        SelectionVector.rows(below: values.count) { values[$0] && !nulls[$0] }
       }
     }
   }

@@ -33,7 +33,7 @@ final class ExecutionContext {
     /// What joins want of the aggregates below them, by the first key of each.
     var wantedGroups: [ColumnID: WantedGroups] = [:]
     /// What joins want of the scans that are being opened.
-    var sieves: [KeySieve] = []
+    var sieves: [JoinRuntimeFilter] = []
     /// Versions that scans give instead of what they would find, by the number of the column that
     /// names versions; nil for no row. While a row is looked at again: see ``RowRecheck``.
     var pins: [ColumnID: Int?] = [:]

@@ -12,11 +12,11 @@ protocol PlanOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream
 
   /// The scan from which a column comes as it is, if rows that are left out there because of its
-  /// value take no rows with other values along. See ``KeySieve``.
+  /// value take no rows with other values along. See ``JoinRuntimeFilter``.
   /// - Parameter place: among the columns that are put out.
-  func source(ofColumnAt place: Int) -> KeySieve.Source?
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source?
 }
 
 extension PlanOperator {
-  func source(ofColumnAt place: Int) -> KeySieve.Source? { nil }
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? { nil }
 }

@@ -30,7 +30,7 @@ enum CheckpointFile {
   }
 }
 
-extension ThingWriter {
+extension CheckpointRecordWriter {
   /// Adds a thing.
   mutating func add(_ kind: CheckpointFile.Kind, _ write: (inout [UInt8]) -> Void)
     throws(StorageError)

@@ -50,7 +50,7 @@ extension SQLEngine {
   private func writeCheckpoint(at lsn: UInt64, _ counters: LogRecord.Counters)
     throws(StorageError) -> Int
   {
-    var writer = try ThingWriter(CheckpointFile.format, lsn: lsn, on: environment.disk)
+    var writer = try CheckpointRecordWriter(CheckpointFile.format, lsn: lsn, on: environment.disk)
     try writer.add(.counters) { bytes in
       bytes.append(number: counters.nextObject)
       bytes.append(number: counters.nextTransaction)
@@ -130,7 +130,7 @@ extension SQLEngine {
     return ids.sorted()
   }
 
-  private func write(_ heap: Heap, _ writer: inout ThingWriter) throws(StorageError) {
+  private func write(_ heap: Heap, _ writer: inout CheckpointRecordWriter) throws(StorageError) {
     let manager = database.transactions
     for index in 0..<heap.versionCount {
       let version = heap.version(index)

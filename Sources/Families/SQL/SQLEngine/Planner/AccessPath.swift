@@ -1,7 +1,7 @@
 import Core
 
 /// An order that the node above would like its rows in, and how many of them it will ask for.
-struct WantedOrder {
+struct RequiredOrdering {
   var terms: [SortTerm]
   /// nil for all.
   var rowLimit: Double?
@@ -75,7 +75,7 @@ struct AccessPathSearch {
   let conditions: [BoundExpression]
   /// Columns that are read, for conditions or to be put out.
   let read: Set<Int>
-  let wanted: WantedOrder?
+  let wanted: RequiredOrdering?
   /// How often the scan will be run.
   let loops: Double
   /// Rows that all conditions leave.
@@ -271,9 +271,9 @@ extension [SortTerm] {
   }
 }
 
-extension WantedOrder {
+extension RequiredOrdering {
   /// The same order below computed columns; nil if it can't be said there.
-  func substituting(_ items: [LogicalPlan.Computed]) -> WantedOrder? {
+  func substituting(_ items: [LogicalPlan.Computed]) -> RequiredOrdering? {
     var result = self
     for index in result.terms.indices {
       let expression = result.terms[index].expression.substituting(items)

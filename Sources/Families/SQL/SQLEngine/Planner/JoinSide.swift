@@ -56,7 +56,7 @@ extension Planner {
     let sorted = try planSort(side.node, terms)
     guard let source = side.source, source.plan.isTable else { return sorted }
     let other = try requiring(source.required) { () throws(EngineError) in
-      wantedOrder = WantedOrder(terms: terms, rowLimit: nil)
+      wantedOrder = RequiredOrdering(terms: terms, rowLimit: nil)
       return try plan(source.plan, conditions: source.conditions)
     }
     let isOrdered = terms.isSatisfied(by: other.facts.order, fixed: other.facts.fixed)

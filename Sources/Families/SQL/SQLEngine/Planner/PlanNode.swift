@@ -39,10 +39,12 @@ final class PlanNode {
   /// As EXPLAIN shows it: `Seq Scan on t`.
   var label: String { detail.label }
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? { operation.source(ofColumnAt: place) }
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
+    operation.source(ofColumnAt: place)
+  }
 
   /// The same for an expression over its rows, if that is a column.
-  func source(of expression: any Evaluator) -> KeySieve.Source? {
+  func source(of expression: any Evaluator) -> JoinRuntimeFilter.Source? {
     (expression as? ColumnEvaluator).flatMap { source(ofColumnAt: $0.index) }
   }
 

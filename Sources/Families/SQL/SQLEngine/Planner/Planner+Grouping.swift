@@ -49,7 +49,7 @@ extension Planner {
   /// Whether rows are grouped as they come, in an order of their keys, or in a hash table.
   /// - Returns: the order, nil for a hash table, and the input that fits.
   private func groupedOrder(
-    _ node: AggregateNode, _ input: PlanNode, _ groups: Double, _ wanted: WantedOrder?,
+    _ node: AggregateNode, _ input: PlanNode, _ groups: Double, _ wanted: RequiredOrdering?,
     _ named: Set<ColumnID>
   ) throws(EngineError) -> (order: [SortTerm]?, input: PlanNode) {
     let keys = node.keys.map(\.expression)
@@ -71,7 +71,7 @@ extension Planner {
   }
 
   /// The keys in the order that is wanted above, if it names nothing else.
-  private static func sortTerms(_ keys: [LogicalPlan.Computed], _ wanted: WantedOrder?)
+  private static func sortTerms(_ keys: [LogicalPlan.Computed], _ wanted: RequiredOrdering?)
     -> [SortTerm]
   {
     var terms: [SortTerm] = []

@@ -316,7 +316,7 @@ extension Planner {
   }
 
   /// Where the keys come from of the side whose rows count only with a partner.
-  private static func sources(of join: BatchJoin) -> [KeySieve.Source?] {
+  private static func sources(of join: BatchJoin) -> [JoinRuntimeFilter.Source?] {
     if join.readsLeftFirst { return join.rightKeys.map(join.right.source(of:)) }
     guard [.inner, .semi, .right].contains(join.kind) else { return [] }
     return join.leftKeys.map(join.left.source(of:))

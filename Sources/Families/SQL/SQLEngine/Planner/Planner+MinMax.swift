@@ -40,7 +40,7 @@ extension Planner {
     var wanted: Set<ColumnID> = []
     argument.collectDeep(into: &wanted)
     let source = try requiring(wanted) { () throws(EngineError) in
-      wantedOrder = WantedOrder(terms: terms, rowLimit: 1)
+      wantedOrder = RequiredOrdering(terms: terms, rowLimit: 1)
       return try plan(input, conditions: [.isNull(argument, isNegated: true)])
     }
     guard terms.isSatisfied(by: source.facts.order, fixed: source.facts.fixed) else { return nil }

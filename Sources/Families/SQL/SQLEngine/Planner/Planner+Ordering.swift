@@ -17,7 +17,7 @@ extension Planner {
   func planOrder(_ source: LogicalPlan, _ terms: [SortTerm]) throws(EngineError)
     -> PlanNode
   {
-    wantedOrder = WantedOrder(terms: terms, rowLimit: nil)
+    wantedOrder = RequiredOrdering(terms: terms, rowLimit: nil)
     let input = try plan(source)
     wantedOrder = nil
     if terms.isSatisfied(by: input.facts.order, fixed: input.facts.fixed) { return input }
@@ -29,7 +29,7 @@ extension Planner {
     throws(EngineError) -> PlanNode
   {
     let limit = rowLimit(node)
-    wantedOrder = WantedOrder(terms: terms, rowLimit: limit)
+    wantedOrder = RequiredOrdering(terms: terms, rowLimit: limit)
     let input = try plan(source)
     wantedOrder = nil
     if terms.isSatisfied(by: input.facts.order, fixed: input.facts.fixed) { return input }

@@ -18,7 +18,7 @@ final class Planner {
   /// What the session has set for the planner.
   let settings: PlannerSettings
   /// What the node above would like of the one that is planned next; see ``takeWantedOrder()``.
-  var wantedOrder: WantedOrder?
+  var wantedOrder: RequiredOrdering?
   /// Whether the node above asks for rows as it needs them, and may not want them all. Holds for
   /// the node that is planned next; see ``takePullsRows()``.
   var pullsRows = false
@@ -69,7 +69,7 @@ final class Planner {
 
   /// The row order that the node above asked for. Reading it clears it: a node that cannot deliver
   /// the order must not ask its own input for it.
-  func takeWantedOrder() -> WantedOrder? {
+  func takeWantedOrder() -> RequiredOrdering? {
     defer { wantedOrder = nil }
     return wantedOrder
   }

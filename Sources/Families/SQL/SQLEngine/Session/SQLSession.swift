@@ -2,7 +2,7 @@ import Core
 import SQLSyntax
 
 /// One connection: its transaction, settings, prepared statements.
-final class SQLSession: Session, Prompting, Exchanging {
+final class SQLSession: Session, Prompting, ImportExportSupport {
   let name: String
   /// Names it in locks, and its temporary schema. No other open session has the same.
   var number: Int
@@ -302,7 +302,7 @@ final class SQLSession: Session, Prompting, Exchanging {
   func why() -> (any Snapshot)? {
     guard run?.wait == nil else { return WaitSnapshot(self) }
     if let refusal = whyRefused() { return refusal }
-    if let deed = DeedSnapshot(self) { return deed }
+    if let deed = UtilitySnapshot(self) { return deed }
     return database.statistics.looking { WhySnapshot(self) }
   }
 

@@ -65,7 +65,7 @@ extension Aggregator {
         return .string("\(tile >> 58)/\(tile >> 29 & 0x1FFF_FFFF)/\(tile & 0x1FFF_FFFF)")
       }
       if kind == "date_histogram", case .int(let time) = key {
-        return format.map { .string($0.text(Moment(milliseconds: time), in: zone)) } ?? .int(time)
+        return format.map { .string($0.text(Instant(milliseconds: time), in: zone)) } ?? .int(time)
       }
       let members = ValueSource.members(key, field, format: format, in: zone)
       if format != nil, members.count > 1 { return members[1].value }

@@ -183,7 +183,7 @@ extension Aggregator {
       try PlanRunner.poll(context.budget, taking: 256)
       let documents = groups[key] ?? []
       guard documents.documentCount >= countMin else { return nil }
-      let text = format.text(Moment(milliseconds: key), in: zone)
+      let text = format.text(Instant(milliseconds: key), in: zone)
       return Bucket(
         members: [.init("key_as_string", .string(text)), .init("key", .int(key))],
         count: documents.documentCount, documents: documents)
@@ -213,7 +213,7 @@ extension Aggregator {
       let field = try source.field(in: part.index)
       try source.forEach(part) { _, key in
         if case .int(let value) = key {
-          values.append(Moment.nearest(ValueSource.milliseconds(value, field)))
+          values.append(Instant.nearest(ValueSource.milliseconds(value, field)))
         }
       }
     }

@@ -46,7 +46,7 @@ extension Aggregator {
 
   static func text(_ milliseconds: Double, _ format: DateFormat) -> JSON? {
     guard milliseconds.isFinite else { return nil }
-    let moment = Moment(milliseconds: Moment.nearest(Int64(clampedTo: milliseconds)))
+    let moment = Instant(milliseconds: Instant.nearest(Int64(clampedTo: milliseconds)))
     return .string(format.text(moment))
   }
 

@@ -25,7 +25,7 @@ extension Aggregator {
     func text(_ value: Double?) -> String {
       guard let value else { return "*" }
       return isDate || field.type.isDate
-        ? format.text(Moment(milliseconds: Int64(clampedTo: value)), in: zone)
+        ? format.text(Instant(milliseconds: Int64(clampedTo: value)), in: zone)
         : JavaNumber.text(value)
     }
     var ranges: [(key: String, from: Double?, to: Double?)] = []

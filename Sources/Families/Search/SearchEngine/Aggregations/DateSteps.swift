@@ -38,7 +38,7 @@ struct DateSteps {
   init(monthCount: Int, from milliseconds: Int64, in zone: Zone) {
     (offset, self.zone) = (0, zone)
     let number = Self.monthNumber(
-      zone.local(Calendar.floorDivide(Moment.nearest(milliseconds), 1000).quotient))
+      zone.local(Calendar.floorDivide(Instant.nearest(milliseconds), 1000).quotient))
     // Years begin in January.
     let first =
       monthCount % 12 == 0 ? Int(Calendar.floorDivide(Int64(number), 12).quotient) * 12 : number
@@ -68,7 +68,7 @@ struct DateSteps {
 
   /// When the step begins that a time is in.
   func start(of milliseconds: Int64) -> Int64 {
-    let time = Moment.nearest(milliseconds)
+    let time = Instant.nearest(milliseconds)
     switch length {
     case .unit(let unit):
       let seconds = Calendar.floorDivide(time - offset, 1000).quotient

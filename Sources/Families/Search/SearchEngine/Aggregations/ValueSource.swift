@@ -110,7 +110,7 @@ struct ValueSource {
 
   /// A date as it is stored, in milliseconds: those of `date_nanos` are finer.
   static func milliseconds(_ stored: Int64, _ field: Field?) -> Int64 {
-    field?.type == .dateNanos ? Moment(nanosecondCount: stored).milliseconds : stored
+    field?.type == .dateNanos ? Instant(nanosecondCount: stored).milliseconds : stored
   }
 
   static func key(_ stored: Int64, _ field: Field) -> BucketKey {
@@ -189,7 +189,7 @@ struct ValueSource {
       case .date?, .dateNanos?:
         guard let field else { break }
         let milliseconds = milliseconds(value, field)
-        let text = (format ?? field.format).text(Moment(milliseconds: milliseconds), in: zone)
+        let text = (format ?? field.format).text(Instant(milliseconds: milliseconds), in: zone)
         return [.init("key", .int(milliseconds)), .init("key_as_string", .string(text))]
       default: break
       }

@@ -6,7 +6,7 @@ import Core
 /// | --- | --- |
 /// | `.json`, `.ndjson`, `.jsonl` | lines for `_bulk`, documents, or hits as exports have them |
 /// | others | rows, each a document |
-extension SearchSession: Exchanging {
+extension SearchSession: ImportExportSupport {
   /// Whether a statement is of a kind that reads files.
   static func mayRead(_ text: [UInt8]) -> Bool {
     let first = text.first { !ASCII.isSpace($0) }
@@ -40,19 +40,19 @@ extension SearchSession: Exchanging {
     return rest.isEmpty ? "import" : String(rest)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any RowIntake)? {
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     let name = Self.indexName(table.name)
     guard engine.catalog.indices[name] == nil else {
       throw EngineError(
         "resource_already_exists_exception", .conflict, "index [\(name)] already exists",
         hint: "DELETE /\(name), or import into another name")
     }
-    return IndexIntake(table, name)
+    return IndexLoader(table, name)
   }
 }
 
 /// Rows of a file on their way into a new index.
-private final class IndexIntake: RowIntake {
+private final class IndexLoader: BulkLoader {
   let target: String
   let columns: [TableShape.Column]
   let assumptions: [Assumption] = []

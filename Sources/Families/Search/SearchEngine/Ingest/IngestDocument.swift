@@ -28,7 +28,7 @@ struct IngestDocument {
         routing.map { .init("_routing", .string($0)) }, version.map { .init("_version", .int($0)) },
         .init(
           "_ingest",
-          ["timestamp": .string(DateFormat.standard.text(Moment(milliseconds: now)))]),
+          ["timestamp": .string(DateFormat.standard.text(Instant(milliseconds: now)))]),
       ].compactMap { $0 })
   }
 

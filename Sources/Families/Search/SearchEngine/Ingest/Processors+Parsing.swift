@@ -11,10 +11,10 @@ extension Processor {
 
   /// Reads a date by the first of some formats that fits.
   private static func moment(_ text: String, _ formats: [String], _ zone: Zone) throws(SearchFault)
-    -> Moment
+    -> Instant
   {
     for name in formats {
-      let moment: Moment?
+      let moment: Instant?
       switch name {
       case "ISO8601": moment = ISOMoment.read(text, in: zone, end: false)
       case "UNIX": moment = try DateFormat("epoch_second").moment(text)
@@ -68,7 +68,7 @@ extension Processor {
     return { (document, _) throws(SearchFault) in
       let moment = try Self.moment(try document.value(at: field).text ?? "", formats, zone)
       let start = zone.universal(unit.start(of: zone.local(moment.seconds)))
-      let name = try document.filled(prefix) + output.text(Moment(seconds: start), in: zone)
+      let name = try document.filled(prefix) + output.text(Instant(seconds: start), in: zone)
       try document.set("_index", .string(name))
     }
   }

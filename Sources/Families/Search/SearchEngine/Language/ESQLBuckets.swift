@@ -70,7 +70,7 @@ enum ESQLBuckets {
         guard stepCount(from: from, to: to, span.count, span.unit) <= wanted else { break }
         best = span
       }
-      return .date(try start(of: Moment.nearest(value), best.count, best.unit))
+      return .date(try start(of: Instant.nearest(value), best.count, best.unit))
     }
     guard let value = arguments[0].number, let from = arguments[2].number,
       let to = arguments[3].number, to > from
@@ -81,7 +81,7 @@ enum ESQLBuckets {
   }
 
   /// How many steps a range touches.
-  private static func stepCount(from: Moment, to: Moment, _ count: Int, _ unit: CalendarUnit)
+  private static func stepCount(from: Instant, to: Instant, _ count: Int, _ unit: CalendarUnit)
     -> Double
   {
     guard let unitLength = unit.secondCount else {

@@ -27,7 +27,7 @@ extension ESQLFunction {
     },
     "to_datetime": conversion(.date) { value in
       if case .int(let count) = value {
-        return Moment(milliseconds: count).isValid ? .date(count) : nil
+        return Instant(milliseconds: count).isValid ? .date(count) : nil
       }
       return moment(value).map { .date($0.milliseconds) }
     },

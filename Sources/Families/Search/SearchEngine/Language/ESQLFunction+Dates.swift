@@ -3,15 +3,15 @@ import Core
 /// Functions over dates.
 extension ESQLFunction {
   /// A date, or a text that names one; never beyond all dates.
-  static func moment(_ value: ESQLValue) -> Moment? {
+  static func moment(_ value: ESQLValue) -> Instant? {
     if case .date(let milliseconds) = value {
-      return Moment(milliseconds: Moment.nearest(milliseconds))
+      return Instant(milliseconds: Instant.nearest(milliseconds))
     }
     if case .text(let text) = value { return DateFormat.standard.moment(text) }
     return nil
   }
 
-  private static func part(_ name: String, of moment: Moment) -> Int64? {
+  private static func part(_ name: String, of moment: Instant) -> Int64? {
     let time = WallTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
     let day = Calendar.julianDay(year: time.year, month: time.month, day: time.day)
     switch name.lowercased() {
@@ -112,7 +112,7 @@ enum DateDifference {
   }
 
   /// - Returns: nil where 64 bits can't hold it.
-  func count(from start: Moment, to end: Moment) -> Int64? {
+  func count(from start: Instant, to end: Instant) -> Int64? {
     switch self {
     case .fixed(let length):
       let seconds = Int128(end.seconds) - Int128(start.seconds)
@@ -121,7 +121,7 @@ enum DateDifference {
     case .months(let length):
       let (a, b) = (WallTime(start.seconds), WallTime(end.seconds))
       var months = (b.year - a.year) * 12 + b.month - a.month
-      func rest(_ time: WallTime, _ moment: Moment) -> (Int, Int64, Int64) {
+      func rest(_ time: WallTime, _ moment: Instant) -> (Int, Int64, Int64) {
         (time.day, Calendar.floorDivide(moment.seconds, 86_400).remainder, moment.nanoseconds)
       }
       if months > 0, rest(b, end) < rest(a, start) { months -= 1 }

@@ -131,7 +131,7 @@ struct ESQLSource {
     switch field.type {
     case .boolean: .bool(stored != 0)
     case .date: .date(stored)
-    case .dateNanos: .date(Moment(nanosecondCount: stored).milliseconds)
+    case .dateNanos: .date(Instant(nanosecondCount: stored).milliseconds)
     case .geoPoint:
       .text("POINT (\(GeoPoint(stored: stored).longitude) \(GeoPoint(stored: stored).latitude))")
     default: field.type.isFloating ? .double(field.double(of: stored)) : .int(stored)

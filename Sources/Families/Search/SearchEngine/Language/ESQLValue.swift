@@ -78,7 +78,7 @@ enum ESQLValue: Hashable {
     case .int(let value): "\(value)"
     case .double(let value): JavaNumber.text(value)
     case .text(let text): text
-    case .date(let value): Self.dateFormat.text(Moment(milliseconds: value))
+    case .date(let value): Self.dateFormat.text(Instant(milliseconds: value))
     case .span(let count, let unit): "\(count) \(unit)"
     case .list(let values): "[" + values.map(\.text).joined(separator: ", ") + "]"
     }

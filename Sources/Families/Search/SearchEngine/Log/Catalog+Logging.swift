@@ -14,7 +14,7 @@ extension Catalog: LoggedStore {
     }
   }
 
-  func write(to snapshot: inout ThingWriter) throws(StorageError) {
+  func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError) {
     try forEachChange { (change) throws(StorageError) in
       try snapshot.add { change.append(to: &$0) }
     }

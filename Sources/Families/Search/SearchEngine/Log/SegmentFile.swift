@@ -20,7 +20,7 @@ enum SegmentFile {
   static func write(_ indices: [SearchIndex], on disk: any Disk) throws(StorageError) {
     let number = (try format.newest(on: disk) ?? 0) + 1
     do throws(StorageError) {
-      var writer = try ThingWriter(format, lsn: number, on: disk)
+      var writer = try CheckpointRecordWriter(format, lsn: number, on: disk)
       for index in indices {
         try writer.add(1) { $0.append(text: index.uuid) }
         for segment in index.readers.lazy.map(\.segment) {

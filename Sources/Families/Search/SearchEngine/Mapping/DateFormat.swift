@@ -73,9 +73,9 @@ struct DateFormat: Equatable, Sendable {
   /// - Parameters:
   ///   - zone: of a text that names none.
   ///   - end: what is missing stands for its last value: `2024-02` for the end of February.
-  func moment(_ text: String, in zone: Zone = .utc, end: Bool = false) -> Moment? {
+  func moment(_ text: String, in zone: Zone = .utc, end: Bool = false) -> Instant? {
     for pattern in patterns {
-      let moment: Moment? =
+      let moment: Instant? =
         switch pattern {
         case .iso: ISOMoment.read(text, in: zone, end: end)
         case .epoch(let perSecond): Self.epoch(text, perSecond)
@@ -86,13 +86,13 @@ struct DateFormat: Equatable, Sendable {
     return nil
   }
 
-  private static func epoch(_ text: String, _ perSecond: Int64) -> Moment? {
+  private static func epoch(_ text: String, _ perSecond: Int64) -> Instant? {
     let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     guard let whole = parts.first.flatMap({ Int64($0) }), whole.magnitude < 1 << 61 else {
       return nil
     }
     var moment =
-      perSecond == 1 ? Moment(seconds: whole) : Moment(milliseconds: whole)
+      perSecond == 1 ? Instant(seconds: whole) : Instant(milliseconds: whole)
     guard parts.count == 2 else { return moment }
     let digits = parts[1].prefix(perSecond == 1 ? 9 : 6)
     guard !digits.isEmpty, parts[1].allSatisfy(\.isNumber), let fraction = Int64(digits) else {
@@ -106,7 +106,7 @@ struct DateFormat: Equatable, Sendable {
 
   // Writing.
 
-  func text(_ moment: Moment, in zone: Zone = .utc) -> String {
+  func text(_ moment: Instant, in zone: Zone = .utc) -> String {
     switch patterns[0] {
     case .epoch(1): return "\(moment.seconds)"
     case .epoch:
@@ -130,7 +130,7 @@ struct DateFormat: Equatable, Sendable {
 
 /// ISO 8601 as `strict_date_optional_time` takes it: `2024`, `2024-02-01`, `2024-02-01T10:30Z`.
 enum ISOMoment {
-  static func read(_ text: String, in zone: Zone, end: Bool) -> Moment? {
+  static func read(_ text: String, in zone: Zone, end: Bool) -> Instant? {
     var reader = DigitReader(text)
     var time = end ? DatePart.lastOfYear : WallTime()
     guard let year = reader.number(digits: 4...9) else { return nil }
@@ -154,7 +154,7 @@ enum ISOMoment {
       zone = own
     }
     guard time.isValid else { return nil }
-    return Moment(
+    return Instant(
       seconds: zone.universal(time.localSeconds), nanoseconds: Int64(time.nanosecond))
   }
 

@@ -5,11 +5,11 @@ enum DateMath {
   /// - Parameter roundsUp: `/d` is the end of the day, and a date without a time its last moment.
   static func moment(
     _ text: String, _ format: DateFormat, in zone: Zone, now: Int64, roundsUp: Bool
-  ) throws(SearchFault) -> Moment {
-    var moment: Moment
+  ) throws(SearchFault) -> Instant {
+    var moment: Instant
     var steps: Substring
     if text.hasPrefix("now") {
-      moment = Moment(milliseconds: now)
+      moment = Instant(milliseconds: now)
       steps = text.dropFirst(3)
     } else {
       var end = text.startIndex
@@ -37,9 +37,9 @@ enum DateMath {
       if sign == "/" {
         let local = zone.local(moment.seconds)
         let start = unit.start(of: local)
-        moment = Moment(seconds: zone.universal(start))
+        moment = Instant(seconds: zone.universal(start))
         if roundsUp, let end = unit.adding(1, to: start) {
-          moment = Moment(milliseconds: zone.universal(end) * 1000 - 1)
+          moment = Instant(milliseconds: zone.universal(end) * 1000 - 1)
         }
       } else {
         let local = zone.local(moment.seconds)
@@ -118,7 +118,7 @@ enum CalendarUnit: CaseIterable {
   /// - Returns: nil beyond all dates.
   func adding(_ count: Int, to local: Int64) -> Int64? {
     let length = Double(secondCount ?? Int64(monthCount) * 2_629_746)
-    guard (Double(local) + Double(count) * length).magnitude <= Double(Moment.secondsMax) else {
+    guard (Double(local) + Double(count) * length).magnitude <= Double(Instant.secondsMax) else {
       return nil
     }
     if let secondCount { return local + secondCount * Int64(count) }

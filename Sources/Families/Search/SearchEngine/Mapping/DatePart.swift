@@ -68,7 +68,7 @@ enum DatePart: Equatable, Sendable {
     var hasDay = false
   }
 
-  static func read(_ text: String, _ parts: [DatePart], in zone: Zone, end: Bool) -> Moment? {
+  static func read(_ text: String, _ parts: [DatePart], in zone: Zone, end: Bool) -> Instant? {
     var reading = Reading(
       reader: DigitReader(text), time: end ? lastOfYear : WallTime(), zone: zone)
     guard read(parts, &reading), reading.reader.isAtEnd else { return nil }
@@ -87,7 +87,7 @@ enum DatePart: Equatable, Sendable {
       seconds = reading.time.localSeconds
     }
     seconds = reading.zone.universal(seconds)
-    return Moment(seconds: seconds, nanoseconds: Int64(reading.time.nanosecond))
+    return Instant(seconds: seconds, nanoseconds: Int64(reading.time.nanosecond))
   }
 
   private static func read(_ parts: [DatePart], _ reading: inout Reading) -> Bool {
@@ -172,7 +172,7 @@ enum DatePart: Equatable, Sendable {
 
   // Writing.
 
-  static func text(_ moment: Moment, _ parts: [DatePart], in zone: Zone) -> String {
+  static func text(_ moment: Instant, _ parts: [DatePart], in zone: Zone) -> String {
     let time = WallTime(zone.local(moment.seconds), nanosecond: Int(moment.nanoseconds))
     var bytes: [UInt8] = []
     write(parts, time, moment, zone, to: &bytes)
@@ -180,7 +180,7 @@ enum DatePart: Equatable, Sendable {
   }
 
   private static func write(
-    _ parts: [DatePart], _ time: WallTime, _ moment: Moment, _ zone: Zone, to bytes: inout [UInt8]
+    _ parts: [DatePart], _ time: WallTime, _ moment: Instant, _ zone: Zone, to bytes: inout [UInt8]
   ) {
     for part in parts {
       switch part {
@@ -192,7 +192,7 @@ enum DatePart: Equatable, Sendable {
   }
 
   private static func text(
-    _ letter: Unicode.Scalar, _ count: Int, _ time: WallTime, _ moment: Moment, _ zone: Zone
+    _ letter: Unicode.Scalar, _ count: Int, _ time: WallTime, _ moment: Instant, _ zone: Zone
   ) -> String {
     func digits(_ value: Int, _ count: Int) -> String {
       let text = "\(value.magnitude)"

@@ -119,7 +119,7 @@ enum ValueReader {
   static func date(
     _ json: JSON, _ field: Field, format: DateFormat? = nil, in zone: Zone = .utc, roundsUp: Bool,
     now: Int64?
-  ) throws(SearchFault) -> Moment {
+  ) throws(SearchFault) -> Instant {
     let format = format ?? field.format
     guard let text = json.text else { throw refusal(json, "a date") }
     if let now {
@@ -129,7 +129,7 @@ enum ValueReader {
     throw .illegalArgument("failed to parse date field [\(text)] with format [\(format.source)]")
   }
 
-  static func stored(_ moment: Moment, _ field: Field, _ json: JSON) throws(SearchFault) -> Int64 {
+  static func stored(_ moment: Instant, _ field: Field, _ json: JSON) throws(SearchFault) -> Int64 {
     guard field.type == .dateNanos else { return moment.milliseconds }
     guard moment.seconds >= 0 else {
       throw .illegalArgument(

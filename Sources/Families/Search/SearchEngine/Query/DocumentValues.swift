@@ -15,7 +15,7 @@ enum DocumentValues {
             dates[document].map {
               .date(
                 index.field.type == .date
-                  ? Moment(milliseconds: $0) : Moment(nanosecondCount: $0))
+                  ? Instant(milliseconds: $0) : Instant(nanosecondCount: $0))
             }))
       }
       return .list(ScriptList(values(name, segment, document).map { ScriptValue($0) }))
@@ -43,9 +43,9 @@ enum DocumentValues {
     switch field.type {
     case .boolean: return .bool(stored != 0)
     case .date:
-      return .string((format ?? field.format).text(Moment(milliseconds: stored), in: zone))
+      return .string((format ?? field.format).text(Instant(milliseconds: stored), in: zone))
     case .dateNanos:
-      return .string((format ?? field.format).text(Moment(nanosecondCount: stored), in: zone))
+      return .string((format ?? field.format).text(Instant(nanosecondCount: stored), in: zone))
     case .geoPoint:
       let point = GeoPoint(stored: stored)
       return .string("\(point.latitude), \(point.longitude)")

@@ -19,7 +19,7 @@ extension Router {
 
   /// Time of day in UTC.
   private static func clock(_ call: Call) -> (epoch: String, time: String) {
-    let text = MomentText.text(ofMilliseconds: call.now)
+    let text = InstantText.text(ofMilliseconds: call.now)
     return ("\(call.now / 1000)", String(text.dropFirst(11).prefix(8)))
   }
 
@@ -50,7 +50,7 @@ extension Router {
         "\(index.shardCount)", "\(index.replicaCount)", open("\(index.visibleCount)"),
         open("\(deleted)"), open(ByteText.text(size)), open(ByteText.text(size)),
         "\(index.creationMilliseconds)",
-        MomentText.text(ofMilliseconds: index.creationMilliseconds),
+        InstantText.text(ofMilliseconds: index.creationMilliseconds),
       ]
     }
     return CatTable(

@@ -53,7 +53,7 @@ extension Router {
       status: 200,
       .object(
         found.map { name, entry in
-          let modified = Moment(milliseconds: Int64(entry["modified"]?.int ?? 0))
+          let modified = Instant(milliseconds: Int64(entry["modified"]?.int ?? 0))
           return .init(
             name,
             [

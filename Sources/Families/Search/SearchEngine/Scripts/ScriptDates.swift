@@ -24,7 +24,7 @@ enum ScriptDates {
   ]
 
   /// `date.year`; nil if dates have no such part.
-  static func part(_ name: String, of moment: Moment) -> ScriptValue? {
+  static func part(_ name: String, of moment: Instant) -> ScriptValue? {
     let time = WallTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
     let weekday = Calendar.weekday(
       julianDay: Calendar.julianDay(year: time.year, month: time.month, day: time.day))
@@ -47,7 +47,7 @@ enum ScriptDates {
     return .int(Int64(number))
   }
 
-  static func call(_ name: String, on moment: Moment, _ arguments: [ScriptValue]) -> ScriptValue? {
+  static func call(_ name: String, on moment: Instant, _ arguments: [ScriptValue]) -> ScriptValue? {
     if name.hasPrefix("get"), arguments.isEmpty {
       let own = name.dropFirst(3)
       if let part = part(own.prefix(1).lowercased() + own.dropFirst(), of: moment) { return part }
@@ -76,7 +76,7 @@ enum ScriptDates {
   }
 
   /// `plusDays(1)`, `minusMonths(3)`
-  private static func moved(_ moment: Moment, _ name: String, _ count: Double?) -> Moment? {
+  private static func moved(_ moment: Instant, _ name: String, _ count: Double?) -> Instant? {
     guard let count, name.hasPrefix("plus") || name.hasPrefix("minus") else { return nil }
     let isForward = name.hasPrefix("plus")
     let unit = name.dropFirst(isForward ? 4 : 5).lowercased()
@@ -118,7 +118,9 @@ enum ScriptDates {
       guard case .date(let moment) = first else { return nil }
       return call("atZone", on: moment, Array(arguments.dropFirst()))
     case ("Instant", "ofEpochMilli"):
-      return first.number.map { .date(Moment(milliseconds: Moment.nearest(Int64(clampedTo: $0)))) }
+      return first.number.map {
+        .date(Instant(milliseconds: Instant.nearest(Int64(clampedTo: $0))))
+      }
     case ("DateTimeFormatter", "ofPattern"), ("ZoneId", "of"): return .string(first.text)
     default: return nil
     }

@@ -9,7 +9,7 @@ enum ScriptValue {
   /// A number that neither of them holds, as it was written.
   case large(String)
   case string(String)
-  case date(Moment)
+  case date(Instant)
   case list(ScriptList)
   case map(ScriptMap)
   case builder(ScriptText)

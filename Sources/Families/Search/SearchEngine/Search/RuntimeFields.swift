@@ -151,7 +151,7 @@ struct RuntimeFields {
   private static func read(_ value: ScriptValue, _ field: Field) throws(SearchFault) -> FieldValue {
     switch value {
     case .date(let moment) where field.type == .date: .number(moment.milliseconds)
-    case .int(let milliseconds) where field.type == .date: .number(Moment.nearest(milliseconds))
+    case .int(let milliseconds) where field.type == .date: .number(Instant.nearest(milliseconds))
     default: try ValueReader.value(of: try value.json(), for: field)
     }
   }

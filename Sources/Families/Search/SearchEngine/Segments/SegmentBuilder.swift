@@ -58,7 +58,7 @@ struct SegmentBuilder {
       _ words: WordRun, _ range: Range<Int>, of document: UInt32, from first: Int,
       _ terms: inout TermTable, _ tokens: inout TermTokens
     ) {
-      words.visit(range) { word, _ in terms.foresee(word) }
+      words.visit(range) { word, _ in terms.prefetch(word) }
       words.visit(range) { tokens.append(TermToken(terms.number(of: $0), document, first + $1)) }
     }
   }

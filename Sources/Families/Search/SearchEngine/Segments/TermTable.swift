@@ -26,7 +26,7 @@ struct TermTable {
   }
 
   /// Has the slot of a term fetched from memory, without waiting for it.
-  func foresee(_ term: UnsafeRawBufferPointer) {
+  func prefetch(_ term: UnsafeRawBufferPointer) {
     let slot =
       Int(truncatingIfNeeded: Self.hash(term, Self.beginning(of: term))) & (slots.count - 1)
     slots.withUnsafeBufferPointer { prefetch_memory($0.baseAddress?.advanced(by: slot)) }

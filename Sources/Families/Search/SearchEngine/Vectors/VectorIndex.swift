@@ -14,7 +14,7 @@ final class VectorIndex {
   private var starts = [0]
   private var values: [Float] = []
   private var magnitudes: [Float] = []
-  private var graph: VectorGraph?
+  private var graph: HNSWIndex?
 
   /// - Returns: nil if there are none.
   init?(_ vectors: [UInt32: [Float]], _ field: Field) {
@@ -70,8 +70,8 @@ final class VectorIndex {
   ) throws(SearchFault) -> [(document: UInt32, closeness: Float)] {
     let target = Target(vector)
     if self.count > Self.comparedCountMax, wanted.count > Self.comparedCountMax {
-      let graph: VectorGraph
-      if let known = self.graph { graph = known } else { graph = try VectorGraph(self, budget) }
+      let graph: HNSWIndex
+      if let known = self.graph { graph = known } else { graph = try HNSWIndex(self, budget) }
       self.graph = graph
       let found = graph.nearest(to: target, count: count, in: self).filter {
         wanted[documents[$0.place]]

@@ -103,7 +103,7 @@ enum LogCommands {
           "offset": .number(segment.summary.baseOffset + Int64(entry.relativeOffset)),
           "position": .number(entry.position),
           "time_before": entry.timestampBefore < 0
-            ? .null : .text(MomentText.text(ofMilliseconds: entry.timestampBefore)),
+            ? .null : .text(InstantText.text(ofMilliseconds: entry.timestampBefore)),
         ]
       })
   }

@@ -41,7 +41,7 @@ final class LogRows: RowSource {
       if hasTopic { batch.append(item.partition.topic) }
       batch.append(String(item.partition.partition))
       batch.append(String(message.offset))
-      batch.append(MomentText.text(ofMilliseconds: message.timestamp))
+      batch.append(InstantText.text(ofMilliseconds: message.timestamp))
       batch.append(message.key)
       batch.append(message.value)
       if hasHeaders { batch.append(Self.text(message.headers)) }

@@ -170,7 +170,7 @@ enum TransactionCommands {
         "epoch": .number(state.producerEpoch), "state": .text(state.status.name),
         "timeout_ms": .number(state.timeoutMilliseconds),
         "started": state.status == .ongoing
-          ? .text(MomentText.text(ofMilliseconds: state.startMilliseconds)) : .null,
+          ? .text(InstantText.text(ofMilliseconds: state.startMilliseconds)) : .null,
         "partitions": .text(state.partitions.map(\.description).joined(separator: " ")),
       ]
     ])

@@ -67,7 +67,7 @@ extension SegmentSnapshot {
       (4, "crc32c \(Hexadecimal.text(of: header.checksum))"),
       (2, "attributes\(words(of: header.attributes))"),
       (4, "last offset \(header.lastOffset)"),
-      (8, "base time \(MomentText.text(ofMilliseconds: max(0, header.baseTimestamp)))"),
+      (8, "base time \(InstantText.text(ofMilliseconds: max(0, header.baseTimestamp)))"),
       (8, "greatest time"), (8, "producer \(header.producerID)"),
       (2, "epoch \(header.producerEpoch)"), (4, "sequence \(header.baseSequence)"),
       (4, counted(header.recordCount, "record")),

@@ -37,7 +37,7 @@ extension QueryRunner {
   ) {
     for (value, output) in zip(values, outputs) {
       if output.type == .timestamp, let time = value.wholeNumber, time.magnitude < 1 << 55 {
-        batch.append(MomentText.text(ofMilliseconds: time))
+        batch.append(InstantText.text(ofMilliseconds: time))
       } else {
         batch.append(value.plainText)
       }
@@ -82,7 +82,7 @@ extension QueryRunner {
           return schemas.json(of: bytes)?.serialized() ?? String(decoding: bytes, as: UTF8.self)
         }
         return Array(
-          ("rowtime: \(MomentText.text(ofMilliseconds: message.timestamp)), key: "
+          ("rowtime: \(InstantText.text(ofMilliseconds: message.timestamp)), key: "
             + "\(text(message.key)), value: \(text(message.value)), partition: "
             + "\(polled.partition.partition)").utf8)
       })

@@ -26,7 +26,7 @@ enum StatementScanner {
         endOfQuery(text, from: start)
       } else if isShortQuery(rest, word) {
         min(endOfQuery(text, from: start) ?? .max, endOfLine(text, from: start) ?? .max)
-      } else if PastedLine.readsMessages(text[start...]) {
+      } else if KafkaCLILine.readsMessages(text[start...]) {
         endOfMessages(text, from: start, isAtEnd: isAtEnd)
       } else {
         endOfLine(text, from: start)
@@ -125,7 +125,7 @@ enum StatementScanner {
   /// Messages follow line by line.
   private static func endOfMessages(_ text: [UInt8], from start: Int, isAtEnd: Bool) -> Int? {
     guard let first = endOfLine(text, from: start) else { return nil }
-    let mark = PastedLine.endMark(of: text[start..<first])
+    let mark = KafkaCLILine.endMark(of: text[start..<first])
     var place = first
     while place < text.count {
       let end = text[place...].firstIndex(of: 0x0A) ?? text.count

@@ -34,7 +34,7 @@ final class StreamSession: Session {
     guard !text.isEmpty else { return .tag("", notices: []) }
     return try finishing { () throws(EngineError) in
       if StatementScanner.isQuery(text) { return try engine.queries.execute(text, in: self) }
-      if let line = try PastedLine(text) { return try line.run(in: self) }
+      if let line = try KafkaCLILine(text) { return try line.run(in: self) }
       return try run(try WordSplitter.words(of: text), text: text)
     }
   }

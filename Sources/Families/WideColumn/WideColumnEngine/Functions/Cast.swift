@@ -43,7 +43,7 @@ enum Cast {
     switch type {
     case .decimal: BigDecimal(bytes: value)?.plainText
     case .timestamp:
-      BigEndian.integer(value, as: Int64.self).map { MomentText.text(ofMilliseconds: $0) }
+      BigEndian.integer(value, as: Int64.self).map { InstantText.text(ofMilliseconds: $0) }
     default: type.scalarText(value)
     }
   }

@@ -1,7 +1,7 @@
 import Core
 
 /// One client of the cql engine: a keyspace, a consistency level, whether requests are traced.
-final class WideColumnSession: Session, Prompting, Exchanging {
+final class WideColumnSession: Session, Prompting, ImportExportSupport {
   let name: String
   unowned let engine: WideColumnEngine
   /// Set by USE.

@@ -67,7 +67,7 @@ extension CQLType {
     case .boolean: return bytes.first.map { $0 == 0 ? "false" : "true" }
     case .timestamp:
       return BigEndian.integer(bytes, as: Int64.self).map {
-        MomentText.text(ofMilliseconds: $0, separator: " ")
+        InstantText.text(ofMilliseconds: $0, separator: " ")
       }
     case .date:
       return BigEndian.integer(bytes, as: UInt32.self).map {

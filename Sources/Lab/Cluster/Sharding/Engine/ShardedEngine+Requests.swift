@@ -135,7 +135,7 @@ extension ShardedEngine {
     -> Outcome
   {
     world.trace.forgetLines()
-    talk = Talk(start: world.now)
+    talk = MessageTrace(start: world.now)
     // The map stays as it is while a statement is on its way.
     isServing = true
     client.route = Route(statement: statement.label, shardCount: serving.count)

@@ -42,7 +42,7 @@ final class ShardedEngine: ClusterEngine {
   /// Faults, writes and splits.
   var changes = 0
   /// Of the last statement: for `\view messages`.
-  var talk = Talk()
+  var talk = MessageTrace()
   var gatheredEvents = EventQueue()
   /// Who waits for whom, as far as shards know.
   var waits: [String: Wait] = [:]

@@ -61,6 +61,6 @@ final class ShardedSession: Session {
   func why() -> (any Snapshot)? { RouteSnapshot(client.route, cluster.family.name) }
   func whyRefused() -> (any Snapshot)? { reader.whyRefused() }
   var prompting: (any Prompting)? { reader.prompting }
-  var exchanging: (any Exchanging)? { reader.exchanging }
+  var importExport: (any ImportExportSupport)? { reader.importExport }
   var preparing: (any Preparing)? { reader.preparing }
 }

@@ -47,7 +47,7 @@ struct MoveTrial {
         .init(crash.time, .stop(crash.node)), .init(crash.time + Self.downTime, .start(crash.node)),
       ]
     }
-    var trial = Trial(
+    var trial = SimulationRun(
       World(nodes, latency: .constant(Self.latency), seed: seed), workload, steps)
     trial.lastCall = Self.begin + Self.settlingTime
     trial.start()

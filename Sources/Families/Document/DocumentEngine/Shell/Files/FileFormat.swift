@@ -210,7 +210,7 @@ enum DelimitedDocuments {
     switch value {
     case .string(let text): text
     case .null, .undefined: ""
-    case .date(let time): MomentText.text(ofMilliseconds: time)
+    case .date(let time): InstantText.text(ofMilliseconds: time)
     case .objectID(let id): "ObjectId(\(id.text))"
     case .array, .document: ExtendedJSONWriter.text(of: value, .relaxed)
     default:

@@ -94,8 +94,9 @@ final class BatchExpansion: BatchTarget {
   /// Between two known nodes, the shorter list of links will do.
   @inline(__always)
   private static func links(
-    _ near: RawColumn<LinkList>, _ node: UInt32, _ far: RawColumn<LinkList>, _ target: UInt32?
-  ) -> (UnsafeBufferPointer<LinkList.Link>, Wish) {
+    _ near: RawColumn<AdjacencyList>, _ node: UInt32, _ far: RawColumn<AdjacencyList>,
+    _ target: UInt32?
+  ) -> (UnsafeBufferPointer<AdjacencyList.Link>, Wish) {
     let own = near.base[Int(node)].links
     guard let target else { return (own, Wish()) }
     let others = far.base[Int(target)].links
@@ -103,7 +104,7 @@ final class BatchExpansion: BatchTarget {
   }
 
   private func follow(
-    _ links: UnsafeBufferPointer<LinkList.Link>, _ wish: Wish, _ input: MatchBatch, _ row: Int,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, _ wish: Wish, _ input: MatchBatch, _ row: Int,
     _ frame: Frame
   ) throws(EngineError) -> Bool {
     var next = 0
@@ -119,7 +120,7 @@ final class BatchExpansion: BatchTarget {
   /// Adds rows as long as there are links, and room.
   /// - Returns: the link to go on with.
   private func fill(
-    _ links: UnsafeBufferPointer<LinkList.Link>, from start: Int, _ wish: Wish,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, from start: Int, _ wish: Wish,
     _ input: MatchBatch, _ row: Int, _ store: GraphStore
   ) -> Int {
     let (batch, room) = (output.batch, output.batch.limit)

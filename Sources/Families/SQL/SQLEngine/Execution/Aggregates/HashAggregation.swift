@@ -9,7 +9,7 @@ struct HashAggregation: PlanOperator {
   /// Under which a join above may have said which groups it wants; nil for several sets.
   let name: ColumnID?
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? {
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
     name != nil && place < grouping.keys.count ? input.source(of: grouping.keys[place]) : nil
   }
 

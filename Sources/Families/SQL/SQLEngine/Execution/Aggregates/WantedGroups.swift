@@ -25,7 +25,7 @@ extension KeyTable {
   /// The rows whose keys are there.
   func rows(in keys: [ColumnVector], count: Int) -> [Int] {
     find(keys, count: count).withUnsafeBufferPointer { numbers in
-      RowPicking.rows(below: numbers.count) { numbers[$0] >= 0 }
+      SelectionVector.rows(below: numbers.count) { numbers[$0] >= 0 }
     }
   }
 }

@@ -49,7 +49,7 @@ final class ColumnComparison: Evaluator {
     precondition(x.count == y.count)
     return x.withUnsafeBufferPointer { x in
       y.withUnsafeBufferPointer { y in
-        RowPicking.rows(test, count: x.count, among: rows, { x[$0] }, { y[$0] })
+        SelectionVector.rows(test, count: x.count, among: rows, { x[$0] }, { y[$0] })
       }
     }
   }

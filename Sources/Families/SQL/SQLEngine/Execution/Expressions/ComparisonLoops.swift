@@ -15,7 +15,7 @@ struct ComparisonLoops: Sendable {
   func rows(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
     if let (values, bound, test) = numbers(column, value) {
       return values.withUnsafeBufferPointer { values in
-        RowPicking.rows(test, count: values.count, among: rows, { values[$0] }, { _ in bound })
+        SelectionVector.rows(test, count: values.count, among: rows, { values[$0] }, { _ in bound })
       }
     }
     guard case .texts(let arena) = column.storage, case .text(let text) = value,

@@ -141,7 +141,7 @@ final class InListEvaluator: Evaluator {
       if isNegated, list.hasNull { return [] }
       let wanted = rows.map(column.gathering) ?? column
       let numbers = list.table.find([wanted], count: wanted.count)
-      let places = RowPicking.rows(below: numbers.count) { (numbers[$0] >= 0) != isNegated }
+      let places = SelectionVector.rows(below: numbers.count) { (numbers[$0] >= 0) != isNegated }
       return rows.map { rows in places.map { rows[$0] } } ?? places
     }
   }

@@ -175,7 +175,7 @@ final class TestEvaluator: Evaluator {
     }
     return RowTest { batch, rows in
       let column = batch.columns[place]
-      return RowPicking.rows(among: rows ?? Array(0..<batch.count)) {
+      return SelectionVector.rows(among: rows ?? Array(0..<batch.count)) {
         column.isNull(at: $0) != isNegated
       }
     }

@@ -48,9 +48,9 @@ extension RowTest {
       guard let found = try find(part, open) else { return nil }
       guard !found.isEmpty else { continue }
       for row in found { isTrue[row] = true }
-      open = RowPicking.rows(among: open) { !isTrue[$0] }
+      open = SelectionVector.rows(among: open) { !isTrue[$0] }
     }
-    return RowPicking.rows(among: rows) { isTrue[$0] }
+    return SelectionVector.rows(among: rows) { isTrue[$0] }
   }
 }
 
@@ -58,7 +58,7 @@ extension ColumnVector {
   /// Those of some rows that are not marked as NULL. Nil stands for all, here and there.
   func rowsWithValues(among rows: [Int]?) -> [Int]? {
     guard hasNulls else { return rows }
-    if let rows { return RowPicking.rows(among: rows) { !nulls[$0] } }
-    return RowPicking.rows(below: nulls.count) { !nulls[$0] }
+    if let rows { return SelectionVector.rows(among: rows) { !nulls[$0] } }
+    return SelectionVector.rows(below: nulls.count) { !nulls[$0] }
   }
 }

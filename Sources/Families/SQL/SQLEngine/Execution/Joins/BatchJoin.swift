@@ -19,9 +19,9 @@ struct BatchJoin: PlanOperator {
   /// The groups of one side, which need not be there for keys that the other side does not have.
   var groups: GroupKeys?
   /// For each key, where the side that is read second has it from; empty if all its rows count.
-  var sources: [KeySieve.Source?] = []
+  var sources: [JoinRuntimeFilter.Source?] = []
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? {
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
     let origin = shape.origin(ofOutput: place)
     // A row that has lost its partners would be filled up with NULL.
     guard kind != .full, kind != (origin.isLeft ? .right : .left) else { return nil }

@@ -186,7 +186,7 @@ final class JoinRun {
     let numbers = try numbers(batch)
     if let numbers, output.residual == nil, output.isHalf {
       let wanted = kind == .semi
-      let rows = RowPicking.rows(below: numbers.count) { (numbers[$0] >= 0) == wanted }
+      let rows = SelectionVector.rows(below: numbers.count) { (numbers[$0] >= 0) == wanted }
       return output.half(batch, rows)
     }
     let widthBytes = rightWidthBytes + batch.sizeBytes / max(1, batch.count)
@@ -203,7 +203,7 @@ final class JoinRun {
   /// Puts all rows of a batch beside their partners.
   /// - Returns: false if those are more than are tested at once; then nothing has happened.
   private func collect(_ numbers: [Int], _ pairs: inout JoinOutput.Pairs, countMax: Int) -> Bool {
-    let met = RowPicking.rows(below: numbers.count) { numbers[$0] >= 0 }
+    let met = SelectionVector.rows(below: numbers.count) { numbers[$0] >= 0 }
     let rows = rows
     if starts.count == rows.count + 1, met.count <= countMax {
       // Each key has one row. Unless rows with NULL were left out, its number is that row's.

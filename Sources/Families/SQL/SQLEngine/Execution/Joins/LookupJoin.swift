@@ -13,7 +13,7 @@ struct LookupJoin: PlanOperator {
   /// The node that the lookups stand for, in what EXPLAIN ANALYZE counts.
   let inner: PlanNode
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? {
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
     let origin = shape.origin(ofOutput: place)
     return origin.isLeft ? outer.source(ofColumnAt: origin.place) : nil
   }

@@ -34,7 +34,7 @@ struct DenseKeys {
       slots.withUnsafeMutableBufferPointer { slots in
         numbers.withUnsafeMutableBufferPointer { numbers in
           // Whether a key is new can't be foretold, so nothing hangs on it but sums.
-          fresh += RowPicking.rows(below: new.count) { row in
+          fresh += SelectionVector.rows(below: new.count) { row in
             let place = Int(truncatingIfNeeded: new[row] &- first)
             let isFresh = slots[place] == 0
             next &+= Int(counting: isFresh)

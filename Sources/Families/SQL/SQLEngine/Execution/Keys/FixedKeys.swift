@@ -131,7 +131,7 @@ struct FixedKeys<Key: FixedKey> {
         slots.withUnsafeBufferPointer { slots in
           let candidates =
             candidates
-            ?? RowPicking.rows(below: wanted.count) {
+            ?? SelectionVector.rows(below: wanted.count) {
               slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
             }
           return [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in

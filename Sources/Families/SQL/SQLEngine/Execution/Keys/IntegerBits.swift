@@ -38,8 +38,8 @@ struct IntegerBits {
           let bit = UInt64(bitPattern: values[row] &- first)
           return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
         }
-        if let rows { return RowPicking.rows(among: rows, where: isThere) }
-        return RowPicking.rows(below: values.count, where: isThere)
+        if let rows { return SelectionVector.rows(among: rows, where: isThere) }
+        return SelectionVector.rows(below: values.count, where: isThere)
       }
     }
   }

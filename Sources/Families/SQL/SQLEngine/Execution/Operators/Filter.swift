@@ -7,7 +7,9 @@ struct Filter: PlanOperator {
   /// How rows are gone through if not all of them may be wanted; nil for whole batches.
   var pace: RowwiseRun.Pace?
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? { input.source(ofColumnAt: place) }
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
+    input.source(ofColumnAt: place)
+  }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let input = try input.open(context)

@@ -5,7 +5,9 @@ import Core
 struct PassThrough: PlanOperator {
   let input: PlanNode
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? { input.source(ofColumnAt: place) }
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
+    input.source(ofColumnAt: place)
+  }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     try input.open(context)

@@ -8,7 +8,7 @@ struct Projection: PlanOperator {
   /// before the next; nil for whole batches.
   var pace: RowwiseRun.Pace?
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? { input.source(of: items[place]) }
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? { input.source(of: items[place]) }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let input = try input.open(context)

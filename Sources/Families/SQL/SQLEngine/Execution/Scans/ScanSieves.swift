@@ -1,4 +1,4 @@
-/// The sieves that joins have handed to one scan, the finest first; see ``KeySieve``.
+/// The sieves that joins have handed to one scan, the finest first; see ``JoinRuntimeFilter``.
 struct ScanSieves: Sendable {
   /// For so many pages a sieve is not asked that has let nearly all rows pass.
   private static let restPageCount = 16
@@ -13,7 +13,7 @@ struct ScanSieves: Sendable {
   private var sieves: [Sieve]
   private var pageCount = 0
 
-  init(_ offered: [KeySieve], for outputs: [TableScan.Output]) {
+  init(_ offered: [JoinRuntimeFilter], for outputs: [TableScan.Output]) {
     sieves = offered.compactMap { sieve in
       outputs.firstIndex { $0.id == sieve.column }.map { Sieve(place: $0, bits: sieve.bits) }
     }

@@ -7,8 +7,8 @@ struct SequentialScan: PlanOperator {
   /// The few rows that several pages give may be handed on together.
   let mayReadAhead: Bool
 
-  func source(ofColumnAt place: Int) -> KeySieve.Source? {
-    KeySieve.Source(relation: reading.relationID, column: reading.outputs[place].id)
+  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
+    JoinRuntimeFilter.Source(relation: reading.relationID, column: reading.outputs[place].id)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -84,7 +84,7 @@ private final class SequentialScanRun {
   private func filled(_ batch: consuming Batch) throws(EngineError) -> Batch {
     var result = batch
     // A LIMIT above pays for an eighth more at most.
-    let isAhead = scan.mayReadAhead && nextPage >= KeySieve.pageCountMin
+    let isAhead = scan.mayReadAhead && nextPage >= JoinRuntimeFilter.pageCountMin
     let end = isAhead ? min(pages.count, nextPage + nextPage / 8) : nextPage
     do throws(EngineError) {
       while result.isThin, nextPage < end {

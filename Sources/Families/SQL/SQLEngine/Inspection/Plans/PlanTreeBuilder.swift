@@ -120,7 +120,7 @@ final class PlanTreeBuilder {
     if isDistinctUnion { children = [appended(node, children)] }
     let actual = self.actual(of: node, folded, beside: subplans.initial + subplans.others)
     let text = expressionText(of: node)
-    let scribe = NodeScribe(node, detail, folded.filter, text, actual)
+    let scribe = ExplainFormatter(node, detail, folded.filter, text, actual)
     let target = detail.target
     let top = folded.top?.facts ?? node.facts
     return PlanTree(

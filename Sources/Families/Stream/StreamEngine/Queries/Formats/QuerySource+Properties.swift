@@ -62,7 +62,7 @@ extension QuerySource {
       timestampColumn = column
     }
     guard let text = properties["TIMESTAMP_FORMAT"] else { return }
-    guard let pattern = MomentPattern(text) else {
+    guard let pattern = InstantPattern(text) else {
       throw .query("Invalid date-time format pattern: \(text)", hint: "yyyy-MM-dd HH:mm:ss")
     }
     timestampPattern = pattern

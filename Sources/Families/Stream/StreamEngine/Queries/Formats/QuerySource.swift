@@ -20,7 +20,7 @@ struct QuerySource: Equatable {
   var columns: [Column]
   /// The column that has the time of a record; nil for the record's own.
   var timestampColumn: String?
-  var timestampPattern: MomentPattern?
+  var timestampPattern: InstantPattern?
   /// The query that writes into it.
   var queryID: String?
   var window: Window?

@@ -36,14 +36,14 @@ extension QueryFunction {
 
   private static let written: Body = { values in
     guard let time = time(values[0]), let zone = zone(values, 2) else { return .null }
-    guard values.count > 1 else { return .text(MomentText.text(ofMilliseconds: time)) }
-    guard let pattern = values[1].plainText.flatMap({ MomentPattern($0) }) else { return .null }
+    guard values.count > 1 else { return .text(InstantText.text(ofMilliseconds: time)) }
+    guard let pattern = values[1].plainText.flatMap({ InstantPattern($0) }) else { return .null }
     return .text(pattern.text(ofMilliseconds: time, in: zone))
   }
 
   private static let read: Body = { values in
     guard let text = values[0].plainText, let zone = zone(values, 2),
-      let pattern = values[1].plainText.flatMap({ MomentPattern($0) })
+      let pattern = values[1].plainText.flatMap({ InstantPattern($0) })
     else { return .null }
     return pattern.milliseconds(of: text, in: zone).map { .integer($0) } ?? .null
   }

@@ -1,0 +1,52 @@
+import Core
+import JavaScript
+
+/// The shell runs here, and a real MongoDB gets each of its commands as one word: BSON, with `$db`
+/// and the id of a session. It answers with BSON.
+extension DocumentSession: RemoteExecution {
+  func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
+    throws(EngineError) -> Outcome
+  {
+    // Cursors ask for more after their statement has ended.
+    shell.server = server
+    return try execute(statement, parameters: parameters)
+  }
+}
+
+extension Shell {
+  /// Copies a read or write concern from a method's options to a command for a real server.
+  func addConcern(_ name: String, of options: ScriptValue, to command: inout BSONDocument)
+    throws(ScriptFault)
+  {
+    guard server != nil, case .object(let object) = options, let value = try document(object)[name]
+    else { return }
+    command.append(name, value)
+  }
+
+  /// - Throws: what the reply says with `ok: 0`, as the engine does, or its write concern error.
+  func relay(
+    _ command: BSONDocument, in database: String, _ connection: Connection,
+    to server: any RemoteServer
+  ) throws(EngineError) -> BSONDocument {
+    let id = connection.remoteID ?? engine.makeUUID()
+    connection.remoteID = id
+    var command = command
+    if command["lsid"] == nil { command.append("lsid", ["id": .binary(id, subtype: 4)]) }
+    if command["$db"] == nil { command.append("$db", .string(database)) }
+    let reply = try BSONDocument(checking: try server.askForBytes([command.bytes]))
+    let isRefused = reply["ok"]?.integer == 0
+    // As in the drivers, the error of a single write comes first.
+    let unmet = reply["writeErrors"] == nil ? reply["writeConcernError"]?.document : nil
+    guard let fault = isRefused ? reply : unmet else { return reply }
+    let number = fault["code"]?.integer ?? ErrorCode.internalError.rawValue
+    let message = fault["errmsg"]?.text ?? "the server refused the command"
+    var error =
+      ErrorCode(rawValue: number).map { EngineError.server($0, message) }
+      ?? EngineError(fault["codeName"]?.text ?? "Location\(number)", .usage, message)
+    if !isRefused {
+      error.detail = "The write concern was not satisfied. The write may still have been applied."
+    }
+    relayedCodes[error.code] = number
+    throw error
+  }
+}

@@ -1,0 +1,242 @@
+import Core
+
+/// Tells what expressions, patterns and clauses look at and change, from what is known of their
+/// variables before anything runs.
+struct EagerAnalyzer {
+  /// Variables with their types. Of a name that is not here, nothing is known.
+  var scope: Scope
+  /// Whether a variable may stand for a node or a relationship by now.
+  var knowsEntities: Bool
+  /// Whether a parameter may: in a query that a procedure was given.
+  var parametersHoldEntities: Bool
+
+  /// Within something that has names of its own, or that finds entities itself.
+  private var inside: EagerAnalyzer {
+    EagerAnalyzer(
+      scope: Scope(), knowsEntities: true, parametersHoldEntities: parametersHoldEntities)
+  }
+
+  // Expressions.
+
+  /// What an expression looks at. Without recursion, as sums may be long.
+  func reads(_ expression: Expression?) -> ReadWriteSet {
+    guard let expression else { return .none }
+    var touch = ReadWriteSet.none
+    var open = [(expression: expression, hasOwnNames: false)]
+    while let (next, hasOwnNames) = open.popLast() {
+      touch.formUnion((hasOwnNames ? inside : self).readsItself(next))
+      let bindsName =
+        switch next.kind {
+        case .comprehension, .quantified, .reduce: true
+        default: hasOwnNames
+        }
+      for part in next.parts { open.append((part, bindsName)) }
+    }
+    return touch
+  }
+
+  private func reads(_ expressions: [Expression?]) -> ReadWriteSet {
+    expressions.reduce(into: .none) { $0.formUnion(reads($1)) }
+  }
+
+  /// The same, without its parts.
+  private func readsItself(_ expression: Expression) -> ReadWriteSet {
+    switch expression.kind {
+    case .pattern(let pattern): return inside.reads(pattern)
+    case .patternComprehension(let comprehension):
+      return inside.reads(comprehension.pattern)
+        .union(inside.reads([comprehension.condition, comprehension.result]))
+    case .subquery(_, let query): return inside.footprint(of: query).reads
+    case .property(let owner, let name):
+      return mayBeEntity(owner) ? ReadWriteSet(keys: .some([name])) : .none
+    case .index(let owner, let place):
+      guard mayBeEntity(owner) else { return .none }
+      switch place.kind {
+      case .integer: return .none
+      case .text(let name):
+        return ReadWriteSet(keys: .some([String(decoding: name, as: UTF8.self)]))
+      default: return ReadWriteSet(keys: .all)
+      }
+    case .hasLabels(_, let labels): return ReadWriteSet(nodes: labels.touched)
+    case .mapProjection(_, let fields):
+      return ReadWriteSet(
+        keys: fields.reduce(into: .none) { names, field in
+          switch field {
+          case .property(let name): names.formUnion(.some([name]))
+          case .allProperties: names = .all
+          case .value, .variable: break
+          }
+        })
+    case .function(let name, _, _):
+      return GraphFunction.all[name.lowercased()]?.readsGraph == true ? .all : .none
+    default: return .none
+    }
+  }
+
+  private func mayBeEntity(_ expression: Expression) -> Bool {
+    switch expression.kind {
+    case .variable(let name):
+      return knowsEntities && (scope[name]?.type.mayBe(.node, .relationship) ?? true)
+    case .parameter: return parametersHoldEntities
+    case .null, .boolean, .integer, .float, .text, .list, .map, .mapProjection: return false
+    default: return knowsEntities
+    }
+  }
+
+  /// What is looked at where the properties of a value are taken over.
+  private func readsContent(of value: Expression?) -> ReadWriteSet {
+    guard let value else { return .none }
+    return mayBeEntity(value) ? reads(value).union(ReadWriteSet(keys: .all)) : reads(value)
+  }
+
+  // Patterns.
+
+  /// What it takes to find a pattern.
+  private func reads(_ pattern: PathPattern) -> ReadWriteSet {
+    var touch = reads(pattern.condition)
+    // A node that has to be linked is not found for being there, but for its links.
+    let isAlone = pattern.hops.allSatisfy { $0.link.length?.min == 0 }
+    for node in [pattern.start] + pattern.hops.map(\.node) {
+      if let labels = node.labels {
+        touch.nodes.formUnion(labels.touched)
+      } else if isAlone, isNew(node) {
+        touch.nodes = .all
+      }
+      touch.formUnion(comparesProperties(node.properties))
+      touch.formUnion(reads(node.condition))
+    }
+    for link in pattern.hops.map(\.link) {
+      touch.formUnion(comparesProperties(link.properties))
+      touch.formUnion(reads(link.condition))
+      if let group = link.group {
+        touch.formUnion(inside.reads(group.pattern))
+        touch.formUnion(inside.reads(group.condition))
+      } else {
+        touch.links.formUnion(link.types?.touched ?? .all)
+      }
+    }
+    return touch
+  }
+
+  private func isNew(_ node: NodePattern) -> Bool {
+    node.variable.map { scope[$0] == nil } ?? true
+  }
+
+  private func comparesProperties(_ map: Expression?) -> ReadWriteSet {
+    guard let map else { return .none }
+    guard case .map(let items) = map.kind else { return .all }
+    return reads(map).union(ReadWriteSet(keys: .some(Set(items.map(\.name)))))
+  }
+
+  /// What making a pattern adds.
+  private func creation(of pattern: PathPattern) -> Footprint {
+    var footprint = Footprint()
+    for node in [pattern.start] + pattern.hops.map(\.node) {
+      footprint.reads.formUnion(readsContent(of: node.properties))
+      if isNew(node) { footprint.writes.nodes.formUnion(node.labels?.touched ?? .some([""])) }
+    }
+    for link in pattern.hops.map(\.link) {
+      footprint.reads.formUnion(readsContent(of: link.properties))
+      footprint.writes.links.formUnion(link.types?.touched ?? .all)
+    }
+    return footprint
+  }
+
+  // Clauses.
+
+  func footprint(of query: Query) -> Footprint {
+    query.parts.flatMap(\.clauses).reduce(into: Footprint()) { $0.formUnion(footprint(of: $1)) }
+  }
+
+  func footprint(of clause: Clause) -> Footprint {
+    switch clause {
+    case .match(let match):
+      return Footprint(
+        reads: match.patterns.reduce(into: reads(match.condition)) { $0.formUnion(reads($1)) })
+    case .unwind(let list, _, _): return Footprint(reads: reads(list))
+    case .project(let projection):
+      return Footprint(
+        reads: reads(
+          projection.items.map(\.expression) + projection.order.map(\.expression)
+            + [projection.condition]))
+    case .loadCSV(let load): return Footprint(reads: reads(load.address))
+    case .create(let patterns):
+      return patterns.reduce(into: Footprint()) { $0.formUnion(creation(of: $1)) }
+    case .merge(let merge):
+      var footprint = creation(of: merge.pattern)
+      footprint.reads.formUnion(reads(merge.pattern))
+      footprint.formUnion(change(merge.onCreate + merge.onMatch))
+      return footprint
+    case .set(let items): return change(items)
+    case .remove(let items): return removal(items)
+    case .delete: return .all
+    case .forEach(let variable, let list, let clauses):
+      var inner = self
+      inner.scope.remove(variable)
+      return clauses.reduce(into: Footprint(reads: reads(list))) {
+        $0.formUnion(inner.footprint(of: $1))
+      }
+    case .call(let call):
+      guard let procedure = GraphProcedure.all[call.name], !procedure.isWriting else { return .all }
+      let own = reads((call.arguments ?? []) + [call.condition])
+      return Footprint(reads: procedure.readsGraph ? .all : own)
+    case .subquery(let call): return inside.footprint(of: call.query)
+    }
+  }
+
+  /// What is changed counts as looked at, too: of two changes, the later one stays.
+  private func change(_ items: [SetItem]) -> Footprint {
+    var footprint = Footprint()
+    for item in items {
+      switch item {
+      case .property(let owner, let name, let value):
+        footprint.writes.keys.formUnion(.some([name]))
+        footprint.reads.formUnion(reads([owner, value]))
+      case .dynamicProperty(let owner, let name, let value):
+        footprint.writes.keys = .all
+        footprint.reads.formUnion(reads([owner, name, value]))
+      case .properties(_, let map, let keepsOthers, _):
+        if keepsOthers, case .map(let entries) = map.kind {
+          footprint.writes.keys.formUnion(.some(Set(entries.map(\.name))))
+        } else {
+          footprint.writes.keys = .all
+        }
+        footprint.reads.formUnion(readsContent(of: map))
+      case .labels(_, let names, _): footprint.writes.nodes.formUnion(.some(Set(names)))
+      }
+    }
+    footprint.reads.formUnion(footprint.writes)
+    return footprint
+  }
+
+  private func removal(_ items: [RemoveItem]) -> Footprint {
+    var footprint = Footprint()
+    for item in items {
+      switch item {
+      case .property(let owner, let name):
+        footprint.writes.keys.formUnion(.some([name]))
+        footprint.reads.formUnion(reads(owner))
+      case .labels(_, let names, _): footprint.writes.nodes.formUnion(.some(Set(names)))
+      }
+    }
+    footprint.reads.formUnion(footprint.writes)
+    return footprint
+  }
+}
+
+extension LabelExpression {
+  /// The labels, or types, on which it depends whether something is found.
+  fileprivate var touched: NameSet {
+    // `!A` finds what has none of the names.
+    required.isEmpty && alternatives == nil ? .all : .some(names)
+  }
+
+  private var names: Set<String> {
+    switch self {
+    case .name(let name): [name]
+    case .and(let a, let b), .or(let a, let b): a.names.union(b.names)
+    case .not(let inner): inner.names
+    case .any: []
+    }
+  }
+}

@@ -1,0 +1,142 @@
+import Core
+import TextAnalysis
+
+/// The words of some properties, each with the entities that have it: what a full-text index is.
+///
+///     title:  "harbor" ─► node 0 at 1 │ node 7 at 0, 4
+///     text:   "ship"   ─► node 0 at 1
+///
+/// **Source:** Robertson, Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", 2009,
+/// with the idf of Lucene. **Differs from Lucene:** lengths are exact, not rounded to a byte.
+struct FullTextIndex {
+  struct Posting {
+    var entity: UInt32
+    var positions: [Int]
+  }
+
+  /// A property of those that the index is about.
+  struct Field {
+    fileprivate(set) var postings: [[UInt8]: [Posting]] = [:]
+    /// How many words each entity has there.
+    fileprivate(set) var lengths: [UInt32: Int] = [:]
+    fileprivate(set) var wordCount = 0
+
+    /// Words that a test holds for, in order.
+    func words(where holds: ([UInt8]) -> Bool) -> [[UInt8]] {
+      postings.keys.filter(holds).sorted { $0.lexicographicallyPrecedes($1) }
+    }
+  }
+
+  private static let saturation = 1.2
+  private static let lengthWeight = 0.75
+
+  /// By the name that an index is given in its options, with what they do.
+  static let analyzers =
+    [("standard-no-stop-words", "words in small letters")]
+    + Language.allCases.map { ($0.rawValue, "words by their stems, without the commonest") }
+
+  let analyzer: TextAnalyzer
+  private(set) var fields: [Field]
+
+  /// - Parameter analyzer: `english` and its like; anything else keeps all words as they are.
+  init(fieldCount: Int, analyzer: String?) {
+    self.analyzer = TextAnalyzer(language: analyzer.flatMap(Language.init(named:)))
+    fields = Array(repeating: Field(), count: fieldCount)
+  }
+
+  private func terms(of value: StoredValue) -> [TextAnalyzer.Term] {
+    let texts: [[UInt8]] =
+      switch value.value {
+      case .text(let text): [text]
+      case .list(let values):
+        values.compactMap { if case .text(let text) = $0 { text } else { nil } }
+      default: []
+      }
+    var terms: [TextAnalyzer.Term] = []
+    for text in texts {
+      // Values of a list are no neighbours.
+      let start = terms.last.map { $0.position + 100 } ?? 0
+      terms += analyzer.terms(in: text.span).map {
+        var term = $0
+        term.position += start
+        return term
+      }
+    }
+    return terms
+  }
+
+  mutating func insert(_ entity: UInt32, _ properties: PropertyList, _ keys: [UInt32]) {
+    for (field, key) in keys.enumerated() {
+      guard let value = properties.find(key) else { continue }
+      let terms = terms(of: value.pointee)
+      guard !terms.isEmpty else { continue }
+      for term in terms {
+        var postings = fields[field].postings.removeValue(forKey: term.bytes) ?? []
+        let place = Self.place(of: entity, in: postings)
+        if place < postings.count, postings[place].entity == entity {
+          postings[place].positions.append(term.position)
+        } else {
+          postings.insert(Posting(entity: entity, positions: [term.position]), at: place)
+        }
+        fields[field].postings[term.bytes] = postings
+      }
+      fields[field].lengths[entity] = terms.count
+      fields[field].wordCount += terms.count
+    }
+  }
+
+  mutating func remove(_ entity: UInt32, _ properties: PropertyList, _ keys: [UInt32]) {
+    for (field, key) in keys.enumerated() {
+      guard let value = properties.find(key),
+        let length = fields[field].lengths.removeValue(forKey: entity)
+      else { continue }
+      fields[field].wordCount -= length
+      for word in Set(terms(of: value.pointee).map(\.bytes)) {
+        var postings = fields[field].postings.removeValue(forKey: word) ?? []
+        let place = Self.place(of: entity, in: postings)
+        if place < postings.count, postings[place].entity == entity { postings.remove(at: place) }
+        if !postings.isEmpty { fields[field].postings[word] = postings }
+      }
+    }
+  }
+
+  private static func place(of entity: UInt32, in postings: [Posting]) -> Int {
+    if let last = postings.last, last.entity < entity { return postings.count }
+    var (low, high) = (0, postings.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if postings[middle].entity < entity { low = middle + 1 } else { high = middle }
+    }
+    return low
+  }
+
+  /// How well entities match something that they have a number of times.
+  func scores(_ postings: [(entity: UInt32, count: Int)], in field: Int) -> [UInt32: Double] {
+    let lengths = fields[field].lengths
+    let (total, found) = (Double(lengths.count), Double(postings.count))
+    let rarity = Math.log(1 + (total - found + 0.5) / (found + 0.5))
+    let average = Double(fields[field].wordCount) / max(1, total)
+    var scores: [UInt32: Double] = [:]
+    for (entity, count) in postings {
+      let length = Double(lengths[entity] ?? 0) / max(1, average)
+      let weight = Self.saturation * (1 - Self.lengthWeight + Self.lengthWeight * length)
+      scores[entity] = rarity * Double(count) / (Double(count) + weight)
+    }
+    return scores
+  }
+}
+
+extension GraphStore {
+  /// The words of a full-text index.
+  func words(of place: Int) -> FullTextIndex {
+    if let known = indexes[place].words { return known }
+    let definition = indexes[place].definition
+    var words = FullTextIndex(
+      fieldCount: definition.keys.count, analyzer: definition.options["fulltext.analyzer"])
+    forEachEntity(of: indexes[place]) { number, properties in
+      words.insert(number, properties, indexes[place].keys)
+    }
+    indexes[place].words = words
+    return words
+  }
+}

@@ -1,0 +1,120 @@
+import Core
+
+/// A real Neo4j gets `begin`, `commit`, `rollback`, `use` and a name, or `run`, a query and its
+/// parameters as PackStream. It answers a query with a list of PackStream values: the map that
+/// names the columns, a list for each row, and the map of the summary.
+extension GraphSession: RemoteExecution {
+  func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
+    throws(EngineError) -> Outcome
+  {
+    let text = statement.withUnsafeBufferPointer { Array($0) }
+    func ask(_ words: String...) throws(EngineError) -> Outcome {
+      try server.ask(words.map { Array($0.utf8) })
+    }
+    switch ShellCommand(text) ?? Self.transactionWord(text) {
+    case .begin: return try ask("begin")
+    case .commit: return try ask("commit")
+    case .rollBack: return try ask("rollback")
+    case .use(let name): return try ask("use", name)
+    case .schema: return try relay(query: Array("SHOW INDEXES".utf8), GraphMap(), to: server)
+    case .export: throw .onlyHere("writing a graph")
+    case .play(let name):
+      guard let graph = BundledGraph(rawValue: name.lowercased()) else {
+        return try run(.play(name))
+      }
+      return try relay(query: Array(graph.statement.utf8), GraphMap(), to: server)
+    case let command?: return try run(command)
+    case nil: return try relay(query: text, given(parameters), to: server)
+    }
+  }
+
+  /// Transactions are messages of the protocol, and no queries.
+  private static func transactionWord(_ text: [UInt8]) -> ShellCommand? {
+    let word = text.filter { !ASCII.isSpace($0) && $0 != UInt8(ascii: ";") }.map(ASCII.lowercased)
+    return ["begin": .begin, "commit": .commit, "rollback": .rollBack][
+      String(decoding: word, as: UTF8.self)]
+  }
+
+  private func relay(query: [UInt8], _ parameters: GraphMap, to server: any RemoteServer)
+    throws(EngineError) -> Outcome
+  {
+    var query = query
+    while let last = query.last, ASCII.isSpace(last) || last == UInt8(ascii: ";") {
+      query.removeLast()
+    }
+    var writer = PackStreamWriter(nil, .init())
+    writer.write(.map(parameters))
+    guard case .reply(.array(let parts)) = try server.ask([Array("run".utf8), query, writer.bytes])
+    else { throw .unreadableAnswer() }
+    let entities = RelayedEntities(database.store)
+    var values: [GraphValue] = []
+    for case .bulk(let bytes) in parts {
+      var reader = PackedReader(bytes, entities: entities)
+      values.append(try reader.value())
+    }
+    guard values.count >= 2, case .map(let head)? = values.first,
+      case .map(let summary)? = values.last, case .list(let names)? = head["fields"]
+    else { throw .unreadableAnswer("it names no columns") }
+    if let plan = summary["profile"] ?? summary["plan"] {
+      return .written(Self.lines(ofPlan: plan, depth: 0), then: nil)
+    }
+    return try outcome(names.map(ValueText.plain), values.dropFirst().dropLast(), summary)
+  }
+
+  private func outcome(_ names: [String], _ rows: ArraySlice<GraphValue>, _ summary: GraphMap)
+    throws(EngineError) -> Outcome
+  {
+    let words = GraphTransaction.Counts(summary["stats"]).words
+    guard !names.isEmpty else { return .tag(words.isEmpty ? "OK" : words, notices: []) }
+    var batch = RowBatch(columnCount: names.count)
+    var kinds: [Column.Kind?] = names.map { _ in nil }
+    var writer = ValueWriter(store: database.store)
+    for row in rows {
+      guard case .list(let values) = row, values.count == names.count else {
+        throw .unreadableAnswer("a row does not fit its columns")
+      }
+      for (index, value) in values.enumerated() {
+        writer.clear()
+        writer.write(value)
+        batch.append(value.isNull ? nil : writer.bytes)
+        if !value.isNull { kinds[index] = AnswerRows.kind(of: value, after: kinds[index]) }
+      }
+    }
+    let list = RowList(
+      columns: zip(names, kinds).map { Column($0, type: "", kind: $1 ?? .other) }, batch: batch,
+      tag: words.isEmpty ? nil : words)
+    return .rows(list)
+  }
+
+  /// An operator a line, and those that it reads from below it.
+  private static func lines(ofPlan plan: GraphValue, depth: Int) -> String {
+    guard case .map(let step) = plan else { return "" }
+    var parts = [step["operatorType"].map(ValueText.plain) ?? ""]
+    if case .map(let arguments)? = step["args"] {
+      parts += [arguments["Details"].map(ValueText.plain)].compactMap { $0 }
+      for name in ["EstimatedRows", "Rows", "DbHits"] {
+        if let value = arguments[name] { parts.append("\(name)=\(ValueText.plain(value))") }
+      }
+    }
+    var text = String(repeating: "  ", count: depth) + parts.joined(separator: "  ") + "\n"
+    if case .list(let children)? = step["children"] {
+      for child in children { text += lines(ofPlan: child, depth: depth + 1) }
+    }
+    return text
+  }
+}
+
+extension GraphTransaction.Counts {
+  /// - Parameter stats: a map, by the names that Neo4j has for the counts.
+  fileprivate init(_ stats: GraphValue?) {
+    func count(_ name: String) -> Int {
+      guard case .map(let map)? = stats, case .integer(let count)? = map[name] else { return 0 }
+      return Int(count)
+    }
+    self.init(
+      nodesCreated: count("nodes-created"), nodesDeleted: count("nodes-deleted"),
+      relationshipsCreated: count("relationships-created"),
+      relationshipsDeleted: count("relationships-deleted"), propertiesSet: count("properties-set"),
+      labelsAdded: count("labels-added"), labelsRemoved: count("labels-removed"))
+  }
+}

@@ -1,0 +1,88 @@
+import Core
+
+/// Rows of a file on their way into hashes, one a row.
+///
+///     id,name          stock:7 ─► id "7", name "nut"
+///     7,nut    ──►
+///
+/// The key is the table's name with the row's key behind it, or the row's number where no column
+/// tells the rows apart. Cells without a value are no fields.
+final class HashLoader: BulkLoader {
+  private static let keysPerRemoval = 1000
+
+  let columns: [TableShape.Column]
+  let target: String
+  let assumptions: [Assumption]
+  private let session: KeyValueSession
+  private let prefix: [UInt8]
+  private let keyIndex: Int?
+  private var rowCount = 0
+  /// Keys made so far, in case they have to go again.
+  private var made = RowBatch(columnCount: 1)
+
+  init(_ table: TableShape, in session: KeyValueSession) throws(EngineError) {
+    guard session.queuedCommands == nil else {
+      throw .reply("ERR a file can't be imported between MULTI and EXEC")
+    }
+    self.session = session
+    columns = table.columns
+    keyIndex = table.keyIndex
+    prefix = Array("\(table.name):".utf8)
+    let names = table.keyIndex.map { "\(table.name):<\(table.columns[$0].name)>" }
+    target = "hashes \(names ?? "\(table.name):<number of the row>")"
+    assumptions = [
+      Assumption(
+        table.keyIndex.map { "\(table.columns[$0].name) names each hash, as no two rows share it" }
+          ?? "each hash is named by its row's number",
+        otherwise: table.keyIndex == nil ? "key COLUMN" : "key none")
+    ]
+  }
+
+  var opening: [IntakeStatement] { [] }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+    let fields = columns.map { Array($0.name.utf8) }
+    let database = session.engine.keyspace.databases[session.databaseIndex]
+    var statements: [IntakeStatement] = []
+    for row in 0..<batch.rowCount {
+      rowCount += 1
+      let id = keyIndex.flatMap { batch.cell(row: row, column: $0) }.map { Array($0) }
+      let key = prefix + (id ?? Array(String(rowCount).utf8))
+      guard key.withUnsafeBytes({ database.pointee.table.find($0) }) == nil else {
+        throw .reply(
+          "ERR the key '\(String(decoding: key, as: UTF8.self))' is there already", .conflict,
+          hint: "`into NAME` gives the keys another name; UNLINK removes old ones.")
+      }
+      var words = [Array("HSET".utf8), key]
+      for (column, field) in fields.enumerated() {
+        if let cell = batch.cell(row: row, column: column) { words += [field, Array(cell)] }
+      }
+      made.append(key)
+      statements.append(.words(words))
+    }
+    return statements
+  }
+
+  var closing: [IntakeStatement] { [] }
+
+  var abandoning: [IntakeStatement] {
+    stride(from: 0, to: made.rowCount, by: Self.keysPerRemoval).map { start in
+      let end = min(start + Self.keysPerRemoval, made.rowCount)
+      return .words(
+        [Array("UNLINK".utf8)]
+          + (start..<end).compactMap { made.cell(row: $0, column: 0).map { Array($0) } })
+    }
+  }
+}
+
+extension KeyValueSession {
+  var wantsKeys: Bool { true }
+
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    try HashLoader(table, in: self)
+  }
+
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    .rows(try HashRows(named: text, in: self))
+  }
+}

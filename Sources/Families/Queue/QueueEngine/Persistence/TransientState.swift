@@ -1,0 +1,214 @@
+import Core
+import Storage
+
+/// What a broker knows and no disk holds: connections, transient queues and messages, what
+/// consumers hold, whose turn it is.
+///
+/// A restart forgets all that, as RabbitMQ does. A copy of a running broker must not: so an image
+/// of the disk goes with one command that brings it back. What it holds is written by
+/// ``ContinuationWriter`` and read by ``ContinuationReader``, in the same order.
+enum TransientState {
+  /// Not for people: what it takes comes from ``statements(for:)`` alone.
+  static let command = "broker.resume"
+  /// With more in memory than this there are no images: each would cost as much.
+  private static let transientSizeBytesMax = 4 << 20
+  private static let unackedCountMax = 100_000
+
+  /// Nil if there is too much.
+  static func statements(for broker: Broker) -> [String]? {
+    let queues = broker.sortedHosts.flatMap(\.sortedQueues)
+    guard broker.transientSizeBytes <= transientSizeBytesMax,
+      queues.reduce(0, { $0 + $1.unackedCount }) <= unackedCountMax,
+      !queues.contains(where: { queue in
+        queue.levels.contains { level in
+          level.pages.elements.contains { !queue.isDurable || $0.persistentCount < $0.count }
+        }
+      })
+    else { return nil }
+    var writer = ContinuationWriter(broker)
+    writer.write()
+    return ["\(command) \(Base64.text(of: writer.bytes))"]
+  }
+
+  static func resume(_ text: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
+    let refused = EngineError.usage("\(command) takes what it was written for, and nothing else")
+    guard broker.connections.isEmpty,
+      let bytes = Base64.bytes(of: String(decoding: text, as: UTF8.self))
+    else { throw refused }
+    broker.journal.isReplaying = true
+    defer { broker.journal.isReplaying = false }
+    var reader = ContinuationReader(broker)
+    let isRead = try broker.onDisk { () throws(StorageError) in
+      let result = bytes.withUnsafeBytes { (bytes) -> Result<Bool, StorageError> in
+        do throws(StorageError) { return .success(try reader.read(bytes)) } catch {
+          return .failure(error)
+        }
+      }
+      return try result.get()
+    }
+    guard isRead else { throw refused }
+    return .tag("", notices: [])
+  }
+}
+
+/// Writes what ``ContinuationReader`` reads.
+struct ContinuationWriter {
+  private let broker: Broker
+  private(set) var bytes: [UInt8] = []
+
+  init(_ broker: Broker) { self.broker = broker }
+
+  mutating func write() {
+    for number in [broker.lastQueueNumber, broker.lastDelayNumber, broker.lastBlockNumber] {
+      bytes.append(number: number)
+    }
+    let transient = broker.definitions(ofDurableOnly: false).filter(isTransient)
+    bytes.append(list: transient) { $0.append(definition: $1) }
+    bytes.append(list: broker.sortedConnections) { bytes, connection in
+      bytes.append(text: connection.name)
+      bytes.append(text: connection.user.name)
+      bytes.append(text: connection.host.name)
+      bytes.append(list: connection.exclusiveQueues) { $0.append(number: $1.number) }
+      bytes.append(list: connection.sortedChannels) { Self.append($1, to: &$0) }
+    }
+    let queues = broker.queuesByNumber.values.sorted { $0.number < $1.number }
+    bytes.append(list: queues) { Self.append($1, to: &$0) }
+    let channels = broker.sortedConnections.flatMap(\.sortedChannels)
+    bytes.append(list: channels) { Self.append(heldBy: $1, to: &$0) }
+    let delayed = broker.delayed.sorted { $0.key < $1.key }.filter { _, message in
+      broker.hosts[message.host]?.exchanges[message.exchange]?.isDurable == false
+    }
+    bytes.append(list: delayed) { bytes, item in
+      bytes.append(number: item.key)
+      bytes.append(number: item.value.due)
+      bytes.append(text: item.value.host)
+      bytes.append(text: item.value.exchange)
+      bytes.append(message: item.value.message)
+    }
+    bytes.append(list: broker.timers.all) { bytes, timer in
+      bytes.append(number: timer.due)
+      Self.append(timer.duty, to: &bytes)
+    }
+  }
+
+  /// Whether the journal does not know of it.
+  private func isTransient(_ definition: Definition) -> Bool {
+    switch definition.kind {
+    case .exchange, .queue: return !definition.flag("durable")
+    case .binding:
+      guard let host = broker.hosts[definition.json["vhost"]?.stringValue ?? ""] else {
+        return false
+      }
+      let name = definition.json["destination"]?.stringValue ?? ""
+      let isDurable =
+        definition.json["destination_type"]?.stringValue == "exchange"
+        ? host.exchanges[name]?.isDurable : host.queues[name]?.isDurable
+      let source = host.exchanges[definition.json["source"]?.stringValue ?? ""]
+      return isDurable != true || source?.isDurable != true
+    default: return false
+    }
+  }
+
+  private static func append(_ channel: Channel, to bytes: inout [UInt8]) {
+    bytes.append(text: channel.session)
+    bytes.append(number: channel.number)
+    bytes.append(number: channel.nextTag)
+    for count in [
+      channel.prefetchCount, channel.sharedPrefetchCount, channel.sharedCount, channel.sentCount,
+    ] { bytes.append(number: count) }
+    bytes.append(flag: channel.isConfirming)
+    bytes.append(flag: channel.hasTimer)
+    bytes.append(text: channel.lastQueue)
+    bytes.append(optional: channel.replyConsumer) { bytes, consumer in
+      bytes.append(text: consumer.tag)
+      bytes.append(text: consumer.suffix)
+    }
+    bytes.append(list: channel.waitingQueues) { $0.append(number: $1.number) }
+  }
+
+  private static func append(_ queue: Queue, to bytes: inout [UInt8]) {
+    bytes.append(number: queue.number)
+    bytes.append(number: queue.nextSequence - 1)
+    bytes.append(number: queue.lastUse)
+    bytes.append(number: queue.expiryTimer)
+    bytes.append(flag: queue.hasIdleTimer)
+    bytes.append(flag: queue.hasHadConsumers)
+    bytes.append(list: queue.traffic.totals) { $0.append(number: $1) }
+    bytes.append(list: queue.subscribers) { append($1, to: &$0) }
+    bytes.append(list: queue.consumers.all) { append(nameOf: $1, to: &$0) }
+    bytes.append(optional: queue.activeConsumer) { append(nameOf: $1, to: &$0) }
+    for level in queue.levels {
+      let inMemory = level.inMemory
+      let transient = (inMemory.front + inMemory.back).filter { !queue.stores($0.message) }
+      bytes.append(list: transient) { append($1, to: &$0) }
+    }
+    bytes.append(list: queue.returned.elements) { append($1, to: &$0) }
+  }
+
+  private static func append(_ consumer: Consumer, to bytes: inout [UInt8]) {
+    append(nameOf: consumer, to: &bytes)
+    bytes.append(flag: consumer.isAutomatic)
+    bytes.append(flag: consumer.isExclusive)
+    bytes.append(flag: consumer.isBrief)
+    for count in [consumer.prefetchCount, consumer.credit, consumer.unackedCount] {
+      bytes.append(number: count)
+    }
+    bytes.append(number: consumer.blockNumber)
+    bytes.append(table: consumer.arguments)
+  }
+
+  private static func append(nameOf consumer: Consumer, to bytes: inout [UInt8]) {
+    bytes.append(text: consumer.channel.session)
+    bytes.append(text: consumer.tag)
+  }
+
+  static func append(_ entry: QueuedMessage, to bytes: inout [UInt8]) {
+    bytes.append(number: entry.sequence)
+    bytes.append(number: entry.expiry)
+    bytes.append(number: entry.deliveryCount)
+    bytes.append(message: entry.message)
+  }
+
+  private static func append(heldBy channel: Channel, to bytes: inout [UInt8]) {
+    bytes.append(text: channel.session)
+    bytes.append(list: channel.unacked.all) { append($1, to: &$0) }
+    bytes.append(optional: channel.transaction) { bytes, transaction in
+      bytes.append(list: transaction.publications) { bytes, publication in
+        bytes.append(message: publication.message)
+        bytes.append(flag: publication.isMandatory)
+        bytes.append(list: publication.route.queues) { $0.append(number: $1.number) }
+        bytes.append(list: publication.route.delays) { $0.append(text: $1.name) }
+      }
+      bytes.append(list: transaction.verdicts) { bytes, item in
+        let verdicts: [Transaction.Verdict] = [.acknowledge, .requeue, .discard]
+        bytes.append(count: verdicts.firstIndex(of: item.verdict) ?? 0)
+        bytes.append(list: item.deliveries) { append($1, to: &$0) }
+      }
+    }
+  }
+
+  private static func append(_ delivery: Delivery, to bytes: inout [UInt8]) {
+    bytes.append(number: delivery.tag)
+    bytes.append(number: delivery.queue.isGone ? 0 : delivery.queue.number)
+    bytes.append(number: delivery.time)
+    bytes.append(optional: delivery.consumer) { $0.append(text: $1.tag) }
+    append(delivery.entry, to: &bytes)
+  }
+
+  private static func append(_ task: TimerQueue.Duty, to bytes: inout [UInt8]) {
+    switch task {
+    case .messages(let queue):
+      bytes.append(0)
+      bytes.append(number: queue)
+    case .idleness(let queue):
+      bytes.append(1)
+      bytes.append(number: queue)
+    case .delay(let number):
+      bytes.append(2)
+      bytes.append(number: number)
+    case .acknowledgement(let session):
+      bytes.append(3)
+      bytes.append(text: session)
+    }
+  }
+}

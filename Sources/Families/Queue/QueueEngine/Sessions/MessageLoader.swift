@@ -1,0 +1,74 @@
+import Core
+
+/// Rows of a file on their way into a queue: a persistent message each, its body a JSON object.
+///
+///     id,name          {"id": 7, "name": "nut"}
+///     7,nut    ──►
+final class MessageLoader: BulkLoader {
+  let columns: [TableShape.Column]
+  let target: String
+  let assumptions = [Assumption("each row is a message, a JSON object with the columns' names")]
+  private let queue: [UInt8]
+  /// A queue that exists keeps its settings and bindings, whatever happens.
+  private let isNew: Bool
+
+  /// - Throws: `conflict` where a queue of the name has messages: rows would get among them.
+  init(_ table: TableShape, in host: VirtualHost) throws(EngineError) {
+    if let there = host.queues[table.name], there.readyCount + there.unackedCount > 0 {
+      throw EngineError(
+        "conflict", .conflict, "the queue '\(table.name)' is there and has messages",
+        hint: "`into NAME` takes another one")
+    }
+    isNew = host.queues[table.name] == nil
+    columns = table.columns
+    queue = Array(table.name.utf8)
+    target = "queue \(table.name)"
+  }
+
+  private static func words(_ words: String...) -> [[UInt8]] { words.map { Array($0.utf8) } }
+
+  var opening: [IntakeStatement] {
+    isNew ? [.words([Array("queue.declare".utf8), queue, Array("durable".utf8)])] : []
+  }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+    (0..<batch.rowCount).map { row in
+      var members: [JSON.Member] = []
+      for (index, column) in columns.enumerated() {
+        guard let cell = batch.cell(row: row, column: index) else { continue }
+        members.append(JSON.Member(column.name, Self.json(cell, column.type)))
+      }
+      let body = Array(JSON.object(members).serialized(spaced: true).utf8)
+      let options = Self.words("delivery_mode=2")
+      return .words(
+        [Array("basic.publish".utf8), body, Array("routing_key=".utf8) + queue] + options)
+    }
+  }
+
+  private static func json(_ cell: ArraySlice<UInt8>, _ type: ValueType) -> JSON {
+    let text = String(decoding: cell, as: UTF8.self)
+    switch type {
+    case .boolean: return .bool(["t", "true", "1", "yes"].contains(text.lowercased()))
+    case .integer, .decimal, .real, .json: return (try? JSON(parsing: text)) ?? .string(text)
+    case .date, .time, .timestamp, .instant, .text: return .string(text)
+    }
+  }
+
+  var closing: [IntakeStatement] { [] }
+
+  var abandoning: [IntakeStatement] {
+    [.words([Array((isNew ? "queue.delete" : "queue.purge").utf8), queue])]
+  }
+}
+
+extension QueueSession {
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    try MessageLoader(table, in: try engine.broker.channel(of: name).connection.host)
+  }
+
+  /// The messages of a queue that are ready. They stay where they are.
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    let queue = try engine.broker.queue(text, for: try engine.broker.channel(of: name))
+    return .rows(QueueRows(queue, engine.broker))
+  }
+}

@@ -1,0 +1,232 @@
+import Core
+import SQLSyntax
+
+/// `\why` behind a statement that has no plan: what it did.
+struct UtilitySnapshot: Snapshot {
+  /// What came of it.
+  enum Effect: Equatable, Sendable {
+    case begun(isolation: String, keepsView: Bool)
+    case alreadyOpen
+    case committed(isLogged: Bool, isDurable: Bool, keptCommitCount: Int)
+    case rolledBack(hasWritten: Bool, wasCommit: Bool)
+    /// COMMIT or ROLLBACK without a BEGIN.
+    case noBlock
+    case savepoint(String)
+    case released(String)
+    case set(name: String, value: String, usual: String)
+    case truncated(ProofTable, isOpen: Bool)
+    case defined(Deed.Change, isOpen: Bool)
+    case locked(ProofTable)
+    /// Nothing that can be looked at.
+    case other
+  }
+
+  var session: String
+  var statement: String
+  /// `T7`; empty if there was none.
+  var transaction: String
+  var effect: Effect
+  var changes: [Deed.Change]
+  var changeCount: Int
+  /// What was typed, if it can be run again from the state before.
+  var repeatable: String?
+
+  /// Nil if the last statement has a plan.
+  init?(_ session: SQLSession) {
+    guard let deed = session.last.deed else { return nil }
+    self.session = session.name
+    statement = Excerpt.line(of: session.last.text[...], lengthMax: 70)
+    transaction = (deed.before?.id ?? session.transaction?.id).map { "T\($0)" } ?? ""
+    changes = deed.changes
+    changeCount = deed.changeCount
+    repeatable = session.repeatable
+    effect = Self.effect(of: deed, session)
+  }
+
+  private static func effect(of deed: Deed, _ session: SQLSession) -> Effect {
+    let isOpen = session.transaction?.isExplicit == true
+    switch deed.statement {
+    case .transaction(let control): return effect(of: control, deed.before, session)
+    case .set(let statement):
+      guard case .variable(let name, _) = statement.target,
+        let usual = SettingNames.defaults[name.text.lowercased()],
+        session.transactionMode(named: name.text.lowercased()) == nil,
+        let value = session.setting(name.text.lowercased())
+      else { return .other }
+      return .set(name: name.text.lowercased(), value: value, usual: usual)
+    case .truncate(let statement):
+      guard let table = statement.tables.first,
+        case .relation(let relation)? = session.findRelation(table.name),
+        !Catalog.isTemporary(relation.schema)
+      else { return .other }
+      return .truncated(ProofTable(relation, session.engine), isOpen: isOpen)
+    case .lock(let statement):
+      guard let table = statement.tables.first,
+        case .relation(let relation)? = session.findRelation(table.name)
+      else { return .other }
+      return .locked(ProofTable(relation, session.engine))
+    default:
+      guard let change = deed.changes.first(where: { $0.isRelation && $0.kind != .changed }) else {
+        return .other
+      }
+      return .defined(change, isOpen: isOpen)
+    }
+  }
+
+  private static func effect(
+    of control: TransactionStatement, _ before: Deed.Block?, _ session: SQLSession
+  ) -> Effect {
+    let log = session.database.log
+    switch control {
+    case .begin:
+      guard before == nil, let now = session.transaction else { return .alreadyOpen }
+      // Its first query may have to wait.
+      if now.isDeferrable { return .other }
+      return .begun(isolation: now.isolation.rawValue, keepsView: now.isolation.keepsReadView)
+    case .commit, .rollback:
+      guard let before else { return .noBlock }
+      guard case .commit = control, !before.isFailed else {
+        let isCommit = if case .commit = control { true } else { false }
+        return .rolledBack(hasWritten: before.hasWritten, wasCommit: isCommit)
+      }
+      return .committed(
+        isLogged: before.isLogged, isDurable: log.lostCommitCount == 0,
+        keptCommitCount: log.commitCount - log.lostCommitCount)
+    case .savepoint(let name), .rollbackTo(let name): return .savepoint(name.text)
+    case .release(let name):
+      let isShadowed = session.transaction?.savepoints.contains { $0.name == name.text } == true
+      return isShadowed ? .other : .released(name.text)
+    case .prepare, .commitPrepared, .rollbackPrepared: return .other
+    }
+  }
+
+  func figure() -> Figure {
+    var lines = statement.isEmpty ? [] : [statement]
+    lines += changes.map { "● \($0.kind.rawValue) \($0.name)" }
+    if changeCount > changes.count {
+      lines.append("… \(counted(changeCount - changes.count, "more change"))")
+    }
+    let isDefinition = ["CREATE", "ALTER", "DROP"].contains { statement.uppercased().hasPrefix($0) }
+    if isDefinition, changeCount == 0 { lines.append("● nothing had to be changed") }
+    if lines.isEmpty { lines = ["It looked at no rows."] }
+    return .panel(
+      Figure.Panel(
+        title: "why", subject: "sql/\(session)", facts: transaction.isEmpty ? [] : [transaction],
+        body: .stack(lines.map { .text($0) }), claim: claim))
+  }
+
+  var claim: Claim? {
+    switch effect {
+    case .begun(let isolation, let keepsView): beginning(isolation, keepsView)
+    case .alreadyOpen:
+      Claim(
+        "\(transaction) was open already: there is one transaction, and one COMMIT ends it",
+        shownBy: [
+          .run("ROLLBACK", in: session), .run("SAVEPOINT s", in: session, due: "error 25P01"),
+        ])
+    case .committed(let isLogged, let isDurable, let keptCommitCount):
+      commit(isLogged, isDurable, keptCommitCount)
+    case .rolledBack(_, wasCommit: true):
+      Claim("\(transaction) had failed, so COMMIT rolled it back", again(due: "ROLLBACK"))
+    case .rolledBack(let hasWritten, _):
+      Claim(
+        hasWritten
+          ? "what \(transaction) wrote is seen by nobody; its dead versions are left to VACUUM"
+          : "\(transaction) had written nothing, so nothing had to be taken back",
+        .rule(source: "PostgreSQL 15, 13.1 and 25.1.2: a rollback leaves dead row versions"))
+    case .noBlock:
+      Claim(
+        "there was nothing to end: without BEGIN each statement is a transaction of its own",
+        .rule(source: "PostgreSQL 15, 3.4 Transactions"))
+    case .savepoint(let name): savepoint(Deparser.quoted(name))
+    case .released(let name):
+      Claim(
+        "what came after \(name) belongs to \(transaction) now: there is no way back to \(name)",
+        shownBy: [
+          .run("ROLLBACK TO \(Deparser.quoted(name))", in: session),
+          Experiment.Step(.why(session: session, value: "code"), due: "3B001"),
+        ])
+    case .set(let name, let value, let usual):
+      Claim(
+        "\(name) is \(value.isEmpty ? "empty" : value) in session \(session); a new one begins "
+          + "with \(usual.isEmpty ? "nothing" : usual)",
+        shownBy: [
+          .run("SHOW \(name)", in: session, due: value), .run("SHOW \(name)", due: usual),
+        ])
+    case .truncated(let table, let isOpen): truncation(table, isOpen)
+    case .defined(let change, let isOpen): definition(change, isOpen)
+    case .locked(let table): table.claim
+    case .other: nil
+    }
+  }
+
+  private func beginning(_ isolation: String, _ keepsView: Bool) -> Claim {
+    let count = { (due: String) in
+      Experiment.Step.run("SELECT count(*) FROM public.begin_proof", in: session, due: due)
+    }
+    return Claim(
+      "\(transaction) is \(isolation): "
+        + (keepsView
+          ? "its first query decides what all of it sees"
+          : "each of its statements sees what is committed by then"),
+      shownBy: [
+        .run("CREATE TABLE public.begin_proof AS SELECT 1 AS n"), count("1"),
+        .run("INSERT INTO public.begin_proof VALUES (2)", due: "INSERT 0 1"),
+        count(keepsView ? "1" : "2"),
+      ])
+  }
+
+  private func commit(_ isLogged: Bool, _ isDurable: Bool, _ keptCommitCount: Int) -> Claim {
+    guard isLogged else {
+      return Claim(
+        "\(transaction) wrote nothing that has to last, so the log has no COMMIT of it",
+        .rule(source: "PostgreSQL 15, src/backend/access/transam/xact.c, RecordTransactionCommit"))
+    }
+    return Claim(
+      isDurable
+        ? "\(transaction) is on the disk: a power cut takes nothing of it back"
+        : "not all commits are on the disk yet: a power cut now may take \(transaction) back",
+      afterPowerCut: [.look("committedCount", of: "sql.recovery", due: keptCommitCount)])
+  }
+
+  private func savepoint(_ name: String) -> Claim {
+    Claim(
+      "an error costs only what follows \(name): ROLLBACK TO \(name) goes on from here",
+      shownBy: [
+        .run("SELECT 1 / 0", in: session), .run("ROLLBACK TO \(name)", in: session),
+        .run("SELECT 1", in: session, due: "1"),
+      ])
+  }
+
+  private func truncation(_ table: ProofTable, _ isOpen: Bool) -> Claim {
+    let count = "SELECT count(*) FROM \(table.name)"
+    if isOpen {
+      return Claim(
+        "nobody else can read \(table.shortName) before \(transaction) ends",
+        shownBy: [.run(count, due: "waits")])
+    }
+    let words = "\(table.shortName) has new, empty pages: no row of it was looked at"
+    guard repeatable != nil else { return Claim(words, .observation) }
+    return Claim(words, shownBy: [.run(count, due: "0")])
+  }
+
+  private func definition(_ change: Deed.Change, _ isOpen: Bool) -> Claim {
+    let isThere = (change.kind == .created) != isOpen
+    let words =
+      switch (change.kind, isOpen) {
+      case (.created, false): "every session has \(change.name) now"
+      case (.created, true): "\(transaction) alone has \(change.name) until it commits"
+      case (_, false): "\(change.name) is gone for every session"
+      case (_, true): "\(change.name) is still there for all others, until \(transaction) commits"
+      }
+    let query = "SELECT count(*) FROM pg_class WHERE oid = \(change.id)"
+    guard repeatable != nil || isOpen else { return Claim(words, .observation) }
+    return Claim(words, shownBy: [.run(query, due: isThere ? "1" : "0")])
+  }
+
+  private func again(due: String) -> Claim.Basis {
+    guard let repeatable else { return .observation }
+    return .experiment(
+      Experiment(start: .beforeLast, steps: [.run(repeatable, in: session, due: due)]))
+  }
+}

@@ -1,0 +1,13 @@
+import Core
+
+/// A real PostgreSQL gets the statement as it was typed, and as a second word the data of a COPY.
+extension SQLSession: RemoteExecution {
+  func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
+    throws(EngineError) -> Outcome
+  {
+    guard case .none = parameters else { throw .onlyHere("a statement with parameters") }
+    let text = statement.withUnsafeBufferPointer { Array($0) }
+    guard let (end, data) = CopyExtent.split(statement) else { return try server.ask([text]) }
+    return try server.ask([Array(text[..<end]), data])
+  }
+}

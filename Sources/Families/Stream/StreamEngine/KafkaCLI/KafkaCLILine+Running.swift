@@ -1,0 +1,104 @@
+import Core
+
+/// What the tools do, by commands of this shell, and in the words that the tools print.
+extension KafkaCLILine {
+  func run(in session: StreamSession) throws(EngineError) -> Outcome {
+    let shell = KafkaCLI(session: session, options: options, input: input)
+    switch tool {
+    case .topics: return try shell.topics()
+    case .consoleProducer: return try shell.produce()
+    case .consoleConsumer: return try shell.consume()
+    case .consumerGroups: return try shell.groups()
+    case .configs: return try shell.configs()
+    case .getOffsets, .runClass: return try shell.getOffsets()
+    case .transactions: return try shell.transactions()
+    case .dumpLog: return try shell.dumpLog()
+    case .producerTest, .consumerTest: return try shell.measure(isProducer: tool == .producerTest)
+    case .deleteRecords:
+      throw KafkaCLI.unsupported(
+        "the file of offsets can't be read here", hint: "log delete-records TOPIC/0 before=OFFSET")
+    case .kcat, .kafkacat: return try KcatLine(shell: shell).run()
+    }
+  }
+}
+
+/// Runs what a tool was asked for.
+struct KafkaCLI {
+  let session: StreamSession
+  let options: KafkaCLIOptions
+  let input: [[UInt8]]
+
+  var broker: Broker { session.engine.broker }
+
+  static func unsupported(_ message: String, hint: String? = nil) -> EngineError {
+    .kafka("UnsupportedOperationException", .unsupported, message, hint: hint)
+  }
+
+  /// Runs a command of this shell.
+  /// - Parameter name: of a topic or a group. It is never read as an option.
+  func run(_ command: String, on name: String? = nil, _ arguments: [String] = [])
+    throws(EngineError) -> Outcome
+  {
+    let subject = name.map { [Word(bytes: Array($0.utf8), isQuoted: true)] } ?? []
+    return try session.run(
+      [Word(bytes: Array(command.utf8))] + subject + arguments.map { Word(bytes: Array($0.utf8)) })
+  }
+
+  /// An option of the tool, if it is given, as an option of a command of this shell.
+  func renamed(_ option: String, to name: String) -> [String] {
+    options.all(option).map { $0.isEmpty ? name : "\(name)=\($0)" }
+  }
+
+  func lines(_ lines: [String], notices: [String] = []) -> Outcome {
+    .rows(LineRows(lines, notices: notices))
+  }
+
+  /// Says that a file of client settings was not read.
+  var fileNotices: [String] {
+    ["--producer.config", "--consumer.config", "-F"].filter(options.has).map {
+      "the file of \($0) is not read, so its settings have no effect"
+    }
+  }
+
+  // MARK: - Transactions, files, performance
+
+  func transactions() throws(EngineError) -> Outcome {
+    switch options.action {
+    case "list": return try run("transaction.list")
+    case "describe":
+      return try run("transaction.describe", on: try options.required("--transactional-id"))
+    default:
+      let partition = try options.number("--partition") ?? 0
+      return try run("log.producers", on: "\(try options.required("--topic"))/\(partition)")
+    }
+  }
+
+  /// `--files /var/kafka/orders-0/00000000000000000000.log`
+  func dumpLog() throws(EngineError) -> Outcome {
+    let files = try options.required("--files")
+    guard !files.contains(",") else { throw Self.unsupported("Option --files takes one file here") }
+    let path = files.split(separator: "/")
+    guard let name = path.dropLast().last ?? path.last, let partition = TopicPartition(String(name))
+    else { throw .usage("the folder of the file tells the partition: orders-0/…") }
+    let batches = try run("log.dump", on: "\(partition.topic)/\(partition.partition)")
+    guard options.has("--print-data-log") || options.has("--deep-iteration") else { return batches }
+    let log = try broker.partition(partition)
+    let stretch = RecordFeed.Stretch(log: log, offset: log.startOffset, end: log.endOffset)
+    return .rows(try LogRows(RecordFeed([stretch], isCommittedOnly: false, countMax: .max)))
+  }
+
+  func measure(isProducer: Bool) throws(EngineError) -> Outcome {
+    let topic = try options.required("--topic")
+    let count = renamed("--num-records", to: "records") + renamed("--messages", to: "records")
+    guard isProducer else { return try run("perf.consume", on: topic, count) }
+    guard try options.number("--throughput", atLeast: -1) ?? -1 == -1 else {
+      throw Self.unsupported("Throttling is not supported", hint: "Use --throughput -1.")
+    }
+    let pairs = try KafkaCLIOptions.pairs(in: options.all("--producer-props") + options.words)
+    let settings = try Self.honored(pairs, among: ProduceCommands.settings)
+    return try run(
+      "perf.produce", on: topic,
+      count + renamed("--record-size", to: "size")
+        + settings.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" })
+  }
+}

@@ -1,0 +1,187 @@
+import Core
+
+/// A line as it is typed to Kafka's own tools, or to kcat: it does here what it does there.
+///
+///     docker exec -it broker  bin/kafka-topics.sh --create --topic orders  \
+///     ──────────────────────  ──────────────────  ──────────────────────
+///     skipped                 tool                options
+///
+///     echo 'hello' | kcat -P -t orders        kafka-console-producer.sh --topic orders
+///          ─────── input                      hello
+///                                             world          input, up to an empty line
+struct KafkaCLILine {
+  let tool: Tool
+  let options: KafkaCLIOptions
+  /// What the tool reads from its standard input, line by line.
+  let input: [[UInt8]]
+
+  enum Tool: String, CaseIterable {
+    case topics = "kafka-topics"
+    case consoleProducer = "kafka-console-producer"
+    case consoleConsumer = "kafka-console-consumer"
+    case consumerGroups = "kafka-consumer-groups"
+    case configs = "kafka-configs"
+    case getOffsets = "kafka-get-offsets"
+    case deleteRecords = "kafka-delete-records"
+    case dumpLog = "kafka-dump-log"
+    case transactions = "kafka-transactions"
+    case producerTest = "kafka-producer-perf-test"
+    case consumerTest = "kafka-consumer-perf-test"
+    case runClass = "kafka-run-class"
+    case kcat
+    case kafkacat
+
+    var isKcat: Bool { self == .kcat || self == .kafkacat }
+
+    /// The tool of a word: `/opt/kafka/bin/kafka-topics.sh`.
+    init?(_ word: String) {
+      let name = word.split(separator: "/").last.map(String.init) ?? word
+      self.init(rawValue: name.replacingSuffix(".sh", with: ""))
+    }
+  }
+
+  /// Words that may stand in front of a tool.
+  private static let runners: Set<String> = ["$", "%", ">", "sudo", "docker", "podman", "kubectl"]
+
+  /// - Returns: nil for a line that is none of a tool.
+  init?(_ text: [UInt8]) throws(EngineError) {
+    guard Self.mayBePasted(text[...]) else { return nil }
+    let end = Self.endOfCommand(text[...])
+    var words = try WordSplitter.words(of: Array(text[..<end]))
+    var input = text[end...].split(separator: 0x0A, omittingEmptySubsequences: false)
+      .map { Array($0) }
+    if let pipe = words.lastIndex(where: { $0.text == "|" && !$0.isQuoted }) {
+      input = try Self.output(of: words[..<pipe])
+      words.removeSubrange(...pipe)
+    }
+    guard let place = Self.placeOfTool(words), let tool = Tool(words[place].text) else {
+      return nil
+    }
+    if let mark = words.firstIndex(where: { $0.text.hasPrefix("<<") }) {
+      words.removeSubrange(mark...)
+      input = Array(input.dropLast(input.last?.isEmpty == true ? 2 : 1))
+    }
+    if words.contains(where: { ["<", ">", ">>"].contains($0.text) && !$0.isQuoted }) {
+      throw .usage(
+        "files are not read and written by such a line",
+        syntax: #"\import FILE into TOPIC, or \export consume TOPIC to FILE"#)
+    }
+    while input.last?.isEmpty == true { input.removeLast() }
+    self.tool = tool
+    self.input = input
+    options = try KafkaCLIOptions(
+      try Self.arguments(words[(place + 1)...], of: tool), for: tool,
+      default: tool.isKcat ? input.isEmpty ? "-C" : "-P" : nil)
+  }
+
+  /// The words that a shell would pass to the tool.
+  private static func arguments(_ words: ArraySlice<Word>, of tool: Tool) throws(EngineError)
+    -> [String]
+  {
+    let arguments = words.prefix { $0.isQuoted || !$0.text.hasPrefix("#") }
+      .filter { $0.isQuoted || !["2>/dev/null", "2>&1", "&"].contains($0.text) }.map(\.text)
+    guard tool == .runClass else { return arguments }
+    guard arguments.first?.hasSuffix("GetOffsetShell") == true else {
+      throw KafkaCLI.unsupported("kafka-run-class runs GetOffsetShell here, and nothing else")
+    }
+    return Array(arguments.dropFirst())
+  }
+
+  /// A quick look: most lines are commands of this shell.
+  private static func mayBePasted(_ text: ArraySlice<UInt8>) -> Bool {
+    var rest = text.prefix(400)
+    while let place = rest.firstIndex(of: UInt8(ascii: "k")) {
+      rest = rest[place...]
+      if toolBeginnings.contains(where: { rest.starts(with: $0) }) { return true }
+      rest.removeFirst()
+    }
+    return false
+  }
+
+  private static let toolBeginnings = ["kafka-", "kafkacat", "kcat"].map { Array($0.utf8) }
+
+  private static func placeOfTool(_ words: [Word]) -> Int? {
+    guard let place = words.firstIndex(where: { !$0.isQuoted && Tool($0.text) != nil }) else {
+      return nil
+    }
+    return place == 0 || runners.contains(words[0].text) ? place : nil
+  }
+
+  /// What `echo`, `printf` and `seq` print.
+  private static func output(of words: ArraySlice<Word>) throws(EngineError) -> [[UInt8]] {
+    let arguments = words.dropFirst().filter { !["-e", "-n"].contains($0.text) || $0.isQuoted }
+    switch words.first?.text {
+    case "echo", "printf":
+      let text = lineFeeds(in: Array(arguments.map(\.text).joined(separator: " ").utf8))
+      return text.split(separator: 0x0A).map { Array($0) }
+    case "seq":
+      let numbers = arguments.compactMap { Int($0.text) }
+      guard numbers.count == arguments.count, numbers.count <= 2 else {
+        throw .usage("seq takes only a first and a last number here")
+      }
+      let (first, last) = numbers.count > 1 ? (numbers[0], numbers[1]) : (1, numbers.first ?? 0)
+      guard last >= first, Double(last) - Double(first) < 1e6 else {
+        throw .usage("seq prints up to a million numbers here")
+      }
+      return (first...last).map { Array(String($0).utf8) }
+    default:
+      throw .usage(
+        "'\(words.first?.text ?? "")' can't be run here", syntax: #"\import FILE into TOPIC"#)
+    }
+  }
+
+  /// `\n` in quotes is for `echo` to read.
+  private static func lineFeeds(in text: [UInt8]) -> [UInt8] {
+    var output: [UInt8] = []
+    var rest = text[...]
+    while let byte = rest.popFirst() {
+      if byte == UInt8(ascii: "\\"), rest.first == UInt8(ascii: "n") {
+        rest.removeFirst()
+        output.append(0x0A)
+      } else {
+        output.append(byte)
+      }
+    }
+    return output
+  }
+
+  // MARK: - Messages that follow
+
+  /// Whether the lines behind a command are messages for it.
+  static func readsMessages(_ text: ArraySlice<UInt8>) -> Bool {
+    guard mayBePasted(text) else { return false }
+    let line = text[..<endOfCommand(text)]
+    let words = line.split { ASCII.isSpace($0) }.map { String(decoding: $0, as: UTF8.self) }
+    guard !words.contains("|"), !words.contains("<"),
+      let tool = words.lazy.compactMap({ Tool($0) }).first
+    else { return false }
+    switch tool {
+    case .consoleProducer: return true
+    case .kcat, .kafkacat: return words.contains { $0.hasPrefix("-P") }
+    default: return false
+    }
+  }
+
+  /// What ends the messages behind `<<EOF`.
+  static func endMark(of line: ArraySlice<UInt8>) -> [UInt8]? {
+    let words = line.split { ASCII.isSpace($0) }
+    guard let index = words.firstIndex(where: { $0.starts(with: "<<".utf8) }) else { return nil }
+    var mark = Array(words[index].dropFirst(2))
+    if mark.isEmpty, index + 1 < words.count { mark = Array(words[index + 1]) }
+    return mark.filter { $0 != UInt8(ascii: "'") && $0 != UInt8(ascii: "\"") }
+  }
+
+  /// Behind the command's own line; a backslash at its end makes it longer.
+  private static func endOfCommand(_ text: ArraySlice<UInt8>) -> Int {
+    var place = text.startIndex
+    while place < text.endIndex {
+      if text[place] == UInt8(ascii: "\\") {
+        place += 1
+      } else if text[place] == 0x0A {
+        return place + 1
+      }
+      place += 1
+    }
+    return text.endIndex
+  }
+}

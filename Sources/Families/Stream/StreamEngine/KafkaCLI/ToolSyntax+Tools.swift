@@ -1,0 +1,142 @@
+/// The syntax of each tool.
+///
+/// **Source:** the options of the tools of Kafka 3.7, and of kcat 1.7.
+extension KafkaCLILine.Tool {
+  var syntax: ToolSyntax {
+    switch self {
+    case .topics: .topics
+    case .consoleProducer: .consoleProducer
+    case .consoleConsumer: .consoleConsumer
+    case .consumerGroups: .consumerGroups
+    case .configs: .configs
+    case .getOffsets, .runClass: .getOffsets
+    case .deleteRecords: .deleteRecords
+    case .dumpLog: .dumpLog
+    case .transactions: .transactions
+    case .producerTest: .producerTest
+    case .consumerTest: .consumerTest
+    case .kcat, .kafkacat: .kcat
+    }
+  }
+}
+
+extension ToolSyntax {
+  /// Where a broker is and how to log in to it. A pasted line always runs against this engine.
+  private static let connection =
+    "--bootstrap-server=* --broker-list=* --zookeeper=* --bootstrap-controller=* --command-config= "
+
+  /// The targets of `--reset-offsets`.
+  static let resetTargets = [
+    "--to-earliest", "--to-latest", "--to-current", "--to-offset", "--to-datetime", "--by-duration",
+    "--shift-by",
+  ]
+
+  fileprivate static let topics = ToolSyntax(
+    actions: [
+      "--list": "--topic= --exclude-internal",
+      "--describe": """
+      --topic= --exclude-internal --if-exists --topics-with-overrides --unavailable-partitions
+      --under-replicated-partitions --under-min-isr-partitions --at-min-isr-partitions
+      """,
+      "--create": "--topic= --partitions= --replication-factor= --config=* --if-not-exists",
+      "--alter": "--topic= --partitions= --config=* --if-exists",
+      "--delete": "--topic= --if-exists",
+    ], common: connection,
+    unsupported: "--replica-assignment --topic-id --delete-config --help --version")
+
+  fileprivate static let consoleProducer = ToolSyntax(
+    // Records are sent at once and in one step, so timeouts, retries and buffers have no effect.
+    common: connection + """
+      --topic= --property=* --producer-property=* --request-required-acks= --compression-codec=?
+      --batch-size= --max-partition-memory-bytes= --producer.config= --sync --timeout=
+      --request-timeout-ms= --max-block-ms= --message-send-max-retries= --retry-backoff-ms=
+      --metadata-expiry-ms= --max-memory-bytes= --socket-buffer-size=
+      """, unsupported: "--line-reader --reader-config --help --version")
+
+  fileprivate static let consoleConsumer = ToolSyntax(
+    // The consumer never waits, and formatting never fails.
+    common: connection + """
+      --topic= --group= --partition= --offset= --from-beginning --max-messages= --isolation-level=
+      --property=* --formatter-property=* --consumer-property=* --key-deserializer=
+      --value-deserializer= --consumer.config= --timeout-ms= --skip-message-on-error
+      """,
+    unsupported: """
+      --include --whitelist --formatter --formatter-config --enable-systest-events --help --version
+      """, exclusive: ["--group --partition", "--group --offset", "--from-beginning --offset"])
+
+  fileprivate static let consumerGroups = ToolSyntax(
+    actions: [
+      "--list": "--state=?",
+      "--describe": "--group=* --all-groups --members --state --offsets --verbose",
+      "--delete": "--group=* --all-groups",
+      "--reset-offsets": """
+      --group= --topic=* --all-topics --dry-run --execute --to-earliest --to-latest --to-current
+      --to-offset= --to-datetime= --by-duration= --shift-by=
+      """,
+      "--delete-offsets": "--group= --topic=*",
+    ], common: connection + "--timeout=", unsupported: "--export --from-file --help --version",
+    exclusive: [
+      "--dry-run --execute", "--group --all-groups", "--topic --all-topics",
+      "--members --state --offsets", resetTargets.joined(separator: " "),
+    ])
+
+  fileprivate static let configs = ToolSyntax(
+    actions: ["--describe": "--all", "--alter": "--add-config=* --delete-config=* --force"],
+    common: connection
+      + "--entity-type= --entity-name= --entity-default --topic= --broker= --broker-defaults",
+    unsupported: """
+      --add-config-file --client --client-defaults --user --user-defaults --ip --ip-defaults
+      --broker-logger --help --version
+      """,
+    exclusive: [
+      "--entity-name --entity-default --topic --broker --broker-defaults",
+      "--entity-type --broker --broker-defaults",
+    ])
+
+  fileprivate static let getOffsets = ToolSyntax(
+    common: connection + "--topic= --time= --partitions= --exclude-internal-topics --max-wait-ms=",
+    unsupported: "--topic-partitions --offsets --help --version")
+
+  fileprivate static let deleteRecords = ToolSyntax(common: connection + "--offset-json-file=")
+
+  fileprivate static let dumpLog = ToolSyntax(
+    common: "--files= --print-data-log --deep-iteration",
+    unsupported: """
+      --verify-index-only --index-sanity-check --max-bytes --max-message-size --offsets-decoder
+      --transaction-log-decoder --cluster-metadata-decoder --key-decoder-class
+      --value-decoder-class --skip-record-metadata --help --version
+      """)
+
+  fileprivate static let transactions = ToolSyntax(
+    actions: [
+      "list": "", "describe": "--transactional-id=",
+      "describe-producers": "--topic= --partition= --broker-id=",
+    ], common: connection, unsupported: "abort find-hanging --help --version")
+
+  fileprivate static let producerTest = ToolSyntax(
+    common: connection + """
+      --topic= --num-records= --record-size= --throughput= --producer-props=* --producer.config= ...
+      """,
+    unsupported: """
+      --payload-file --payload-delimiter --print-metrics --transactional-id
+      --transaction-duration-ms --help
+      """)
+
+  fileprivate static let consumerTest = ToolSyntax(
+    // Kafka itself ignores the counts of threads.
+    common: connection + """
+      --topic= --messages= --num-records= --consumer.config= --timeout= --threads=
+      --num-fetch-threads= --socket-buffer-size=
+      """,
+    unsupported: """
+      --group --from-latest --fetch-size --print-metrics --show-detailed-stats --hide-header
+      --reporting-interval --date-format --help --version
+      """, exclusive: ["--messages --num-records"])
+
+  fileprivate static let kcat = ToolSyntax(
+    actions: [
+      "-C": "-t= -p= -o= -c= -f= -K= -J -Z", "-P": "-t= -p= -k= -K= -H=* -z= -c= -l= -Z",
+      "-G=": "-o= -c= -f= -K= -J -Z ...", "-L": "-t=", "-Q": "-t=",
+    ], common: "-b=* -F= -X=* -m= -d=* -e -E -q -u -v", unsupported: "-D -s -r -T -O -M -U -V -h",
+    exclusive: ["-J -f"])
+}

@@ -1,0 +1,98 @@
+import Core
+
+/// Rows of a file on their way into a topic, each a record whose value is a JSON object.
+///
+///     id,name          orders: key "7", value {"id":7,"name":"nut"}
+///     7,nut    ──►
+///
+/// A topic that is there already gets them in one transaction, so that a reader of
+/// committed records sees all of them or none.
+final class TopicLoader: BulkLoader {
+  let columns: [TableShape.Column]
+  let target: String
+  let assumptions: [Assumption]
+  private let topic: String
+  private let keyIndex: Int?
+  private let isNew: Bool
+
+  init(_ table: TableShape, in session: StreamSession) throws(EngineError) {
+    guard !session.producer.isInTransaction else {
+      throw .invalidTransactionState(
+        "a file can't be imported within a transaction", hint: "`commit` or `abort` ends it")
+    }
+    topic = String(table.name.map { StreamTopic.isNameLetter($0) ? $0 : "-" })
+    isNew = session.engine.broker.topics[topic] == nil
+    columns = table.columns
+    keyIndex = table.keyIndex
+    target = "topic \(topic)"
+    assumptions = [
+      Assumption(
+        table.keyIndex.map { "\(table.columns[$0].name) is the key, as no two rows share it" }
+          ?? "the records have no key", otherwise: table.keyIndex == nil ? "key COLUMN" : "key none"
+      )
+    ]
+  }
+
+  var opening: [IntakeStatement] {
+    [.text(isNew ? "topic create \(topic)" : "begin")]
+  }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+    var words = [Array("produce-rows".utf8), Array(topic.utf8)]
+    for row in 0..<batch.rowCount {
+      let members = columns.indices.map { column in
+        JSON.Member(
+          columns[column].name,
+          Self.json(batch.cell(row: row, column: column), columns[column].type))
+      }
+      let key = keyIndex.flatMap { batch.cell(row: row, column: $0) }
+      words.append(key.map { Array($0) } ?? [])
+      words.append(Array(JSON.object(members).serialized().utf8))
+    }
+    return [.words(words)]
+  }
+
+  private static func json(_ cell: ArraySlice<UInt8>?, _ type: ValueType) -> JSON {
+    guard let cell else { return .null }
+    let text = String(decoding: cell, as: UTF8.self)
+    switch type {
+    case .boolean: return .bool(["t", "true"].contains(text.lowercased()))
+    case .integer, .decimal, .real, .json:
+      // What is no JSON, as `NaN` is none, stays a text.
+      return (try? JSON(parsing: Array(cell))) ?? .string(text)
+    default: return .string(text)
+    }
+  }
+
+  var closing: [IntakeStatement] { isNew ? [] : [.text("commit")] }
+
+  var abandoning: [IntakeStatement] {
+    [.text(isNew ? "topic delete \(topic) if-exists" : "abort")]
+  }
+}
+
+extension StreamSession: ImportExportSupport {
+  var wantsKeys: Bool { true }
+
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    try TopicLoader(table, in: self)
+  }
+
+  /// `\copy orders from FILE` sends its lines, `\copy orders to FILE` writes the values.
+  func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
+    let words = text.split(separator: " ").map(String.init)
+    guard words.count == 3, ["from", "to"].contains(words[1].lowercased()) else {
+      throw .usage("it takes a topic and a file", syntax: #"\copy TOPIC from|to FILE"#)
+    }
+    return words[1].lowercased() == "from"
+      ? FileTransfer(
+        .intoSession, path: words[2], statement: "kafka-console-producer.sh --topic \(words[0])")
+      : FileTransfer(
+        .intoFile, path: words[2],
+        statement: "kafka-console-consumer.sh --topic \(words[0]) --from-beginning")
+  }
+
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    .statement(engine.broker.topics[text] == nil ? text : "consume \(text)")
+  }
+}

@@ -1,0 +1,146 @@
+import Core
+
+/// Rows of a file on their way into a new table, some at once in a batch.
+///
+/// Every table here needs a key: a column whose values differ in all rows, or else the rows'
+/// numbers. Rows of a table that is there can't be taken back, as a write hides the one before it:
+/// so only a new table takes a file.
+final class TableLoader: BulkLoader {
+  private static let rowsPerBatch = 100
+  /// For sessions that use none.
+  private static let keyspaceName = "imported"
+  private static let numberName = "row"
+
+  let target: String
+  let columns: [TableShape.Column]
+  private(set) var assumptions: [Assumption] = []
+  private let name: String
+  private let creations: [String]
+  private let removals: [String]
+  private let numberColumn: String?
+  private var rowCount = 0
+
+  init(_ table: TableShape, in session: WideColumnSession) throws(EngineError) {
+    let parts = table.name.split(separator: ".", maxSplits: 1).map { Self.folded(String($0)) }
+    let keyspace = parts.count == 2 ? parts[0] : session.keyspace ?? Self.keyspaceName
+    let tableName = parts.last ?? table.name
+    name = "\(CQLType.quotedIfNeeded(keyspace)).\(CQLType.quotedIfNeeded(tableName))"
+    guard session.engine.catalog.table(keyspace, tableName) == nil else {
+      throw .alreadyThere(name)
+    }
+    columns = table.columns.map { TableShape.Column(Self.folded($0.name), $0.type) }
+    let names = columns.map { CQLType.quotedIfNeeded($0.name) }
+    var types = zip(names, columns).map { "\($0) \(Self.typeName($1.type))" }
+    if let index = table.keyIndex {
+      numberColumn = nil
+      types[index] += " PRIMARY KEY"
+      assumptions.append(
+        Assumption(
+          "\(names[index]) is the primary key, as no two rows share it", otherwise: "key none"))
+    } else {
+      let taken = names.contains(Self.numberName)
+      let number = taken ? "row_number" : Self.numberName
+      numberColumn = number
+      types.insert("\(number) bigint PRIMARY KEY", at: 0)
+      assumptions.append(
+        Assumption(
+          "the primary key is \(number), the row's number", otherwise: "key COLUMN"))
+    }
+    target = "table \(name)"
+    var creations = ["CREATE TABLE \(name) (\(types.joined(separator: ", ")))"]
+    var removals = ["DROP TABLE IF EXISTS \(name)"]
+    if session.engine.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
+      let quoted = CQLType.quotedIfNeeded(keyspace)
+      creations.insert(
+        "CREATE KEYSPACE \(quoted) WITH replication = "
+          + "{'class': 'SimpleStrategy', 'replication_factor': 1}", at: 0)
+      removals.append("DROP KEYSPACE IF EXISTS \(quoted)")
+    }
+    if session.keyspace == nil, parts.count < 2 {
+      assumptions.append(
+        Assumption(
+          "the keyspace is \(keyspace), as none is in use", otherwise: "into KEYSPACE.NAME"))
+    }
+    self.creations = creations
+    self.removals = removals
+  }
+
+  /// A name as CQL reads it without quotes.
+  private static func folded(_ name: String) -> String {
+    name.utf8.allSatisfy({ ASCII.isWord($0) }) ? name.lowercased() : name
+  }
+
+  private static func typeName(_ type: ValueType) -> String {
+    switch type {
+    case .boolean: "boolean"
+    case .integer: "bigint"
+    case .decimal: "decimal"
+    case .real: "double"
+    case .date: "date"
+    case .time: "time"
+    case .timestamp, .instant: "timestamp"
+    case .json, .text: "text"
+    }
+  }
+
+  var opening: [IntakeStatement] { creations.map { .text($0) } }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+    stride(from: 0, to: batch.rowCount, by: Self.rowsPerBatch).map { start in
+      var text = Array("BEGIN UNLOGGED BATCH\n".utf8)
+      for row in start..<min(start + Self.rowsPerBatch, batch.rowCount) {
+        appendInsert(batch, row, to: &text)
+      }
+      return .text(text + Array("APPLY BATCH;".utf8))
+    }
+  }
+
+  private func appendInsert(_ batch: RowBatch, _ row: Int, to text: inout [UInt8]) {
+    rowCount += 1
+    var names = numberColumn.map { [$0] } ?? []
+    var values = numberColumn == nil ? [] : Array(String(rowCount).utf8)
+    for (index, column) in columns.enumerated() {
+      guard let cell = batch.cell(row: row, column: index) else { continue }
+      names.append(CQLType.quotedIfNeeded(column.name))
+      if !values.isEmpty { values += Array(", ".utf8) }
+      switch column.type {
+      case .boolean, .integer, .decimal, .real: values += cell
+      default:
+        values.append(UInt8(ascii: "'"))
+        for byte in cell {
+          if byte == UInt8(ascii: "'") { values.append(byte) }
+          values.append(byte)
+        }
+        values.append(UInt8(ascii: "'"))
+      }
+    }
+    text += Array("INSERT INTO \(name) (\(names.joined(separator: ", "))) VALUES (".utf8)
+    text += values
+    text += Array(");\n".utf8)
+  }
+
+  var closing: [IntakeStatement] { [] }
+
+  var abandoning: [IntakeStatement] { removals.map { .text($0) } }
+}
+
+extension EngineError {
+  /// A file is for a new table.
+  fileprivate static func alreadyThere(_ name: String) -> EngineError {
+    EngineError(
+      "AlreadyExistsException", .conflict, "table \(name) is there already",
+      hint: "`into NAME` makes another one; DROP TABLE \(name) makes room for this one.")
+  }
+}
+
+extension WideColumnSession {
+  var wantsKeys: Bool { true }
+
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    try TableLoader(table, in: self)
+  }
+
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    .statement(text.utf8.contains(0x20) ? text : "SELECT * FROM \(text)")
+  }
+}

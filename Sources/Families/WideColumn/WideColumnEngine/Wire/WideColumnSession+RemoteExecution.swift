@@ -1,0 +1,35 @@
+import Core
+
+/// A real Cassandra gets one word, the body of a QUERY of protocol 4, and answers with the body of
+/// a RESULT. The levels of consistency are kept here, as cqlsh keeps them.
+extension WideColumnSession: RemoteExecution {
+  func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
+    throws(EngineError) -> Outcome
+  {
+    guard case .none = parameters else { throw .onlyHere("a statement with parameters") }
+    guard try CopyStatement(statement) == nil else {
+      throw .onlyHere("COPY", hint: "`\\export TABLE to FILE` writes a server's rows.")
+    }
+    // What can't be parsed here may be known there.
+    if case .shell(let command)? = (try? CQLParser.parse(statement))?.statement {
+      switch command {
+      case .describe: break
+      case .tracing: throw .onlyHere("TRACING")
+      case .show: throw .onlyHere("SHOW", hint: "`\\conninfo` tells of the server.")
+      default: return try execute(statement, parameters: .none)
+      }
+    }
+    let query = RelayedQuery(
+      text: statement.withUnsafeBufferPointer { Array($0) }, consistency: consistency,
+      serialConsistency: serialConsistency, server: server)
+    switch try query.page(after: nil) {
+    case .done: return .tag("", notices: [])
+    case .rows(let page):
+      let rows = RelayedRows(query, page)
+      guard let place = rows.columns.firstIndex(where: { $0.name == "create_statement" }) else {
+        return .rows(rows)
+      }
+      return .written(try rows.paragraphs(ofColumn: place), then: nil)
+    }
+  }
+}

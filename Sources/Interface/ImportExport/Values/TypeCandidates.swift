@@ -1,0 +1,192 @@
+/// What a cell may mean. A column may mean what all its cells may: so types come from every row,
+/// and no order of rows changes them.
+///
+///     12      point comma wholePoint wholeComma …
+///     1.234   point comma            wholeComma …      1.234 or 1234
+///     0,5           comma
+///     ─────────────────────
+///     column        comma
+struct TypeCandidates: OptionSet, Equatable {
+  let rawValue: UInt32
+
+  /// A number, if a point stands before decimals; and one without them.
+  static let point = TypeCandidates(rawValue: 1 << 0)
+  static let wholePoint = TypeCandidates(rawValue: 1 << 1)
+  /// The same if a comma does.
+  static let comma = TypeCandidates(rawValue: 1 << 2)
+  static let wholeComma = TypeCandidates(rawValue: 1 << 3)
+  /// A whole number of 64 bits.
+  static let narrow = TypeCandidates(rawValue: 1 << 4)
+  /// Its digits are not grouped as those of phone numbers, addresses and versions are.
+  static let tight = TypeCandidates(rawValue: 1 << 5)
+  /// A number that may have an exponent.
+  static let real = TypeCandidates(rawValue: 1 << 6)
+  static let trueFalse = TypeCandidates(rawValue: 1 << 7)
+  static let tf = TypeCandidates(rawValue: 1 << 8)
+  static let yesNo = TypeCandidates(rawValue: 1 << 9)
+  /// Dates by the order of year, month and day.
+  static let ymd = TypeCandidates(rawValue: 1 << 10)
+  static let dmy = TypeCandidates(rawValue: 1 << 11)
+  static let mdy = TypeCandidates(rawValue: 1 << 12)
+  /// Dates that may have a time of day.
+  static let stampYMD = TypeCandidates(rawValue: 1 << 13)
+  static let stampDMY = TypeCandidates(rawValue: 1 << 14)
+  static let stampMDY = TypeCandidates(rawValue: 1 << 15)
+  /// A date and a time with an offset from UTC.
+  static let instant = TypeCandidates(rawValue: 1 << 16)
+  static let time = TypeCandidates(rawValue: 1 << 17)
+  static let json = TypeCandidates(rawValue: 1 << 18)
+
+  static let integer: TypeCandidates = [
+    .point, .comma, .wholePoint, .wholeComma, .narrow, .tight, .real, .json,
+  ]
+  static let dates: TypeCandidates = [.ymd, .dmy, .mdy]
+  static let stamps: TypeCandidates = [.stampYMD, .stampDMY, .stampMDY]
+  /// Those that take nothing from a text that they are read from.
+  static let exact: TypeCandidates = [.ymd, .stampYMD, .instant]
+}
+
+/// In which order a date is written; the year has two or four digits unless it comes first.
+enum DateOrder: String, CaseIterable, Sendable {
+  case yearFirst = "ymd"
+  case dayFirst = "dmy"
+  case monthFirst = "mdy"
+
+  var date: TypeCandidates {
+    switch self {
+    case .yearFirst: .ymd
+    case .dayFirst: .dmy
+    case .monthFirst: .mdy
+    }
+  }
+
+  var stamp: TypeCandidates {
+    switch self {
+    case .yearFirst: .stampYMD
+    case .dayFirst: .stampDMY
+    case .monthFirst: .stampMDY
+    }
+  }
+}
+
+/// Finds what cells may mean.
+struct CellClassifier {
+  /// Longer texts are no numbers and no dates.
+  private static let sizeBytesMax = 64
+  private var scratch: [UInt8] = []
+
+  mutating func readings(of record: Record, _ index: Int) -> TypeCandidates {
+    switch record.form(index) {
+    case .missing: return []
+    case .plain, .quoted: return readings(of: record[index])
+    case .text:
+      return Self.isExact(record[index]) ? readings(of: record[index]).intersection(.exact) : []
+    case .value:
+      return readings(of: record[index]).subtracting([.comma, .wholeComma, .dmy, .mdy])
+    case .json: return .json
+    }
+  }
+
+  /// Whether a text can be a date and still say the same: `2024-12-31`, with a whole time or none.
+  private static func isExact(_ cell: ArraySlice<UInt8>) -> Bool {
+    let hyphen = UInt8(ascii: "-")
+    return (cell.count == 10 || cell.count >= 19) && cell[cell.startIndex + 4] == hyphen
+      && cell[cell.startIndex + 7] == hyphen
+  }
+
+  mutating func readings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+    guard let first = cell.first else { return [] }
+    if first == UInt8(ascii: "{") || first == UInt8(ascii: "[") || first == UInt8(ascii: "\"") {
+      return JSONText.readings(cell)
+    }
+    guard cell.count <= Self.sizeBytesMax else { return [] }
+    if cell.count <= 18, first != UInt8(ascii: "0"), cell.allSatisfy({ $0 &- 48 < 10 }) {
+      return .integer
+    }
+    if Self.isPlainDecimal(cell) { return [.point, .real, .tight, .json] }
+    let isLetter = (first | 0x20) &- 97 < 26
+    if isLetter {
+      let word = Self.word(cell)
+      return word.isEmpty && DateText.startsWithMonth(cell) ? dateReadings(of: cell) : word
+    }
+    let numbers = numberReadings(of: cell)
+    return numbers.isEmpty ? dateReadings(of: cell) : numbers
+  }
+
+  /// `12.50`, as most decimals are, where the point can't be one between thousands.
+  private static func isPlainDecimal(_ cell: ArraySlice<UInt8>) -> Bool {
+    guard let point = cell.firstIndex(of: UInt8(ascii: ".")) else { return false }
+    let whole = cell[..<point]
+    let decimals = cell[(point + 1)...]
+    guard !decimals.isEmpty, decimals.count != 3 || whole.count > 3 else { return false }
+    let hasZero = whole.first == UInt8(ascii: "0") && whole.count > 1
+    return !whole.isEmpty && !hasZero && whole.allSatisfy { $0 &- 48 < 10 }
+      && decimals.allSatisfy { $0 &- 48 < 10 }
+  }
+
+  private static func word(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
+    switch cell.count > 8 ? "" : String(decoding: cell, as: UTF8.self) {
+    case "true", "false": [.trueFalse, .json]
+    case "TRUE", "FALSE", "True", "False": .trueFalse
+    case "t", "f": .tf
+    case "yes", "no", "Yes", "No", "YES", "NO": .yesNo
+    case "NaN", "Infinity": [.real, .tight]
+    default: []
+    }
+  }
+
+  private mutating func numberReadings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+    var result: TypeCandidates = []
+    scratch.removeAll(keepingCapacity: true)
+    if let number = NumberText(cell, hasComma: false, into: &scratch) {
+      result = Self.isInRange(scratch) ? [.real] : []
+      if !number.hasExponent { result.insert(.point) }
+      if number.isWhole { result.insert(.wholePoint) }
+      if number.isTight { result.insert(.tight) }
+      if number.isWhole, Int64(text: scratch) != nil { result.insert(.narrow) }
+      if cell.elementsEqual(scratch) { result.insert(.json) }
+    }
+    scratch.removeAll(keepingCapacity: true)
+    if let number = NumberText(cell, hasComma: true, into: &scratch), !number.hasExponent {
+      result.insert(.comma)
+      if number.isWhole { result.insert(.wholeComma) }
+      if number.isTight { result.insert(.tight) }
+      if number.isWhole, Int64(text: scratch) != nil { result.insert(.narrow) }
+    }
+    return result
+  }
+
+  /// Whether a double holds a number with an exponent, and not infinity or zero in its place.
+  private static func isInRange(_ number: [UInt8]) -> Bool {
+    guard let letter = number.firstIndex(of: UInt8(ascii: "e")) else { return true }
+    let value = Double(String(decoding: number, as: UTF8.self)) ?? .infinity
+    return value.isFinite && (value != 0 || number[..<letter].allSatisfy { $0 < 49 })
+  }
+
+  private mutating func dateReadings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+    guard cell.count >= 4 else { return [] }
+    var result: TypeCandidates = []
+    let startsWithYear = cell.prefix(4).allSatisfy { $0 &- 48 < 10 }
+    for order in startsWithYear ? [.yearFirst] : DateOrder.allCases {
+      scratch.removeAll(keepingCapacity: true)
+      switch DateText.kind(cell, order, into: &scratch) {
+      case .date: result.formUnion([order.date, order.stamp])
+      case .timestamp: result.insert(order.stamp)
+      case .instant: result.insert(.instant)
+      case .time: result.insert(.time)
+      case nil: break
+      }
+    }
+    return result
+  }
+}
+
+extension Int64 {
+  /// The number that digits spell, with a minus or not; nil if there are too many of them.
+  init?(text: [UInt8]) {
+    guard text.count <= 20, let value = Int64(String(decoding: text, as: UTF8.self)) else {
+      return nil
+    }
+    self = value
+  }
+}

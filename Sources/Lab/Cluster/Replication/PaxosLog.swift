@@ -1,0 +1,175 @@
+import Core
+
+/// The order of lightweight transactions: the nodes vote on each place in it.
+///
+///     place      1          2          3
+///     chosen     write 7    nothing    … a ballot that was left off goes on with the next one
+///
+/// A transaction whose answer came too late may have been chosen all the same. Whoever comes next
+/// finds that out, finishes it, and begins again behind it.
+///
+/// **Source:** Cassandra 4.0's documentation, "Lightweight transactions"; the vote is
+/// ``PaxosNode``. **Differs:** there is one order for all partitions, not one for each.
+struct PaxosLog {
+  enum Decision {
+    /// What was proposed has this place.
+    case own
+    /// Another one has it, which was left off earlier; nil for one that changes nothing.
+    case earlier(LeaderlessEngine.Write?)
+    case undecided
+  }
+
+  static let patience = Ticks.second
+  private static let pause = 200 * Ticks.millisecond
+
+  private let nodeCount: Int
+  private let seed: UInt64
+  private var place: UInt64 = 0
+  /// On the next place, as far as it has come.
+  private var ballot: World<PaxosNode>?
+  /// For that place: values are their numbers.
+  private var proposals: [LeaderlessEngine.Write?] = []
+  /// Of the last transaction: the next one is later, whatever clocks say.
+  private(set) var lastMilliseconds = Int64.min
+
+  init(nodeCount: Int, seed: UInt64) { (self.nodeCount, self.seed) = (nodeCount, seed) }
+
+  /// Votes on the next place.
+  /// - Parameters:
+  ///   - write: what is proposed; nil for a transaction whose condition does not hold.
+  ///   - cluster: whose nodes and links these are.
+  /// - Returns: what was decided, and what the nodes told each other for it.
+  mutating func decide(
+    on write: LeaderlessEngine.Write?, at node: Int, in cluster: World<RingNode>
+  ) -> (Decision, MessageTrace, duration: Tick) {
+    var world = ballot ?? newBallot(cluster)
+    takeOver(cluster, into: &world)
+    let (start, value) = (world.now, proposals.count)
+    proposals.append(write)
+    var chosen: Int?
+    while chosen == nil, world.now < start + Self.patience {
+      _ = world.ask(node, for: .write(key: 0, value: value))
+      let end = world.now + Self.pause
+      while chosen == nil, world.next(until: end) != nil {
+        for reply in world.takeReplies() {
+          if case .value(let value?) = reply.answer { chosen = value }
+        }
+      }
+    }
+    let talk = MessageTrace(start: start, lines: world.trace.lines)
+    let duration = world.now - start
+    guard let chosen else {
+      ballot = world
+      return (.undecided, talk, duration)
+    }
+    let winner = proposals[chosen]
+    lastMilliseconds = max(lastMilliseconds, winner?.milliseconds ?? .min)
+    (ballot, proposals, place) = (nil, [], place + 1)
+    return (chosen == value ? .own : .earlier(winner), talk, duration)
+  }
+
+  private func newBallot(_ cluster: World<RingNode>) -> World<PaxosNode> {
+    let options = PaxosNode.Options(backOffMax: 20 * Ticks.millisecond)
+    var world = World(
+      (0..<nodeCount).map { PaxosNode(id: $0, nodeCount: nodeCount, options: options) },
+      latency: cluster.network.latency, seed: StableHash.hash(place, seed: seed))
+    world.trace.isTold = true
+    world.start()
+    return world
+  }
+
+  /// What has happened to the cluster has happened to those who vote.
+  private func takeOver(_ cluster: World<RingNode>, into world: inout World<PaxosNode>) {
+    world.network = cluster.network
+    for node in 0..<nodeCount {
+      switch cluster.members[node].state {
+      case .running: world.apply(.start(node))
+      case .paused: world.apply(.pause(node))
+      case .stopped: world.apply(.stop(node))
+      }
+    }
+    world.trace.forgetLines()
+  }
+}
+
+extension LeaderlessEngine {
+  private static let attemptCountMax = 10
+
+  /// Runs a lightweight transaction: reads what is newest, sees whether the condition holds, and
+  /// has the nodes agree that nothing comes between.
+  func execute(
+    _ conditional: ConditionalStatement, at node: Int, as name: String, _ use: (Place) -> Void
+  ) throws(EngineError) -> Outcome {
+    try refuseLocalOrder(for: name)
+    let before = preambles[name] ?? preambles[ClusterCommand.client(of: name)] ?? []
+    for _ in 0..<Self.attemptCountMax {
+      let seed = nextSeed()
+      let numbers: [Int]
+      do throws(EngineError) {
+        numbers = try ask(.read(key: 0), at: node, .count(Quorum.size(of: nodeCount)))
+      } catch {
+        // Its client has written, whatever that needs.
+        throw ReplicationErrors.unanswered(
+          family.name, isRead: false, 1, of: Quorum.size(of: nodeCount))
+      }
+      let replica = try replica(of: node, having: numbers)
+      // Within the order a later place is a later time.
+      let milliseconds = max(replica.clock.nowMilliseconds, serialOrder.lastMilliseconds + 1)
+      replica.clock.nowMilliseconds = milliseconds
+      let (outcome, isWrite) = try run(conditional.statement, as: name, in: replica, seed, use)
+      let write = Write(
+        statement: conditional.unconditional, preamble: before, milliseconds: milliseconds,
+        seed: seed, node: node)
+      // What the engine has done is nobody's until it is decided on.
+      if isWrite { replicas[node] = nil }
+      guard try decide(on: isWrite ? write : nil, at: node) else { continue }
+      guard isWrite else { return outcome }
+      replicas[node] = replica
+      try tell(write, doneBy: replica, as: name)
+      return outcome
+    }
+    throw ReplicationErrors.unanswered(family.name, isRead: false, 0, of: 1)
+  }
+
+  /// Has the nodes vote on a place in the order.
+  /// - Returns: false if an earlier transaction was left off there: then it is finished now.
+  private func decide(on write: Write?, at node: Int) throws(EngineError) -> Bool {
+    let (decision, talk, duration) = serialOrder.decide(on: write, at: node, in: world)
+    let shift = world.now - talk.start
+    for var line in talk.lines {
+      line.time += shift
+      world.trace.tell(line)
+    }
+    world.run(until: world.now + duration)
+    switch decision {
+    case .own: return true
+    case .undecided:
+      throw ReplicationErrors.unanswered(
+        family.name, isRead: false, 1, of: Quorum.size(of: nodeCount))
+    case .earlier(let earlier):
+      guard let earlier else { return false }
+      let number = append(earlier)
+      changes += 1
+      try keepAll()
+      _ = try ask(.step(number), at: node, .count(Quorum.size(of: nodeCount)))
+      return false
+    }
+  }
+
+  /// A read at `SERIAL` sees every transaction that was chosen, whether anybody knows or not.
+  func finishBallot(for name: String, at node: Int) throws(EngineError) {
+    guard preambles[name]?.contains(where: { $0.hasPrefix("CONSISTENCY SERIAL") }) == true else {
+      return
+    }
+    for _ in 0..<Self.attemptCountMax where try decide(on: nil, at: node) { return }
+  }
+
+  private func refuseLocalOrder(for name: String) throws(EngineError) {
+    guard topology.dataCentreCount > 1,
+      preambles[name]?.contains(where: { $0.hasPrefix("SERIAL CONSISTENCY LOCAL") }) == true
+    else { return }
+    throw EngineError(
+      "unsupported", .unsupported, "LOCAL_SERIAL in several data centres is not there yet",
+      hint: "SERIAL CONSISTENCY SERIAL has all of them agree.")
+  }
+}

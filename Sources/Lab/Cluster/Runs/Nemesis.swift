@@ -1,0 +1,163 @@
+import Core
+
+/// Random schedules, one after the other, until their number is through: `\shake`.
+public struct ShakingReport: Snapshot {
+  struct Break: Equatable, Sendable {
+    /// The property: `durability`.
+    var property: String
+    var count: Int
+    var firstSeed: UInt64
+  }
+
+  var subject: SimulationSubject
+  var runCount: Int
+  var operationCount: Int
+  /// Of all runs.
+  public internal(set) var eventCount: Int
+  var breaks: [Break]
+  /// What came up on the way, and in how many runs.
+  var occurrences: [String: Int]
+  /// The first schedule that broke something, as short as it still does, and what it breaks.
+  var shortest: Schedule?
+  var witness: String?
+
+  /// Nothing broke.
+  public var holds: Bool { breaks.isEmpty }
+
+  public var claim: Claim? {
+    guard let shortest, let witness else {
+      return Claim(
+        "none of \(counted(runCount, "schedule")) broke what \(subject) promises", .observation)
+    }
+    let faults = counted(shortest.steps.count, "fault is", "faults are")
+    return Claim("\(faults) enough: \(witness)", .observation)
+  }
+
+  public func figure() -> Figure {
+    var parts: [Figure] = [
+      .text("\(subject): \(subject.replication.summary)"),
+      .text("\(counted(operationCount, "operation")) of clients, \(counted(eventCount, "event"))"),
+    ]
+    let came = occurrences.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+    parts += came.map { .text("in \(counted($0.value, "run")) \($0.key)") }
+    if !breaks.isEmpty {
+      let rows = breaks.map {
+        FigureTable.Row([$0.property, "\($0.count)", "\($0.firstSeed)"], role: .bad)
+      }
+      parts.append(
+        .table(
+          FigureTable(
+            [
+              .init("broken"), .init("runs", alignsRight: true),
+              .init("first seed", alignsRight: true),
+            ], rows: rows)))
+    }
+    if let shortest {
+      parts.append(.text("The shortest schedule that does it; kept in a file, \\replay plays it:"))
+      parts += shortest.text.split(separator: "\n").map { .text("  \($0)") }
+    }
+    return .panel(
+      Figure.Panel(
+        title: "shake", subject: "\(subject)", facts: [counted(runCount, "schedule")],
+        body: .stack(parts), claim: claim))
+  }
+}
+
+/// What `\shake` and `\replay` do.
+public enum Nemesis {
+  public static let countMax = 1_000_000
+  /// What may stand behind the number, for completion.
+  public static let subjects = SimulationSubject.Replication.allCases.map(\.rawValue)
+
+  /// Plays random schedules.
+  /// - Parameters:
+  ///   - words: how many, the protocol, and a fault of its programmer; each may be left out.
+  ///   - seed: of the first schedule; the others follow.
+  /// - Throws: `usage`; `interrupted`.
+  public static func shake(_ words: [String], seed: UInt64, _ interrupt: InterruptFlag)
+    throws(EngineError) -> ShakingReport
+  {
+    var rest = words[...]
+    var count = 200
+    if let number = rest.first.flatMap({ Int($0) }) {
+      guard (1...countMax).contains(number) else {
+        throw .cluster("from 1 to \(countMax) schedules can be played, not \(number)")
+      }
+      (count, rest) = (number, rest.dropFirst())
+    }
+    let subject =
+      rest.isEmpty
+      ? SimulationSubject.standard
+      : try SimulationSubject(parsing: rest.joined(separator: " ")[...])
+    return try shake(subject, seeds: seed..<seed &+ UInt64(count), interrupt)
+  }
+
+  static func shake(
+    _ subject: SimulationSubject, seeds: Range<UInt64>, duration: Tick = 3 * Ticks.second,
+    _ interrupt: InterruptFlag
+  ) throws(EngineError) -> ShakingReport {
+    var report = ShakingReport(
+      subject: subject, runCount: seeds.count, operationCount: 0, eventCount: 0, breaks: [],
+      occurrences: [:])
+    var first: Schedule?
+    for seed in seeds {
+      guard !interrupt.isSet else { throw .interrupted() }
+      let schedule = Schedule.drawn(subject, seed: seed, duration: duration)
+      let result = schedule.run()
+      report.operationCount += result.history.operations.count
+      report.eventCount += result.eventCount
+      for occurrence in result.occurrences { report.occurrences[occurrence, default: 0] += 1 }
+      guard let broken = result.broken else { continue }
+      first = first ?? schedule
+      let property = String(broken.prefix { $0 != ":" })
+      if let place = report.breaks.firstIndex(where: { $0.property == property }) {
+        report.breaks[place].count += 1
+      } else {
+        report.breaks.append(.init(property: property, count: 1, firstSeed: seed))
+      }
+    }
+    if let first, let property = report.breaks.first?.property {
+      let (shortest, _) = Shrinking.shortest(first) { schedule in
+        !interrupt.isSet && schedule.run().broken?.hasPrefix(property) == true
+      }
+      (report.shortest, report.witness) = (shortest, shortest.run().broken)
+    }
+    return report
+  }
+
+  /// Plays a schedule that was written down.
+  public static func replay(_ text: String) throws(EngineError) -> any Snapshot {
+    let schedule = try Schedule(parsing: text)
+    return ReplayReport(schedule: schedule, result: schedule.run())
+  }
+}
+
+/// How a schedule came out: `\replay`.
+struct ReplayReport: Snapshot {
+  var schedule: Schedule
+  var result: SimulationResult
+
+  var claim: Claim? {
+    Claim(
+      result.broken ?? "it holds what \(schedule.subject) promises", .observation)
+  }
+
+  func figure() -> Figure {
+    let history = result.history
+    let answered = history.operations.count { $0.hasSucceeded }
+    return .panel(
+      Figure.Panel(
+        title: "replay", subject: "\(schedule.subject)", facts: ["seed \(schedule.seed)"],
+        body: .stack([
+          .text(
+            "\(answered) of \(counted(history.operations.count, "operation")) "
+              + "\(agreeing(answered, "was", "were")) answered, "
+              + "\(counted(result.eventCount, "event")), trace "
+              + "\(String(result.traceHash, radix: 16))"),
+          .table(
+            FigureTable(
+              [.init("at", alignsRight: true), .init("fault")],
+              rows: schedule.steps.map { .init([Ticks.text($0.time), "\($0.fault)"]) })),
+        ]), claim: claim))
+  }
+}

@@ -1,0 +1,127 @@
+import Core
+
+/// Raft and its relatives under faults: the five properties after every step, what clients saw, and
+/// whether everybody agrees in the end.
+enum RaftSimulation {
+  /// How long everything is whole before it must have settled.
+  static let settlingTime = 2 * Ticks.second
+
+  static func options(for subject: SimulationSubject) -> RaftOptions {
+    var options = RaftOptions()
+    options.entryCountPerSnapshot = 40
+    options.defect = subject.defect.flatMap { RaftOptions.Defect(rawValue: $0) }
+    switch subject.replication {
+    case .asynchronous: (options.acknowledgement, options.reads) = (.leader, .local)
+    case .semiSynchronous: (options.acknowledgement, options.reads) = (.followers(1), .local)
+    case .synchronous: (options.acknowledgement, options.reads) = (.everybody, .local)
+    case .raft, .quorum: break
+    }
+    return options
+  }
+
+  /// Settings must not matter for what is right, so each seed has others. Elections that are close
+  /// together find more than the usual ones.
+  static func vary(_ options: inout RaftOptions, _ seed: UInt64) {
+    var random = RandomStreams.stream("options", seed)
+    options.hasTrialVotes = random.chance(1, in: 2)
+    options.checksQuorum = random.chance(1, in: 2)
+    options.givesHints = random.chance(3, in: 4)
+    options.announcesCommits = random.chance(1, in: 2)
+    if options.reads == .confirmed, options.checksQuorum, random.chance(1, in: 2) {
+      options.reads = .lease
+    }
+    if random.chance(1, in: 4) { options.entryCountPerMessageMax = 1 }
+    if random.chance(1, in: 3) {
+      options.electionTimeout = 100 * Ticks.millisecond...120 * Ticks.millisecond
+      options.heartbeatInterval = 40 * Ticks.millisecond
+    }
+  }
+
+  static func run(_ schedule: Schedule) -> SimulationResult {
+    var options = options(for: schedule.subject)
+    vary(&options, schedule.seed)
+    let isReplicated = schedule.subject.replication == .raft
+    let changesNodes = isReplicated && schedule.seed % 3 == 0
+    // Nodes that have left and don't know would depose each leader.
+    // A leader that is alone applies entries before its disk has them, and those are judged later:
+    // no snapshot may have taken their place by then.
+    if changesNodes {
+      (options.hasTrialVotes, options.checksQuorum) = (true, true)
+      options.entryCountPerSnapshot = .max
+    }
+    let voters = NodeSet(count: schedule.nodeCount)
+    let nodes = (0..<schedule.nodeCount).map { RaftNode(id: $0, voters: voters, options: options) }
+    var world = World(nodes, latency: NetworkProfile.calm.latency, seed: schedule.seed)
+    world.network.set(NetworkProfile(seed: schedule.seed))
+    for node in world.members.indices {
+      world.members[node].disk.latency = .uniform(0, 2 * Ticks.millisecond)
+      world.members[node].disk.liesAboutSyncs = options.defect == .skipsSync
+    }
+    var workload = Workload(clientCount: schedule.clientCount)
+    // Objects are judged one by one, and a long history of one takes long.
+    workload.keyCount = 8
+    if changesNodes { workload.changeShare = 0.1 }
+    if !isReplicated { workload.swapShare = 0 }
+    var trial = SimulationRun(world, workload, schedule.steps)
+    trial.lastCall = schedule.duration
+    trial.start(clientsAfter: 200 * Ticks.millisecond)
+
+    var invariants = RaftInvariants(nodeCount: schedule.nodeCount)
+    var (lastTerm, changeCount, hasSnapshot, wasJoint) = (0, 0, false, false)
+    func inspect(_ world: World<RaftNode>, _ node: Int) -> String? {
+      let member = world.members[node]
+      if member.node.isLeader, member.node.term > lastTerm {
+        (lastTerm, changeCount) = (member.node.term, changeCount + 1)
+      }
+      hasSnapshot = hasSnapshot || member.node.log.snapshotIndex > 0
+      wasJoint = wasJoint || member.node.membership.isJoint
+      return invariants.check(
+        member.node, life: member.life, world.effects.records,
+        isSynced: member.disk.busyUntil <= world.now)
+    }
+    let broken =
+      trial.run(until: schedule.duration, inspect) ?? trial.settle(for: settlingTime, inspect)
+    let end = trial.world
+    let judged =
+      broken ?? disagreement(in: end) ?? lostWrite(trial.history, invariants.committedCommands)
+      ?? (isReplicated ? trial.history.unorderedRead : nil)
+    var occurrences: [String] = []
+    if changeCount > 1 { occurrences.append("the leader changed") }
+    if hasSnapshot { occurrences.append("a snapshot was taken") }
+    if wasJoint { occurrences.append("two majorities had to agree on a change of nodes") }
+    if trial.history.operations.contains(where: { $0.answer == nil }) {
+      occurrences.append("a client got no answer")
+    }
+    return SimulationResult(
+      broken: judged, history: trial.history, traceHash: end.trace.hash,
+      eventCount: end.eventCount, occurrences: occurrences)
+  }
+
+  /// With everything whole for a while there is a leader, and all that take part hold the same.
+  private static func disagreement(in world: World<RaftNode>) -> String? {
+    let nodes = world.members.map(\.node)
+    guard let leader = world.leader.map({ nodes[$0] }) else {
+      return "liveness: everything is whole, and there is no leader"
+    }
+    for node in nodes where leader.membership.everybody.contains(node.id) {
+      guard node.appliedIndex == leader.appliedIndex, node.registers == leader.registers else {
+        return "agreement: n\(node.id + 1) does not hold what the leader n\(leader.id + 1) does"
+      }
+    }
+    return nil
+  }
+
+  /// Whatever a client was told has happened stands in the log.
+  static func lostWrite(_ history: ClientHistory, _ committed: [Command]) -> String? {
+    let kept = Set(committed)
+    let lost = history.operations.first { operation in
+      switch (operation.command, operation.answer) {
+      case (.write, .done?), (.compareAndSet, .swapped(true)?): !kept.contains(operation.command)
+      default: false
+      }
+    }
+    return lost.map { operation in
+      "durability: a write acknowledged at \(Ticks.text(operation.endTime ?? 0)) is gone"
+    }
+  }
+}

@@ -1,0 +1,74 @@
+/// A ring without a leader under faults: reads see what was acknowledged, and replicas come to hold
+/// the same.
+enum RingSimulation {
+  /// Faults of programmers.
+  enum Defect: String, CaseIterable, Sendable {
+    /// Says that something is on the disk before it is.
+    case skipsSync = "skip-fsync"
+    /// One replica is enough for a write, and one for a read.
+    case smallQuorum = "small-quorum"
+    /// What a replica missed never reaches it.
+    case repairsNothing = "no-repair"
+  }
+
+  static let settlingTime = 4 * Ticks.second
+
+  static func options(for subject: SimulationSubject) -> RingOptions {
+    var options = RingOptions()
+    options.comparisonInterval = 300 * Ticks.millisecond
+    switch subject.defect.flatMap({ Defect(rawValue: $0) }) {
+    case .smallQuorum?: (options.readCount, options.writeCount) = (1, 1)
+    case .repairsNothing?:
+      (options.keepsHints, options.repairsReads, options.comparisonInterval) = (false, false, nil)
+    case .skipsSync?, nil: break
+    }
+    return options
+  }
+
+  static func run(_ schedule: Schedule) -> SimulationResult {
+    let options = options(for: schedule.subject)
+    let count = schedule.nodeCount
+    let nodes = (0..<count).map { RingNode(id: $0, nodeCount: count, options: options) }
+    var world = World(nodes, latency: NetworkProfile.calm.latency, seed: schedule.seed)
+    world.network.set(NetworkProfile(seed: schedule.seed))
+    for node in world.members.indices {
+      world.members[node].disk.latency = .uniform(0, 2 * Ticks.millisecond)
+      world.members[node].disk.liesAboutSyncs =
+        schedule.subject.defect == Defect.skipsSync.rawValue
+    }
+    var workload = Workload(clientCount: schedule.clientCount)
+    (workload.swapShare, workload.keyCount) = (0, 4)
+    var trial = SimulationRun(world, workload, schedule.steps)
+    trial.lastCall = schedule.duration
+    trial.start()
+    _ = trial.run(until: schedule.duration)
+    _ = trial.settle(for: settlingTime)
+    let end = trial.world
+    var occurrences: [String] = []
+    if end.members.contains(where: { !$0.disk.records.isEmpty && $0.life > 1 }) {
+      occurrences.append("a node came back")
+    }
+    if trial.history.operations.contains(where: { !$0.hasSucceeded }) {
+      occurrences.append("too few replicas answered")
+    }
+    return SimulationResult(
+      broken: trial.history.staleRead ?? difference(in: end), history: trial.history,
+      traceHash: end.trace.hash, eventCount: end.eventCount, occurrences: occurrences)
+  }
+
+  /// Replicas of a key hold the same.
+  static func difference(in world: World<RingNode>) -> String? {
+    let nodes = world.members.map(\.node)
+    for key in 0..<(nodes.map(\.cells.count).max() ?? 0) {
+      let replicas = nodes[0].ring.preferences(at: HashRing.position(ofKey: key))
+        .prefix(nodes[0].options.replicaCount)
+      guard let first = replicas.first else { continue }
+      for other in replicas.dropFirst()
+      where nodes[first].cell(of: key) != nodes[other].cell(of: key) {
+        return "convergence: everything is whole, and n\(first + 1) and n\(other + 1) still differ "
+          + "in k\(key)"
+      }
+    }
+    return nil
+  }
+}

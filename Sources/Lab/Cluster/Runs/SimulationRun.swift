@@ -1,0 +1,188 @@
+import Core
+
+/// Clients that use a cluster while faults happen to it.
+///
+///     schedule ─► faults ─┐
+///     workload ─► clients ┴─► World ─► answers ─► ClientHistory ─► checkers
+///
+/// What clients do is drawn from a stream of its own: the same clients ask the same of two
+/// clusters, as long as they are answered at the same time.
+struct SimulationRun<Node: NodeLogic>: Sendable {
+  private struct Client: Sendable {
+    var process: Int
+    /// What it waits for.
+    var operation: Int?
+  }
+
+  private(set) var world: World<Node>
+  private(set) var history = ClientHistory()
+  private let workload: Workload
+  private let steps: [Schedule.Step]
+  private var clients: [Client]
+  private var processCount: Int
+  /// By the number of the request.
+  private var operations: [Int: Int] = [:]
+  private var operationCount = 0
+  /// Values are written once, and grow.
+  private var lastValue = 0
+  /// Clients ask nothing after this.
+  var lastCall = Tick.max
+
+  /// - Parameter world: not started yet.
+  init(_ world: World<Node>, _ workload: Workload, _ steps: [Schedule.Step] = []) {
+    (self.world, self.workload, self.steps) = (world, workload, steps)
+    clients = (0..<workload.clientCount).map { Client(process: $0) }
+    processCount = clients.count
+    for (number, step) in steps.enumerated() {
+      self.world.wake(at: step.time, with: 2 * clients.count + number)
+    }
+  }
+
+  /// Starts the nodes; clients begin after a while.
+  mutating func start(clientsAfter delay: Tick = 0) {
+    world.start()
+    for client in clients.indices {
+      world.wake(
+        at: world.now + delay + workload.pause.draw(&world.random.clients), with: client)
+    }
+  }
+
+  /// Has a node begin what it is there for, as no client does: nobody waits for an answer.
+  mutating func begin(at node: Int) {
+    world.step(node) { node, effects in
+      node.take(Request(number: 0, command: .nothing), &effects)
+    }
+  }
+
+  /// Runs up to a moment.
+  /// - Parameter inspect: looks at a node behind its step, and says what is broken.
+  /// - Returns: what was broken first; nil if nothing was.
+  mutating func run(
+    until end: Tick, _ inspect: (World<Node>, _ node: Int) -> String? = { _, _ in nil }
+  ) -> String? {
+    while let happening = world.next(until: end) {
+      switch happening {
+      case .nothing: continue
+      case .reply: break
+      case .wake(let number):
+        if let broken = wake(number, inspect) { return broken }
+      case .step(let node):
+        if let broken = inspect(world, node) { return broken }
+      }
+      if !world.replies.isEmpty { takeReplies() }
+    }
+    return nil
+  }
+
+  /// Mends everything, and lets it settle on a quiet day.
+  mutating func settle(
+    for duration: Tick, _ inspect: (World<Node>, _ node: Int) -> String? = { _, _ in nil }
+  ) -> String? {
+    world.apply(.heal)
+    world.network.set(.calm)
+    for node in world.members.indices {
+      world.apply(.start(node))
+      if let broken = inspect(world, node) { return broken }
+    }
+    return run(until: world.now + duration, inspect)
+  }
+
+  /// Who is woken: a client that asks, one that gives up, or a fault.
+  private mutating func wake(_ number: Int, _ inspect: (World<Node>, Int) -> String?) -> String? {
+    if number < clients.count {
+      ask(number)
+    } else if number < 2 * clients.count {
+      giveUp(number - clients.count)
+    } else {
+      let fault = steps[number - 2 * clients.count].fault
+      world.apply(fault)
+      if case .start(let node) = fault { return inspect(world, node) }
+    }
+    return nil
+  }
+
+  private mutating func ask(_ client: Int) {
+    guard clients[client].operation == nil, operationCount < workload.operationCountMax,
+      world.now <= lastCall
+    else { return }
+    operationCount += 1
+    let command = draw()
+    let node = place(of: client, for: command)
+    let operation = history.begin(command, by: clients[client].process, at: node, world.now)
+    clients[client].operation = operation
+    operations[world.ask(node, for: command)] = client
+    world.wake(at: world.now + workload.patience, with: clients.count + client)
+  }
+
+  private mutating func draw() -> Command {
+    if workload.changeShare > 0, world.random.clients.unit() < workload.changeShare {
+      return .change(drawChange())
+    }
+    let key = world.random.clients.below(workload.keyCount)
+    let kind = world.random.clients.unit()
+    let old = world.random.clients.below(max(1, lastValue))
+    if kind < workload.writeShare {
+      lastValue += 1
+      return .write(key: key, value: lastValue)
+    }
+    if kind < workload.writeShare + workload.swapShare {
+      lastValue += 1
+      return .compareAndSet(key: key, from: old, to: lastValue)
+    }
+    return .read(key: key)
+  }
+
+  /// One node comes or goes, or several at once.
+  private mutating func drawChange() -> MembershipChange {
+    var change = MembershipChange()
+    for _ in 0..<1 + world.random.clients.below(3) {
+      let node = world.random.clients.below(world.nodeCount)
+      guard !change.names(node) else { continue }
+      switch world.random.clients.below(5) {
+      case 0, 1: change.removed.insert(node)
+      case 2: change.learners.insert(node)
+      default: change.voters.insert(node)
+      }
+    }
+    return change
+  }
+
+  private mutating func place(of client: Int, for command: Command) -> Int {
+    let drawn = world.random.clients.below(world.nodeCount)
+    return switch workload.place {
+    case .ownNode: client % world.nodeCount
+    case .anyNode: drawn
+    case .node(let node): node
+    case .front(let nodes): nodes.lowerBound + client % nodes.count
+    case .writesAt(let node):
+      !command.isRead ? node : drawn == node ? (node + 1) % world.nodeCount : drawn
+    }
+  }
+
+  /// No answer has come in time. The same deadline may be that of an operation that is over.
+  private mutating func giveUp(_ client: Int) {
+    guard let operation = clients[client].operation,
+      world.now - history.operations[operation].callTime >= workload.patience
+    else { return }
+    clients[client] = Client(process: processCount)
+    processCount += 1
+    world.wake(at: world.now, with: client)
+  }
+
+  private mutating func takeReplies() {
+    for reply in world.takeReplies() {
+      guard let client = operations.removeValue(forKey: reply.request),
+        let operation = clients[client].operation,
+        history.operations[operation].answer == nil, isCurrent(reply.request, of: operation)
+      else { continue }
+      history.end(operation, with: reply.answer, world.now)
+      clients[client].operation = nil
+      world.wake(
+        at: world.now + workload.pause.draw(&world.random.clients), with: client)
+    }
+  }
+
+  /// An answer that comes late is to a client that is gone. Requests are numbered as operations
+  /// are.
+  private func isCurrent(_ request: Int, of operation: Int) -> Bool { request == operation + 1 }
+}

@@ -1,0 +1,63 @@
+import Core
+
+/// What a trial is of: a protocol, and a fault of its programmer, if one is wanted.
+struct SimulationSubject: Equatable, Sendable, CustomStringConvertible {
+  enum Replication: String, CaseIterable, Sendable {
+    case raft
+    /// Leader and followers that differ in when a write is acknowledged.
+    case asynchronous = "async"
+    case semiSynchronous = "semi"
+    case synchronous = "sync"
+    /// A ring without a leader; two of three replicas answer reads and writes.
+    case quorum
+
+    var summary: String {
+      switch self {
+      case .raft: "a log that a majority agrees on"
+      case .asynchronous: "a leader that acknowledges by itself"
+      case .semiSynchronous: "a leader that waits for one follower"
+      case .synchronous: "a leader that waits for all followers"
+      case .quorum: "no leader; 2 of 3 replicas answer reads and writes"
+      }
+    }
+  }
+
+  static let standard = SimulationSubject(replication: .raft)
+
+  var replication: Replication
+  var defect: String?
+
+  init(replication: Replication, defect: String? = nil) {
+    (self.replication, self.defect) = (replication, defect)
+  }
+
+  var description: String { replication.rawValue + (defect.map { " \($0)" } ?? "") }
+
+  /// The defects that a protocol can have.
+  static func defects(of replication: Replication) -> [String] {
+    replication == .quorum
+      ? RingSimulation.Defect.allCases.map(\.rawValue)
+      : RaftOptions.Defect.allCases.map(\.rawValue)
+  }
+
+  /// Reads `raft`, `quorum small-quorum`.
+  init(parsing text: Substring) throws(EngineError) {
+    let words = text.split(separator: " ").map(String.init)
+    let names = Replication.allCases.map(\.rawValue)
+    guard let name = words.first, let replication = Replication(rawValue: name) else {
+      throw .cluster(
+        "there is no protocol '\(words.first ?? "")'",
+        hint: "There are: \(names.joined(separator: ", ")).")
+    }
+    self.replication = replication
+    guard words.count > 1 else { return }
+    let known = Self.defects(of: replication)
+    guard words.count == 2, known.contains(words[1]) else {
+      throw .cluster(
+        "\(name) can't be broken by '\(words[1])'",
+        hint: NearestName.hint(words[1], among: known)
+          ?? "It can by: \(known.joined(separator: ", ")).")
+    }
+    defect = words[1]
+  }
+}

@@ -1,0 +1,186 @@
+import Core
+
+extension UndoHistory {
+  /// One event, decoded.
+  public struct Event: Equatable, Sendable {
+    /// What the event needs to be done again.
+    public enum Payload: Equatable, Sendable {
+      case none
+      case text([UInt8])
+      case words([[UInt8]])
+    }
+
+    public var kind: Kind
+    /// A statement or a command: something that was typed.
+    public var isStep: Bool
+    /// It changed nothing.
+    public var isIdle: Bool
+    public var wasInterrupted: Bool
+    public var session: Int
+    public var step: UInt64
+    public var millisecondsPassed: Int64
+    public var payload: Payload
+
+    /// The event as a person would name it.
+    var description: String {
+      switch payload {
+      case .text(let bytes): Event.shortened(String(decoding: bytes, as: UTF8.self))
+      case .words(let words):
+        Event.shortened(String(decoding: Excerpt.text(ofWords: words), as: UTF8.self))
+      default: "\\\(kind)"
+      }
+    }
+
+    private static func shortened(_ text: String) -> String {
+      let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
+      return line.count > 60 ? "\(line.prefix(59))…" : line
+    }
+  }
+
+  /// Reads an event of a segment.
+  public func event(at position: Position) -> Event? {
+    let segment = segments[position.segment]
+    guard position.event < segment.offsets.count else { return nil }
+    let start = Int(segment.offsets[position.event])
+    return segment.bytes.withUnsafeBytes { Self.decode($0, at: start) }
+  }
+
+  private static func decode(_ bytes: UnsafeRawBufferPointer, at start: Int) -> Event? {
+    var offset = start + 1
+    let head = bytes[start]
+    guard let kind = Kind(rawValue: head & ~flags),
+      let session = Varint.read(bytes, at: &offset),
+      let step = Varint.read(bytes, at: &offset),
+      let milliseconds = Varint.readSigned(bytes, at: &offset)
+    else { return nil }
+    var payload = Event.Payload.none
+    switch kind {
+    case .statement, .parameters:
+      guard let text = readBytes(bytes, &offset) else { return nil }
+      payload = .text(text)
+    case .words:
+      var words: [[UInt8]] = []
+      for _ in 0..<(Varint.read(bytes, at: &offset) ?? 0) {
+        guard let word = readBytes(bytes, &offset) else { return nil }
+        words.append(word)
+      }
+      payload = .words(words)
+    default: break
+    }
+    return Event(
+      kind: kind, isStep: head & stepFlag != 0, isIdle: head & idleFlag != 0,
+      wasInterrupted: head & interruptedFlag != 0, session: Int(session), step: step,
+      millisecondsPassed: milliseconds, payload: payload)
+  }
+
+  private static func readBytes(_ bytes: UnsafeRawBufferPointer, _ offset: inout Int) -> [UInt8]? {
+    guard let count = Varint.read(bytes, at: &offset), offset + Int(count) <= bytes.count else {
+      return nil
+    }
+    defer { offset += Int(count) }
+    return Array(bytes[offset..<offset + Int(count)])
+  }
+
+  /// A place to go back to, and the steps that lie behind it, the newest first.
+  public struct WayBack: Equatable, Sendable {
+    public var position: Position
+    public var undone: [UndoneStep]
+  }
+
+  /// What one step did here.
+  public struct UndoneStep: Equatable, Sendable {
+    public var step: UInt64
+    /// How many statements and commands it was.
+    public var count: Int
+    /// Where it begins.
+    var position: Position
+  }
+
+  /// The newest step that changed something, or may have done so and is forgotten; nil if there was
+  /// none.
+  public var newestChange: UInt64? {
+    var position = end
+    while position.segment >= 0 {
+      while position.event > 0 {
+        position.event -= 1
+        if let event = event(at: position), event.isStep, !event.isIdle { return event.step }
+      }
+      if let cause = segments[position.segment].cause, !cause.isIdle { return cause.step }
+      position.segment -= 1
+      if position.segment >= 0 { position.event = segments[position.segment].offsets.count }
+    }
+    return forgottenStep > 0 ? forgottenStep : nil
+  }
+
+  /// The first statement or command of a step, as a person would name it.
+  public func description(of undone: UndoneStep) -> String {
+    if let first = firstEvent(of: undone) { return first.description }
+    let next = undone.position.segment + 1
+    return next < segments.count ? segments[next].cause?.description ?? "" : ""
+  }
+
+  /// The session that it came from; nil if it was a command of the workbench.
+  public func session(of undone: UndoneStep) -> String? {
+    guard let first = firstEvent(of: undone), first.session < sessionNames.count else { return nil }
+    return sessionNames[first.session]
+  }
+
+  private func firstEvent(of undone: UndoneStep) -> Event? {
+    var position = undone.position
+    while let event = event(at: position) {
+      if event.isStep { return event }
+      position.event += 1
+    }
+    return nil
+  }
+
+  /// Steps back from the end. All that a step did goes together.
+  /// - Parameters:
+  ///   - stepCount: how many steps, `>= 1`.
+  ///   - skipsIdle: steps that changed nothing are not counted.
+  /// - Returns: nil if the journal does not reach back so far.
+  public func wayBack(stepCount: Int, skipsIdle: Bool) -> WayBack? {
+    guard isRecording else { return nil }
+    var way = WayBack(position: end, undone: [])
+    var position = end
+    while true {
+      while position.event > 0 {
+        position.event -= 1
+        guard let event = event(at: position) else { return nil }
+        let isCounted = event.isStep && !(skipsIdle && event.isIdle)
+        let isOver = way.undone.count == stepCount && way.undone.last?.step != event.step
+        if isOver { return way }
+        way.goBack(to: position, event.step, isStep: event.isStep, isCounted: isCounted)
+      }
+      guard position.segment > 0 else { break }
+      let cause = segments[position.segment].cause
+      position = Position(
+        segment: position.segment - 1, event: segments[position.segment - 1].offsets.count)
+      guard let cause else { continue }
+      if way.undone.count == stepCount, way.undone.last?.step != cause.step { return way }
+      let isCounted = !(skipsIdle && cause.isIdle)
+      way.goBack(to: position, cause.step, isStep: true, isCounted: isCounted)
+    }
+    guard way.undone.count == stepCount, let first = way.undone.last, first.step > forgottenStep
+    else { return nil }
+    return way
+  }
+}
+
+extension UndoHistory.WayBack {
+  /// Goes one event further back. What stands in front of a statement and belongs to its step, as
+  /// its parameters do, goes with it.
+  fileprivate mutating func goBack(
+    to position: UndoHistory.Position, _ step: UInt64, isStep: Bool, isCounted: Bool
+  ) {
+    if let last = undone.indices.last, undone[last].step == step {
+      undone[last].position = position
+      if isStep { undone[last].count += 1 }
+    } else if isCounted {
+      undone.append(.init(step: step, count: 1, position: position))
+    } else {
+      return
+    }
+    self.position = position
+  }
+}

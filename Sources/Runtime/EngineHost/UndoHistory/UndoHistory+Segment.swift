@@ -1,0 +1,78 @@
+import Core
+
+extension UndoHistory {
+  /// What the user did that began a segment: `\crash`.
+  public struct Cause: Equatable, Sendable {
+    public var description: String
+    public var step: UInt64
+    /// It changed nothing in the end.
+    var isIdle = false
+  }
+
+  /// An image and what was done after it was taken.
+  public struct Segment: Sendable {
+    /// Nil once it has been given up: then a replay begins at the last image before.
+    var image: DiskImage?
+    var seed: UInt64
+    var enginePreamble: [String] = []
+    var sessions: [SessionRecipe] = []
+    var nowMilliseconds: Int64
+    /// nil if it is one more image only.
+    var cause: Cause?
+    public var bytes: [UInt8] = []
+    /// Where each event starts in `bytes`.
+    public var offsets: [UInt32] = []
+    /// The step that the last event belongs to.
+    var newestStep: UInt64?
+
+    /// What it takes in memory, about, without its image.
+    var sizeBytes: Int { 256 + bytes.count + offsets.count * 4 }
+  }
+}
+
+extension UndoHistory.Segment {
+  /// Appends the head of an event, which is all that many have.
+  /// - Parameter count: of the bytes or words that follow.
+  mutating func begin(
+    _ kind: UndoHistory.Kind, isStep: Bool, by origin: UndoHistory.Origin,
+    millisecondsPassed: Int64,
+    count: Int? = nil
+  ) {
+    offsets.append(UInt32(bytes.count))
+    bytes.append(atMost: 1 + 4 * Varint.sizeBytesMax) { head in
+      head.put(kind.rawValue | (isStep ? UndoHistory.stepFlag : 0))
+      head.put(varint: UInt64(origin.session))
+      head.put(varint: origin.step)
+      head.put(signed: millisecondsPassed)
+      if let count { head.put(varint: UInt64(count)) }
+    }
+    newestStep = origin.step
+  }
+
+  mutating func append(
+    statement: Span<UInt8>, by origin: UndoHistory.Origin, millisecondsPassed: Int64
+  ) {
+    begin(
+      .statement, isStep: true, by: origin, millisecondsPassed: millisecondsPassed,
+      count: statement.count)
+    statement.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+  }
+
+  mutating func append(words: [[UInt8]], by origin: UndoHistory.Origin, millisecondsPassed: Int64) {
+    begin(
+      .words, isStep: true, by: origin, millisecondsPassed: millisecondsPassed, count: words.count)
+    for word in words { append(text: word) }
+  }
+
+  mutating func append(parameters: JSON, by origin: UndoHistory.Origin, millisecondsPassed: Int64) {
+    begin(.parameters, isStep: false, by: origin, millisecondsPassed: millisecondsPassed)
+    var text: [UInt8] = []
+    parameters.write(to: &text)
+    append(text: text)
+  }
+
+  private mutating func append(text: [UInt8]) {
+    Varint.append(UInt64(text.count), to: &bytes)
+    bytes.append(contentsOf: text)
+  }
+}

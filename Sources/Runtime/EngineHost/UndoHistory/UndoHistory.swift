@@ -1,0 +1,259 @@
+import Core
+
+/// What has been done to one engine: images of its disk and the statements after each.
+///
+///     segment 0             segment 1                segment 2
+///     image ─ e e e e e e ─ image ─ e e e e e e e ─ image ─ e e │ now
+///                                        ▲
+///                                        └ going back here: restore image 1, replay three events
+///
+/// Undo, rewind and fork are this and nothing else. An event is a statement, or whatever else acts
+/// on an engine from outside (time, housekeeping, a session opened or closed), with the clock's
+/// reading.
+///
+/// An event in a segment's bytes:
+///
+///     kind and flags   1 byte
+///     session          varint, an index into `sessionNames`
+///     step             varint, see ``StepNumbers``
+///     milliseconds     signed varint, since the event before
+///     payload          by kind: length and bytes, or a count of words and each
+///
+/// Invariants:
+/// 1. Replaying a segment's events over its image gives the state at the next segment's image.
+/// 2. There are at most ``imageCountMax`` images and about ``sizeBytesMax`` bytes of events:
+///    what is older is forgotten, image by image, so memory stays flat however long a script runs.
+/// 3. Step numbers never fall.
+/// 4. The first segment has its image.
+public struct UndoHistory {
+  /// A segment takes no more events than this before it asks for the next image.
+  public static let eventCountPerImage = 16_384
+  static let sizeBytesPerImage = 1 << 20
+  public static let imageCountMax = 32
+  public static let sizeBytesMax = 16 << 20
+  /// Above this size of an image only ``largeImageCountMax`` of them are kept.
+  static let largeImageSizeBytes = 64 << 20
+  static let largeImageCountMax = 6
+
+  /// What was done to the engine.
+  public enum Kind: UInt8, Sendable {
+    case statement, words, open, close, advance, cancelWait, checkpoint, flush, compact,
+      compactStep, parameters
+  }
+
+  /// How a session is brought back.
+  public struct SessionRecipe: Equatable, Sendable {
+    public var name: String
+    public var preamble: [String]
+    /// See ``Session/savedState``.
+    public var savedState: [UInt8] = []
+  }
+
+  /// A place in the journal: before an event of a segment, or behind its last.
+  public struct Position: Equatable, Sendable {
+    public var segment: Int
+    public var event: Int
+  }
+
+  /// The event is a step that the user sees and counts.
+  static let stepFlag: UInt8 = 0x80
+  /// The event changed nothing.
+  static let idleFlag: UInt8 = 0x40
+  /// The statement was cut short by an interrupt, and so it is when it is replayed.
+  static let interruptedFlag: UInt8 = 0x20
+  static let flags = stepFlag | idleFlag | interruptedFlag
+
+  /// Whose doing an event is, and when.
+  struct Origin {
+    var session: Int
+    var step: UInt64
+    var clock: StatementClock
+  }
+
+  public private(set) var segments: [Segment] = []
+  public private(set) var sessionNames: [String] = []
+  /// Why nothing is recorded, nil if it is.
+  public private(set) var unavailable: String?
+  /// The newest step of which something has been forgotten.
+  private(set) var forgottenStep: UInt64 = 0
+  private var lastMilliseconds: Int64 = 0
+  /// What is done now is not recorded: an image will stand behind it.
+  var isPaused = false
+  /// The bytes of the segment that was forgotten last: fresh memory costs a fault for each page.
+  private var spareBytes: [UInt8] = []
+
+  public init() {}
+
+  public init(unavailable reason: String) { unavailable = reason }
+
+  public var isRecording: Bool { !segments.isEmpty }
+
+  public var end: Position {
+    Position(segment: segments.count - 1, event: segments.last?.offsets.count ?? 0)
+  }
+
+  /// The step that the last event belongs to.
+  private var newestStep: UInt64? { segments.lazy.reversed().compactMap(\.newestStep).first }
+
+  /// How many segments have their image still.
+  public var imageCount: Int { segments.count { $0.image != nil } }
+
+  /// Of the newest image.
+  var imageSizeBytes: Int { segments.isEmpty ? 0 : beginning(before: end).image.sizeBytes }
+
+  /// The image from which a replay reaches a position, and its segment.
+  func beginning(before position: Position) -> (segment: Int, image: DiskImage) {
+    for index in (0...position.segment).reversed() {
+      if let image = segments[index].image { return (index, image) }
+    }
+    preconditionFailure("the first segment has its image")
+  }
+
+  /// Nothing has happened since the last image.
+  var isAtImage: Bool { segments.last?.offsets.isEmpty ?? false }
+
+  /// A step changed something while nothing was recorded.
+  mutating func noteUnrecorded(_ step: UInt64) { forgottenStep = step }
+
+  /// It is time for another image.
+  var wantsImage: Bool {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return false }
+    return segments[last].offsets.count >= Self.eventCountPerImage
+      || segments[last].bytes.count >= Self.sizeBytesPerImage
+  }
+
+  /// The number of a session in events.
+  mutating func number(ofSession name: String) -> Int {
+    if let known = sessionNames.firstIndex(of: name) { return known }
+    sessionNames.append(name)
+    return sessionNames.count - 1
+  }
+
+  // Recording.
+
+  mutating func record(_ kind: Kind, isStep: Bool, by origin: Origin) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return }
+    let passed = pass(to: origin.clock)
+    segments[last].begin(kind, isStep: isStep, by: origin, millisecondsPassed: passed)
+  }
+
+  mutating func record(statement: Span<UInt8>, by origin: Origin) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return }
+    let passed = pass(to: origin.clock)
+    segments[last].append(statement: statement, by: origin, millisecondsPassed: passed)
+  }
+
+  mutating func record(words: [[UInt8]], by origin: Origin) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return }
+    let passed = pass(to: origin.clock)
+    segments[last].append(words: words, by: origin, millisecondsPassed: passed)
+  }
+
+  /// Parameters of the statement that the next event records.
+  mutating func record(parameters: JSON, by origin: Origin) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return }
+    let passed = pass(to: origin.clock)
+    segments[last].append(parameters: parameters, by: origin, millisecondsPassed: passed)
+  }
+
+  /// Moves to a clock's reading.
+  /// - Returns: the milliseconds since the event before.
+  private mutating func pass(to clock: StatementClock) -> Int64 {
+    let now = clock.nowMilliseconds
+    defer { lastMilliseconds = now }
+    return now &- lastMilliseconds
+  }
+
+  /// Says of the last event that it changed nothing.
+  mutating func markLastIdle() { markLast(Self.idleFlag) }
+
+  /// Says of the last event that it was cut short.
+  mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
+
+  private mutating func markLast(_ flag: UInt8) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused, let offset = segments[last].offsets.last else { return }
+    segments[last].bytes[Int(offset)] |= flag
+  }
+
+  // Segments.
+
+  /// Begins a segment with an image taken now.
+  mutating func begin(
+    image: DiskImage, seed: UInt64, enginePreamble: [String], sessions: [SessionRecipe],
+    clock: StatementClock, cause: Cause?
+  ) {
+    unavailable = nil
+    lastMilliseconds = clock.nowMilliseconds
+    var segment = Segment(
+      image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
+      nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step)
+    swap(&segment.bytes, &spareBytes)
+    segment.bytes.removeAll(keepingCapacity: segment.bytes.count <= 2 * Self.sizeBytesPerImage)
+    if let last = segments.last {
+      // It is likely to become as large, and an array that grows is copied.
+      segment.bytes.reserveCapacity(min(last.bytes.count * 9 / 8, 2 * Self.sizeBytesPerImage))
+      segment.offsets.reserveCapacity(min(last.offsets.count, Self.eventCountPerImage))
+    }
+    segments.append(segment)
+    forgetOldest()
+  }
+
+  /// Forgets everything; nothing is recorded until the next segment begins.
+  mutating func giveUp(_ reason: String) {
+    forgottenStep = newestStep ?? forgottenStep
+    segments = []
+    unavailable = reason
+  }
+
+  /// Forgets what comes after a position: the future that was undone.
+  mutating func cut(at position: Position) {
+    segments.removeSubrange((position.segment + 1)...)
+    let offsets = segments[position.segment].offsets
+    if position.event < offsets.count {
+      segments[position.segment].bytes.removeSubrange(Int(offsets[position.event])...)
+      segments[position.segment].offsets.removeSubrange(position.event...)
+    }
+  }
+
+  /// The clock's reading at a position, from which the next event is counted.
+  mutating func continueFrom(milliseconds: Int64) {
+    lastMilliseconds = milliseconds
+  }
+
+  private mutating func forgetOldest() {
+    let isLarge = imageSizeBytes > Self.largeImageSizeBytes
+    while imageCount > (isLarge ? Self.largeImageCountMax : Self.imageCountMax) { giveUpImage() }
+    while imageCount > 1, sizeBytes(of: segments.indices) > Self.sizeBytesMax { dropFirst() }
+  }
+
+  /// Forgets the oldest image, and the events up to the next one.
+  private mutating func dropFirst() {
+    repeat {
+      let first = segments.removeFirst()
+      (forgottenStep, spareBytes) = (first.newestStep ?? forgottenStep, first.bytes)
+    } while segments[0].image == nil
+  }
+
+  /// Of the images in the older half that one goes without which a replay is shortest.
+  private mutating func giveUpImage() {
+    let held = segments.indices.filter { segments[$0].image != nil }
+    let candidates = (1...held.count / 2).filter { segments[held[$0]].cause == nil }.map {
+      (segment: held[$0], sizeBytes: sizeBytes(of: held[$0 - 1]..<held[$0 + 1]))
+    }
+    guard let best = candidates.min(by: { $0.sizeBytes < $1.sizeBytes }),
+      best.sizeBytes <= Self.sizeBytesMax / 4
+    else { return dropFirst() }
+    segments[best.segment].image = nil
+    segments[best.segment].sessions = []
+  }
+
+  private func sizeBytes(of range: Range<Int>) -> Int {
+    range.reduce(0) { $0 + segments[$1].sizeBytes }
+  }
+}

@@ -1,0 +1,158 @@
+import Core
+import Shell
+
+/// All connections: what the network brings goes in, and what clients are to get comes out.
+///
+/// It runs on the thread that owns the engines. Answers are handed out when the engines have given
+/// their logs to the disk, so what a client has read was not lost by killing the process.
+public final class ConnectionManager {
+  public let workbench: Workbench
+  public let cancellations: Cancellations
+  private var connections: [Int: Connection] = [:]
+  private var clientCount = 0
+  private var notes: [String: SharedNotes] = [:]
+  /// Those that may have something to do or to send, in the order in which they came to it. The
+  /// others are not looked at, however many they are.
+  private var stirred: [Connection] = []
+  /// Hears what stops the statements of a connection, which any thread may use.
+  public var noteInterrupt: (_ id: Int, InterruptFlag.Holder) -> Void = { _, _ in }
+
+  /// A client can go on that has been waiting for the network.
+  public private(set) var isBusy = false
+
+  /// - Parameters:
+  ///   - secret: what the keys are made of by which clients may stop their statements.
+  ///   - nonceSecret: what the nonces of password authentication are derived from.
+  ///   - offersTLS: clients that ask are told that they may begin a handshake.
+  public init(
+    _ workbench: Workbench, secret: UInt64 = 0, nonceSecret: UInt128 = 0, offersTLS: Bool = false
+  ) {
+    self.workbench = workbench
+    cancellations = Cancellations(secret: secret, nonceSecret: nonceSecret, offersTLS: offersTLS)
+  }
+
+  /// A client has come.
+  /// - Parameters:
+  ///   - id: of its socket.
+  ///   - address: where it is.
+  ///   - serverAddress: where it has found this end.
+  public func open(_ id: Int, _ service: Service, address: String, serverAddress: String = "") {
+    guard let family = workbench.familyNames.firstIndex(of: service.family) else { return }
+    clientCount += 1
+    let client = Client(number: clientCount, address: address, familyIndex: family, of: workbench)
+    let notes = notes[service.protocolName] ?? SharedNotes()
+    self.notes[service.protocolName] = notes
+    let connection = Connection(
+      client, service, cancellations, serverAddress: serverAddress, notes: notes)
+    connection.id = id
+    connection.markReady = { [unowned self] in markReady($0) }
+    client.noteInterrupt = { [unowned self] in noteInterrupt(id, $0) }
+    connections[id] = connection
+    if client.isLost { connection.end() }
+    markReady(connection)
+  }
+
+  private func markReady(_ connection: Connection) {
+    guard !connection.isStirred else { return }
+    connection.isStirred = true
+    stirred.append(connection)
+  }
+
+  public func receive(_ bytes: [UInt8], from id: Int) {
+    guard let connection = connections[id] else { return }
+    markReady(connection)
+    connection.receive(bytes)
+  }
+
+  /// Tells how much of what a client was sent lies in the system still.
+  public func note(unsentSizeBytes: Int, of id: Int) {
+    guard let connection = connections[id], connection.note(unsentSizeBytes: unsentSizeBytes) else {
+      return
+    }
+    markReady(connection)
+    isBusy = true
+  }
+
+  /// A client has gone: its transactions are rolled back.
+  public func close(_ id: Int) {
+    guard let connection = connections.removeValue(forKey: id) else { return }
+    if connection.isStirred { stirred.removeAll { $0 === connection } }
+    // Nothing that happens while it leaves puts it there again.
+    connection.isStirred = true
+    connection.leave()
+  }
+
+  /// How long nothing has to be done unless something comes in; nil for ever.
+  public var millisecondsToDeadline: Int? {
+    var earliest = workbench.millisecondsToDeadline
+    for connection in stirred {
+      guard let milliseconds = connection.millisecondsToDeadline else { continue }
+      earliest = min(earliest ?? milliseconds, milliseconds)
+    }
+    return earliest
+  }
+
+  /// What a connection is to get.
+  public struct Delivery {
+    public var id: Int
+    public var bytes: [UInt8]
+    /// The socket is closed behind it.
+    public var isLast: Bool
+  }
+
+  /// Lets time act, tells who waited, and takes what is to be sent.
+  public func takeDeliveries() -> [Delivery] {
+    isBusy = false
+    try? workbench.advanceDue()
+    for number in cancellations.takeMissed() {
+      guard let asker = connections.values.first(where: { $0.client.number == number }) else {
+        continue
+      }
+      markReady(asker)
+      asker.interrupt()
+    }
+    tellAll()
+    guard !stirred.isEmpty else { return [] }
+    // A disk that refuses is told of by the next change.
+    try? workbench.settle()
+    var deliveries: [Delivery] = []
+    deliveries.reserveCapacity(stirred.count)
+    for connection in stirred where connection.hasOutput && !connection.isHeld() {
+      deliveries.append(
+        Delivery(id: connection.id, bytes: connection.output, isLast: connection.isEnding))
+      connection.output = []
+    }
+    for connection in stirred {
+      connection.isStirred = connection.hasOutput || connection.client.wakeMilliseconds != nil
+    }
+    stirred.removeAll { !$0.isStirred }
+    for delivery in deliveries where delivery.isLast {
+      close(delivery.id)
+      // Others may have waited for what it held.
+      isBusy = true
+    }
+    return deliveries
+  }
+
+  /// Hands on what happened, and goes on where a wait is over, until nothing more comes of it.
+  private func tellAll() {
+    var isGoingOn = true
+    while isGoingOn {
+      workbench.tellClients(lastNumber: clientCount)
+      isGoingOn = false
+      for connection in stirred {
+        connection.lookAgain()
+        guard connection.isReady else { continue }
+        connection.proceed()
+        isGoingOn = true
+      }
+    }
+  }
+
+  /// All connections end, in order.
+  public func closeAll() {
+    for connection in connections.values.sorted(by: { $0.client.number < $1.client.number }) {
+      close(connection.id)
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import Core
+import Shell
+
+/// One client's side of a protocol, without its socket: bytes come in, bytes go out.
+///
+/// A dialogue is asked again with the same bytes until it says that it has used them. It is not
+/// asked while a statement of its client waits, unless it says that it can do several things at
+/// once.
+public protocol ProtocolHandler: AnyObject {
+  /// - Parameter connection: owns the dialogue and outlives it.
+  init(_ connection: Connection)
+  /// Does the first message of what has come.
+  /// - Returns: how many bytes that was; 0 if the message is not whole yet.
+  func receive(_ input: Span<UInt8>) -> Int
+  /// A session was sent something that it did not ask for.
+  func take(_ push: Push, for session: ClientSession)
+  /// Goes on with what a message has begun and not ended. It is asked before each message, and
+  /// when a wait is over or the client has read what was sent.
+  /// - Returns: false if it can't go on yet, so that no further message is to come.
+  func goOn() -> Bool
+  /// The client has asked for the end of what it runs, and that does not run just now: it waits.
+  func interrupt()
+  /// Messages are taken while a statement waits.
+  var isConcurrent: Bool { get }
+  /// Looks again at an answer that it holds back, or at what it has to say at a time
+  /// (``Client/wakeMilliseconds``): time has passed, or others have done something.
+  func lookAgain()
+}
+
+extension ProtocolHandler {
+  public func take(_ push: Push, for session: ClientSession) {}
+
+  public func goOn() -> Bool { true }
+
+  public func interrupt() {}
+
+  public var isConcurrent: Bool { false }
+
+  public func lookAgain() {}
+}
