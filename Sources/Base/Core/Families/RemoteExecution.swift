@@ -1,7 +1,7 @@
 /// A real server, behind a driver for its protocol.
 ///
-/// A request is a list of words, and each family says at its ``RemoteExecution`` which words it sends. An
-/// engine knows of no socket: like a disk, the server is handed in.
+/// A request is a list of words, which each family documents at its ``RemoteExecution``
+/// conformance. Engines use no sockets: like the disk, the server is passed in.
 public protocol RemoteServer: AnyObject {
   /// Sends a request and waits for its answer.
   /// - Returns: ``Outcome/blocked(waitsFor:)`` if the answer will come later, as an event.

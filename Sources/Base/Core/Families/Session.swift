@@ -1,10 +1,9 @@
-/// One conversation with an engine: a transaction, a selected database, subscriptions.
-/// Owned by one caller, and therefore not `Sendable`.
+/// One client's state in an engine: its transaction, selected database and subscriptions.
+/// A session has one owner, and is therefore not `Sendable`.
 ///
-/// This is what every client needs, a program as much as a person. What only a prompt asks for is
-/// ``Prompting``, what moves data in and out is ``ImportExportSupport``, what drivers ask beside their
-/// statements is ``Preparing``: a family that has them says so by conforming, and a session without
-/// them is whole.
+/// This protocol has what every client needs. A session can add optional features by conforming to
+/// ``Prompting`` (completion and hints), ``ImportExportSupport`` (files) and ``Preparing``
+/// (prepared statements for drivers).
 public protocol Session: AnyObject {
   var name: String { get }
   /// Finds the first statement in a text.
