@@ -81,7 +81,7 @@ import Testing
     Case(lines: "psql shop", status: 1, shows: "unknown command 'psql'"),
     Case(lines: "cqlsh localhost", status: 1, shows: "unknown command 'cqlsh'"),
     Case(lines: "pg BEGIN", shows: "BEGIN"), Case(lines: "mongo db", shows: "test"),
-    Case(lines: "kafka topics", "rabbit queue.declare jobs", shows: "jobs"),
+    Case(lines: "kafka broker", "rabbit queue.declare jobs", shows: "jobs"),
   ]
 
   @Test(arguments: extensions + arguments + names)

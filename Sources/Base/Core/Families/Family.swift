@@ -4,6 +4,8 @@ public struct Family: Sendable {
   public var name: String
   /// Product and client names that work in place of ``name``, in lower case: `redis`, `valkey`.
   public var aliases: [String]
+  /// The aliases that are command-line clients, such as `psql`.
+  public var clientNames: [String]
   /// File extensions that select this family for a script, in lower case and without the dot.
   public var fileExtensions: [String]
   /// Extensions of other families that are also common for this one: CQL is often kept in `.sql`
@@ -19,13 +21,14 @@ public struct Family: Sendable {
   public var open: @Sendable (Environment) throws(EngineError) -> any Engine
 
   public init(
-    name: String, aliases: [String] = [], fileExtensions: [String] = [],
+    name: String, aliases: [String] = [], clientNames: [String] = [], fileExtensions: [String] = [],
     sharedFileExtensions: [String] = [], system: String, summary: String,
     manual: @escaping @Sendable () -> Manual,
     open: @escaping @Sendable (Environment) throws(EngineError) -> any Engine
   ) {
     self.name = name
-    self.aliases = aliases
+    self.aliases = aliases + clientNames
+    self.clientNames = clientNames
     self.fileExtensions = fileExtensions
     self.sharedFileExtensions = sharedFileExtensions
     self.system = system

@@ -2,7 +2,7 @@ import Core
 
 /// PostgreSQL 15's dialect in one process: the `sql` family.
 public let sqlFamily = Family(
-  name: "sql", aliases: ["postgres", "postgresql", "pg", "pgsql", "psql"],
+  name: "sql", aliases: ["postgres", "postgresql", "pg", "pgsql"], clientNames: ["psql"],
   fileExtensions: ["sql", "psql", "pgsql"], system: "PostgreSQL 15",
   summary: "tables, queries and transactions over multi-version rows",
   manual: { SQLManual.manual },

@@ -17,16 +17,17 @@ extension Workbench {
     let next = Self.string(text, route.bodyStart..<wordEnd)
     let isOption = next.hasPrefix("-") && next != "--"
     if next.hasPrefix("=") || isOption || AddressSecret.start(in: next[...]) != nil { return nil }
-    // One word that is no statement is a database or host: `psql shop`, `cqlsh localhost`.
+    // After a client's name, one word that is no statement is a database or host: `psql shop`.
+    let (word, family) = (Self.string(text, alias), families[route.familyIndex])
     let isOneName =
-      wordEnd == range.upperBound && route.session == nil && route.node == nil && !next.isEmpty
+      wordEnd == range.upperBound && !next.isEmpty
       && next.allSatisfy { $0.isLetter || $0.isNumber || "_.-".contains($0) }
-    if isOneName, next.contains(where: \.isLetter),
-      !families[route.familyIndex].hasStatement(startingWith: next.lowercased())
+    if isOneName, family.clientNames.contains(word),
+      !family.hasStatement(startingWith: next.lowercased())
     {
       return nil
     }
-    return isDefinedInCurrentSession(Self.string(text, alias)) ? nil : route
+    return isDefinedInCurrentSession(word) ? nil : route
   }
 
   /// Whether a statement of the current session can start with a word. Completion knows that,
