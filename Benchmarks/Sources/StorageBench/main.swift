@@ -17,4 +17,3 @@ let count = arguments.count > 2 ? Int(arguments[2]) ?? 1_000_000 : 1_000_000
 if mkdir(path, 0o755) != 0, errno != EEXIST { exit(3) }
 print("workload\tµs/op wall\tµs/op processor\tremark")
 try TreeBench(path: path + "/lsm", count: count).run(report)
-try BTreeBench(path: path + "/btree", count: count).run(report)

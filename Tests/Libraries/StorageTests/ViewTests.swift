@@ -7,7 +7,6 @@ import Testing
 /// A tree with two levels, a compaction under way and unsynced writes, to look at.
 private struct ViewSubject {
   let tree: LSMTree
-  let store: BTreeStore
 
   init() throws {
     var options = LSMTreeOptions(name: "v")
@@ -19,7 +18,6 @@ private struct ViewSubject {
     leveled.tableSizeBytesMax = 1_500
     options.compaction = .leveled(leveled)
     tree = try LSMTree.open(on: MemoryDisk(), options: options)
-    store = try BTreeStore.open(on: MemoryDisk(), name: "b", poolSizeBytes: 0)
     try fill()
   }
 
@@ -38,10 +36,6 @@ private struct ViewSubject {
       if round == 3 { try tree.runDueWork() }
     }
     for number in 0..<10 { try tree.put(Array("k\(300 + number)".utf8), [1, 2, 3]) }
-    for number in 0..<1_200 {
-      try store.tree(1).insert(
-        Array("sku-\(1_000 + number)".utf8), [UInt8](repeating: 7, count: 60))
-    }
   }
 
   /// What a command of the script shows.
@@ -62,8 +56,6 @@ private struct ViewSubject {
         .figure()
     case "bloom": return tree.bloomSnapshot(argument).figure()
     case "wal": return try tree.logSnapshot(subject: "cql:sensors", countMax: 4)?.figure()
-    case "btree":
-      return try store.tree(1).snapshot(subject: "sql:stock", around: argument).figure()
     default: return nil
     }
   }
