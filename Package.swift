@@ -133,21 +133,25 @@ let package = Package(
       uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
     module("Interface/Rendering", uses: ["Core"]),
     module("Runtime/EngineHost", uses: ["Core"]),
+    module("Runtime/Workbench", uses: ["Cluster", "Core", "EngineHost", "Patterns"]),
     module("Interface/ImportExport", uses: ["Core"]),
     module("Interface/Samples", uses: ["Core"]),
     module("Lab/Patterns", uses: ["Cluster", "Core"]),
     module(
       "Interface/Shell",
-      uses: ["Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples"]),
+      uses: [
+        "Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples",
+        "Workbench",
+      ]),
     .target(
       name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
       cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
       linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
     module("Platform/TLS", uses: ["Core", "COpenSSL"]),
-    module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Shell"]),
+    module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
     .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
     module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
-    module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell"]),
+    module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
     .plugin(name: "EmbedLessons", capability: .buildTool()),
     .target(
       name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
@@ -170,18 +174,18 @@ let package = Package(
         "ConsistencyCheckers",
         "EngineHost", "Lessons", "Patterns", "Rendering", "TLS", "Server", "Shell", "Sockets",
         "LineEditor",
-        "BundledLessons", "CAllocator",
+        "BundledLessons", "CAllocator", "Workbench",
       ],
       swiftSettings: rules, linkerSettings: linking),
     tests(of: "Base/Core"), tests(of: "Libraries/RegularExpressions"),
     tests(of: "Libraries/Storage", uses: ["Rendering"]),
     tests(of: "Interface/Rendering"), tests(of: "Runtime/EngineHost", uses: ["Core", "Storage"]),
     tests(of: "Interface/LineEditor", uses: ["LineEditorDemo"]),
-    tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Rendering", "Shell"]),
+    tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Rendering", "Shell", "Workbench"]),
     tests(of: "Families/WideColumn/WideColumnEngine", uses: ["Rendering", "Shell"]),
     tests(
       of: "Interface/ImportExport",
-      uses: ["KeyValueEngine", "Rendering", "SQLEngine", "Shell", "WideColumnEngine"]),
+      uses: ["KeyValueEngine", "Rendering", "SQLEngine", "Shell", "WideColumnEngine", "Workbench"]),
     tests(of: "Lab/ConsistencyCheckers", uses: ["Core"]),
     tests(
       of: "Lab/Patterns",
@@ -206,27 +210,27 @@ let package = Package(
     tests(of: "Families/Search/SearchEngine", uses: ["Core", "EngineHost", "Rendering"]),
     tests(of: "Families/SQL/SQLSyntax"),
     tests(of: "Families/SQL/SQLEngine", uses: ["Rendering", "Shell", "Storage"]),
-    tests(of: "Interface/Shell", uses: ["Rendering"]),
+    tests(of: "Interface/Shell", uses: ["Rendering", "Workbench"]),
     tests(
       of: "Runtime/Server",
       uses: [
         "Core", "DocumentEngine", "GraphEngine", "EngineHost", "KeyValueEngine", "QueueEngine",
         "Rendering", "SQLEngine", "SearchEngine", "TLS", "Shell", "StreamEngine",
-        "WideColumnEngine",
+        "WideColumnEngine", "Workbench",
       ]),
     tests(
       of: "Interface/Lessons",
       uses: [
         "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "Patterns",
         "QueueEngine", "Rendering", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
-        "WideColumnEngine",
+        "WideColumnEngine", "Workbench",
       ]),
     tests(
       of: "loupe",
       uses: [
         "BundledLessons", "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine",
         "Lessons", "QueueEngine", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
-        "WideColumnEngine",
+        "WideColumnEngine", "Workbench",
       ]),
     .testTarget(name: "TidyTests", swiftSettings: rules),
   ]

@@ -11,6 +11,7 @@ import Rendering
 import TLS
 import Server
 import Shell
+import Workbench
 
 /// A run of loupe, from the command line to the exit status.
 struct Program {

@@ -14,12 +14,14 @@ enum ImportRules {
       "ImportExport": ["Core"], "Samples": ["Core"], "BundledLessons": [],
       "Shell": [
         "Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples",
+        "Workbench",
       ],
+      "Workbench": ["Cluster", "Core", "EngineHost", "Patterns"],
       // Signal handlers count in atomics.
       "LineEditor": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
-      "Lessons": ["Core", "EngineHost", "Rendering", "Shell"],
+      "Lessons": ["Core", "EngineHost", "Rendering", "Shell", "Workbench"],
       // Another thread than the engines' may ask to stop a statement.
-      "Server": ["Core", "EngineHost", "TLS", "Shell", "Synchronization"],
+      "Server": ["Core", "EngineHost", "TLS", "Workbench", "Synchronization"],
       "Sockets": ["Core", "CSockets", "TLS", "Glibc", "Darwin", "Synchronization"],
       "TLS": ["Core", "COpenSSL"],
       "TestKit": ["Core", "EngineHost", "Rendering", "Foundation", "Testing"],
@@ -41,7 +43,7 @@ enum ImportRules {
         "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Patterns",
         "Rendering",
         "TLS", "Server", "Shell", "Sockets", "LineEditor", "Glibc", "Darwin", "CAllocator",
-        "BundledLessons",
+        "BundledLessons", "Workbench",
       ]
     return table
   }()
@@ -62,9 +64,15 @@ enum ImportRules {
     "Tests/TestKit/Terminal/": ["Glibc", "Darwin"]
   ]
 
+  /// No module in these folders may import Shell, even if its entry in `allowed` lists it.
+  private static let foldersBelowShell = ["Sources/Runtime/", "Sources/Lab/"]
+
   /// What is wrong with an import; nil if nothing is.
   static func complaint(about imported: String, in file: SourceFile) -> String? {
     if file.isTest { return complaintInTest(about: imported, in: file) }
+    if imported == "Shell", foldersBelowShell.contains(where: file.path.hasPrefix) {
+      return "\(file.module) must not import Shell: Runtime and Lab work without a console"
+    }
     guard let names = allowed[file.module] else {
       return "module \(file.module) is unknown: say in ImportRules.swift what it may import"
     }

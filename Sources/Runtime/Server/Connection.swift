@@ -1,6 +1,6 @@
 import Core
 import EngineHost
-import Shell
+import Workbench
 
 /// A client with the bytes that came from it and those that it is to get.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// All connections: what the network brings goes in, and what clients are to get comes out.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A database as a client's address names it: `shop`, or `shop@test-17` for a copy of all that the
 /// family has, made for those who give that name and gone with the last of them.

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// One client's side of a protocol, without its socket: bytes come in, bytes go out.
 ///

@@ -7,6 +7,7 @@ import Core
 import Rendering
 import Shell
 import LineEditor
+import Workbench
 
 /// The prompt: reads statements from a person, runs them, and shows what comes in meanwhile.
 struct Interactive {

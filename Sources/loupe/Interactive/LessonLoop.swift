@@ -9,6 +9,7 @@ import Lessons
 import Rendering
 import Shell
 import LineEditor
+import Workbench
 
 /// Lessons at a terminal, or read from a pipe.
 ///

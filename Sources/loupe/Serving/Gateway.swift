@@ -9,6 +9,7 @@ import Server
 import Shell
 import Sockets
 import LineEditor
+import Workbench
 
 /// Joins the sockets, which know no engine, with the reception, which knows no socket.
 ///

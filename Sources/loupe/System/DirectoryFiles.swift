@@ -5,6 +5,7 @@ import Core
   import Darwin
 #endif
 import Shell
+import Workbench
 
 /// The files that people name, relative to where they are.
 final class DirectoryFiles: FileStore {

@@ -6,6 +6,7 @@ import Core
 #endif
 import EngineHost
 import Shell
+import Workbench
 
 /// A folder that keeps data, with a folder in it for each family. It is opened, and made if need
 /// be, when the first family needs it.

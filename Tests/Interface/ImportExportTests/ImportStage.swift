@@ -5,6 +5,7 @@ import Rendering
 import SQLEngine
 import Shell
 import WideColumnEngine
+import Workbench
 
 /// A console over the real families, with files in memory.
 ///

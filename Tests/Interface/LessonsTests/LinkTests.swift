@@ -3,6 +3,7 @@ import Core
 import Patterns
 import Rendering
 import Testing
+import Workbench
 
 @testable import Lessons
 @testable import Shell

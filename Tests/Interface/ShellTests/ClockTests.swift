@@ -3,6 +3,7 @@ import EngineHost
 import Testing
 
 @testable import Shell
+@testable import Workbench
 
 /// Moving the clock visits every deadline on the way, and can be stopped at each.
 @Suite struct ClockTests {

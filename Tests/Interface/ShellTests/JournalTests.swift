@@ -4,6 +4,7 @@ import Testing
 
 @testable import EngineHost
 @testable import Shell
+@testable import Workbench
 
 /// Undo, rewind, fork and crash against a model: the answers that the same statements once gave.
 @Suite struct JournalTests {

@@ -4,6 +4,7 @@ import TestKit
 import Testing
 
 @testable import Shell
+@testable import Workbench
 
 /// Requests and their answers, line by line.
 @Suite struct PipeTests {

@@ -6,6 +6,7 @@ import TestKit
 import Testing
 
 @testable import Shell
+@testable import Workbench
 
 @Suite struct ScriptTests {
   /// Lines made when they are asked for.

@@ -3,6 +3,7 @@ import EngineHost
 import Rendering
 
 @testable import Shell
+@testable import Workbench
 
 /// A console over toy families, whose two outputs and files are in memory.
 final class Stage {

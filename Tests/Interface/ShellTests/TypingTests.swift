@@ -2,6 +2,7 @@ import Core
 import Testing
 
 @testable import Shell
+@testable import Workbench
 
 /// What a person types who knows other shells better than this one.
 @Suite struct TypingTests {

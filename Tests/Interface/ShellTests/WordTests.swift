@@ -2,6 +2,7 @@ import Core
 import Testing
 
 @testable import Shell
+@testable import Workbench
 
 /// Tables of what is read and what is suggested.
 @Suite struct WordTests {

@@ -3,7 +3,7 @@ import EngineHost
 import Server
 import Testing
 
-@testable import Shell
+@testable import Workbench
 
 /// The user, the virtual host and exclusive queues belong to a connection, not to its channels.
 struct AMQPConnectionTests {

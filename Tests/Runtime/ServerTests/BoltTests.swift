@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 import TestKit
 import Testing
 

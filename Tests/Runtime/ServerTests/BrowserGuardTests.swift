@@ -11,7 +11,7 @@ import Testing
 import WideColumnEngine
 
 @testable import Server
-@testable import Shell
+@testable import Workbench
 
 /// A web page must not be able to use the ports.
 struct BrowserGuardTests {

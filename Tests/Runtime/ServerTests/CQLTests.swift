@@ -3,7 +3,7 @@ import TestKit
 import Testing
 
 @testable import Server
-@testable import Shell
+@testable import Workbench
 @testable import WideColumnEngine
 
 /// Cassandra's protocol, from bytes to bytes.

@@ -2,7 +2,7 @@ import EngineHost
 import Server
 import Testing
 
-@testable import Shell
+@testable import Workbench
 
 /// What the workbench has to do with its clients.
 struct ClientTests {

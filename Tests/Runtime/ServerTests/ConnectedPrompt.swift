@@ -9,6 +9,7 @@ import SQLEngine
 import SearchEngine
 import Server
 import Shell
+import Workbench
 import StreamEngine
 import WideColumnEngine
 

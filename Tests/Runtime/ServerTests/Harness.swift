@@ -4,7 +4,7 @@ import KeyValueEngine
 import QueueEngine
 import SearchEngine
 import Server
-import Shell
+import Workbench
 
 /// Clients without sockets: what they send goes in, what they are to get comes out, and time stands
 /// still until it is moved.

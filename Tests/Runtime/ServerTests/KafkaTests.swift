@@ -4,7 +4,7 @@ import TestKit
 import Testing
 
 @testable import Server
-@testable import Shell
+@testable import Workbench
 @testable import StreamEngine
 
 /// Kafka's protocol, from bytes to bytes.

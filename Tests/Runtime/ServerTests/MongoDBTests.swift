@@ -5,7 +5,7 @@ import Testing
 
 @testable import DocumentEngine
 @testable import Server
-@testable import Shell
+@testable import Workbench
 
 /// MongoDB's protocol, from bytes to bytes.
 @Suite struct MongoDBTests {

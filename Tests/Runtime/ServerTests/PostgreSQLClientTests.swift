@@ -3,7 +3,7 @@ import SQLEngine
 import TestKit
 import Testing
 
-@testable import Shell
+@testable import Workbench
 
 /// What happens to clients beside their messages.
 struct PostgreSQLClientTests {

@@ -5,7 +5,7 @@ import TLS
 import Testing
 
 @testable import Server
-@testable import Shell
+@testable import Workbench
 
 /// Who gets in through the PostgreSQL port.
 struct PostgreSQLLoginTests {

@@ -1,6 +1,6 @@
 import Core
 import Foundation
-import Shell
+import Workbench
 import TestKit
 import Testing
 

@@ -5,6 +5,7 @@ import Testing
 
 @testable import Server
 @testable import Shell
+@testable import Workbench
 
 /// `\connect`: real servers behind the prompt.
 struct ServerTests {

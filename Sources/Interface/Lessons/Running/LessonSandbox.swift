@@ -2,6 +2,7 @@ import Core
 import EngineHost
 import Rendering
 import Shell
+import Workbench
 
 /// Where a lesson's statements run: a workbench of its own, in memory, whose time moves by `\clock`
 /// alone. So each run of a lesson is the same, and the learner's own data is never touched.

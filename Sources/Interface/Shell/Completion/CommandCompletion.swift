@@ -2,6 +2,7 @@ import Core
 import EngineHost
 import ImportExport
 import Rendering
+import Workbench
 
 /// What Tab offers behind a backslash: names of commands, and what each takes.
 struct CommandCompletion {
@@ -47,7 +48,7 @@ struct CommandCompletion {
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
         quote = byte
-      } else if RoutingTable.isBlank(byte) {
+      } else if Whitespace.contains(byte) {
         start = offset + 1
       }
     }

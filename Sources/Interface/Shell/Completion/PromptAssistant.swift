@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// What the prompt asks while a person types: whether the text is whole, its colours, the grey rest
 /// of a syntax, and what Tab offers.
@@ -53,7 +54,7 @@ public final class PromptAssistant {
         token.range.lowerBound + body.offset..<token.range.upperBound + body.offset, token.kind)
     }
     if body.offset > 0 {
-      let count = text.utf8.prefix { !RoutingTable.isBlank($0) }.count
+      let count = text.utf8.prefix { !Whitespace.contains($0) }.count
       tokens.insert(Token(0..<count, .identifier), at: 0)
     }
     return tokens
@@ -84,15 +85,15 @@ public final class PromptAssistant {
   // Parts.
 
   private func isCommand(_ text: String) -> Bool {
-    text.utf8.first { !RoutingTable.isBlank($0) } == UInt8(ascii: "\\")
+    text.utf8.first { !Whitespace.contains($0) } == UInt8(ascii: "\\")
   }
 
-  private static func isBlank(_ text: String) -> Bool { text.utf8.allSatisfy(RoutingTable.isBlank) }
+  private static func isBlank(_ text: String) -> Bool { text.utf8.allSatisfy(Whitespace.contains) }
 
   /// A failure to open is told when Enter is pressed, not while typing.
   private func body(of text: String) -> Body? {
     let bytes = Array(text.utf8)
-    guard let first = bytes.firstIndex(where: { !RoutingTable.isBlank($0) }) else {
+    guard let first = bytes.firstIndex(where: { !Whitespace.contains($0) }) else {
       return (try? workbench.currentConversation()).map {
         Body(session: $0.session, offset: 0, text: text)
       }
@@ -116,7 +117,7 @@ public final class PromptAssistant {
   /// The names of families can stand where the first word is typed.
   private func addFamilies(to list: inout CompletionList, _ text: String, _ offset: Int) {
     let typed = String(decoding: Array(text.utf8.prefix(offset)), as: UTF8.self)
-    guard !typed.isEmpty, !typed.utf8.contains(where: RoutingTable.isBlank) else { return }
+    guard !typed.isEmpty, !typed.utf8.contains(where: Whitespace.contains) else { return }
     guard list.candidates.isEmpty || list.replaced == 0..<offset else { return }
     let families = workbench.families.filter { $0.name.hasPrefix(typed) && $0.name != typed }
     guard !families.isEmpty else { return }
@@ -129,7 +130,7 @@ public final class PromptAssistant {
   private func commandTokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)
     guard let start = bytes.firstIndex(of: UInt8(ascii: "\\")) else { return [] }
-    let end = bytes[start...].firstIndex(where: RoutingTable.isBlank) ?? bytes.count
+    let end = bytes[start...].firstIndex(where: Whitespace.contains) ?? bytes.count
     let name = String(decoding: bytes[(start + 1)..<end], as: UTF8.self)
     let isKnown = MetaCommand.named(name) != nil
     let isBeginning = end == bytes.count && MetaCommand.all.contains { $0.name.hasPrefix(name) }

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension Console {
   /// Runs a line that starts with a backslash.

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// What happens besides the answers: waits that end, messages that come.
 extension Console {

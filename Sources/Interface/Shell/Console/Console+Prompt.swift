@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension Console {
   /// What stands before the cursor: `kv> `, `kv~try/B[3]*12…> `.

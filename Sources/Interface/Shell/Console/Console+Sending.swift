@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// Commands behind a statement, which say what becomes of its answer: `SELECT 3 AS c \gset`.
 extension Console {

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// The workbench as people see it: statements run, their answers rendered, what happened on the way
 /// shown.
@@ -249,7 +250,7 @@ public final class Console {
   /// A statement as errors show it: without the line's end.
   private func text(_ statement: Span<UInt8>) -> String {
     var end = statement.count
-    while end > 0, RoutingTable.isBlank(statement[end - 1]) { end -= 1 }
+    while end > 0, Whitespace.contains(statement[end - 1]) { end -= 1 }
     return statement.extracting(0..<end).withUnsafeBufferPointer {
       String(decoding: $0, as: UTF8.self)
     }
@@ -275,7 +276,7 @@ public final class Console {
     output.flush()
     errorRenderer.render(noticesOf: error, to: errors)
     if let place {
-      let statementStart = statement.utf8.prefix { RoutingTable.isBlank($0) }
+      let statementStart = statement.utf8.prefix { Whitespace.contains($0) }
       let before = error.span.map { statement.utf8.prefix($0.start) } ?? statementStart
       let line = place.line + before.count { $0 == 0x0A }
       errors.write("\(place.file):\(line): ")

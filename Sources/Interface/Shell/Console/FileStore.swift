@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// Files that people name: scripts to run, recordings to write. The shell itself opens none.
 public protocol FileStore: AnyObject {

@@ -1,5 +1,6 @@
 import Core
 import Rendering
+import Workbench
 
 /// The last table or list that was answered at the prompt, for `\last`.
 ///

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// Writes a session down while it is typed.
 ///

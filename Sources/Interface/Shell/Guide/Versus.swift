@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// `\vs`: one wish in every family that can fulfil it, tried on the same sample.
 struct Versus: Snapshot {

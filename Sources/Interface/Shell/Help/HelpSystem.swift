@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// Answers `\help TOPIC`: from the table of commands, the manuals of the families, and the keys of
 /// the prompt.

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 /// Finds the line to type for somebody who typed what another shell, or another family, knows.
 ///
@@ -39,7 +40,7 @@ struct CommandAliases {
     guard let family = workbench.currentFamily, !statement.contains("\n"),
       statement.utf8.count <= Self.sizeBytesMax
     else { return false }
-    let bytes = Array(statement.utf8.drop(while: RoutingTable.isBlank))
+    let bytes = Array(statement.utf8.drop(while: Whitespace.contains))
     guard workbench.route(bytes.span, in: bytes.indices) == nil else { return false }
     let text = Self.normalized(statement)
     return line(for: text, in: family) != nil || home(of: text, from: family) != nil

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 /// Tells the author of a script that a failed statement looks like another family's, and how to
 /// run it there. At the prompt, ``CommandAliases`` does that.

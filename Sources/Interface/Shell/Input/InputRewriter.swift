@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// What a person types at the prompt, made into what runs.
 ///

@@ -1,6 +1,7 @@
 import Cluster
 import Core
 import Rendering
+import Workbench
 
 /// What a checker says of a side.
 struct ComparisonVerdict: Equatable, Sendable {

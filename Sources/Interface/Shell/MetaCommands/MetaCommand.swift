@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// A command of the workbench, typed behind a backslash: what it does and what is said about it.
 ///

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension MetaCommand {
   /// `\d` and its kin: what the catalog of the current session's family holds.

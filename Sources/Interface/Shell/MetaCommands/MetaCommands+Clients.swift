@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 extension MetaCommand {
   /// What programs do that use the families from outside.

@@ -1,6 +1,7 @@
 import Cluster
 import Core
 import Patterns
+import Workbench
 
 extension MetaCommand {
   static let clusterCommands =

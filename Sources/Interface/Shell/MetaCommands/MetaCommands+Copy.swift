@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 extension MetaCommand {
   /// `\copy`: data between files and statements of the current session.

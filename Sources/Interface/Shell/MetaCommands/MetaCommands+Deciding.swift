@@ -1,6 +1,7 @@
 import Cluster
 import Core
 import Patterns
+import Workbench
 
 extension MetaCommand {
   /// `\decide`: which family fits, measured.

@@ -2,6 +2,7 @@ import Core
 import EngineHost
 import ImportExport
 import Rendering
+import Workbench
 
 extension MetaCommand {
   /// `\export`: the way back of `\import`.
@@ -106,9 +107,9 @@ private struct ExportRequest {
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
         quote = byte
-      } else if RoutingTable.isBlank(byte), place + 3 < bytes.count,
+      } else if Whitespace.contains(byte), place + 3 < bytes.count,
         bytes[place + 1] | 0x20 == UInt8(ascii: "t"), bytes[place + 2] | 0x20 == UInt8(ascii: "o"),
-        RoutingTable.isBlank(bytes[place + 3])
+        Whitespace.contains(bytes[place + 3])
       {
         found = place
       }

@@ -1,5 +1,6 @@
 import Core
 import Patterns
+import Workbench
 
 extension MetaCommand {
   /// `\flow`: what changes in one family changes in others.

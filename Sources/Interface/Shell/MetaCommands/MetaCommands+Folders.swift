@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 extension MetaCommand {
   static let folderCommands: [MetaCommand] = [

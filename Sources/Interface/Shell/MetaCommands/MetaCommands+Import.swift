@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import ImportExport
+import Workbench
 
 extension MetaCommand {
   /// `\import`: a file becomes a table, or what the current family has in its place.

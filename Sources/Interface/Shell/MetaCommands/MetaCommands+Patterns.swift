@@ -1,6 +1,7 @@
 import Cluster
 import Core
 import Patterns
+import Workbench
 
 extension MetaCommand {
   /// Commands about databases that work together, and the choice among them.

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// Words that people know from psql.
 extension MetaCommand {

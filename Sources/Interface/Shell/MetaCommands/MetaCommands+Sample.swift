@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Samples
+import Workbench
 
 extension MetaCommand {
   /// `\sample`: data to try things on.

@@ -1,5 +1,6 @@
 import Core
 import Rendering
+import Workbench
 
 extension MetaCommand {
   static let scriptCommands: [MetaCommand] = [

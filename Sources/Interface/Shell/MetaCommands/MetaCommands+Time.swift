@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 extension MetaCommand {
   static let timeCommands: [MetaCommand] = [

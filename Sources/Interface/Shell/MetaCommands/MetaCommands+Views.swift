@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension MetaCommand {
   static let viewCommands: [MetaCommand] = [

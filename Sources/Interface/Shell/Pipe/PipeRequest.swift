@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// One line of the pipe protocol, read.
 struct PipeRequest: Equatable {

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// `loupe pipe`: one JSON object a line in, one out, in the same order.
 ///
@@ -34,7 +35,7 @@ public final class PipeServer {
       waitForRequest()
       guard let end = reader.nextLineEnd() else { break }
       let line = reader.buffer[reader.start..<end]
-      if !line.allSatisfy(RoutingTable.isBlank) { serve(line) }
+      if !line.allSatisfy(Whitespace.contains) { serve(line) }
       reader.consume(to: end)
     }
     output.flush()

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 /// Requests whose statement waits, by session, oldest first.
 struct PipeWaits {

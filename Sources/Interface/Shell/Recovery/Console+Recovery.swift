@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension Console {
   /// Commands that change data, or what later lines mean. \run is not among them: its statements

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 /// Recognizes a password in a statement or command of any family, also in one that is mistyped or
 /// sent to the wrong family. A column that is only named `password` is none.
@@ -76,7 +77,7 @@ extension Workbench {
       return reader?.prompting?.isSensitive(statement) == true
     }
     for line in text.split(whereSeparator: \.isNewline) {
-      let bytes = Array(line.utf8.drop(while: RoutingTable.isBlank))
+      let bytes = Array(line.utf8.drop(while: Whitespace.contains))
       if bytes.isEmpty || bytes[0] == UInt8(ascii: "\\") { continue }
       guard let route = self.route(bytes.span, in: bytes.indices) else {
         statement += line + "\n"

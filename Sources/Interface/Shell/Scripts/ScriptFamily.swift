@@ -1,4 +1,5 @@
 import Core
+import Workbench
 
 /// Picks the family for a script from its file extension.
 ///
@@ -31,7 +32,7 @@ struct ScriptFamily {
     var unprefixed: [String] = []
     var (hasRoute, startsWithRoute) = (false, false)
     for line in head.split(separator: 0x0A, maxSplits: Self.lineCountMax) {
-      let bytes = Array(line.drop(while: RoutingTable.isBlank).prefix { $0 != 0x0A && $0 != 0x0D })
+      let bytes = Array(line.drop(while: Whitespace.contains).prefix { $0 != 0x0A && $0 != 0x0D })
       let text = String(decoding: bytes, as: UTF8.self)
       if text.isEmpty || text.hasPrefix("\\") { continue }
       if Self.commentMarks.contains(where: text.hasPrefix) { continue }
@@ -54,12 +55,5 @@ struct ScriptFamily {
       if isImplied { return false }
     }
     return startsWithRoute
-  }
-}
-
-extension Family {
-  /// Whether the manual has a statement with this first word, given in lower case.
-  func hasStatement(startingWith word: String) -> Bool {
-    manual().pages.contains { $0.name.prefix { $0 != " " }.lowercased() == word }
   }
 }

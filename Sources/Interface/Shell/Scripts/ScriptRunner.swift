@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 /// Plays a stream of lines: statements, routed lines and workbench commands.
 ///
@@ -92,7 +93,7 @@ public struct ScriptRunner {
   private func firstNonBlank(to end: Int) -> Int? {
     reader.buffer.withUnsafeBufferPointer { bytes in
       var offset = reader.start
-      while offset < end, RoutingTable.isBlank(bytes[offset]) { offset += 1 }
+      while offset < end, Whitespace.contains(bytes[offset]) { offset += 1 }
       return offset < end ? offset : nil
     }
   }
@@ -204,7 +205,7 @@ public struct ScriptRunner {
   }
 
   private func isBlank(_ range: Range<Int>) -> Bool {
-    reader.buffer[range].allSatisfy(RoutingTable.isBlank)
+    reader.buffer[range].allSatisfy(Whitespace.contains)
   }
 
   /// Runs the statements of a line, and the lines after it that the last of them needs.

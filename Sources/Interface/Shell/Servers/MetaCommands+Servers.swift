@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 extension MetaCommand {
   /// Real servers behind the prompt, and psql's `\connect`.

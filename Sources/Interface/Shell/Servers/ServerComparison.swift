@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// What one side answers while `\compare here vs there` plays a file.
 final class ComparedRun {

@@ -1,6 +1,7 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 /// The list of views that `\view` and `\view FAMILY` show.
 struct ViewList {

@@ -1,5 +1,6 @@
 import Core
 import Rendering
+import Workbench
 
 /// Views that are drawn again after each statement, with what has changed marked.
 ///

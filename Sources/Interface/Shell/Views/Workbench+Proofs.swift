@@ -1,14 +1,9 @@
 import Core
 import EngineHost
 import Rendering
+import Workbench
 
 extension Workbench {
-  /// What somebody looked at.
-  enum Sight {
-    case topic(String, arguments: [String], familyIndex: Int)
-    case why
-  }
-
   /// Tries what the last view or `\why` claims. It is looked at again, so the claim is that of now.
   func prove() throws(EngineError) -> Outcome {
     guard let (snapshot, host) = try lookAgain() else {

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// One channel of a connection: a session of its own, and the message that is coming in.
 final class AMQPChannel {

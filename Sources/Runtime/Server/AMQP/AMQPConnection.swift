@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A client's connection at the broker, from `connection.open` to its end.
 ///

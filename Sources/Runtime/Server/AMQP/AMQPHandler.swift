@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// AMQP 0-9-1 as RabbitMQ speaks it.
 ///

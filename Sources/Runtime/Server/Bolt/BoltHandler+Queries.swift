@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A transaction that a client has begun.
 struct BoltTransaction {

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// The protocol of Neo4j, versions 4.4 and 5.0 to 5.4.
 ///

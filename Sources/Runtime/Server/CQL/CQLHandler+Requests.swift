@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// Statements, alone, prepared and in batches.
 extension CQLHandler {

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// The protocol of Cassandra, versions 3 to 5.
 ///

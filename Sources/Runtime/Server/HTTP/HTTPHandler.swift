@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// Elasticsearch's interface: requests of HTTP/1.1, one after the other.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// Kafka's protocol: messages by number, answered in the order in which they come.
 ///

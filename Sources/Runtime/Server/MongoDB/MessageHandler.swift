@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// The wire protocol of MongoDB: commands as documents, each with its answer.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A statement on its way, from the data that it reads from the client to its last row.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A client that has been asked for its password. Its session runs nothing until it has passed.
 struct PendingLogin {

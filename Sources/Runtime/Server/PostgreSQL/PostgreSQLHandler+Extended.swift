@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// Statements in steps: Parse, Bind, Describe, Execute, Close.
 extension PostgreSQLHandler {

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// What comes before the first statement.
 extension PostgreSQLHandler {

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// PostgreSQL's protocol, version 3.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// The protocol of Redis, versions 2 and 3. The session knows which of them the client wants.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A real server in the place of an engine.
 ///

@@ -1,5 +1,5 @@
 import Core
-import Shell
+import Workbench
 
 /// A session at a real server. It outlives its connections.
 ///

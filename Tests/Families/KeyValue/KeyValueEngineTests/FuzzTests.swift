@@ -6,6 +6,7 @@ import Rendering
 import Storage
 import TestKit
 import Testing
+import Workbench
 
 @testable import KeyValueEngine
 

@@ -1,13 +1,13 @@
 import Core
 import EngineHost
 
-/// The errors of the workbench itself, all on this page.
+/// The errors that the workbench reports.
 extension EngineError {
-  static func usage(_ message: String, hint: String? = nil) -> EngineError {
+  package static func usage(_ message: String, hint: String? = nil) -> EngineError {
     EngineError("usage", .usage, message, hint: hint)
   }
 
-  static func noFamilies() -> EngineError {
+  package static func noFamilies() -> EngineError {
     EngineError("usage", .usage, "no family is installed")
   }
 
@@ -19,40 +19,10 @@ extension EngineError {
         ?? "There are: \(known.joined(separator: ", "))")
   }
 
-  static func unknownSession(_ name: String, known: [String]) -> EngineError {
-    EngineError(
-      "reference", .reference, "there is no session '\(name)'",
-      hint: NearestName.hint(name, among: known) ?? "\\sessions lists them")
-  }
-
-  static func unknownCommand(_ name: String, known: [String]) -> EngineError {
-    EngineError(
-      "usage", .usage, "there is no command '\\\(name)'",
-      hint: NearestName.hint(name, among: NearestName.harmless(known), prefix: "\\")
-        ?? "\\help lists the commands")
-  }
-
-  static func noCluster(_ family: String) -> EngineError {
+  package static func noCluster(_ family: String) -> EngineError {
     EngineError(
       "cluster", .usage, "\(family) runs on one node",
       hint: "`\\topology \(family) raft` runs it on three.")
-  }
-
-  static func notThereYet(_ what: String) -> EngineError {
-    EngineError("unsupported", .unsupported, "\(what) is not there yet")
-  }
-
-  static func incompleteStatement() -> EngineError {
-    EngineError("syntax", .syntax, "the text ends in the middle of a statement")
-  }
-
-  static func stillWaiting(_ label: String) -> EngineError {
-    EngineError(
-      "waiting", .conflict, "\(label) still waits, and nothing that is left could wake it",
-      hint:
-        "Let another session do what it waits for, move time with \\clock, "
-        + "or give it up with Ctrl-C."
-    )
   }
 
   /// A session that has to come to an end of what it does before its data moves.

@@ -3,17 +3,17 @@ import EngineHost
 import Patterns
 
 /// Changes that go on to other families while people work.
-struct LiveFlow {
+package struct LiveFlow {
   /// What a flow has seen, and what would tell it that there is more.
-  struct Sight: Equatable {
+  package struct Sight: Equatable {
     var changeCount: Int?
     /// An engine that was opened anew may have lost something.
     var engines: [ObjectIdentifier?]
   }
 
-  var flow: ChangeFlow
-  var isPaused = false
-  var seen: Sight?
+  package var flow: ChangeFlow
+  package var isPaused = false
+  package var seen: Sight?
 }
 
 extension Workbench {
@@ -21,7 +21,7 @@ extension Workbench {
   static let flowSession = "flow"
 
   /// Begins a flow, or takes one up that another process began.
-  func begin(_ flow: ChangeFlow) throws(EngineError) {
+  package func begin(_ flow: ChangeFlow) throws(EngineError) {
     var flow = flow
     try expectOwnEngine(try familyIndex(named: flow.sourceFamily))
     if let other = flows.first(where: { $0.flow.collides(with: flow) })?.flow {
@@ -41,7 +41,7 @@ extension Workbench {
   /// Lets changes go on, as a part of the step that made them.
   /// - Parameter host: is asked next. What is written to a source moves on when somebody looks
   ///   elsewhere, so a long script is not held up.
-  func advanceFlows(before host: EngineHost? = nil) {
+  package func advanceFlows(before host: EngineHost? = nil) {
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
       if host?.family.name == family || sight(of: family) == flows[index].seen { continue }
@@ -59,14 +59,14 @@ extension Workbench {
       engines: slots.map { $0.current.map { ObjectIdentifier($0.engine) } })
   }
 
-  func end(_ flow: ChangeFlow) throws(EngineError) {
+  package func end(_ flow: ChangeFlow) throws(EngineError) {
     steps.hold(as: "\\flow off")
     defer { steps.release() }
     try flow.end(HostedDatabases(self))
   }
 
   /// How far each of them has come.
-  func flowsSnapshot() -> FlowsSnapshot {
+  package func flowsSnapshot() -> any Snapshot {
     steps.holdLast()
     defer { steps.release() }
     return FlowsSnapshot(flows: flows.map { $0.flow.snapshot(HostedDatabases(self)) })

@@ -1,20 +1,20 @@
 import Core
 
-/// Which family, session and node a line is for, by its first word.
+/// Selects the family, session and node for a line from its first word.
 ///
 ///     kv SET a 1        kv/B GET a        cql@n2 SELECT …        sql/B
-///     ──                ────              ──────                 ─────  (alone: switch there)
+///     ──                ────              ──────                 ─────  (no statement: switch)
 ///
-/// Names have at least two letters, and aliases match in any case. For most lines one table
-/// lookup on the first three bytes shows that they are for the current family.
-struct RoutingTable {
+/// Names have at least two letters, and aliases are case-insensitive. For most lines, one table
+/// lookup on the first three bytes shows that the line has no prefix.
+package struct RoutingTable {
   /// Where a line goes; ranges are offsets into the line's text.
-  struct Route: Equatable {
-    var familyIndex: Int
-    var session: Range<Int>?
-    var node: Range<Int>?
+  package struct Route: Equatable {
+    package var familyIndex: Int
+    package var session: Range<Int>?
+    package var node: Range<Int>?
     /// What is left for the family starts here.
-    var bodyStart: Int
+    package var bodyStart: Int
     /// The first word, if it is an alias. It may also start a statement of the current family.
     var alias: Range<Int>?
   }
@@ -119,5 +119,7 @@ struct RoutingTable {
     }
   }
 
-  static func isName(_ text: String) -> Bool { !text.isEmpty && text.utf8.allSatisfy(isNameByte) }
+  package static func isName(_ text: String) -> Bool {
+    !text.isEmpty && text.utf8.allSatisfy(isNameByte)
+  }
 }

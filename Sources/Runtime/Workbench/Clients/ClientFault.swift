@@ -1,8 +1,8 @@
 import Core
 
-/// Something that is to go wrong for a client, once: the n-th event of a kind.
-struct ClientFault: Equatable {
-  enum Action: Equatable {
+/// A fault that `\fault` injects once, at the nth matching request or connection of a family.
+package struct ClientFault: Equatable {
+  package enum Action: Equatable {
     /// The connection breaks, and nobody answers.
     case drop
     /// The answer comes so much later.
@@ -15,15 +15,19 @@ struct ClientFault: Equatable {
   /// How many words of a request tell what it is about.
   private static let wordCountMax = 4
 
-  var familyIndex: Int
+  package var familyIndex: Int
   /// A word of the request (`commit`, `_search`, `basic.publish`), `connection` or `any`.
-  var event: String
+  package var event: String
   /// Which of them it is, from 1.
-  var number: Int
-  var action: Action
-  var seenCount = 0
+  package var number: Int
+  package var action: Action
+  package internal(set) var seenCount = 0
 
-  var hasHappened: Bool { seenCount >= number }
+  package init(familyIndex: Int, event: String, number: Int, action: Action) {
+    (self.familyIndex, self.event, self.number, self.action) = (familyIndex, event, number, action)
+  }
+
+  package var hasHappened: Bool { seenCount >= number }
 
   /// Whether a request is of the kind.
   /// - Parameter request: its beginning.
@@ -42,7 +46,7 @@ struct ClientFault: Equatable {
   }
 
   /// What systems say with their codes, where somebody gives a code alone.
-  static let knownMessages = [
+  package static let knownMessages = [
     "40001": "could not serialize access due to concurrent update", "40P01": "deadlock detected",
     "23505": "duplicate key value violates unique constraint",
     "53300": "sorry, too many clients already",

@@ -1,22 +1,22 @@
 import Core
 import EngineHost
 
-/// Eight databases in one process: families as values, their engines, sessions and time.
+/// Owns the engines of all families in one process, with their sessions, forks and clock.
 ///
-///     Workbench ─┬─ kv ──┬─ main   EngineHost: engine, disk, clock, sessions main, B, …, journal
-///                │       └─ try    (a fork: a second EngineHost of the family)
+///     Workbench ─┬─ kv ──┬─ main   EngineHost: engine, disk, clock, sessions, undo history
+///                │       └─ try    a fork: a second EngineHost of the same family
 ///                ├─ sql ─── …      opened on first use
-///                ├─ servers        real ones that families are connected to, an EngineHost each
+///                ├─ servers        remote servers opened by `\connect`, one EngineHost each
+///                ├─ clients        external programs connected to `loupe serve`
 ///                └─ current: kv/main
 ///
-/// It runs statements and answers values; what people see is made by ``Console`` and
-/// ``PipeServer``.
+/// The workbench runs statements and returns values. The shell formats those values for the
+/// terminal, and the server encodes them for drivers.
 ///
 /// Invariants:
-/// 1. An engine is opened when it is first needed, and nothing is opened for a family that is not
-///    used.
-/// 2. The engine's clock stands still while a statement runs and is never read from outside.
-/// 3. It imports no engine: families arrive as values.
+/// 1. An engine is opened on first use. A family that is never used opens nothing.
+/// 2. An engine's clock does not advance while a statement runs, and only the engine reads it.
+/// 3. This module imports no engine: families are passed in as values.
 public final class Workbench {
   public static let mainSession = HostedSession.mainName
   public static let mainFork = "main"
@@ -46,7 +46,7 @@ public final class Workbench {
   public let budget: StatementBudget
   let options: Options
   let routing: RoutingTable
-  private(set) var steps = StepNumbers()
+  package private(set) var steps = StepNumbers()
   /// How often somebody went back.
   var travelCount: UInt64 = 0
   var disks: DiskProvider
@@ -56,28 +56,28 @@ public final class Workbench {
   public var didChangeFolder: (() -> Void)?
   var slots: [FamilySlot]
   /// Where a line without a family's name goes.
-  private(set) var currentFamilyIndex: Int
-  private(set) var currentSessionName = Workbench.mainSession
+  package private(set) var currentFamilyIndex: Int
+  package private(set) var currentSessionName = Workbench.mainSession
   /// The current session, found before; nil after going elsewhere.
   private var currentFound: HostedSession?
   /// Where the last statement ran, and why it failed if it did.
   private var lastConversation: HostedSession?
   private var lastFailure: FailureSnapshot?
   /// What `\prove` is about.
-  var lastSight: Sight?
+  package var lastSight: Sight?
   /// Tables whose changes other families take over.
-  var flows: [LiveFlow] = []
+  package var flows: [LiveFlow] = []
   /// Programs that use the families from outside, in the order in which they came.
   public internal(set) var clients: [Client] = []
   /// Gets what they say while somebody records a script: the session, and the statement as text;
   /// nil where it has no such form.
-  var recordClient: ((_ label: String, _ line: String?) -> Void)?
+  package var recordClient: ((_ label: String, _ line: String?) -> Void)?
   /// What is to go wrong for them.
-  var clientFaults: [ClientFault] = []
+  package var clientFaults: [ClientFault] = []
   /// What some of them work with in place of a family's data.
   var copies: [ClientCopy] = []
   /// Real servers that families are connected to.
-  var servers: [ConnectedServer] = []
+  package internal(set) var servers: [ConnectedServer] = []
   /// Gives the family that speaks to the server of an address; nil where there is no network.
   public var findServer: ((_ address: String) throws(EngineError) -> Family)?
   /// Tells the user that opening repaired stored data: an engine then has a topic `FAMILY.repair`.
@@ -130,23 +130,23 @@ public final class Workbench {
     families.isEmpty ? nil : families[currentFamilyIndex]
   }
 
-  func isOpen(_ familyIndex: Int) -> Bool { !slots[familyIndex].forks.isEmpty }
+  package func isOpen(_ familyIndex: Int) -> Bool { !slots[familyIndex].forks.isEmpty }
 
   /// The engine that a command for a family is about, opened if need be.
   /// - Throws: `unsupported` while the family speaks to a real server.
-  func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+  package func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     try expectOwnEngine(familyIndex)
     return try ownHost(familyIndex)
   }
 
   /// Where a family's statements go: to a real server, or to its engine.
-  func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+  package func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     if let server = chosenServer(of: familyIndex) { return server.host }
     return try ownHost(familyIndex)
   }
 
   /// The family's current engine in this process, opened if need be.
-  func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+  package func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     if let host = slots[familyIndex].current { return host }
     let family = families[familyIndex]
     do throws(EngineError) {
@@ -177,17 +177,19 @@ public final class Workbench {
   }
 
   /// The hosts that are open, in the order of the families, each family's current one only.
-  var openHosts: [EngineHost] { slots.compactMap(\.current) }
+  package var openHosts: [EngineHost] { slots.compactMap(\.current) }
 
   /// Those, and the real servers.
-  var spokenHosts: [EngineHost] { servers.isEmpty ? openHosts : openHosts + servers.map(\.host) }
+  package var spokenHosts: [EngineHost] {
+    servers.isEmpty ? openHosts : openHosts + servers.map(\.host)
+  }
 
   var openHostsByFamily: [(familyIndex: Int, host: EngineHost)] {
     slots.enumerated().compactMap { index, slot in slot.current.map { (index, $0) } }
   }
 
   /// The forks of a family, the current one's name first.
-  func forks(of familyIndex: Int) -> (current: String, names: [String]) {
+  package func forks(of familyIndex: Int) -> (current: String, names: [String]) {
     (slots[familyIndex].currentName, slots[familyIndex].forks.map(\.name))
   }
 
@@ -256,7 +258,7 @@ public final class Workbench {
   }
 
   /// Why the last statement came out as it did; nil if there was none.
-  func why() -> (any Snapshot)? {
+  package func why() -> (any Snapshot)? {
     guard let lastConversation, lastConversation.isOpen else { return lastFailure }
     let session = lastConversation.session
     guard let lastFailure else { return session.why() }
@@ -264,7 +266,7 @@ public final class Workbench {
   }
 
   /// Where the last statement ran, if its engine is still there.
-  var lastHost: EngineHost? { lastConversation.flatMap { $0.isOpen ? $0.host : nil } }
+  package var lastHost: EngineHost? { lastConversation.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// What happened in any family, in order for each of them.
   public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
@@ -275,7 +277,9 @@ public final class Workbench {
   }
 
   /// Closes a session: it rolls back, unsubscribes, and frees its name.
-  func closeConversation(_ conversation: HostedSession) { conversation.host.close(conversation) }
+  package func closeConversation(_ conversation: HostedSession) {
+    conversation.host.close(conversation)
+  }
 
   /// Ends the engines. What is in memory only is left to the end of the process, which is faster.
   public func close() throws(EngineError) {
@@ -292,7 +296,7 @@ public final class Workbench {
   /// too. It lives in memory under a virtual clock, and nothing that happens to it is felt here. Of
   /// each family it has the current fork, and of one that runs on several nodes what it began from.
   /// - Throws: `history` if a journal does not tell how things came to be as they are.
-  func copied() throws(EngineError) -> Workbench {
+  package func copied() throws(EngineError) -> Workbench {
     try expectOwnEngine(currentFamilyIndex)
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
     let copy = Workbench(
@@ -328,19 +332,19 @@ public final class Workbench {
   }
 
   /// Copies the current state of a family into a fork and goes there.
-  func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
+  package func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
     slots[familyIndex].add(try copyOfHost(familyIndex), named: name)
     currentFound = nil
   }
 
   /// Goes to a fork that exists; false if there is none of that name.
-  func switchFork(_ familyIndex: Int, to name: String) -> Bool {
+  package func switchFork(_ familyIndex: Int, to name: String) -> Bool {
     currentFound = nil
     return slots[familyIndex].select(name)
   }
 
   /// Drops a fork and everything in it; false if there is none of that name.
-  func dropFork(_ familyIndex: Int, named name: String) -> Bool {
+  package func dropFork(_ familyIndex: Int, named name: String) -> Bool {
     currentFound = nil
     return slots[familyIndex].remove(name)
   }

@@ -1,9 +1,8 @@
 import Core
 
-/// What clients say, as lines of a script that does the same again.
+/// Converts client requests to script lines that replay them.
 ///
-/// Requests that are no text in their protocol (doc, cypher, stream, cql with values) can't be
-/// written so.
+/// Binary requests (doc, cypher, stream, and cql with bound values) cannot be converted.
 enum ClientRecording {
   /// - Returns: nil for what has no form as text.
   static func line(of statement: [UInt8]) -> String? {

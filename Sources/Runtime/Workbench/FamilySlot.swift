@@ -1,6 +1,6 @@
 import EngineHost
 
-/// A family's running engines: none yet, one, or one for each fork.
+/// The running engines of one family: one per fork or cluster, and none before its first use.
 struct FamilySlot {
   private(set) var forks: [(name: String, host: EngineHost)] = []
   private var currentIndex = 0

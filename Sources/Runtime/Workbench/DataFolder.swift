@@ -1,7 +1,7 @@
 import Core
 import EngineHost
 
-/// A folder of the real file system that keeps data: a folder in it for each family.
+/// A directory in the real file system that stores data, with one subdirectory per family.
 public struct DataFolder {
   /// As it was named.
   public var path: String

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import Workbench
 
 extension Workbench {
   /// Runs a statement, with the files that it reads behind it.

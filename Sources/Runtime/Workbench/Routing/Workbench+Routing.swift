@@ -7,7 +7,7 @@ extension Workbench {
   /// A family's own name always routes. An alias routes unless the line means something else:
   /// `mongo = new Mongo()`, the name of a variable, or a client's command line (`psql -h host`).
   /// - Parameter range: of the line in `text`, without leading blanks.
-  func route(_ text: Span<UInt8>, in range: Range<Int>) -> RoutingTable.Route? {
+  package func route(_ text: Span<UInt8>, in range: Range<Int>) -> RoutingTable.Route? {
     guard routing.mayRoute(text, in: range), let route = routing.route(text, in: range) else {
       return nil
     }
@@ -44,7 +44,14 @@ extension Workbench {
   }
 
   /// The current family and session as a line prefix: `sql`, `kv/B`, `cql@n2`.
-  var currentLabel: String {
+  package var currentLabel: String {
     (currentFamily?.name ?? "") + HostedSession.suffix(of: currentSessionName)
+  }
+}
+
+extension Family {
+  /// Whether the manual has a statement with this first word, given in lower case.
+  package func hasStatement(startingWith word: String) -> Bool {
+    manual().pages.contains { $0.name.prefix { $0 != " " }.lowercased() == word }
   }
 }

@@ -1,18 +1,18 @@
-/// Passwords and keys in addresses, which no file is to get.
-enum AddressSecret {
+/// Finds and removes passwords and API keys in server URLs, so that no file stores them.
+package enum AddressSecret {
   private static let optionNames = ["password", "apikey"]
 
-  static func isIn(_ text: String) -> Bool { removed(from: text) != text }
+  package static func isIn(_ text: String) -> Bool { removed(from: text) != text }
 
   /// A text whose addresses have no secrets. They work still where a variable has the password.
-  static func removed(from text: String) -> String {
+  package static func removed(from text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "/")) else { return text }
     return text.split(separator: " ", omittingEmptySubsequences: false).map(removed(fromWord:))
       .joined(separator: " ")
   }
 
   /// Where the rest of an address begins, behind `://`; nil if a word is none.
-  static func start(in word: Substring) -> Substring.Index? {
+  package static func start(in word: Substring) -> Substring.Index? {
     let colon = word.indices.first { word[$0...].hasPrefix("://") }
     return colon.map { word.index($0, offsetBy: 3) }
   }

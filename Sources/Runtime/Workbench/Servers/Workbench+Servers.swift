@@ -2,12 +2,12 @@ import Core
 import EngineHost
 
 /// A real server that a family is connected to. The family's own engine stays beside it.
-struct ConnectedServer {
-  var familyIndex: Int
-  var host: EngineHost
-  var engine: any RemoteEngine
+package struct ConnectedServer {
+  package var familyIndex: Int
+  package var host: EngineHost
+  package var engine: any RemoteEngine
   /// What is typed goes to the server.
-  var isChosen = true
+  package var isChosen = true
 }
 
 extension Workbench {
@@ -30,7 +30,7 @@ extension Workbench {
   }
 
   /// Ends a family's connections; their transactions are rolled back.
-  func disconnect(_ familyIndex: Int) {
+  package func disconnect(_ familyIndex: Int) {
     guard let place = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
     let host = servers.remove(at: place).host
     for conversation in host.conversations { host.close(conversation) }
@@ -38,7 +38,7 @@ extension Workbench {
   }
 
   /// Lets what is typed to the current family go to its server, or to its own engine.
-  func choose(server isChosen: Bool) throws(EngineError) {
+  package func choose(server isChosen: Bool) throws(EngineError) {
     guard let place = servers.firstIndex(where: { $0.familyIndex == currentFamilyIndex }) else {
       throw .notConnected(currentFamily?.name ?? "")
     }
@@ -46,21 +46,21 @@ extension Workbench {
     forgetPlaces()
   }
 
-  func server(of familyIndex: Int) -> ConnectedServer? {
+  package func server(of familyIndex: Int) -> ConnectedServer? {
     servers.first { $0.familyIndex == familyIndex }
   }
 
   /// The server that a family's statements go to; nil if they go to its own engine.
-  func chosenServer(of familyIndex: Int) -> ConnectedServer? {
+  package func chosenServer(of familyIndex: Int) -> ConnectedServer? {
     servers.first { $0.familyIndex == familyIndex && $0.isChosen }
   }
 
-  func isAtServer(_ conversation: HostedSession) -> Bool {
+  package func isAtServer(_ conversation: HostedSession) -> Bool {
     servers.contains { $0.host === conversation.host }
   }
 
   /// - Throws: `unsupported` if the family's statements go to a server.
-  func expectOwnEngine(_ familyIndex: Int) throws(EngineError) {
+  package func expectOwnEngine(_ familyIndex: Int) throws(EngineError) {
     guard let server = chosenServer(of: familyIndex) else { return }
     var error = EngineError.onlyHere("this")
     error.detail = "\(families[familyIndex].name) speaks to \(server.engine.connection.words)."
@@ -69,7 +69,7 @@ extension Workbench {
 }
 
 extension EngineError {
-  static func notConnected(_ family: String) -> EngineError {
+  package static func notConnected(_ family: String) -> EngineError {
     .usage("\(family) is connected to no server", hint: "\\help connect says how.")
   }
 }

@@ -34,7 +34,7 @@ extension Workbench {
   /// Moves the clock forward; what falls due on the way happens in order, at its time.
   /// - Parameter duration: in milliseconds, `>= 0`.
   /// - Throws: `usage` beyond ``WorkbenchClock/lastMilliseconds``.
-  func moveClock(byMilliseconds duration: Int64) throws(EngineError) {
+  package func moveClock(byMilliseconds duration: Int64) throws(EngineError) {
     try expectOwnEngine(currentFamilyIndex)
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
       throw .usage("the clock goes no further than the year 2500")
@@ -62,17 +62,17 @@ extension Workbench {
   }
 
   /// A step that was taken back or taken up again, in one family.
-  struct Undone {
+  package struct Undone {
     var familyIndex: Int
     /// The first thing that it did there.
-    var description: String
+    package var description: String
     /// How many statements and commands it was.
     var count: Int
   }
 
   /// Takes back the last step that changed something, in each family that it changed.
   /// - Parameter familyIndex: looks at this family alone.
-  func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
+  package func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
     try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }
@@ -96,7 +96,7 @@ extension Workbench {
 
   /// Goes back before the last `stepCount` steps of a family, whatever they did.
   /// - Returns: what was undone, the newest first.
-  func rewind(_ familyIndex: Int, stepCount: Int) throws(EngineError) -> [Undone] {
+  package func rewind(_ familyIndex: Int, stepCount: Int) throws(EngineError) -> [Undone] {
     travelCount += 1
     return try rewind(try host(familyIndex), familyIndex, stepCount: stepCount, skipsIdle: false)
   }
@@ -125,14 +125,14 @@ extension Workbench {
   }
 
   /// A step as a person would name it, with the family where that isn't the current one.
-  func name(of undone: Undone) -> String {
+  package func name(of undone: Undone) -> String {
     undone.familyIndex == currentFamilyIndex
       ? undone.description : "\(families[undone.familyIndex].name) \(undone.description)"
   }
 
   /// Takes up again what was left by going back last.
   /// - Returns: the families.
-  func redo(in familyIndex: Int?) throws(EngineError) -> [Int] {
+  package func redo(in familyIndex: Int?) throws(EngineError) -> [Int] {
     try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }

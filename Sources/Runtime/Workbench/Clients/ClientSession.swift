@@ -1,10 +1,10 @@
 import Core
 import EngineHost
 
-/// A session that a program from outside has, with the statement that it waits for.
+/// An engine session of an external client, and the statement that it is blocked on, if any.
 ///
-/// An answer is given to whoever asked by calling back: at once, or when a wait is over. So a
-/// protocol has one way for both.
+/// Each result is delivered through a callback, either immediately or when the statement stops
+/// waiting. A protocol handler therefore needs only one code path for both cases.
 public final class ClientSession {
   /// What came of a statement.
   public typealias Answer = Result<Outcome, EngineError>

@@ -1,6 +1,6 @@
 import Core
 
-/// A real server in the place of a family's engine.
+/// An engine that forwards statements to a remote server instead of running them in this process.
 public protocol RemoteEngine: Engine {
   /// How its last connection was made.
   var connection: RemoteConnection { get }
@@ -22,5 +22,5 @@ public struct RemoteConnection: Equatable, Sendable {
     (self.product, self.place, self.isEncrypted) = (product, place, isEncrypted)
   }
 
-  var words: String { "\(product) at \(place)" + (isEncrypted ? ", over TLS" : "") }
+  package var words: String { "\(product) at \(place)" + (isEncrypted ? ", over TLS" : "") }
 }

@@ -6,7 +6,7 @@ extension Workbench {
   public var isInMemory: Bool { disks.isInMemory }
 
   /// Writes what is there now into a new folder, and goes on there. If it fails, all is as it was.
-  func save(into folder: DataFolder) throws(EngineError) {
+  package func save(into folder: DataFolder) throws(EngineError) {
     // Of a folder, families that were not asked for yet have data too.
     if !isInMemory { for index in families.indices { _ = try ownHost(index) } }
     var moved: [(familyIndex: Int, host: EngineHost)] = []
@@ -28,7 +28,7 @@ extension Workbench {
 
   /// Says which of the families are in a cluster or a fork, whose writes the folder does not get.
   /// - Returns: one line for each; none if there is no folder.
-  func unsavedWarnings(of familyIndexes: some Sequence<Int>) -> String {
+  package func unsavedWarnings(of familyIndexes: some Sequence<Int>) -> String {
     guard let folderPath else { return "" }
     return familyIndexes.filter { slots[$0].currentName != Self.mainFork }.map { index in
       "The \(families[index].name) \(isReplicated(index) ? "cluster" : "fork") is a copy in "
@@ -38,7 +38,7 @@ extension Workbench {
 
   /// Goes on with what a folder holds.
   /// - Throws: `conflict` if something would be lost that is in memory only.
-  func open(_ folder: DataFolder) throws(EngineError) {
+  package func open(_ folder: DataFolder) throws(EngineError) {
     guard folder.path != folderPath else { throw .usage("\(folder.path) is open already") }
     try expectSettled()
     let unsaved = slots.flatMap(\.forks).map(\.host)

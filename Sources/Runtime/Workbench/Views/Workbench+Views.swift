@@ -2,14 +2,20 @@ import Core
 import EngineHost
 
 extension Workbench {
+  /// The view that was shown last.
+  package enum Sight {
+    case topic(String, arguments: [String], familyIndex: Int)
+    case why
+  }
+
   /// A topic found by what was typed.
-  struct FoundTopic {
-    var familyIndex: Int
-    var topic: Topic
+  package struct FoundTopic {
+    package var familyIndex: Int
+    package var topic: Topic
   }
 
   /// What `\view` can show, of the current family first and then of the others that are open.
-  func topics() throws(EngineError) -> [Topic] {
+  package func topics() throws(EngineError) -> [Topic] {
     guard !families.isEmpty else { return [] }
     var topics = try ownHost(currentFamilyIndex).engine.topics
     for index in families.indices where isOpen(index) && index != currentFamilyIndex {
@@ -21,7 +27,7 @@ extension Workbench {
   /// Finds a topic by its full name (`kv.keyspace`) or, in the current family, without the
   /// family's.
   /// - Throws: `reference`, with the nearest name.
-  func findTopic(_ name: String) throws(EngineError) -> FoundTopic {
+  package func findTopic(_ name: String) throws(EngineError) -> FoundTopic {
     guard !families.isEmpty else { throw .noFamilies() }
     let familyPart = name.prefix { $0 != "." }
     let named = familyPart.count < name.count ? families.index(named: String(familyPart)) : nil
@@ -39,11 +45,11 @@ extension Workbench {
       hint: NearestName.hint(name, among: short + known.map(\.name)) ?? "\\view lists them")
   }
 
-  static func shortName(_ topic: String, family: String) -> String {
+  package static func shortName(_ topic: String, family: String) -> String {
     topic.hasPrefix("\(family).") ? String(topic.dropFirst(family.count + 1)) : topic
   }
 
-  func snapshot(of topic: String, arguments: [String], family familyIndex: Int)
+  package func snapshot(of topic: String, arguments: [String], family familyIndex: Int)
     throws(EngineError) -> any Snapshot
   {
     let host = try host(familyIndex)

@@ -8,7 +8,7 @@ extension Workbench {
 
   /// Runs a family on several nodes, beginning with what it holds now. That is a copy in memory:
   /// the family itself stays as it is, in the fork where it is.
-  func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) {
+  package func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) {
     let family = try topology.replicating(families[familyIndex])
     let current = try host(familyIndex)
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
@@ -23,7 +23,7 @@ extension Workbench {
   /// Forgets a family's clusters, and goes back to where they began.
   /// - Returns: whether there was one.
   @discardableResult
-  func leaveCluster(_ familyIndex: Int) -> Bool {
+  package func leaveCluster(_ familyIndex: Int) -> Bool {
     let isInside = isReplicated(familyIndex)
     let names = slots[familyIndex].forks.map(\.name).filter { $0.hasPrefix(Self.clusterMark) }
     for name in names { _ = slots[familyIndex].remove(name) }
@@ -35,7 +35,7 @@ extension Workbench {
   }
 
   /// Whether a family runs on several nodes now.
-  func isReplicated(_ familyIndex: Int) -> Bool {
+  package func isReplicated(_ familyIndex: Int) -> Bool {
     slots[familyIndex].current.map { Topology.isReplicated($0.engine) } ?? false
   }
 
@@ -50,14 +50,14 @@ extension Workbench {
   }
 
   /// Does something to the cluster, as a statement that can be taken back.
-  func doToCluster(_ command: String) throws(EngineError) -> Outcome {
+  package func doToCluster(_ command: String) throws(EngineError) -> Outcome {
     let host = try clusterHost()
     let conversation = try host.conversation(named: ClusterCommand.sessionName)
     return try host.execute(Array("\\\(command)".utf8).span, in: conversation)
   }
 
   /// The nodes of the cluster.
-  func nodes() throws(EngineError) -> any Snapshot {
+  package func nodes() throws(EngineError) -> any Snapshot {
     let host = try clusterHost()
     try host.advance()
     return try host.engine.snapshot(of: "\(host.family.name).nodes", arguments: [])

@@ -1,9 +1,9 @@
 import Core
 import EngineHost
 
-/// A program that uses a family from outside: its sessions, and what it has asked.
+/// An external program connected to one family, with its sessions and statement statistics.
 ///
-/// It is owned by the thread that owns the engines and knows of no socket.
+/// A client belongs to the thread that owns the engines. It does no network I/O.
 public final class Client {
   /// Counted from 1 in each run of the program.
   public let number: Int
@@ -126,7 +126,7 @@ public final class Client {
   }
 
   /// The beginning of the last statement in one line, with a blank for each byte that is no text.
-  var lastStatementText: String {
+  package var lastStatementText: String {
     let bytes = lastStatement.map { (0x20..<0x7F).contains($0) || $0 >= 0x80 ? $0 : 0x20 }
     let words = String(decoding: bytes, as: UTF8.self).split(separator: " ")
       .filter { lastStatement.first != UInt8(ascii: "*") || !"*$".contains($0.first ?? " ") }
@@ -137,7 +137,7 @@ public final class Client {
   }
 
   /// The path that the last statement of the first session took.
-  func why() -> (any Snapshot)? { sessions.first?.session.why() }
+  package func why() -> (any Snapshot)? { sessions.first?.session.why() }
 
   /// What `\fault` has in store for the statement that was just noted.
   func takeFault() -> ClientFault.Action? {

@@ -1,0 +1,34 @@
+import Core
+
+/// The errors that only the shell reports.
+extension EngineError {
+  static func unknownSession(_ name: String, known: [String]) -> EngineError {
+    EngineError(
+      "reference", .reference, "there is no session '\(name)'",
+      hint: NearestName.hint(name, among: known) ?? "\\sessions lists them")
+  }
+
+  static func unknownCommand(_ name: String, known: [String]) -> EngineError {
+    EngineError(
+      "usage", .usage, "there is no command '\\\(name)'",
+      hint: NearestName.hint(name, among: NearestName.harmless(known), prefix: "\\")
+        ?? "\\help lists the commands")
+  }
+
+  static func notThereYet(_ what: String) -> EngineError {
+    EngineError("unsupported", .unsupported, "\(what) is not there yet")
+  }
+
+  static func incompleteStatement() -> EngineError {
+    EngineError("syntax", .syntax, "the text ends in the middle of a statement")
+  }
+
+  static func stillWaiting(_ label: String) -> EngineError {
+    EngineError(
+      "waiting", .conflict, "\(label) still waits, and nothing that is left could wake it",
+      hint:
+        "Let another session do what it waits for, move time with \\clock, "
+        + "or give it up with Ctrl-C."
+    )
+  }
+}
