@@ -81,7 +81,7 @@ struct NodesSnapshot: Snapshot {
           ? "if \(critical[0]) fails, nothing can be elected"
           : "if one of \(critical.joined(separator: " ")) fails, nothing can be elected"
     }
-    return "\(counted(spareCount, "more node")) may fail, and the others go on"
+    return "\(counted(spareCount, "more node")) can fail without losing the quorum"
   }
 
   var claim: Claim? { Claim(words, .observation) }

@@ -125,7 +125,7 @@ struct VersionsSnapshot: Snapshot {
       }
       words =
         groups.joined(separator: ", ")
-        + (others.count > groups.count ? "; a new session " : "; everybody else ")
+        + (others.count > groups.count ? "; a new session " : "; every other session ")
         + Self.words(newcomer.sees)
     }
     var steps = others.filter(\.answers).map { step(of: $0, in: $0.session) }
