@@ -60,6 +60,23 @@ func module(_ path: String, uses: [String] = [], library: String? = nil) -> Targ
     linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
 }
 
+/// A family's wire protocol, both the server side and the client. It does not depend on the engine.
+func wire(_ path: String) -> Target {
+  module(path, uses: ["Core", "RemoteClient", "Server", "TLS", "Workbench"])
+}
+
+/// The modules of each family, by the family's name. Scripts/run reads the names from these lines.
+let familyModules: KeyValuePairs<String, [String]> = [
+  "kv": ["KeyValueEngine", "RESPWire"],
+  "sql": ["SQLEngine", "PostgresWire"],
+  "doc": ["DocumentEngine", "MongoWire"],
+  "cql": ["WideColumnEngine", "CQLWire"],
+  "cypher": ["GraphEngine", "BoltWire"],
+  "search": ["SearchEngine", "HTTPWire"],
+  "stream": ["StreamEngine", "KafkaWire"],
+  "queue": ["QueueEngine", "AMQPWire"],
+]
+
 /// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
 func tests(of path: String, uses: [String] = []) -> Target {
   let folder = "Tests/\(path)Tests"
@@ -149,6 +166,15 @@ let package = Package(
       linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
     module("Platform/TLS", uses: ["Core", "COpenSSL"]),
     module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
+    module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
+    wire("Families/SQL/PostgresWire"),
+    wire("Families/Document/MongoWire"),
+    wire("Families/KeyValue/RESPWire"),
+    wire("Families/WideColumn/CQLWire"),
+    wire("Families/Graph/BoltWire"),
+    wire("Families/Search/HTTPWire"),
+    wire("Families/Stream/KafkaWire"),
+    wire("Families/Queue/AMQPWire"),
     .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
     module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
     module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
@@ -169,13 +195,12 @@ let package = Package(
     .executableTarget(
       name: "loupe",
       dependencies: [
-        "Core", "Storage", "KeyValueEngine", "WideColumnEngine", "SQLEngine", "DocumentEngine",
-        "StreamEngine", "QueueEngine", "GraphEngine", "SearchEngine", "Cluster",
+        "Core", "Storage", "RemoteClient", "Cluster",
         "ConsistencyCheckers",
         "EngineHost", "Lessons", "Patterns", "Rendering", "TLS", "Server", "Shell", "Sockets",
         "LineEditor",
         "BundledLessons", "CAllocator", "Workbench",
-      ],
+      ] + familyModules.flatMap(\.value).map { Target.Dependency.byName(name: $0) },
       swiftSettings: rules, linkerSettings: linking),
     tests(of: "Base/Core"), tests(of: "Libraries/RegularExpressions"),
     tests(of: "Libraries/Storage", uses: ["Rendering"]),
@@ -214,10 +239,8 @@ let package = Package(
     tests(
       of: "Runtime/Server",
       uses: [
-        "Core", "DocumentEngine", "GraphEngine", "EngineHost", "KeyValueEngine", "QueueEngine",
-        "Rendering", "SQLEngine", "SearchEngine", "TLS", "Shell", "StreamEngine",
-        "WideColumnEngine", "Workbench",
-      ]),
+        "Core", "EngineHost", "RemoteClient", "Rendering", "TLS", "Shell", "Workbench",
+      ] + familyModules.flatMap(\.value)),
     tests(
       of: "Interface/Lessons",
       uses: [

@@ -9,7 +9,7 @@ import Lessons
 #endif
 import Rendering
 import TLS
-import Server
+import RemoteClient
 import Shell
 import Workbench
 
@@ -165,7 +165,7 @@ struct Program {
       errors.flush()
     }
     workbench.findServer = { (address) throws(EngineError) in
-      try RemoteSystem.family(at: address, among: families, over: SystemNetwork())
+      try wireProtocols.family(at: address, among: families, over: SystemNetwork())
     }
     return workbench
   }

@@ -5,6 +5,11 @@ enum ImportRules {
     "SearchEngine", "StreamEngine", "QueueEngine",
   ]
 
+  private static let wires = [
+    "PostgresWire", "MongoWire", "RESPWire", "CQLWire", "BoltWire", "HTTPWire", "KafkaWire",
+    "AMQPWire",
+  ]
+
   private static let allowed: [String: [String]] = {
     var table: [String: [String]] = [
       "Core": ["Synchronization"], "Storage": ["Core"],
@@ -22,11 +27,13 @@ enum ImportRules {
       "Lessons": ["Core", "EngineHost", "Rendering", "Shell", "Workbench"],
       // Another thread than the engines' may ask to stop a statement.
       "Server": ["Core", "EngineHost", "TLS", "Workbench", "Synchronization"],
+      "RemoteClient": ["Core", "Server", "TLS", "Workbench"],
       "Sockets": ["Core", "CSockets", "TLS", "Glibc", "Darwin", "Synchronization"],
       "TLS": ["Core", "COpenSSL"],
       "TestKit": ["Core", "EngineHost", "Rendering", "Foundation", "Testing"],
     ]
     for engine in engines { table[engine] = ["Core", "RegularExpressions", "Storage"] }
+    for wire in wires { table[wire] = ["Core", "RemoteClient", "Server", "TLS", "Workbench"] }
     table["KeyValueEngine"]? += ["CLua", "CPrefetch"]
     table["JavaScript"] = ["Core", "RegularExpressions"]
     table["TextAnalysis"] = ["Core", "CStemmer"]
@@ -39,11 +46,11 @@ enum ImportRules {
       "CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis",
     ]
     table["loupe"] =
-      engines + [
+      engines + wires + [
         "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Patterns",
         "Rendering",
         "TLS", "Server", "Shell", "Sockets", "LineEditor", "Glibc", "Darwin", "CAllocator",
-        "BundledLessons", "Workbench",
+        "BundledLessons", "RemoteClient", "Workbench",
       ]
     return table
   }()
@@ -65,13 +72,13 @@ enum ImportRules {
   ]
 
   /// No module in these folders may import Shell, even if its entry in `allowed` lists it.
-  private static let foldersBelowShell = ["Sources/Runtime/", "Sources/Lab/"]
+  private static let foldersBelowShell = ["Sources/Families/", "Sources/Runtime/", "Sources/Lab/"]
 
   /// What is wrong with an import; nil if nothing is.
   static func complaint(about imported: String, in file: SourceFile) -> String? {
     if file.isTest { return complaintInTest(about: imported, in: file) }
     if imported == "Shell", foldersBelowShell.contains(where: file.path.hasPrefix) {
-      return "\(file.module) must not import Shell: Runtime and Lab work without a console"
+      return "\(file.module) must not import Shell: it has to work without a console"
     }
     guard let names = allowed[file.module] else {
       return "module \(file.module) is unknown: say in ImportRules.swift what it may import"

@@ -17,7 +17,7 @@ public final class Cancellations: Sendable {
   private let secret: UInt64
   /// Separate from ``secret``, which the keys that clients are given could reveal.
   private let nonceSecret: UInt128
-  private let offersTLS: Bool
+  package let offersTLS: Bool
   private let state = Mutex(State())
 
   init(secret: UInt64, nonceSecret: UInt128 = 0, offersTLS: Bool = false) {
@@ -25,7 +25,7 @@ public final class Cancellations: Sendable {
   }
 
   /// - Returns: the key by which the statement can be stopped.
-  func add(_ holder: InterruptFlag.Holder, process: Int32, client: Int) -> [UInt8] {
+  package func add(_ holder: InterruptFlag.Holder, process: Int32, client: Int) -> [UInt8] {
     let hash = StableHash.hash("\(process).\(client)", seed: secret)
     let key = BigEndian.bytes(process) + BigEndian.bytes(UInt32(truncatingIfNeeded: hash))
     state.withLock { $0.holders[key] = (holder, client) }
@@ -33,11 +33,11 @@ public final class Cancellations: Sendable {
   }
 
   /// 32 bytes for a client's login, which are different for every client and cannot be predicted.
-  func nonce(for client: Int) throws(EngineError) -> [UInt8] {
+  package func nonce(for client: Int) throws(EngineError) -> [UInt8] {
     try Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
   }
 
-  func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }
+  package func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }
 
   /// Clients that have asked for an end of what did not run just then.
   func takeMissed() -> [Int] {
@@ -47,24 +47,20 @@ public final class Cancellations: Sendable {
     }
   }
 
-  /// Looks at the first bytes of a connection, and does what they ask for if no engine is needed.
-  /// Programs ask for encryption before they ask for an end: they must hear at once whether there
-  /// is some.
-  /// - Returns: an answer, behind which the connection goes on; empty if that was all, and nil if
-  ///   the bytes are for somebody else.
-  public func glance(at bytes: [UInt8]) -> [UInt8]? {
-    guard bytes.count == 8 || bytes.count == 16, bytes[0...2].allSatisfy({ $0 == 0 }),
-      bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)
-    else { return nil }
-    if bytes.count == 8 {
-      if code == StartupRequest.sslCode, offersTLS { return [UInt8(ascii: "S")] }
-      return StartupRequest.isForEncryption(code) ? [UInt8(ascii: "N")] : nil
-    }
-    guard code == StartupRequest.cancelCode else { return nil }
+  /// Interrupts the statement that a key identifies. An unknown key is ignored.
+  package func cancel(key: [UInt8]) {
     state.withLock { state in
-      guard let (holder, client) = state.holders[Array(bytes[8...])], !holder.set() else { return }
+      guard let (holder, client) = state.holders[key], !holder.set() else { return }
       state.missed.append(client)
     }
-    return []
+  }
+
+  /// Offers the first bytes of a connection to each service that can handle them without an engine.
+  /// - Returns: the result of the first ``Service/Glance`` that recognizes them.
+  public func glance(at bytes: [UInt8], for services: [Service]) -> [UInt8]? {
+    for service in services {
+      if let response = service.glance?(bytes, self) { return response }
+    }
+    return nil
   }
 }

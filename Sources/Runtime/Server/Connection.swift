@@ -17,8 +17,8 @@ public final class Connection {
   /// Where the client has found the server, as `127.0.0.1:27017`.
   public let serverAddress: String
   /// What connections of one protocol tell each other.
-  let notes: SharedNotes
-  let cancellations: Cancellations
+  package let notes: SharedNotes
+  package let cancellations: Cancellations
   /// Of its socket.
   var id = 0
   /// Tells the reception that it has something to do or to send.
@@ -51,7 +51,7 @@ public final class Connection {
     self.cancellations = cancellations
     (self.serverAddress, self.notes) = (serverAddress, notes)
     protocolName = service.protocolName
-    dialogue = service.makeDialogue(self)
+    dialogue = service.makeHandler(self)
     client.goOn = { [unowned self] in
       isReady = true
       markReady(self)
@@ -67,7 +67,7 @@ public final class Connection {
 
   /// Whether the client keeps up with what it is sent. Who is told that it does not gets another
   /// chance when it has.
-  func hasRoom() -> Bool {
+  package func hasRoom() -> Bool {
     if output.count + unsentSizeBytes > Self.outputPauseSize { isPaused = true }
     return !isPaused
   }

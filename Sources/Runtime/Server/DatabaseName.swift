@@ -3,11 +3,11 @@ import Workbench
 
 /// A database as a client's address names it: `shop`, or `shop@test-17` for a copy of all that the
 /// family has, made for those who give that name and gone with the last of them.
-struct DatabaseName: Equatable {
-  var name: String
-  var copy: String?
+package struct DatabaseName: Equatable {
+  package var name: String
+  package var copy: String?
 
-  init(_ text: String) {
+  package init(_ text: String) {
     guard let at = text.lastIndex(of: "@"), at < text.index(before: text.endIndex) else {
       (name, copy) = (text, nil)
       return
@@ -17,11 +17,11 @@ struct DatabaseName: Equatable {
   }
 
   /// For a family whose database names may contain `@`: a database that exists is not a copy.
-  init(_ text: String, for client: Client) throws(EngineError) {
+  package init(_ text: String, for client: Client) throws(EngineError) {
     self.init(text)
     if copy != nil, try client.hasDatabase(named: text) { (name, copy) = (text, nil) }
   }
 
   /// As addresses have it.
-  var text: String { name + (copy.map { "@\($0)" } ?? "") }
+  package var text: String { name + (copy.map { "@\($0)" } ?? "") }
 }

@@ -1,39 +1,26 @@
-/// A family as the drivers of its system find it: port, protocol, and what they read of its place.
+/// The server side of a wire protocol: its default port, its handler, and the environment variables
+/// that point drivers to it.
 public struct Service: Sendable {
+  /// Handles the first bytes of a connection without an engine, on the thread that reads sockets.
+  /// - Returns: a response, after which the connection continues; empty to close the connection;
+  ///   nil if the bytes are for a ``ProtocolHandler``.
+  package typealias Glance = @Sendable ([UInt8], Cancellations) -> [UInt8]?
+
   public var family: String
   public var protocolName: String
-  /// The usual one of the system.
+  /// The real system's default port.
   public var port: Int
-  var makeDialogue: @Sendable (Connection) -> any ProtocolHandler
-  /// Variables that tell drivers and frameworks where it is.
+  var makeHandler: @Sendable (Connection) -> any ProtocolHandler
+  var glance: Glance?
+  /// Environment variables that tell drivers and frameworks where the service listens.
   public var variables: @Sendable (_ host: String, _ port: Int) -> [(name: String, value: String)]
 
-  /// Every family that can be reached from outside, in the order in which they are shown.
-  public static let all: [Service] = [
-    postgreSQL, mongoDB, redis, cassandra, bolt, elasticsearch, kafka, rabbitmq,
-  ]
-}
-
-extension Service {
-  static let redis = Service(
-    family: "kv", protocolName: "RESP", port: 6379, makeDialogue: { RESPHandler($0) }
-  ) { host, port in
-    [("REDIS_URL", "redis://\(host):\(port)/0"), ("REDIS_HOST", host), ("REDIS_PORT", "\(port)")]
-  }
-
-  static let elasticsearch = Service(
-    family: "search", protocolName: "HTTP", port: 9200, makeDialogue: { HTTPHandler($0) }
-  ) { host, port in
-    [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
-  }
-
-  static let rabbitmq = Service(
-    family: "queue", protocolName: "AMQP", port: 5672, makeDialogue: { AMQPHandler($0) }
-  ) { host, port in
-    [
-      ("AMQP_URL", "amqp://guest:guest@\(host):\(port)/%2F"),
-      ("RABBITMQ_URL", "amqp://guest:guest@\(host):\(port)/%2F"), ("RABBITMQ_HOST", host),
-      ("RABBITMQ_PORT", "\(port)"),
-    ]
+  package init(
+    family: String, protocolName: String, port: Int,
+    makeHandler: @escaping @Sendable (Connection) -> any ProtocolHandler, glance: Glance? = nil,
+    variables: @escaping @Sendable (_ host: String, _ port: Int) -> [(name: String, value: String)]
+  ) {
+    (self.family, self.protocolName, self.port) = (family, protocolName, port)
+    (self.makeHandler, self.glance, self.variables) = (makeHandler, glance, variables)
   }
 }

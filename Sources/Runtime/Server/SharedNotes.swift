@@ -1,12 +1,12 @@
 /// What connections of one protocol tell each other, by keys that their clients have chosen.
-final class SharedNotes {
+package final class SharedNotes {
   /// Beyond so many the oldest are forgotten.
   private static let countMax = 10_000
 
   private var texts: [[UInt8]: String] = [:]
   private var keys: [[UInt8]] = []
 
-  subscript(key: [UInt8]) -> String? {
+  package subscript(key: [UInt8]) -> String? {
     get { texts[key] }
     set {
       guard let newValue else { return forget(key) }

@@ -296,7 +296,7 @@ struct Arguments: Equatable {
     guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
       throw Refusal(message: "--port is FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
-    let known = Service.all.map(\.family)
+    let known = services.map(\.family)
     guard let family = families.canonicalName(of: String(parts[0])), known.contains(family) else {
       throw Refusal(
         message: "no family '\(parts[0])' has a port",

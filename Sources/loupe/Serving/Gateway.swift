@@ -36,7 +36,8 @@ final class Gateway {
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
-      tls: tls, glance: { cancellations.glance(at: $0) }, wake: { TerminalSignals.wake() })
+      tls: tls, glance: { cancellations.glance(at: $0, for: services) },
+      wake: { TerminalSignals.wake() })
     reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
   }
 
@@ -45,7 +46,7 @@ final class Gateway {
   ///   - ports: in place of the usual ones.
   ///   - isAnyFree: families that `ports` leaves out get any port that is free.
   func open(_ ports: [Arguments.Port], isAnyFree: Bool) throws(EngineError) {
-    for service in Service.all {
+    for service in services {
       let asked = ports.last { $0.family == service.family }?.number
       let port = asked ?? (isAnyFree ? 0 : service.port)
       do throws(SocketRefusal) {

@@ -4,7 +4,7 @@ import Core
 #else
   import Darwin
 #endif
-import Server
+import RemoteClient
 import Sockets
 
 /// The way to real servers, by sockets.

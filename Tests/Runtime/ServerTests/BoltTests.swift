@@ -3,6 +3,7 @@ import Workbench
 import TestKit
 import Testing
 
+@testable import BoltWire
 @testable import GraphEngine
 @testable import Server
 

@@ -10,6 +10,7 @@ import StreamEngine
 import Testing
 import WideColumnEngine
 
+@testable import HTTPWire
 @testable import Server
 @testable import Workbench
 

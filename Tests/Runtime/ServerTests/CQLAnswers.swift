@@ -1,5 +1,6 @@
 import Core
 
+@testable import CQLWire
 @testable import Server
 
 /// What Cassandra's drivers get, as text: `ready`, `rows a=1 b=x`, `error 2200 …`.

@@ -1,7 +1,9 @@
 import Core
+import RemoteClient
 import TestKit
 import Testing
 
+@testable import CQLWire
 @testable import Server
 @testable import Workbench
 @testable import WideColumnEngine

@@ -4,10 +4,10 @@ import GraphEngine
 import EngineHost
 import KeyValueEngine
 import QueueEngine
+import RemoteClient
 import Rendering
 import SQLEngine
 import SearchEngine
-import Server
 import Shell
 import Workbench
 import StreamEngine
@@ -50,7 +50,7 @@ final class ConnectedPrompt {
       families: Self.families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
     workbench.findServer = { [network] (address) throws(EngineError) in
-      try RemoteSystem.family(at: address, among: Self.families, over: network)
+      try wireProtocols.family(at: address, among: Self.families, over: network)
     }
     console = Console(
       workbench: workbench, presentation: Presentation(), output: output, errors: output,

@@ -1,7 +1,9 @@
 import Core
 import Testing
 
-@testable import Server
+@testable import HTTPWire
+@testable import MongoWire
+@testable import RemoteClient
 
 /// Each option and variable of an address is applied, or is an error before anything is sent.
 struct ConnectionSettingsTests {
@@ -25,9 +27,8 @@ struct ConnectionSettingsTests {
     let variables = Variables(
       values: Dictionary(uniqueKeysWithValues: pairs.map { ($0[0], $0[1]) }))
     let scheme = ServerAddress.scheme(of: text)
-    let system = try #require(RemoteSystem.all.first { $0.schemes.contains(scheme) })
-    return try ConnectionSettings(
-      try ServerAddress(text, usualPort: system.service.port), of: system, variables)
+    let system = try #require(wireProtocols.first { $0.schemes.contains(scheme) })
+    return try ConnectionSettings(try system.address(text), of: system, variables)
   }
 
   @Test(arguments: [

@@ -1,5 +1,7 @@
+import RemoteClient
 import Testing
 
+@testable import CQLWire
 @testable import Server
 
 /// In CQL, only the name of a keyspace chooses a copy.

@@ -25,7 +25,7 @@ final class Harness {
 
   /// A client of a family comes.
   func open(_ id: Int, _ family: String) {
-    guard let service = Service.all.first(where: { $0.family == family }) else { return }
+    guard let service = services.first(where: { $0.family == family }) else { return }
     lastID = max(lastID, id)
     reception.open(
       id, service, address: "127.0.0.1:\(50_000 + id)", serverAddress: "127.0.0.1:\(service.port)")
@@ -87,7 +87,9 @@ final class Harness {
   func wait(milliseconds: Int64) { workbench.clock.advance(byMilliseconds: milliseconds) }
 
   /// The first bytes of a connection of its own, as the thread of the sockets sees them.
-  func glance(at bytes: [UInt8]) -> [UInt8]? { reception.cancellations.glance(at: bytes) }
+  func glance(at bytes: [UInt8]) -> [UInt8]? {
+    reception.cancellations.glance(at: bytes, for: services)
+  }
 }
 
 extension [UInt8] {

@@ -3,6 +3,8 @@ import EngineHost
 import TestKit
 import Testing
 
+@testable import KafkaWire
+@testable import PostgresWire
 @testable import Server
 @testable import Workbench
 @testable import StreamEngine

@@ -1,4 +1,5 @@
 import Core
+import RemoteClient
 import Server
 
 /// A network without sockets, at whose usual ports a harness answers. It is used by one test.
@@ -16,7 +17,7 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
 
   func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
     if let answer = others[port] { return LoopbackLink(exchange: { answer($0) }) }
-    guard let server, let service = Service.all.first(where: { $0.port == port }) else {
+    guard let server, let service = services.first(where: { $0.port == port }) else {
       throw .connection("could not connect to \(host):\(port): Connection refused")
     }
     let (id, place) = (server.connect(service.family), sent.count)

@@ -4,6 +4,7 @@ import TestKit
 import Testing
 
 @testable import DocumentEngine
+@testable import MongoWire
 @testable import Server
 @testable import Workbench
 

@@ -4,6 +4,7 @@ import SQLEngine
 import TLS
 import Testing
 
+@testable import PostgresWire
 @testable import Server
 @testable import Workbench
 

@@ -3,6 +3,7 @@ import TLS
 import TestKit
 import Testing
 
+@testable import RemoteClient
 @testable import Server
 @testable import Shell
 @testable import Workbench

@@ -1,0 +1,31 @@
+import Core
+import RemoteClient
+import Server
+
+/// MongoDB's wire protocol, for the doc family.
+public let mongoWire: WireProtocol = {
+  let service = Service(
+    family: "doc", protocolName: "MongoDB", port: 27017, makeHandler: { MessageHandler($0) },
+    variables: { host, port in
+      // Frameworks append the database name, so the address ends after the port.
+      let address = "mongodb://\(host):\(port)"
+      return [("MONGODB_URI", address), ("MONGO_URL", address)]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["mongodb"], makeClient: MongoDBClient.init,
+    readOptions: MongoDBSettings.read)
+  wire.optionSeparators = "&;"
+  wire.harmlessOptions = MongoDBSettings.harmlessOptions
+  wire.isStateless = true
+  wire.standInSetup = { $0.isEmpty ? nil : "use \($0)" }
+  wire.importsFiles = true
+  wire.catalog = CatalogQuestion.all
+  return wire
+}()
+
+extension CatalogQuestion {
+  fileprivate static let all = [
+    CatalogQuestion(
+      "db.getCollectionNames()", each: { "db.createCollection(\(JSON.string($0).serialized()))" })
+  ]
+}

@@ -1,0 +1,169 @@
+import Core
+import Server
+import Workbench
+
+/// A transaction that a client has begun.
+struct BoltTransaction {
+  /// What its queries may do and how long, as a map of PackStream.
+  var options: [UInt8]
+}
+
+// Queries and transactions.
+extension BoltHandler {
+  /// One transaction writes at a time. Who has waited so long for another one is told: a program
+  /// with two open transactions would wait for itself for ever.
+  private static let patienceMilliseconds: Int64 = 10_000
+  /// What may stand for the one database that there is.
+  private static let databaseNames: Set<String> = ["", "neo4j", "system"]
+
+  static func refusal(ofDatabase text: String) -> EngineError? {
+    let name = DatabaseName(text)
+    guard name.copy == nil, !databaseNames.contains(name.name) else { return nil }
+    return EngineError(
+      "DatabaseNotFound", .reference, "Database does not exist. Database name: '\(text)'.",
+      hint: "There is one database, neo4j; `\(text)@test` is a copy of it.")
+  }
+
+  /// The session of the copy that a database's name asks for.
+  private func openSession(_ options: Value) throws(EngineError) -> ClientSession {
+    let text = options["db"]?.string ?? ""
+    database = text
+    if let refusal = Self.refusal(ofDatabase: text) { throw refusal }
+    let copy = DatabaseName(text).copy
+    if let session, copy == connection.client.copyName { return session }
+    try connection.client.useCopy(named: copy)
+    let opened = try connection.client.session()
+    session = opened
+    return opened
+  }
+
+  /// How the engine is to run a query.
+  private func packed(_ options: Value) -> [UInt8] {
+    var fields: [(name: String, value: [UInt8])] = []
+    if isLegacy { fields.append(("legacy", BoltWriter.encoded(true))) }
+    if usesUTC { fields.append(("utc", BoltWriter.encoded(true))) }
+    if options["mode"]?.string == "r" { fields.append(("read", BoltWriter.encoded(true))) }
+    if let timeout = options["tx_timeout"] {
+      fields.append(("timeout", BoltWriter.encoded(timeout)))
+    }
+    return BoltWriter.map(fields)
+  }
+
+  func run(_ query: [UInt8], _ parameters: [UInt8], _ options: Value) {
+    self.query = query
+    do throws(EngineError) {
+      // A transaction stays where it has begun, whatever its queries say.
+      let session = try openSession(transaction == nil ? options : ["db": .text(database)])
+      // What a client has left unread of its last query, it will not ask for.
+      if transaction == nil { results = [:] }
+      let words = [query, parameters, transaction?.options ?? packed(options)]
+      session.run(words: words) { [unowned self] answer in
+        connection.client.wakeMilliseconds = nil
+        switch answer {
+        case .success(let outcome): begin(outcome)
+        case .failure(let error): fail(error)
+        }
+      }
+      if session.isWaiting {
+        connection.client.wakeMilliseconds =
+          connection.client.nowMilliseconds + Self.patienceMilliseconds
+      }
+    } catch {
+      fail(error)
+    }
+  }
+
+  /// Tells of the columns; the rows are asked for.
+  private func begin(_ outcome: Outcome) {
+    guard let result = BoltResult(outcome) else {
+      return fail(EngineError("unsupported", .unsupported, "this answers at the prompt only"))
+    }
+    lastResult += 1
+    results[lastResult] = result
+    var fields = [("fields", result.columns), ("t_first", BoltWriter.encoded(.int64(0)))]
+    if transaction != nil { fields.append(("qid", BoltWriter.encoded(.int64(lastResult)))) }
+    succeed(BoltWriter.map(fields))
+  }
+
+  /// - Parameter number: of the result; nil or -1 for the last one.
+  func hand(out count: Int64, of number: Int64?, isRead: Bool) {
+    let number = number.flatMap { $0 < 0 ? nil : $0 } ?? lastResult
+    guard var result = results.removeValue(forKey: number) else {
+      return fail(EngineError("InvalidRequest", .usage, "there is no open result"))
+    }
+    result.take(count, isRead: isRead, to: &connection.output)
+    guard result.isAtEnd else {
+      results[number] = result
+      return succeed(BoltWriter.map([("has_more", BoltWriter.encoded(true))]))
+    }
+    var fields = [
+      ("t_last", BoltWriter.encoded(.int64(0))), ("db", BoltWriter.encoded(.text("neo4j"))),
+    ]
+    if transaction == nil { fields.append(("bookmark", bookmark)) }
+    succeed(BoltWriter.joined(result.summary, fields))
+  }
+
+  /// Names the changes so far. Nobody has to wait for them, so it is only given back.
+  private var bookmark: [UInt8] {
+    BoltWriter.encoded(.text("loupe:\(session?.changeCount ?? 0)"))
+  }
+
+  // Transactions.
+
+  func begin(_ options: Value) {
+    query = []
+    do throws(EngineError) {
+      guard transaction == nil else {
+        throw EngineError(
+          "TransactionStartFailed", .usage, "There is already an open transaction")
+      }
+      let session = try openSession(options)
+      results = [:]
+      let statement = Array("BEGIN".utf8)
+      session.run(statement.span) { [unowned self] answer in
+        if case .failure(let error) = answer { return fail(error) }
+        transaction = BoltTransaction(options: packed(options))
+        succeed()
+      }
+    } catch {
+      fail(error)
+    }
+  }
+
+  func end(isCommitted: Bool) {
+    query = []
+    guard let session, transaction != nil else {
+      return fail(
+        EngineError("TransactionNotFound", .usage, "There is no open transaction"))
+    }
+    (transaction, results) = (nil, [:])
+    let statement = Array((isCommitted ? "COMMIT" : "ROLLBACK").utf8)
+    session.run(statement.span) { [unowned self] answer in
+      if case .failure(let error) = answer { return fail(error) }
+      succeed(isCommitted ? BoltWriter.map([("bookmark", bookmark)]) : [0xA0])
+    }
+  }
+
+  /// Rolls back what is open; the engine may have done so already.
+  func finishTransaction(then goOn: @escaping () -> Void) {
+    guard let session, transaction != nil else { return goOn() }
+    transaction = nil
+    let statement = Array("ROLLBACK".utf8)
+    session.run(statement.span) { _ in goOn() }
+  }
+
+  // Waiting for another transaction.
+
+  func lookAgain() {
+    guard let deadline = connection.client.wakeMilliseconds,
+      deadline <= connection.client.nowMilliseconds
+    else { return }
+    connection.client.wakeMilliseconds = nil
+    session?.cancelWait()
+    fail(
+      EngineError(
+        "LockAcquisitionTimeout", .conflict,
+        "Another transaction has been writing for \(Self.patienceMilliseconds / 1000) seconds",
+        hint: "One transaction writes at a time here: commit one before the next one writes."))
+  }
+}

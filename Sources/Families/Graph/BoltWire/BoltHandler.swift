@@ -1,0 +1,181 @@
+import Core
+import Server
+import Workbench
+
+/// The server side of Neo4j's Bolt protocol, versions 4.4 and 5.0 to 5.4.
+///
+///     handshake ─► HELLO, LOGON ─► RUN, PULL, PULL …      ─► answers in the order of the requests
+///                                  BEGIN, RUN …, COMMIT        a failure: ignored up to RESET
+///
+/// **Source:** Neo4j documentation, "Bolt protocol": Message specification, Server state.
+final class BoltHandler: ProtocolHandler {
+  private static let messageSizeMax = 256 << 20
+
+  unowned let connection: Connection
+  private var version: BoltVersion?
+  /// Moments come and go in UTC although the version is 4.4: the client has asked for it.
+  private(set) var usesUTC = false
+  private var isGreeted = false
+  /// Something has failed, and nothing is done until the client says that it knows.
+  private var hasFailed = false
+  var transaction: BoltTransaction?
+  var results: [Int64: BoltResult] = [:]
+  var lastResult: Int64 = -1
+  /// What runs, for the place of an error.
+  var query: [UInt8] = []
+  var session: ClientSession?
+  /// The name that was last asked for.
+  var database = ""
+
+  init(_ connection: Connection) { self.connection = connection }
+
+  var isLegacy: Bool { version?.major == 4 }
+
+  func receive(_ input: Span<UInt8>) -> Int {
+    guard version != nil else { return greet(input) }
+    do throws(BoltReader.Fault) {
+      guard let (message, sizeBytes) = try Self.message(in: input) else { return 0 }
+      if !message.isEmpty { try take(message) }
+      return sizeBytes
+    } catch {
+      fail(code: "Neo.ClientError.Request.Invalid", error.reason)
+      connection.end()
+      return input.count
+    }
+  }
+
+  private func greet(_ input: Span<UInt8>) -> Int {
+    let bytes = (0..<min(input.count, BoltVersion.sizeBytes)).map { input[$0] }
+    guard bytes.count >= 4 else { return 0 }
+    guard BoltVersion.isGreeting(bytes) else {
+      connection.output += Array(
+        ("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n"
+          + "This is the port for Neo4j's drivers: they speak Bolt, as in bolt://localhost.\r\n")
+          .utf8)
+      connection.end()
+      return input.count
+    }
+    guard bytes.count == BoltVersion.sizeBytes else { return 0 }
+    version = BoltVersion(choosingFrom: bytes)
+    connection.output += version?.bytes ?? [0, 0, 0, 0]
+    if version == nil { connection.end() }
+    return bytes.count
+  }
+
+  /// Joins the chunks of the first message.
+  /// - Returns: nil if it is not whole yet; an empty one is a sign of life.
+  private static func message(in input: Span<UInt8>) throws(BoltReader.Fault)
+    -> (message: [UInt8], sizeBytes: Int)?
+  {
+    var chunks: [Range<Int>] = []
+    var (place, total) = (0, 0)
+    while true {
+      guard place + 2 <= input.count else { return nil }
+      let size = Int(input[place]) << 8 | Int(input[place + 1])
+      place += 2
+      if size == 0 { break }
+      chunks.append(place..<place + size)
+      place += size
+      total += size
+      guard total <= messageSizeMax else {
+        throw BoltReader.Fault(reason: "a message has more than \(messageSizeMax) bytes")
+      }
+    }
+    var message: [UInt8] = []
+    message.reserveCapacity(total)
+    for chunk in chunks {
+      input.extracting(chunk).withUnsafeBufferPointer { message.append(contentsOf: $0) }
+    }
+    return (message, place)
+  }
+
+  private func take(_ message: [UInt8]) throws(BoltReader.Fault) {
+    var reader = BoltReader(message[...])
+    let tag = try reader.message().tag
+    guard let request = BoltRequest(rawValue: tag) else {
+      throw BoltReader.Fault(reason: "there is no message \(tag)")
+    }
+    if hasFailed, request != .reset, request != .goodbye { return write(.ignored) }
+    guard isGreeted || request == .hello || request == .goodbye else {
+      throw BoltReader.Fault(reason: "the first message is HELLO")
+    }
+    switch request {
+    case .hello: greet(try reader.value())
+    case .goodbye: connection.end()
+    case .reset: reset()
+    case .run:
+      let (query, parameters) = (try reader.text(), try reader.skip())
+      run(query, parameters, reader.isAtEnd ? [:] : try reader.value())
+    case .begin: begin(reader.isAtEnd ? [:] : try reader.value())
+    case .commit, .rollBack: end(isCommitted: request == .commit)
+    case .pull, .discard:
+      let options: Value = reader.isAtEnd ? [:] : try reader.value()
+      hand(out: options["n"]?.number ?? -1, of: options["qid"]?.number, isRead: request == .pull)
+    case .route:
+      let (context, _) = (try reader.value(), try reader.skip())
+      route(context, reader.isAtEnd ? .null : try reader.value())
+    // Nobody is asked for a password.
+    case .telemetry, .logOn, .logOff: succeed()
+    }
+  }
+
+  private func greet(_ options: Value) {
+    isGreeted = true
+    let agent = options["user_agent"]?.string
+    connection.client.program = agent ?? ""
+    var answer: [Value.Field] = [
+      .init("server", .text("Neo4j/5.0.0")),
+      .init("connection_id", .text("bolt-\(connection.client.number)")),
+      .init("hints", .document([])),
+    ]
+    if isLegacy, case .array(let patches)? = options["patch_bolt"], patches.contains("utc") {
+      usesUTC = true
+      answer.append(.init("patch_bolt", ["utc"]))
+    }
+    succeed(BoltWriter.encoded(.document(answer)))
+  }
+
+  /// Where the servers are: here, as the client has called it.
+  private func route(_ context: Value, _ options: Value) {
+    let address = context["address"]?.string ?? connection.serverAddress
+    let name = options["db"]?.string ?? options.string ?? "neo4j"
+    if let error = Self.refusal(ofDatabase: name) { return fail(error) }
+    let servers = ["WRITE", "READ", "ROUTE"].map { role -> Value in
+      ["role": .text(role), "addresses": [.text(address)]]
+    }
+    let table: Value = ["ttl": .int64(300), "db": .text(name), "servers": .array(servers)]
+    succeed(BoltWriter.encoded(["rt": table]))
+  }
+
+  // Answers.
+
+  func write(_ tag: BoltWriter.Tag, _ field: [UInt8]? = nil) {
+    BoltWriter.write(tag, field?[...], to: &connection.output)
+  }
+
+  func succeed(_ fields: [UInt8] = [0xA0]) { write(.success, fields) }
+
+  func fail(_ error: EngineError) {
+    fail(code: BoltFailure.code(of: error), BoltFailure.message(of: error, in: query))
+  }
+
+  private func fail(code: String, _ message: String) {
+    hasFailed = true
+    write(.failure, BoltFailure.map(code: code, message: message))
+  }
+
+  /// Forgets all that is open, and goes on.
+  private func reset() {
+    results = [:]
+    finishTransaction { [unowned self] in
+      hasFailed = false
+      succeed()
+    }
+  }
+}
+
+extension Value {
+  var string: String? { if case .text(let text) = self { text } else { nil } }
+
+  fileprivate var number: Int64? { if case .int64(let number) = self { number } else { nil } }
+}

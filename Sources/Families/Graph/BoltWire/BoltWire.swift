@@ -1,0 +1,49 @@
+import Core
+import RemoteClient
+import Server
+
+/// Neo4j's Bolt protocol, for the cypher family.
+public let boltWire: WireProtocol = {
+  let service = Service(
+    family: "cypher", protocolName: "Bolt", port: 7687, makeHandler: { BoltHandler($0) },
+    variables: { host, port in
+      let address = "bolt://\(host):\(port)"
+      return [("NEO4J_URI", address), ("NEO4J_URL", address)]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["bolt", "bolt+s", "bolt+ssc", "neo4j", "neo4j+s", "neo4j+ssc"],
+    makeClient: BoltClient.init,
+    readOptions: ConnectionSettings.read)
+  wire.passwordVariable = "NEO4J_PASSWORD"
+  wire.tlsSchemes = ["bolt+s", "neo4j+s"]
+  wire.unverifiedTLSSchemes = ["bolt+ssc", "neo4j+ssc"]
+  wire.ending = BoltClient.ending
+  wire.rollbackCommand = ":rollback"
+  // LOAD CSV names a file on the server.
+  wire.readsFilesOnServer = true
+  wire.catalog = CatalogQuestion.all
+  return wire
+}()
+
+extension ConnectionSettings {
+  fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
+    if settings.address.path.isEmpty, !options.has(["db"]) {
+      options.fill("database", from: "NEO4J_DATABASE")
+    }
+    settings.address.path = try options.text("database", "db") ?? settings.address.path
+    guard settings.address.user == nil else { return }
+    options.fill("user", from: "NEO4J_USERNAME")
+    settings.address.user = try options.text("user")
+  }
+}
+
+extension CatalogQuestion {
+  /// Cells are literals in single quotes.
+  fileprivate static let all = [
+    CatalogQuestion("CALL db.labels()", each: { "CREATE (:`\($0.dropFirst().dropLast())`)" }),
+    CatalogQuestion(
+      "CALL db.relationshipTypes()", each: { "CREATE ()-[:`\($0.dropFirst().dropLast())`]->()" }),
+    CatalogQuestion(
+      "CALL db.propertyKeys()", each: { "CREATE ({`\($0.dropFirst().dropLast())`: 0})" }),
+  ]
+}

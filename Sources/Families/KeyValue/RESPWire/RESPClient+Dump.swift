@@ -1,0 +1,80 @@
+import Core
+import RemoteClient
+
+/// `\dump` of a real Redis: a RESTORE for each key, of every database or every node. It is no
+/// snapshot: keys that change meanwhile are as they were at some moment.
+extension RESPClient {
+  func dump() throws(EngineError) -> RowBatch? {
+    guard !isInTransaction, !isListening else {
+      throw EngineError("ERR", .usage, "ERR \\dump needs a session that neither queues nor listens")
+    }
+    var lines = RowBatch(columnCount: 1)
+    // Connections of its own leave the session's as it is.
+    let own = try RESPClient(dialer, at: wire.place)
+    try own.appendFunctions(to: &lines)
+    let info = try own.wire.run(["INFO", "cluster"]).bytes.text
+    guard info.split(whereSeparator: \.isNewline).contains("cluster_enabled:1") else {
+      let keyspace = try own.wire.run(["INFO", "keyspace"]).bytes.text
+      for line in keyspace.split(whereSeparator: \.isNewline) where line.hasPrefix("db") {
+        let number = String(line.dropFirst(2).prefix { $0 != ":" })
+        _ = try own.wire.run(["SELECT", number])
+        lines.append("SELECT \(number)")
+        try own.appendKeys(to: &lines)
+      }
+      lines.append("SELECT 0")
+      return lines
+    }
+    for place in try own.masters() {
+      try own.go(to: place)
+      try own.appendKeys(to: &lines)
+    }
+    return lines
+  }
+
+  private func appendFunctions(to lines: inout RowBatch) throws(EngineError) {
+    let libraries: [Reply]
+    do throws(EngineError) {
+      libraries = try wire.run(["FUNCTION", "LIST", "WITHCODE"]).elements
+    } catch {
+      guard !error.endsConnection else { throw error }
+      // Functions were added in Redis 7.
+      if !error.message.hasPrefix("ERR unknown command") {
+        dialer.remarks.append("WARNING:  the dump omits function libraries: \(error.message)")
+      }
+      return
+    }
+    for library in libraries {
+      let fields = library.elements.map(\.bytes).drop { $0.text != "library_code" }
+      guard let code = fields.dropFirst().first else {
+        throw .unreadableAnswer("a function library has no code")
+      }
+      lines.append("FUNCTION LOAD REPLACE \(QuotedBytes.text(of: code))")
+    }
+  }
+
+  private func appendKeys(to lines: inout RowBatch) throws(EngineError) {
+    var cursor = "0"
+    repeat {
+      let page = try wire.run(["SCAN", cursor, "COUNT", "500"]).elements
+      cursor = page.first?.bytes.text ?? "0"
+      let keys = page.last?.elements.map(\.bytes) ?? []
+      for key in keys {
+        for command in ["PTTL", "DUMP"] { try wire.send(command: [Array(command.utf8), key]) }
+      }
+      for key in keys {
+        let (time, value) = (try wire.reply(), try wire.reply())
+        for case .error(let text) in [time, value] { throw EngineError("ERR", .usage, text) }
+        // A key that is gone meanwhile has no value.
+        guard case .integer(let milliseconds) = time, milliseconds != -2,
+          case .bulk(let payload) = value
+        else {
+          continue
+        }
+        // 0 is for ever.
+        let left = milliseconds < 0 ? 0 : max(1, milliseconds)
+        lines.append(
+          "RESTORE \(QuotedBytes.text(of: key)) \(left) \(QuotedBytes.text(of: payload)) REPLACE")
+      }
+    } while cursor != "0"
+  }
+}

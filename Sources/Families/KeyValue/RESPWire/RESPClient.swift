@@ -1,0 +1,281 @@
+import Core
+import RemoteClient
+
+/// The client's side of Redis's protocol. It follows a cluster's redirections as `redis-cli -c`
+/// does, and stays at the node that it was sent to.
+///
+/// **Source:** Redis documentation, "Redis cluster specification", "Redirection and resharding".
+final class RESPClient: ProtocolClient {
+  private static let redirectionCountMax = 16
+  /// A blocking command that has no answer after so long is a wait.
+  private static let blockingMilliseconds = 100
+  private static let blocking: Set = [
+    "blpop", "brpop", "blmove", "blmpop", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop", "xread",
+    "xreadgroup", "wait",
+  ]
+  private static let subscribing: Set = [
+    "subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe",
+  ]
+  private static let messages: Set = ["message", "pmessage", "smessage"]
+
+  let dialer: Dialer
+  private(set) var wire: Wire
+  /// The other nodes of a cluster that have been asked.
+  private var others: [ServerAddress.Place: Wire] = [:]
+  private let home: ServerAddress.Place
+  private(set) var product = "Redis"
+  private(set) var isInTransaction = false
+  private(set) var isWaiting = false
+  private(set) var isListening = false
+  private var isMonitoring = false
+  private var isWatching = false
+  /// The commands since MULTI, which take effect at EXEC.
+  private var queued: [[[UInt8]]] = []
+  private var settings = SessionState()
+  private var events: [DriverEvent] = []
+
+  convenience init(_ dialer: Dialer) throws(EngineError) { try self.init(dialer, at: nil) }
+
+  /// - Parameter place: nil for the first host of the address that answers.
+  init(_ dialer: Dialer, at place: ServerAddress.Place?) throws(EngineError) {
+    self.dialer = dialer
+    var info = ""
+    func begin(_ wire: Wire) throws(EngineError) { info = try Self.logIn(wire, dialer) }
+    if let place {
+      wire = try dialer.dial(place, beginning: begin)
+    } else {
+      wire = try dialer.dial(beginning: begin)
+    }
+    home = wire.place
+    if let line = info.split(whereSeparator: \.isNewline).first(where: {
+      $0.hasPrefix("redis_version:")
+    }) {
+      product += " " + line.drop { $0 != ":" }.dropFirst()
+    }
+    // Any node of a cluster will do for the next connection.
+    for place in (try? masters()) ?? [] where !dialer.address.places.contains(place) {
+      dialer.address.places.append(place)
+    }
+  }
+
+  /// - Returns: what the server says of itself.
+  private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> String {
+    let address = dialer.address
+    if let password = address.password {
+      _ = try wire.run(["AUTH"] + (address.user.map { [$0] } ?? []) + [password])
+    } else if let user = address.user, user != "default" {
+      // Without AUTH, commands would run as the default user.
+      _ = try wire.run(["AUTH", user, ""])
+    }
+    if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
+    do throws(EngineError) { return try wire.run(["INFO", "server"]).bytes.text } catch {
+      // A user may be allowed less, and AUTH may be typed.
+      guard !error.endsConnection else { throw error }
+      return ""
+    }
+  }
+
+  var promptMark: String {
+    let node =
+      wire.place == home
+      ? "" : "@\(wire.place.host == home.host ? "\(wire.place.port)" : "\(wire.place)")"
+    let database = ["", "0"].contains(dialer.address.path) ? "" : "[\(dialer.address.path)]"
+    return node + database + (isInTransaction ? "(TX)" : "")
+  }
+
+  var sessionState: SessionState {
+    SessionState(setup: settings.setup, hasTransaction: isInTransaction || isWatching)
+  }
+
+  /// Whether a command ends a transaction.
+  static func ending(_ words: [[UInt8]]) -> SessionState.Ending? {
+    switch (words.first ?? []).text.lowercased() {
+    case "exec": .commit
+    case "discard", "unwatch": .rollback("OK")
+    default: nil
+    }
+  }
+
+  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    let name = (words.first ?? []).text.lowercased()
+    var isAsking = false
+    let stay = wire
+    for _ in 0..<Self.redirectionCountMax {
+      if isAsking { _ = try wire.run(["ASKING"]) }
+      try wire.send(command: words)
+      if Self.blocking.contains(name), !isListening,
+        try !wire.hasInput(withinMilliseconds: Self.blockingMilliseconds)
+      {
+        isWaiting = true
+        return .blocked(waitsFor: nil)
+      }
+      let reply = try answer(to: name)
+      // Queued commands and watched keys would stay behind.
+      guard case .error(let text) = reply, !isInTransaction, !isWatching, name != "exec",
+        let (place, isPassing) = redirection(text)
+      else {
+        if isAsking { try go(to: stay.place) }
+        note(name, words, reply)
+        return try reply.outcome.get()
+      }
+      try go(to: place)
+      isAsking = isPassing
+    }
+    throw EngineError("MOVED", .conflict, "the nodes send the command on and on")
+  }
+
+  /// The next reply that is no message.
+  private func answer(to name: String) throws(EngineError) -> Reply {
+    while true {
+      let reply = try wire.reply()
+      let kind = reply.elements.first?.bytes.text
+      guard isMessage(reply), !(kind == name && Self.subscribing.contains(name)) else {
+        return reply
+      }
+      events.append(.pushed(.reply(reply)))
+    }
+  }
+
+  private func isMessage(_ reply: Reply) -> Bool {
+    switch reply {
+    case .push: return true
+    case .status(let text): return isMonitoring && text.first?.isNumber == true
+    case .array(let elements) where isListening && elements.count >= 3:
+      let kind = elements[0].bytes.text
+      return Self.messages.contains(kind) || Self.subscribing.contains(kind)
+    default: return false
+    }
+  }
+
+  /// Keeps track of what a command has done to the connection.
+  private func note(_ name: String, _ words: [[UInt8]], _ reply: Reply) {
+    if isInTransaction, ["exec", "discard", "reset"].contains(name) {
+      let commands = queued
+      (isInTransaction, isWatching, queued) = (false, false, [])
+      for (command, result) in zip(commands, reply.elements) {
+        note((command.first ?? []).text.lowercased(), command, result)
+      }
+    }
+    if case .error = reply { return }
+    if isInTransaction { return queued.append(words) }
+    switch name {
+    case "multi": isInTransaction = true
+    case "watch", "unwatch": isWatching = name == "watch"
+    case "hello": noteHello(words)
+    case "readonly", "readwrite": settings.remember(words)
+    case "client" where words.count == 3:
+      let option = words[1].text.lowercased()
+      if ["setname", "no-evict", "no-touch"].contains(option) { settings.remember(words) }
+    case "select" where reply == .ok: dialer.address.path = (words.last ?? []).text
+    case "auth":
+      dialer.address.user = words.count > 2 ? words[1].text : nil
+      dialer.address.password = words.last?.text
+    case "monitor": (isMonitoring, isListening) = (true, true)
+    case "reset":
+      (isMonitoring, isListening, dialer.address.path) = (false, false, "")
+      (isWatching, settings) = (false, SessionState())
+    case _ where Self.subscribing.contains(name):
+      // Further channels are confirmed as messages.
+      isListening = isMonitoring || words.count > 2 || reply.elements.last != .integer(0)
+    default: break
+    }
+  }
+
+  /// `HELLO 3 AUTH user password`: a new connection logs in first, and then picks the protocol.
+  private func noteHello(_ words: [[UInt8]]) {
+    var words = words
+    if let index = words.firstIndex(where: { $0.text.lowercased() == "auth" }),
+      index + 2 < words.count
+    {
+      dialer.address.user = words[index + 1].text
+      dialer.address.password = words[index + 2].text
+      words.removeSubrange(index...index + 2)
+    }
+    if words.count > 1 { settings.remember(words) }
+  }
+
+  func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent] {
+    while events.count < Self.eventCountMax,
+      try wire.hasInput(withinMilliseconds: isWaiting ? milliseconds : 0)
+    {
+      let reply = try wire.reply()
+      if isWaiting, !isMessage(reply) {
+        isWaiting = false
+        events.append(.finished(reply.outcome))
+      } else {
+        let isLast = Self.subscribing.contains(reply.elements.first?.bytes.text ?? "")
+        if isLast, reply.elements.last == .integer(0) { isListening = isMonitoring }
+        events.append(.pushed(.reply(reply)))
+      }
+    }
+    defer { events = [] }
+    return events
+  }
+
+  // A cluster.
+
+  /// `MOVED 3999 127.0.0.1:6381`; ASK holds for one command.
+  private func redirection(_ text: String) -> (ServerAddress.Place, isPassing: Bool)? {
+    let words = text.split(separator: " ")
+    guard words.count == 3, words[0] == "MOVED" || words[0] == "ASK" else { return nil }
+    return place(words[2]).map { ($0, words[0] == "ASK") }
+  }
+
+  /// A node without a host is on the same machine as the one that tells of it.
+  private func place(_ text: Substring) -> ServerAddress.Place? {
+    guard var place = ServerAddress.Place(text, usualPort: home.port) else { return nil }
+    if place.host.isEmpty { place.host = wire.place.host }
+    return place
+  }
+
+  func go(to place: ServerAddress.Place) throws(EngineError) {
+    guard place != wire.place else { return }
+    var next = others.removeValue(forKey: place)
+    // One that has been idle may have ended.
+    if (try? next?.hasInput()) != false {
+      do throws(EngineError) {
+        next = try dialer.dial(place) { (wire) throws(EngineError) in
+          _ = try Self.logIn(wire, dialer)
+        }
+      } catch {
+        throw EngineError("MOVED", error.category, "the key's node is away: \(error.message)")
+      }
+    }
+    others[wire.place] = wire
+    wire = next ?? wire
+  }
+
+  /// The nodes that have slots.
+  /// - Throws: where the server is no cluster.
+  func masters() throws(EngineError) -> [ServerAddress.Place] {
+    try wire.run(["CLUSTER", "NODES"]).bytes.text.split(separator: "\n").compactMap { line in
+      let words = line.split(separator: " ")
+      return words.count > 8 ? place(words[1].prefix { $0 != "@" }) : nil
+    }
+  }
+}
+
+extension Reply {
+  /// An error as engines throw it; other replies as they are.
+  fileprivate var outcome: Result<Outcome, EngineError> {
+    guard case .error(let text) = self else { return .success(.reply(self)) }
+    return .failure(EngineError(String(text.prefix { $0 != " " }), .usage, text))
+  }
+}
+
+extension Wire {
+  func send(command words: [[UInt8]]) throws(EngineError) {
+    var bytes: [UInt8] = []
+    RESPWriter.write(.array(words.map(Reply.bulk)), to: &bytes)
+    try send(bytes)
+  }
+
+  /// Sends a command of Redis and reads its reply.
+  /// - Throws: a reply that is an error.
+  func run(_ words: [String]) throws(EngineError) -> Reply {
+    try send(command: words.map { Array($0.utf8) })
+    let reply = try reply()
+    _ = try reply.outcome.get()
+    return reply
+  }
+}

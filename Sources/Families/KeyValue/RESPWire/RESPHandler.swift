@@ -1,0 +1,113 @@
+import Core
+import Server
+import Workbench
+
+/// The server side of RESP2 and RESP3. The session records which version the client selected.
+///
+/// **Source:** Redis documentation, "Redis serialization protocol specification".
+final class RESPHandler: ProtocolHandler {
+  /// As in Redis, for a line that is no array.
+  private static let lineSizeMax = 64 << 10
+
+  private unowned let connection: Connection
+  private var session: ClientSession?
+  private var request = RESPRequest()
+  private var isQuitting = false
+  /// Bytes of the input that the session has heard of ahead of their time.
+  private var foreseenCount = 0
+  /// Made once: a closure for each request would cost an allocation.
+  private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
+
+  init(_ connection: Connection) { self.connection = connection }
+
+  func receive(_ input: Span<UInt8>) -> Int {
+    do throws(EngineError) {
+      let session = try openSession()
+      guard let count = try extent(of: input, in: session) else { return 0 }
+      if foreseenCount <= 0, count < input.count { foreseenCount = session.session.prefetch(input) }
+      foreseenCount = max(0, foreseenCount - count)
+      if !request.isEmpty { run(input.extracting(0..<count), in: session) }
+      request = RESPRequest()
+      return count
+    } catch {
+      RESPWriter.write(.error(error.message), to: &connection.output)
+      connection.end()
+      return input.count
+    }
+  }
+
+  /// How long the first request is; nil if it is not whole.
+  private func extent(of input: Span<UInt8>, in session: ClientSession) throws(EngineError) -> Int?
+  {
+    if input[0] == UInt8(ascii: "*") { return try request.extent(in: input) }
+    switch session.session.extent(of: input, isAtEnd: false) {
+    case .statement(let count), .statementUnlessContinued(let count): return count
+    case .blank, .incomplete:
+      guard input.count <= Self.lineSizeMax else {
+        throw EngineError("ERR", .syntax, "ERR Protocol error: too big inline request")
+      }
+      return nil
+    }
+  }
+
+  private func openSession() throws(EngineError) -> ClientSession {
+    if let session { return session }
+    let opened = try connection.client.session()
+    session = opened
+    return opened
+  }
+
+  private func run(_ statement: Span<UInt8>, in session: ClientSession) {
+    if Self.isFromBrowser(statement) { return connection.end() }
+    isQuitting = Self.isQuit(statement)
+    session.run(statement, then: takeAnswer)
+  }
+
+  private func take(_ answer: ClientSession.Answer) {
+    switch answer {
+    case .success(let outcome): write(outcome)
+    case .failure(let error):
+      let isCoded = error.message.prefix { $0.isUppercase }.count > 1
+      RESPWriter.write(
+        .error(isCoded ? error.message : "ERR \(error.message)"), to: &connection.output)
+    }
+    if isQuitting { connection.end() }
+  }
+
+  private func write(_ outcome: Outcome) {
+    switch outcome {
+    case .reply(let reply): RESPWriter.write(reply, to: &connection.output)
+    case .written: break
+    case .tag(let text, _): RESPWriter.write(.status(text), to: &connection.output)
+    default:
+      RESPWriter.write(
+        .error("ERR this command answers at the prompt only"), to: &connection.output)
+    }
+  }
+
+  func take(_ push: Push, for session: ClientSession) {
+    guard case .reply(let reply) = push else { return }
+    // The only error that is pushed is that of CLIENT KILL.
+    if case .error = reply { return connection.end() }
+    RESPWriter.write(reply, to: &connection.output)
+  }
+
+  /// A page that a browser shows can send requests of HTTP here, whose lines must not run.
+  private static func isFromBrowser(_ statement: Span<UInt8>) -> Bool {
+    guard statement.count > 5, statement[0] != UInt8(ascii: "*") else { return false }
+    let beginning = statement.extracting(0..<5).withUnsafeBufferPointer {
+      String(decoding: $0, as: UTF8.self)
+    }
+    return beginning == "POST " || beginning.lowercased() == "host:"
+  }
+
+  /// `QUIT` in either form.
+  private static func isQuit(_ statement: Span<UInt8>) -> Bool {
+    guard statement.count < 24, statement.count > 3 else { return false }
+    // An array of more than one word is not.
+    if statement[0] == UInt8(ascii: "*"), statement[1] != UInt8(ascii: "1") { return false }
+    let words = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+      .split(whereSeparator: \.isWhitespace)
+    return words.last?.lowercased() == "quit" && (words.count == 1 || words.first == "*1")
+  }
+}

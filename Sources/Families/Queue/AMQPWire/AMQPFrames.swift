@@ -1,0 +1,124 @@
+import Core
+import RemoteClient
+
+/// A connection to a broker, a method at a time. It asks for no heartbeats: nothing would send them
+/// while a person thinks.
+///
+/// **Source:** AMQP 0-9-1 specification, 2.2.4 and 4.2.3.
+struct AMQPFrames {
+  /// A method of the broker.
+  struct Method {
+    var channel: Int
+    var classID: Int
+    var methodID: Int
+    var reader: AMQPReader
+
+    mutating func fields(_ line: String) throws(EngineError) -> [Value.Field] {
+      do throws(AMQPReader.Fault) { return try reader.fields(line) } catch {
+        throw .unreadableAnswer()
+      }
+    }
+
+    /// What a `close` says.
+    mutating func refusal(_ scope: EngineError.Scope) throws(EngineError) -> EngineError {
+      let said = Record(try fields("code:2 text"))
+      var error = EngineError("\(said.number("code"))", .usage, said.text("text"))
+      error.scope = scope
+      return error
+    }
+  }
+
+  private typealias Kind = AMQPHandler.FrameType
+
+  let wire: Wire
+  private var frameSize = AMQPHandler.frameSizeMax
+  private(set) var product = "a broker of AMQP"
+
+  /// Logs in.
+  init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
+    self.wire = wire
+    let address = dialer.address
+    try wire.send(AMQPHandler.greeting)
+    var start = try expect(10)
+    _ = try start.fields("major:1 minor:1")
+    if let told = try? start.reader.table(), let name = told["product"]?.stringValue {
+      product = "\(name) \(told["version"]?.stringValue ?? "")"
+    }
+    var login = AMQPWriter(10, 11)
+    let abilities: Value = ["authentication_failure_close": true, "consumer_cancel_notify": true]
+    login.table([.init("product", "loupe"), .init("capabilities", abilities)])
+    login.short("PLAIN")
+    login.long(Array("\0\(address.user ?? "guest")\0\(address.password ?? "guest")".utf8))
+    login.short("en_US")
+    try send(login, on: 0)
+    var tune = try expect(30)
+    let limits = Record(try tune.fields("channels:2 size:4"))
+    if limits.number("size") > 0 { frameSize = max(4096, min(frameSize, limits.number("size"))) }
+    var agreed = AMQPWriter(10, 31)
+    agreed.number(limits.number("channels"), 2)
+    agreed.number(frameSize, 4)
+    agreed.number(0, 2)
+    try send(agreed, on: 0)
+    var open = AMQPWriter(10, 40)
+    open.short(address.path.isEmpty ? "/" : address.path)
+    open.number(0, 2)
+    try send(open, on: 0)
+    _ = try expect(41)
+  }
+
+  /// The next method, which has to be one of the connection.
+  private func expect(_ methodID: Int) throws(EngineError) -> Method {
+    var method = try read()
+    if (method.classID, method.methodID) == (10, 50) {
+      let refusal = try method.refusal(.connection)
+      throw EngineError(refusal.code, .usage, refusal.message)
+    }
+    guard (method.classID, method.methodID) == (10, methodID) else { throw .unreadableAnswer() }
+    return method
+  }
+
+  func send(_ method: AMQPWriter, on channel: Int) throws(EngineError) {
+    var bytes: [UInt8] = []
+    AMQPHandler.write(.method, method.bytes[...], on: channel, to: &bytes)
+    try wire.send(bytes)
+  }
+
+  /// The header and the body of a message.
+  func send(properties: Value?, body: [UInt8], on channel: Int) throws(EngineError) {
+    var bytes: [UInt8] = []
+    AMQPHandler.write(properties, body, frameSize: frameSize, on: channel, to: &bytes)
+    try wire.send(bytes)
+  }
+
+  private func frame(_ kind: Kind) throws(EngineError) -> (channel: Int, AMQPReader) {
+    while true {
+      let (type, channel) = (try wire.take(1)[0], try wire.number(UInt16.self))
+      guard type == kind.rawValue || type == Kind.heartbeat.rawValue else {
+        throw .unreadableAnswer("\(wire.place) is no broker of AMQP 0-9-1")
+      }
+      let payload = try wire.take(try wire.number(UInt32.self))
+      _ = try wire.take(1)
+      if type == kind.rawValue { return (channel, AMQPReader(payload)) }
+    }
+  }
+
+  func read() throws(EngineError) -> Method {
+    let (channel, reader) = try frame(.method)
+    var method = Method(channel: channel, classID: 0, methodID: 0, reader: reader)
+    let head = Record(try method.fields("class:2 method:2"))
+    (method.classID, method.methodID) = (head.number("class"), head.number("method"))
+    return method
+  }
+
+  /// The message behind a method.
+  func readMessage() throws(EngineError) -> (body: Value, properties: Value) {
+    var (_, header) = try frame(.header)
+    guard (try? header.number(4)) != nil, let size = try? header.number(8),
+      let properties = try? AMQPProperties.read(&header)
+    else { throw .unreadableAnswer("a message has no header") }
+    var body: [UInt8] = []
+    while body.count < size { body += try frame(.body).1.bytes }
+    let text = String(validating: body, as: UTF8.self)
+    return (text.map(Value.text) ?? .bytes(body), Value(field: properties))
+  }
+}

@@ -1,0 +1,34 @@
+import Core
+import RemoteClient
+import Server
+
+/// AMQP 0-9-1 with RabbitMQ's extensions, for the queue family.
+public let amqpWire: WireProtocol = {
+  let service = Service(
+    family: "queue", protocolName: "AMQP", port: 5672, makeHandler: { AMQPHandler($0) },
+    variables: { host, port in
+      [
+        ("AMQP_URL", "amqp://guest:guest@\(host):\(port)/%2F"),
+        ("RABBITMQ_URL", "amqp://guest:guest@\(host):\(port)/%2F"), ("RABBITMQ_HOST", host),
+        ("RABBITMQ_PORT", "\(port)"),
+      ]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["amqp", "amqps"], makeClient: AMQPClient.init,
+    readOptions: ConnectionSettings.read)
+  wire.harmlessOptions = [
+    "heartbeat", "connection_timeout", "channel_max", "frame_max", "locale", "retry_delay",
+    "connection_attempts", "blocked_connection_timeout", "socket_timeout",
+  ]
+  wire.tlsSchemes = ["amqps"]
+  wire.ending = AMQPClient.ending
+  wire.rollbackCommand = "tx.rollback"
+  wire.comparable = AMQPClient.withoutRoute
+  return wire
+}()
+
+extension ConnectionSettings {
+  fileprivate static let read: Reader = { (_, options) throws(EngineError) in
+    try options.keyword("auth_mechanism", among: ["plain"])
+  }
+}

@@ -1,0 +1,192 @@
+import Core
+import Server
+import Workbench
+
+/// A statement on its way, from the data that it reads from the client to its last row.
+///
+///     listens (COPY FROM STDIN) ─► asked ─► sends rows ─► ended
+///
+/// Rows are taken from the engine when the client has read what was sent before.
+final class Execution {
+  enum Progress {
+    case waits, listens, ended
+    /// As many rows have been sent as were asked for.
+    case suspended
+    case failed(EngineError)
+  }
+
+  private enum Stage {
+    case listens(CopyLoader)
+    case asked(PendingAnswer)
+    case sends(any RowSource)
+    case ended
+  }
+
+  private unowned let dialogue: PostgreSQLHandler
+  private let transfer: DataTransfer?
+  private let forms: ResultForms
+  private let describesRows: Bool
+  private var stage: Stage
+  private var batch = RowBatch(columnCount: 0)
+  private var row = 0
+  private var sentCount = 0
+  /// Of the rows that were asked for at once, and how many that may be; 0 for all.
+  private var (rowCount, rowCountMax) = (0, 0)
+  /// What a COPY in binary form begins with, until its first row is sent.
+  private var head: [UInt8] = []
+  private var isInterrupted = false
+
+  init(
+    _ statement: [UInt8], _ transfer: DataTransfer?, parameters: Parameters = .none,
+    forms: ResultForms = ResultForms(), describesRows: Bool, of dialogue: PostgreSQLHandler
+  ) {
+    self.dialogue = dialogue
+    self.transfer = transfer
+    self.describesRows = describesRows
+    self.forms = transfer?.isBinary == true ? ResultForms(areBinary: [true]) : forms
+    if let transfer, transfer.isIntoServer {
+      MessageWriter.write(
+        "G", columnCount: transfer.types.count, isBinary: transfer.isBinary,
+        to: &dialogue.connection.output)
+      stage = .listens(CopyLoader(transfer))
+    } else {
+      stage = .asked(dialogue.ask(transfer?.statement ?? statement, parameters, self.forms))
+    }
+  }
+
+  var intake: CopyLoader? { if case .listens(let intake) = stage { intake } else { nil } }
+
+  /// Ends the sending of rows.
+  func interrupt() { isInterrupted = true }
+
+  /// All that it has to give has been sent.
+  var hasEnded: Bool { if case .ended = stage { true } else { false } }
+
+  /// Some more rows are asked for.
+  /// - Parameter rowCountMax: 0 for all that are left.
+  func goOn(rowCountMax: Int) {
+    (rowCount, self.rowCountMax) = (0, rowCountMax)
+    if hasEnded { complete("SELECT 0") }
+  }
+
+  func proceed() -> Progress {
+    while true {
+      switch stage {
+      case .listens(let intake):
+        guard let result = intake.result else { return .listens }
+        do throws(EngineError) {
+          stage = .asked(dialogue.ask(try intake.statement(try result.get(), dialogue.preparing)))
+        } catch {
+          dialogue.failTransaction()
+          return fail(error)
+        }
+      case .asked(let pending):
+        guard let result = pending.result else { return .waits }
+        switch result {
+        case .failure(let error): return fail(error)
+        case .success(let outcome):
+          if let error = begin(outcome) { return fail(error) }
+        }
+      case .sends(let source):
+        do throws(EngineError) {
+          if let progress = try send(source) { return progress }
+        } catch { return fail(error) }
+      case .ended:
+        return .ended
+      }
+    }
+  }
+
+  private func fail(_ error: EngineError) -> Progress {
+    stage = .ended
+    return .failed(error)
+  }
+
+  /// Takes an answer.
+  /// - Returns: an error if it is none that a client can be given.
+  private func begin(_ outcome: Outcome) -> EngineError? {
+    for notice in outcome.notices {
+      MessageWriter.write(notice: notice, to: &dialogue.connection.output)
+    }
+    switch outcome {
+    case .tag(let tag, _):
+      stage = .ended
+      complete(tag)
+    case .rows(let source):
+      stage = .sends(source)
+      describe(source.columns)
+    default:
+      return EngineError("0A000", .unsupported, "this statement answers at the prompt only")
+    }
+    return nil
+  }
+
+  private func describe(_ columns: [Column]) {
+    if let transfer {
+      MessageWriter.write(
+        "H", columnCount: transfer.types.count, isBinary: transfer.isBinary,
+        to: &dialogue.connection.output)
+      if transfer.isBinary { head = CopyLoader.signature + Array(repeating: 0, count: 8) }
+    } else if describesRows {
+      MessageWriter.write(columns, forms, to: &dialogue.connection.output)
+    }
+  }
+
+  /// Sends rows.
+  /// - Returns: nil if there may be more to do.
+  private func send(_ source: any RowSource) throws(EngineError) -> Progress? {
+    let connection = dialogue.connection
+    while row < batch.rowCount, rowCountMax == 0 || rowCount < rowCountMax {
+      guard connection.hasRoom() else { return .waits }
+      send(&connection.output)
+      (row, rowCount, sentCount) = (row + 1, rowCount + 1, sentCount + 1)
+    }
+    if rowCountMax > 0, rowCount == rowCountMax {
+      // Nobody has looked whether there are more.
+      MessageWriter.write("s", to: &connection.output)
+      return .suspended
+    }
+    if isInterrupted { throw EngineError("57014", .interrupted, MessageWriter.cancelled) }
+    if let next = try dialogue.session?.next(of: source) {
+      (batch, row) = (next, 0)
+      return nil
+    }
+    stage = .ended
+    if transfer != nil { endTransfer(&connection.output) }
+    var tag = source.tag ?? "SELECT \(sentCount)"
+    if transfer?.isBinary == true { tag = "COPY \(sentCount)" }
+    // What was sent before is not counted again.
+    if tag.hasPrefix("SELECT "), rowCount != sentCount { tag = "SELECT \(rowCount)" }
+    complete(tag)
+    return .ended
+  }
+
+  private func send(_ output: inout [UInt8]) {
+    guard let transfer else { return MessageWriter.write(row, of: batch, to: &output) }
+    MessageWriter.write("d", to: &output) { body in
+      if transfer.isBinary {
+        body += head
+        head = []
+        MessageWriter.append(row, of: batch, to: &body)
+      } else {
+        body.append(contentsOf: batch.cell(row: row, column: 0) ?? [])
+        body.append(0x0A)
+      }
+    }
+  }
+
+  private func endTransfer(_ output: inout [UInt8]) {
+    if transfer?.isBinary == true {
+      MessageWriter.write("d", to: &output) { $0 += head + [0xFF, 0xFF] }
+    }
+    MessageWriter.write("c", to: &output)
+  }
+
+  private func complete(_ tag: String) {
+    if tag.isEmpty {
+      MessageWriter.write("I", to: &dialogue.connection.output)
+    } else {
+      MessageWriter.write("C", tag, to: &dialogue.connection.output)
+    }
+  }
+}

@@ -1,0 +1,252 @@
+import Core
+import RemoteClient
+
+/// The client's side of PostgreSQL's protocol: simple queries and COPY, as psql has them.
+///
+/// A statement that waits for a lock of another session of this prompt answers *blocked*: else
+/// nobody could type the COMMIT that frees it.
+///
+/// **Source:** PostgreSQL 15, manual, "Message Flow".
+final class PostgreSQLClient: ProtocolClient {
+  /// A statement that has not ended after so long may wait for a lock.
+  private static let suspicionMilliseconds = 100
+  private static let cancelPatienceMilliseconds = 5000
+
+  let dialer: Dialer
+  private(set) var wire: Wire
+  private var login: PostgreSQLLogin
+  /// `I`, `T` or `E`, as the server has last said.
+  private var state = UInt8(ascii: "I")
+  /// What has come of the statement that runs.
+  private var answer: PostgreSQLAnswer?
+  private var tracker = PostgreSQLSessionTracker()
+  /// Off while the driver runs statements of its own.
+  private var isTracking = true
+  private var events: [DriverEvent] = []
+  private(set) var isListening = false
+  /// The server's processes of the other sessions of this prompt.
+  private var neighbours: [Int] = []
+
+  /// Connects to the first host that satisfies `target_session_attrs`.
+  convenience init(_ dialer: Dialer) throws(EngineError) {
+    let target = dialer.settings.postgreSQL.target
+    var found: PostgreSQLClient?
+    var failure = EngineError.connection("the address names no server")
+    for kind in target == "prefer-standby" ? ["standby", "any"] : [target] where found == nil {
+      do throws(EngineError) {
+        _ = try dialer.dial { (wire) throws(EngineError) in
+          let driver = try PostgreSQLClient(dialer, over: wire)
+          try driver.expect(kind)
+          found = driver
+        }
+      } catch {
+        guard error.category == .device else { throw error }
+        failure = error
+      }
+    }
+    guard let found else { throw failure }
+    self.init(dialer, found.wire, found.login)
+  }
+
+  private convenience init(_ dialer: Dialer, over wire: Wire) throws(EngineError) {
+    self.init(dialer, wire, try PostgreSQLLogin(wire, dialer))
+  }
+
+  private init(_ dialer: Dialer, _ wire: Wire, _ login: PostgreSQLLogin) {
+    (self.dialer, self.wire, self.login) = (dialer, wire, login)
+  }
+
+  /// - Throws: `connection` unless the session is of a kind that `target_session_attrs` names.
+  private func expect(_ kind: String) throws(EngineError) {
+    guard kind != "any" else { return }
+    let query =
+      kind.hasPrefix("read")
+      ? "SHOW transaction_read_only" : "SELECT pg_catalog.pg_is_in_recovery()"
+    let isSet = ["on", "t"].contains(try firstCells(query).first ?? "")
+    guard isSet != (kind == "read-only" || kind == "standby") else { return }
+    close()
+    throw .connection("\(wire.place) does not satisfy target_session_attrs=\(kind)")
+  }
+
+  /// Whether a request is psql's `\connect`.
+  static func isConnect(_ words: [[UInt8]]) -> Bool {
+    words.first?.starts(with: "\\connect".utf8) == true
+  }
+
+  var sessionState: SessionState { tracker.state }
+
+  var process: Int { login.process }
+
+  var serverProcess: Int? { process }
+
+  func note(otherProcesses: [Int]) { neighbours = otherProcesses }
+
+  var product: String { "PostgreSQL " + login.version.prefix { $0 != " " } }
+
+  var promptMark: String { state == UInt8(ascii: "E") ? "(!)" : isInTransaction ? "(TX)" : "" }
+
+  var isInTransaction: Bool { state != UInt8(ascii: "I") }
+
+  var isWaiting: Bool { answer != nil }
+
+  /// - Parameter words: a statement, and the data that it reads.
+  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    let text = words.first ?? []
+    if Self.isConnect(words) { return try move(to: text.text) }
+    try send(text, data: words.count > 1 ? words[1] : nil)
+    do throws(EngineError) {
+      if let holder = try awaitHolder() { return .blocked(waitsFor: "\(holder)") }
+      return try finish()
+    } catch {
+      guard error == .interrupted() else { throw error }
+      return try cancel()
+    }
+  }
+
+  /// Runs a statement to its end, whatever it waits for.
+  func run(_ text: String) throws(EngineError) -> Outcome {
+    isTracking = false
+    defer { isTracking = true }
+    try send(Array(text.utf8), data: nil)
+    return try finish()
+  }
+
+  /// Runs a query and returns its first column.
+  func firstCells(_ query: String) throws(EngineError) -> [String] {
+    guard case .rows(let rows) = try run(query) else { return [] }
+    return try rows.texts().compactMap(\.first)
+  }
+
+  private func send(_ text: [UInt8], data: [UInt8]?) throws(EngineError) {
+    guard !text.contains(0) else {
+      throw EngineError("22021", .usage, "invalid byte sequence for encoding \"UTF8\": 0x00")
+    }
+    var message: [UInt8] = []
+    MessageWriter.write("Q", to: &message) { $0 += text + [0] }
+    try wire.send(message)
+    answer = PostgreSQLAnswer(to: text, data: data)
+  }
+
+  /// Reads up to the end of the statement.
+  private func finish() throws(EngineError) -> Outcome {
+    while true {
+      if let result = try readMessage() { return try result.get() }
+    }
+  }
+
+  /// - Returns: what has come of the statement, if this was its last message.
+  private func readMessage() throws(EngineError) -> Result<Outcome, EngineError>? {
+    var (letter, reader) = try wire.postgreSQLMessage()
+    switch letter {
+    case "A":
+      let process = Int64(try reader.integer(Int32.self))
+      let (channel, payload) = (try reader.text(), try reader.text())
+      let fields: Record = [
+        "channel": .text(channel), "payload": .text(payload), "process": .int64(process),
+      ]
+      events.append(.pushed(.record(fields)))
+    case "Z":
+      state = try reader.integer(UInt8.self)
+      defer { answer = nil }
+      if answer?.tag == "LISTEN" { isListening = true }
+      if let answer, isTracking {
+        let tag = answer.error == nil ? answer.tag : nil
+        tracker.note(answer.statement, tag: tag, isInTransaction: isInTransaction)
+      }
+      return answer?.result
+    case "G": try wire.send(answer?.copyMessages() ?? [])
+    case "E":
+      let remark = try ServerRemark(&reader)
+      guard !remark.isFatal else { throw .connection(remark.message) }
+      answer?.take(error: remark)
+    default:
+      do throws(EngineError) { try answer?.take(letter, &reader) } catch {
+        throw .unreadableAnswer(error.message)
+      }
+    }
+    return nil
+  }
+
+  // Waiting and giving up.
+
+  /// Waits until the server answers, or is found to wait for a neighbour.
+  /// - Returns: the neighbour's process; nil when the answer has begun.
+  private func awaitHolder() throws(EngineError) -> Int? {
+    guard !neighbours.isEmpty else { return nil }
+    var observer: PostgreSQLClient?
+    defer { observer?.close() }
+    while try !wire.hasInput(withinMilliseconds: Self.suspicionMilliseconds) {
+      if dialer.budget.interrupt.isSet { throw .interrupted() }
+      if observer == nil {
+        _ = try? dialer.dial(wire.place) { (wire) throws(EngineError) in
+          observer = try PostgreSQLClient(dialer, over: wire)
+        }
+      }
+      let question = "SELECT unnest(pg_blocking_pids(\(process)))"
+      guard case .rows(let rows)? = try? observer?.run(question) else { return nil }
+      let holders = try rows.texts().compactMap { Int($0.first ?? "") }
+      if let holder = holders.first(where: neighbours.contains) { return holder }
+    }
+    return nil
+  }
+
+  /// Asks the server to stop, on a connection of its own, and reads what comes of it.
+  private func cancel() throws(EngineError) -> Outcome {
+    _ = try dialer.dial(wire.place) { (wire) throws(EngineError) in
+      try wire.send(
+        BigEndian.bytes(Int32(16)) + BigEndian.bytes(StartupRequest.cancelCode) + login.key)
+    }
+    (wire.hearsInterrupt, wire.patienceMilliseconds) = (false, Self.cancelPatienceMilliseconds)
+    defer { (wire.hearsInterrupt, wire.patienceMilliseconds) = (true, nil) }
+    return try finish()
+  }
+
+  func cancelWait() -> Bool {
+    _ = try? cancel()
+    return !isWaiting
+  }
+
+  func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent] {
+    while events.count < Self.eventCountMax,
+      try wire.hasInput(withinMilliseconds: isWaiting ? milliseconds : 0)
+    {
+      if let result = try readMessage() { events.append(.finished(result)) }
+    }
+    defer { events = [] }
+    return events
+  }
+
+  /// psql's `\connect "DATABASE" "ROLE"`: the connection stays if the new one can't be made.
+  private func move(to command: String) throws(EngineError) -> Outcome {
+    let names = command.split(separator: "\"").enumerated().filter { $0.offset % 2 == 1 }
+      .map { $0.element == "-" ? nil : String($0.element) }
+    let before = dialer.address
+    dialer.address.path = names.first.flatMap { $0 } ?? before.path
+    dialer.address.user = names.dropFirst().first.flatMap { $0 } ?? before.user
+    let other: PostgreSQLClient
+    do throws(EngineError) { other = try PostgreSQLClient(dialer) } catch {
+      dialer.address = before
+      throw EngineError("08001", error.category, error.message, hint: "Previous connection kept")
+    }
+    close()
+    (wire, login, state, isListening) = (other.wire, other.login, other.state, false)
+    tracker = PostgreSQLSessionTracker()
+    return .tag(
+      "You are now connected to database \"\(login.database)\" as user \"\(login.user)\".",
+      notices: [])
+  }
+
+  func close() { try? wire.send([UInt8(ascii: "X"), 0, 0, 0, 4]) }
+}
+
+extension Wire {
+  /// The next message of a PostgreSQL server. One that is cut short by Ctrl-C is read again.
+  func postgreSQLMessage() throws(EngineError) -> (Unicode.Scalar, MessageReader) {
+    let head = try peek(5)
+    let size = Int(BigEndian.integer(Array(head[1...]), as: Int32.self) ?? 0)
+    guard size >= 4 else { throw .unreadableAnswer("a message has no size") }
+    var reader = MessageReader(try take(1 + size))
+    _ = try reader.take(5)
+    return (Unicode.Scalar(head[0]), reader)
+  }
+}

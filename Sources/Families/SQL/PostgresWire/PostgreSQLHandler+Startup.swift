@@ -1,0 +1,152 @@
+import Core
+import Server
+import Workbench
+
+/// What comes before the first statement.
+extension PostgreSQLHandler {
+  private static let startupSizeMax = 10_000
+  /// The only version that is spoken; clients may ask for later ones of the same kind.
+  private static let version: UInt32 = 3 << 16
+
+  func receiveStartup(_ input: Span<UInt8>) -> Int {
+    guard input.count >= 8 else { return 0 }
+    let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
+    guard (8...Self.startupSizeMax).contains(size) else {
+      return end(EngineError("08P01", .usage, "invalid length of startup packet"), input)
+    }
+    guard input.count >= size else { return 0 }
+    let body = input.extracting(4..<size).withUnsafeBufferPointer { Array($0) }
+    do throws(EngineError) { try start(body) } catch { return end(error, input) }
+    return size
+  }
+
+  private func start(_ body: [UInt8]) throws(EngineError) {
+    var reader = MessageReader(body)
+    let code = try reader.integer(UInt32.self)
+    if StartupRequest.isForEncryption(code) {
+      connection.output.append(UInt8(ascii: "N"))
+      return
+    }
+    guard code >> 16 == Self.version >> 16 else {
+      throw EngineError(
+        "0A000", .unsupported,
+        "unsupported frontend protocol \(code >> 16).\(code & 0xFFFF): server supports 3.0 to 3.0")
+    }
+    let request = try StartupRequest(&reader)
+    if code > Self.version || !request.unknownOptions.isEmpty {
+      MessageWriter.write("v", to: &connection.output) { body in
+        body.append(bigEndian: Self.version)
+        body.append(bigEndian: Int32(truncatingIfNeeded: request.unknownOptions.count))
+        for option in request.unknownOptions { MessageWriter.append(option, to: &body) }
+      }
+    }
+    try open(request)
+  }
+
+  private func open(_ request: StartupRequest) throws(EngineError) {
+    let client = connection.client
+    var place = try DatabaseName(request.database, for: client)
+    // Drivers name the database after the user by default, and `ann@example.com` is not a copy.
+    if request.database == request.user { (place.name, place.copy) = (request.database, nil) }
+    if let copy = place.copy { try client.useCopy(named: copy) }
+    let opened = try client.session()
+    guard opened.session.preparing != nil else {
+      throw EngineError("0A000", .unsupported, "this family has no statements that can be prepared")
+    }
+    try authenticate(request, in: place.name, opened)
+  }
+
+  /// Begins the session of a client that has passed authentication.
+  func admit(_ request: StartupRequest, to database: String, _ opened: ClientSession)
+    throws(EngineError)
+  {
+    let client = connection.client
+    session = opened
+    let settings = request.settings.flatMap { [$0.name, $0.value] }
+    let words = ["connect", database, request.user] + settings
+    if case .failure(let error)? = ask(words: words.map { Array($0.utf8) }).result {
+      client.close(opened)
+      session = nil
+      throw error
+    }
+    MessageWriter.write("R", to: &connection.output) { $0.append(bigEndian: Int32(0)) }
+    reportSettings()
+    let process = Int32(truncatingIfNeeded: preparing?.processNumber ?? 0)
+    key = connection.cancellations.add(opened.interrupt, process: process, client: client.number)
+    MessageWriter.write("K", to: &connection.output) { $0 += key }
+    writeReady()
+  }
+}
+
+/// What a client says of itself first.
+struct StartupRequest {
+  var user = ""
+  var database = ""
+  var settings: [(name: String, value: String)] = []
+  /// Of the protocol, which nobody here knows.
+  var unknownOptions: [String] = []
+
+  static let cancelCode: UInt32 = 80_877_102
+  static let sslCode: UInt32 = 80_877_103
+
+  /// SSLRequest and GSSENCRequest.
+  static func isForEncryption(_ code: UInt32) -> Bool { code == sslCode || code == 80_877_104 }
+
+  /// - Throws: 28000 without a user, 08P01.
+  init(_ reader: inout MessageReader) throws(EngineError) {
+    while true {
+      let name = try reader.text()
+      if name.isEmpty { break }
+      let value = try reader.text()
+      switch name {
+      case "user": user = value
+      case "database": database = value
+      case "options": settings += Self.settings(inOptions: value)
+      case "replication":
+        if !["false", "off", "no", "0"].contains(value.lowercased()) {
+          throw EngineError("0A000", .unsupported, "replication connections are not supported")
+        }
+      case _ where name.hasPrefix("_pq_."): unknownOptions.append(name)
+      default: settings.append((name, value))
+      }
+    }
+    try reader.finish()
+    guard !user.isEmpty else {
+      throw EngineError(
+        "28000", .usage, "no PostgreSQL user name specified in startup packet")
+    }
+    if database.isEmpty { database = user }
+  }
+
+  /// `-c search_path=shop --work_mem=8MB`, with a backslash before blanks within.
+  private static func settings(inOptions text: String) -> [(name: String, value: String)] {
+    var words: [String] = [""]
+    var isEscaped = false
+    for letter in text {
+      if letter == " ", !isEscaped {
+        words.append("")
+      } else if letter == "\\", !isEscaped {
+        isEscaped = true
+        continue
+      } else {
+        words[words.count - 1].append(letter)
+      }
+      isEscaped = false
+    }
+    var found: [(name: String, value: String)] = []
+    for word in words {
+      let setting = word.hasPrefix("--") || word.hasPrefix("-c") ? word.dropFirst(2) : word[...]
+      let parts = setting.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      guard parts.count == 2 else { continue }
+      // On a command line a hyphen may stand for the underscore.
+      found.append((parts[0].replacing("-", with: "_"), String(parts[1])))
+    }
+    return found
+  }
+}
+
+extension String.SubSequence {
+  fileprivate func replacing(_ letter: Character, with other: Character) -> String {
+    String(map { $0 == letter ? other : $0 })
+  }
+}

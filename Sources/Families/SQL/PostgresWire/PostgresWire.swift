@@ -1,0 +1,49 @@
+import Core
+import RemoteClient
+import Server
+
+/// PostgreSQL's frontend/backend protocol, for the sql family.
+public let postgresWire: WireProtocol = {
+  let service = Service(
+    family: "sql", protocolName: "PostgreSQL", port: PostgreSQLSettings.defaultPort,
+    makeHandler: { PostgreSQLHandler($0) }, glance: StartupRequest.glance,
+    variables: { host, port in
+      [
+        ("PGHOST", host), ("PGPORT", "\(port)"), ("PGUSER", "postgres"), ("PGDATABASE", "postgres"),
+        ("DATABASE_URL", "postgresql://postgres@\(host):\(port)/postgres"),
+      ]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["postgresql", "postgres"], makeClient: PostgreSQLClient.init,
+    readOptions: PostgreSQLSettings.read)
+  wire.passwordVariable = "PGPASSWORD"
+  wire.harmlessOptions = PostgreSQLSettings.harmlessOptions
+  wire.tlsNegotiation = Encryption.Negotiation(
+    sslmode: "PGSSLMODE", requiressl: "PGREQUIRESSL", sslrootcert: "PGSSLROOTCERT")
+  wire.ending = PostgreSQLSessionTracker.ending
+  wire.startsNewSession = PostgreSQLClient.isConnect
+  wire.importsFiles = true
+  wire.importNeedsCatalog = true
+  wire.catalog = CatalogQuestion.all
+  return wire
+}()
+
+extension CatalogQuestion {
+  fileprivate static let all = [
+    CatalogQuestion(
+      "SELECT quote_ident(nspname) FROM pg_namespace WHERE nspname !~ '^pg_'",
+      each: { "CREATE SCHEMA \($0)" }),
+    CatalogQuestion(
+      """
+      SELECT format('CREATE TABLE %s (%s)', c.oid::regclass, string_agg(format('%I %s', a.attname,
+        CASE WHEN t.typname IN ('bool', 'int2', 'int4', 'int8', 'numeric', 'float4', 'float8',
+          'date', 'time', 'timestamp', 'timestamptz', 'json', 'jsonb')
+        THEN t.typname::text ELSE 'text' END), ', ' ORDER BY a.attnum))
+      FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+        JOIN pg_attribute a ON a.attrelid = c.oid JOIN pg_type t ON t.oid = a.atttypid
+      WHERE c.relkind IN ('r', 'p', 'v', 'm', 'f') AND a.attnum > 0 AND NOT a.attisdropped
+        AND n.nspname NOT IN ('pg_catalog', 'information_schema')
+      GROUP BY c.oid ORDER BY pg_table_is_visible(c.oid) DESC, c.oid LIMIT 2000
+      """, each: { $0 }),
+  ]
+}

@@ -1,0 +1,19 @@
+import Core
+import Server
+
+extension StartupRequest {
+  /// Handles SSLRequest, GSSENCRequest and CancelRequest, as a ``Service/Glance``. A client asks for
+  /// encryption before it cancels, so both must be answered while a statement is still running.
+  static func glance(at bytes: [UInt8], _ cancellations: Cancellations) -> [UInt8]? {
+    guard bytes.count == 8 || bytes.count == 16, bytes[0...2].allSatisfy({ $0 == 0 }),
+      bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)
+    else { return nil }
+    if bytes.count == 8 {
+      if code == sslCode, cancellations.offersTLS { return [UInt8(ascii: "S")] }
+      return isForEncryption(code) ? [UInt8(ascii: "N")] : nil
+    }
+    guard code == cancelCode else { return nil }
+    cancellations.cancel(key: Array(bytes[8...]))
+    return []
+  }
+}

@@ -1,0 +1,32 @@
+import Core
+import RemoteClient
+import Server
+
+/// Elasticsearch's REST API over HTTP/1.1, for the search family.
+public let httpWire: WireProtocol = {
+  let service = Service(
+    family: "search", protocolName: "HTTP", port: 9200, makeHandler: { HTTPHandler($0) },
+    variables: { host, port in
+      [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["http", "https"], makeClient: HTTPClient.init,
+    readOptions: ConnectionSettings.read)
+  wire.schemePorts = ["https": 443]
+  wire.tlsSchemes = ["https"]
+  wire.isStateless = true
+  wire.catalog = CatalogQuestion.all
+  return wire
+}()
+
+extension ConnectionSettings {
+  fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
+    settings.apiKey = try options.text("apikey")
+  }
+}
+
+extension CatalogQuestion {
+  fileprivate static let all = [
+    CatalogQuestion("GET /_cat/indices?h=index", each: { "PUT /\($0)" })
+  ]
+}

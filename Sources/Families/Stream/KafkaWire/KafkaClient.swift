@@ -1,0 +1,111 @@
+import Core
+import RemoteClient
+import TLS
+
+/// The client's side of Kafka's protocol: frames to whichever broker a request is for. What the
+/// frames hold is the family's business.
+///
+/// **Source:** Kafka's protocol guide, "Headers" and "SASL Authentication Sequence".
+final class KafkaClient: ProtocolClient {
+  /// Keys and versions of SaslHandshake and SaslAuthenticate.
+  private static let handshake: [UInt8] = [0, 17, 0, 1]
+  private static let authentication: [UInt8] = [0, 36, 0, 0]
+
+  private let dialer: Dialer
+  /// To the broker that the address names.
+  let wire: Wire
+  private var others: [ServerAddress.Place: Wire] = [:]
+  let product = "Kafka"
+
+  init(_ dialer: Dialer) throws(EngineError) {
+    self.dialer = dialer
+    wire = try dialer.dial { (wire) throws(EngineError) in try Self.logIn(wire, dialer) }
+  }
+
+  private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
+    // ApiVersions, which a broker answers before anybody has logged in.
+    _ = try exchange([0, 18, 0, 0], [], over: wire)
+    guard let user = dialer.address.user else { return }
+    let mechanism = dialer.settings.mechanism ?? "PLAIN"
+    var name: [UInt8] = []
+    name.append(mechanism.utf8, sizedBy: Int16.self)
+    guard try exchange(handshake, name, over: wire).starts(with: [0, 0]) else {
+      throw EngineError(
+        "UnsupportedSaslMechanismException", .usage, "the broker does not take \(mechanism)",
+        hint: "?mechanism= is PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.")
+    }
+    let password = try dialer.password()
+    guard mechanism.hasPrefix("SCRAM") else {
+      _ = try authenticate(Array("\0\(user)\0\(password)".utf8), over: wire)
+      return
+    }
+    let digest: Digest = mechanism.hasSuffix("512") ? .sha512 : .sha256
+    var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
+    let challenge = try authenticate(scram.opening, over: wire)
+    let signature = try authenticate(try scram.proof(for: challenge), over: wire)
+    try scram.check(signature)
+  }
+
+  /// - Returns: the broker's token.
+  private static func authenticate(_ token: [UInt8], over wire: Wire) throws(EngineError) -> [UInt8]
+  {
+    var fields: [UInt8] = []
+    fields.append(token, sizedBy: Int32.self)
+    var response = try exchange(authentication, fields, over: wire)[...]
+    let code = try response.takeInteger(Int16.self)
+    let message = Array(try response.take(max(0, Int(try response.takeInteger(Int16.self))))).text
+    guard code == 0 else { throw EngineError("SaslAuthenticationException", .usage, message) }
+    return Array(try response.take(Int(try response.takeInteger(Int32.self))))
+  }
+
+  /// - Parameter words: the broker, or nothing for any; key and version; the fields.
+  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    guard words.count == 3 else { throw .onlyHere("this request") }
+    return .reply(.bulk(try Self.exchange(words[1], words[2], over: try wire(to: words[0].text))))
+  }
+
+  private func wire(to broker: String) throws(EngineError) -> Wire {
+    guard !broker.isEmpty, let place = ServerAddress.Place(broker[...], usualPort: wire.place.port),
+      place != wire.place
+    else { return wire }
+    // Brokers end connections that are idle.
+    if let known = others[place], (try? known.hasInput()) == false { return known }
+    let made = try dialer.dial(place) { (wire) throws(EngineError) in try Self.logIn(wire, dialer) }
+    others[place] = made
+    if !dialer.address.places.contains(place) { dialer.address.places.append(place) }
+    return made
+  }
+
+  /// One request is under way at a time, so all have the same number.
+  private static func exchange(_ kind: [UInt8], _ fields: [UInt8], over wire: Wire)
+    throws(EngineError) -> [UInt8]
+  {
+    let number: [UInt8] = [0, 0, 0, 1]
+    var request = kind + number
+    request.append("loupe".utf8, sizedBy: Int16.self)
+    try wire.send(
+      BigEndian.bytes(Int32(truncatingIfNeeded: request.count + fields.count)) + request + fields)
+    let size = try wire.number(Int32.self)
+    guard try wire.take(number.count) == number else {
+      throw .unreadableAnswer("\(wire.place) is no Kafka broker")
+    }
+    return try wire.take(size - number.count)
+  }
+}
+
+/// Reads the fields of a SaslAuthenticate response.
+extension ArraySlice<UInt8> {
+  fileprivate mutating func take(_ size: Int) throws(EngineError) -> ArraySlice<UInt8> {
+    guard (0...count).contains(size) else {
+      throw EngineError("08P01", .usage, "insufficient data left in message")
+    }
+    defer { removeFirst(size) }
+    return prefix(size)
+  }
+
+  fileprivate mutating func takeInteger<Number: FixedWidthInteger>(_ type: Number.Type)
+    throws(EngineError) -> Number
+  {
+    try take(Number.bitWidth / 8).reduce(0) { $0 << 8 | Number(truncatingIfNeeded: $1) }
+  }
+}

@@ -1,0 +1,52 @@
+import Core
+import RemoteClient
+import Server
+
+/// Kafka's binary protocol, for the stream family.
+public let kafkaWire: WireProtocol = {
+  let service = Service(
+    family: "stream", protocolName: "Kafka", port: 9092, makeHandler: { KafkaHandler($0) },
+    variables: { host, port in
+      let address = "\(host):\(port)"
+      return [
+        ("KAFKA_BOOTSTRAP_SERVERS", address), ("SPRING_KAFKA_BOOTSTRAP_SERVERS", address),
+        ("KAFKA_BROKERS", address),
+      ]
+    })
+  var wire = WireProtocol(
+    service: service, schemes: ["kafka"], makeClient: KafkaClient.init,
+    readOptions: ConnectionSettings.read)
+  wire.harmlessOptions = ["client.id", "client_id"]
+  wire.isStateless = true
+  wire.exportNeedsCatalog = true
+  wire.catalog = CatalogQuestion.all
+  return wire
+}()
+
+extension ConnectionSettings {
+  fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
+    guard settings.address.path.isEmpty else {
+      throw .address("a Kafka address has no path", hint: "Name the topic in each command.")
+    }
+    settings.mechanism = try options.keyword(
+      "mechanism", "sasl.mechanism", "sasl.mechanisms", "sasl_mechanism",
+      among: ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"])
+    let security = try options.keyword(
+      "security.protocol", "security_protocol",
+      among: ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"])
+    settings.tlsRequest = security.map { ($0.hasSuffix("SSL"), "security.protocol") }
+    if settings.mechanism != nil || security?.hasPrefix("SASL") == true,
+      settings.address.user == nil
+    {
+      throw .address("SASL needs a user name", hint: "kafka://USER:PASSWORD@HOST")
+    }
+    // Every produce request waits for all in-sync replicas.
+    try options.keyword("acks", among: ["all", "-1"])
+  }
+}
+
+extension CatalogQuestion {
+  fileprivate static let all = [
+    CatalogQuestion("topic list", field: "topic", each: { "topic create \($0)" })
+  ]
+}

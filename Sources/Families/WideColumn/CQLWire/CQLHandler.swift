@@ -1,0 +1,225 @@
+import Core
+import RemoteClient
+import Server
+import Workbench
+
+/// The server side of Cassandra's native protocol, versions 3 to 5.
+///
+///     OPTIONS ─► SUPPORTED    STARTUP ─► READY, and from then on in frames if the version is 5
+///     QUERY, PREPARE, EXECUTE, BATCH ─► RESULT or ERROR, each under the number of its request
+///     REGISTER ─► READY, and an EVENT for each change of the schema
+///
+/// No cql statement blocks, so pipelined requests get their responses in order. The keyspace is the
+/// only connection state, and it is passed to the engine with every request.
+///
+/// **Source:** Cassandra's `native_protocol_v5.spec` and `native_protocol_v4.spec`.
+final class CQLHandler: ProtocolHandler {
+  unowned let connection: Connection
+  /// That of the last request.
+  private(set) var version: UInt8 = 4
+  private var isReady = false
+  /// Messages that have come in frames, or pieces of them.
+  private var pending: [UInt8] = []
+  /// The one that is meant where none is named.
+  var keyspace = DatabaseName("")
+  var session: ClientSession?
+  private var traceCount: UInt64 = 0
+
+  init(_ connection: Connection) { self.connection = connection }
+
+  private var isFramed: Bool { isReady && version >= 5 }
+
+  func receive(_ input: Span<UInt8>) -> Int {
+    do throws(CQLFault) {
+      guard !isFramed else {
+        guard let (payload, sizeBytes) = try CQLFrame.read(input) else { return 0 }
+        pending += payload
+        return sizeBytes
+      }
+      guard let (envelope, sizeBytes) = try CQLEnvelope.read(input) else { return 0 }
+      try take(envelope)
+      return sizeBytes
+    } catch {
+      refuse(error)
+      return error.endsConnection ? input.count : CQLEnvelope.sizeBytes(of: input)
+    }
+  }
+
+  func goOn() -> Bool {
+    var start = 0
+    defer { pending.removeFirst(start) }
+    while connection.hasRoom() {
+      do throws(CQLFault) {
+        guard let (envelope, sizeBytes) = try Self.envelope(in: pending, from: start) else {
+          return true
+        }
+        start += sizeBytes
+        try take(envelope)
+      } catch {
+        refuse(error)
+        if error.endsConnection { return false }
+      }
+    }
+    return false
+  }
+
+  /// The bytes are a parameter, as a span of a class's property does not compile in release builds.
+  private static func envelope(
+    in bytes: [UInt8], from start: Int
+  ) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
+    try CQLEnvelope.read(bytes.span.extracting(start..<bytes.count))
+  }
+
+  private func refuse(_ fault: CQLFault) {
+    version = fault.version ?? version
+    let error = EngineError("ProtocolException", .usage, fault.reason)
+    write(.error, CQLFailure.body(error, CQLFailure.Request()), to: fault.stream)
+    if fault.endsConnection { connection.end() }
+  }
+
+  // Messages.
+
+  private func take(_ envelope: CQLEnvelope) throws(CQLFault) {
+    let stream = envelope.stream
+    guard let opcode = CQLEnvelope.Opcode(rawValue: envelope.opcode) else {
+      throw CQLFault("Unknown opcode \(envelope.opcode)", stream: stream)
+    }
+    guard !isReady || version == envelope.version else {
+      throw CQLFault(
+        "Invalid message version. Got \(envelope.version)/v\(envelope.version) but previous"
+          + " messages on this connection had version \(version)/v\(version)", stream: stream)
+    }
+    version = envelope.version
+    guard envelope.flags & CQLEnvelope.Flags.compressed == 0 || version >= 5 else {
+      throw CQLFault("Compressed messages were not agreed on", stream: stream)
+    }
+    guard isReady || opcode == .startup || opcode == .options else {
+      throw CQLFault(
+        "Unexpected message \(opcode.name), expecting STARTUP or OPTIONS", stream: stream)
+    }
+    do throws(RecordFault) {
+      try RecordReader.read(envelope.body) { (reader) throws(RecordFault) in
+        if envelope.flags & CQLEnvelope.Flags.payload != 0 { try reader.skipPayload() }
+        try answer(opcode, envelope, &reader)
+      }
+    } catch {
+      throw CQLFault("Invalid \(opcode.name) message: \(error.reason)", stream: stream)
+    }
+  }
+
+  private func answer(
+    _ opcode: CQLEnvelope.Opcode, _ envelope: CQLEnvelope, _ reader: inout RecordReader
+  ) throws(RecordFault) {
+    var exchange = Exchange(stream: envelope.stream)
+    if envelope.flags & CQLEnvelope.Flags.traced != 0 { exchange.traceID = makeTraceID() }
+    switch opcode {
+    case .options: write(.supported, Self.supported, to: exchange.stream)
+    case .startup: try start(&reader, exchange)
+    case .query: try query(&reader, exchange)
+    case .prepare: try prepare(&reader, exchange)
+    case .execute: try execute(&reader, exchange)
+    case .batch: try batch(&reader, exchange)
+    case .register: try register(&reader, exchange)
+    // Nobody is asked for a password, and who tells one all the same is let in.
+    case .authResponse: write(.authSuccess, [0xFF, 0xFF, 0xFF, 0xFF], to: exchange.stream)
+    default: throw reader.fault("Wrong protocol direction, expected REQUEST, got RESPONSE")
+    }
+  }
+
+  private static let supported: [UInt8] = {
+    let options = [
+      ("PROTOCOL_VERSIONS", CQLEnvelope.versionNames), ("COMPRESSION", []),
+      ("CQL_VERSION", ["3.4.5"]),
+    ]
+    var body: [UInt8] = []
+    body.append(bigEndian: UInt16(options.count))
+    for (name, values) in options {
+      body.append(name.utf8, sizedBy: UInt16.self)
+      body.append(texts: values)
+    }
+    return body
+  }()
+
+  private func start(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+    guard !isReady else { throw reader.fault("the connection is already initialized") }
+    var options: [String: String] = [:]
+    for _ in 0..<(try reader.bigEndian(UInt16.self)) {
+      let name = try reader.text(sizedBy: UInt16.self)
+      options[name] = try reader.text(sizedBy: UInt16.self)
+    }
+    guard options["CQL_VERSION"] != nil else {
+      throw reader.fault("Missing value CQL_VERSION in STARTUP message")
+    }
+    if let name = options["COMPRESSION"] {
+      throw reader.fault("Unknown compression algorithm: \(name)")
+    }
+    connection.client.program = [options["DRIVER_NAME"], options["DRIVER_VERSION"]]
+      .compactMap { $0 }.joined(separator: " ")
+    write(.ready, [], to: exchange.stream)
+    isReady = true
+  }
+
+  // Answers.
+
+  /// A request that is to be answered.
+  struct Exchange {
+    var stream: UInt16
+    /// Nil if it is not traced.
+    var traceID: [UInt8]?
+  }
+
+  /// A timeuuid that no other request has.
+  private func makeTraceID() -> [UInt8] {
+    traceCount += 1
+    // In 100 ns since 1582.
+    let ticks =
+      UInt64(bitPattern: connection.client.nowMilliseconds) &* 10_000 &+ 122_192_928_000_000_000
+    var id: [UInt8] = []
+    id.append(bigEndian: UInt32(truncatingIfNeeded: ticks))
+    id.append(bigEndian: UInt16(truncatingIfNeeded: ticks >> 32))
+    id.append(bigEndian: UInt16(truncatingIfNeeded: ticks >> 48) & 0x0FFF | 0x1000)
+    id.append(bigEndian: 1 << 63 | UInt64(connection.client.number) << 32 | traceCount)
+    return id
+  }
+
+  func write(_ opcode: CQLEnvelope.Opcode, _ body: [UInt8], to stream: UInt16, flags: UInt8 = 0) {
+    let message = CQLEnvelope(
+      version: version, flags: flags, stream: stream, opcode: opcode.rawValue, body: body
+    ).bytes
+    if isFramed {
+      CQLFrame.append(message, to: &connection.output)
+    } else {
+      connection.output += message
+    }
+  }
+}
+
+extension CQLEnvelope {
+  /// Of a message that is whole.
+  static func sizeBytes(of input: Span<UInt8>) -> Int {
+    headerSizeBytes + (5..<headerSizeBytes).reduce(0) { $0 << 8 | Int(input[$1]) }
+  }
+}
+
+extension RecordReader {
+  /// What drivers send for plug-ins of a server.
+  fileprivate mutating func skipPayload() throws(RecordFault) {
+    for _ in 0..<(try bigEndian(UInt16.self)) {
+      _ = try sized(by: UInt16.self)
+      try skipValue()
+    }
+  }
+
+  /// A \[value\]: a negative size has no bytes behind it.
+  mutating func skipValue() throws(RecordFault) {
+    _ = try take(max(0, Int(try bigEndian(Int32.self))))
+  }
+}
+
+extension [UInt8] {
+  /// Appends a \[string list\].
+  mutating func append(texts: [String]) {
+    append(bigEndian: UInt16(truncatingIfNeeded: texts.count))
+    for text in texts { append(text.utf8, sizedBy: UInt16.self) }
+  }
+}

@@ -1,0 +1,50 @@
+import Core
+
+/// An address with all of its options and environment variables validated and applied.
+///
+/// Drivers read these fields and never the text of an option, so an option is either implemented
+/// here or refused by ``AddressOptions``.
+package struct ConnectionSettings: Sendable {
+  /// Reads the options of one system.
+  package typealias Reader =
+    @Sendable (inout ConnectionSettings, inout AddressOptions) throws(EngineError) -> Void
+
+  package var address: ServerAddress
+  var encryption = Encryption()
+  /// For connecting, and for each step of logging in.
+  var timeoutMilliseconds = 10_000
+  /// Harmless options that are set and have no effect.
+  var ignoredOptions: [String] = []
+  /// The SASL mechanism; nil for the default.
+  package var mechanism: String?
+  /// Whether an option that only this protocol has turns TLS on or off, and that option's name.
+  package var tlsRequest: (isOn: Bool, option: String)?
+  /// An API key, which replaces the user name and password.
+  package var apiKey: String?
+  /// Further settings, of a type that the wire module defines.
+  package var protocolSettings: (any Sendable)?
+  /// The client negotiates TLS itself, so the ``Dialer`` starts no handshake.
+  let negotiatesTLS: Bool
+
+  /// - Throws: `usage` for an option or variable that is invalid or not supported.
+  init(_ address: ServerAddress, of system: WireProtocol, _ network: any Network)
+    throws(EngineError)
+  {
+    self.address = address
+    negotiatesTLS = system.tlsNegotiation != nil
+    var options = AddressOptions(address.options, network)
+    self.address.user = try options.text("user", "username") ?? address.user
+    self.address.password =
+      try options.text("password") ?? address.password
+      ?? system.passwordVariable.flatMap(network.variable) ?? network.variable("LOUPE_PASSWORD")
+    try system.readOptions(&self, &options)
+    encryption = try Encryption(scheme: address.scheme, of: system, &options, request: tlsRequest)
+    if let seconds = try options.number("connect_timeout"), seconds > 0 {
+      timeoutMilliseconds = 1000 * seconds
+    }
+    if let milliseconds = try options.number("connecttimeoutms"), milliseconds > 0 {
+      timeoutMilliseconds = milliseconds
+    }
+    ignoredOptions = try options.finish(ignoring: system.harmlessOptions)
+  }
+}

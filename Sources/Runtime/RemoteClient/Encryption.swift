@@ -1,0 +1,147 @@
+import Core
+
+/// What an address asks of TLS. Every scheme accepts the option names of every system.
+package struct Encryption: Equatable, Sendable {
+  package enum Level: Comparable, Sendable {
+    case none
+    /// If the server offers it; only a protocol that negotiates TLS can ask.
+    case offered
+    /// Whoever has signed the certificate.
+    case required
+    /// The certificate is signed by an authority that is trusted.
+    case signed
+    /// And it is one for the host.
+    case verified
+  }
+
+  /// The environment variables of a protocol that negotiates TLS, by the options they replace.
+  package struct Negotiation: Sendable {
+    fileprivate let mode: String
+    fileprivate let requireSSL: String
+    fileprivate let rootCertificate: String
+
+    package init(sslmode: String, requiressl: String, sslrootcert: String) {
+      (mode, requireSSL, rootCertificate) = (sslmode, requiressl, sslrootcert)
+    }
+  }
+
+  fileprivate static let modes: KeyValuePairs<String, Level> = [
+    "disable": .none, "allow": .offered, "prefer": .offered, "require": .required,
+    "verify-ca": .signed, "verify-full": .verified,
+  ]
+  private static let certificateChecks: KeyValuePairs<String, Bool> = [
+    "required": true, "optional": true, "none": false, "CERT_REQUIRED": true, "CERT_NONE": false,
+    "verify_peer": true, "verify_none": false,
+  ]
+
+  package var level = Level.none
+  /// Of the authorities that are trusted; nil for the system's.
+  var rootsPath: String?
+
+  /// As in libpq, an authority that is named is checked even where TLS is optional.
+  var checksAuthority: Bool { level >= .signed || level == .offered && rootsPath != nil }
+
+  /// The levels that the parts of an address allow. Two parts that exclude each other are an error.
+  private struct Bounds {
+    var least = (level: Level.none, source: "")
+    var most = (level: Level.verified, source: "")
+    var isStated = false
+
+    mutating func allow(_ levels: ClosedRange<Level>, by source: String) throws(EngineError) {
+      isStated = true
+      if levels.lowerBound > least.level { least = (levels.lowerBound, source) }
+      if levels.upperBound < most.level { most = (levels.upperBound, source) }
+      guard least.level <= most.level else {
+        throw .address("\(least.source) conflicts with \(most.source)")
+      }
+    }
+  }
+
+  init() {}
+
+  /// Reads the TLS options. The result is the strictest level that all of them allow.
+  /// - Parameter request: what an option that only this system has says about TLS.
+  init(
+    scheme: String, of system: WireProtocol, _ options: inout AddressOptions,
+    request: (isOn: Bool, option: String)?
+  ) throws(EngineError) {
+    var bounds = Bounds()
+    if system.tlsSchemes.contains(scheme) {
+      try bounds.allow(.required ... .verified, by: "the scheme \(scheme)")
+    } else if system.unverifiedTLSSchemes.contains(scheme) {
+      try bounds.allow(.required ... .required, by: "the scheme \(scheme)")
+    }
+    if let request { try bounds.allow(Self.levels(request.isOn), by: request.option) }
+    let requiresSSL = try options.flag("requiressl") == true
+    if requiresSSL { try bounds.allow(Self.levels(true), by: options.label("requiressl")) }
+    try Self.readSwitches(&options, into: &bounds)
+    rootsPath = try options.text(
+      "ca", "sslrootcert", "tlscafile", "cacertfile", "ssl_ca_certs", "ca_certs", "ssl.ca.location")
+    let negotiation = system.tlsNegotiation
+    if rootsPath != nil, !options.has(["sslmode"]) {
+      // A variable may raise the level that an authority in the address implies, but not drop TLS.
+      let variable = bounds.isStated ? nil : try negotiation?.level(&options)
+      let most = variable == .required || variable == .signed ? Level.signed : .verified
+      try bounds.allow(.required...most, by: "the certificate authority")
+    }
+    if let negotiation {
+      if rootsPath == nil {
+        options.fill("sslrootcert", from: negotiation.rootCertificate)
+        rootsPath = try options.text("sslrootcert")
+      }
+      if rootsPath == "system" {
+        rootsPath = nil
+        try bounds.allow(.verified ... .verified, by: "sslrootcert=system")
+      }
+    }
+    var mode = try options.choice(["sslmode"], Self.modes) ?? (requiresSSL ? .required : nil)
+    if mode == nil, let negotiation, !bounds.isStated {
+      mode = try negotiation.level(&options) ?? .offered
+    }
+    if let mode {
+      // As in libpq, `require` checks an authority that is named.
+      let most = mode == .required && rootsPath != nil ? Level.signed : mode
+      try bounds.allow(mode...most, by: "sslmode")
+    }
+    level = bounds.isStated ? bounds.most.level : .none
+  }
+
+  private static func levels(_ isOn: Bool) -> ClosedRange<Level> {
+    isOn ? Level.required...Level.verified : Level.none...Level.none
+  }
+
+  private static func readSwitches(_ options: inout AddressOptions, into bounds: inout Bounds)
+    throws(EngineError)
+  {
+    for name in ["tls", "ssl", "use_ssl"] {
+      guard let isOn = try options.flag(name) else { continue }
+      try bounds.allow(levels(isOn), by: options.label(name))
+    }
+    for name in ["insecure", "tlsinsecure", "tlsallowinvalidcertificates"] {
+      guard try options.flag(name) == true else { continue }
+      try bounds.allow(.required ... .required, by: options.label(name))
+    }
+    for name in ["ssl_cert_reqs", "verify", "verify_certs"] {
+      let checks =
+        name == "verify_certs"
+        ? try options.flag(name) : try options.choice([name], certificateChecks)
+      guard let checks else { continue }
+      try bounds.allow(
+        checks ? .signed ... .verified : .required ... .required, by: options.label(name))
+    }
+    for (name, skipping) in [("tlsallowinvalidhostnames", true), ("ssl_check_hostname", false)] {
+      guard try options.flag(name) == skipping else { continue }
+      try bounds.allow(.required ... .signed, by: options.label(name))
+    }
+  }
+}
+
+extension Encryption.Negotiation {
+  /// The level that the environment variables ask for.
+  fileprivate func level(_ options: inout AddressOptions) throws(EngineError) -> Encryption.Level? {
+    options.fill("sslmode", from: mode)
+    if let level = try options.choice(["sslmode"], Encryption.modes) { return level }
+    options.fill("requiressl", from: requireSSL)
+    return try options.flag("requiressl") == true ? .required : nil
+  }
+}

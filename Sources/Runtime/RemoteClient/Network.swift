@@ -1,0 +1,34 @@
+import Core
+
+/// The way to other programs. It is handed in: the program's has sockets, that of tests has none.
+public protocol Network: Sendable {
+  /// - Throws: `connection` with the system's reason.
+  func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link
+  /// A variable of the process, where clients look for passwords.
+  func variable(_ name: String) -> String?
+  /// Letters that nobody can guess.
+  func nonce() -> String
+}
+
+/// One connection to a server. It ends when nothing holds it any more.
+public protocol Link: AnyObject {
+  /// - Throws: `connection` when the connection is over.
+  func send(_ bytes: [UInt8]) throws(EngineError)
+  /// What has come; nothing if nothing has in time.
+  /// - Throws: `connection` when the connection is over.
+  func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8]
+}
+
+extension EngineError {
+  private static let connectionCode = "connection"
+
+  /// A connection can't be made, or is over.
+  public static func connection(_ message: String, hint: String? = nil) -> EngineError {
+    EngineError(connectionCode, .device, message, hint: hint)
+  }
+
+  /// Nobody knows what the server sends next, so the connection is of no more use.
+  package var endsConnection: Bool {
+    code == Self.connectionCode || code == Self.interrupted().code || scope == .connection
+  }
+}

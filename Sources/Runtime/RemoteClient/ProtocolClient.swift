@@ -1,0 +1,81 @@
+import Core
+
+/// The client side of a wire protocol, for one session. Its counterpart is ``ProtocolHandler``.
+///
+/// A client never retries a request, because the first attempt may have taken effect. When the
+/// connection is lost it throws `connection`, and the session creates a new client.
+package protocol ProtocolClient: RemoteServer {
+  /// Connects and logs in.
+  init(_ dialer: Dialer) throws(EngineError)
+  /// That of the next request.
+  var wire: Wire { get }
+  /// What the server says it is: `PostgreSQL 15.4`.
+  var product: String { get }
+  /// What the prompt shows of the connection's state.
+  var promptMark: String { get }
+  /// A new connection would go on as if this had been rolled back.
+  var isInTransaction: Bool { get }
+  /// What would be lost with the connection.
+  var sessionState: SessionState { get }
+  /// A request's answer is still to come.
+  var isWaiting: Bool { get }
+  /// The server may send something unasked.
+  var isListening: Bool { get }
+  /// The ID of the server process for this connection, if the protocol has one.
+  var serverProcess: Int? { get }
+  /// Receives the server processes of the other sessions, whose locks a statement may wait for.
+  func note(otherProcesses: [Int])
+  /// Reads what the server has sent since the last answer.
+  /// - Parameter milliseconds: how long it may wait for the end of a wait.
+  func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]
+  /// Gives up a wait.
+  /// - Returns: whether the connection can be used still.
+  func cancelWait() -> Bool
+  /// The server's data as the lines of a script; nil where the system has no such form.
+  func dump() throws(EngineError) -> RowBatch?
+  /// Says good-bye, where the protocol has a word for it.
+  func close()
+}
+
+/// What a server has sent while nothing was asked.
+package enum DriverEvent {
+  case pushed(Push)
+  case finished(Result<Outcome, EngineError>)
+}
+
+extension ProtocolClient {
+  /// So many are taken at once: a server that never pauses must not keep the prompt away.
+  package static var eventCountMax: Int { 1000 }
+
+  package var promptMark: String { isInTransaction ? "(TX)" : "" }
+
+  package var isInTransaction: Bool { false }
+
+  package var sessionState: SessionState { SessionState(hasTransaction: isInTransaction) }
+
+  package var isWaiting: Bool { false }
+
+  package var isListening: Bool { false }
+
+  package var serverProcess: Int? { nil }
+
+  package func note(otherProcesses: [Int]) {}
+
+  /// A server that only answers says nothing in between, but for ending the connection.
+  package func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]
+  {
+    if try wire.hasInput() { throw .unreadableAnswer("it was not asked for") }
+    return []
+  }
+
+  package func cancelWait() -> Bool { false }
+
+  package func dump() throws(EngineError) -> RowBatch? { nil }
+
+  package func close() {}
+}
+
+extension [UInt8] {
+  /// The bytes as text, whatever they are.
+  package var text: String { String(decoding: self, as: UTF8.self) }
+}

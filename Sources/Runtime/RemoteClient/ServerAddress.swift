@@ -1,0 +1,104 @@
+import Core
+
+/// Where a real server is, as its own clients are told:
+///
+///     postgresql://ann:secret@db1:5432,db2/shop?sslmode=require
+///     scheme       user password places    path options
+///
+/// No error repeats a part of the text: a password in the wrong place is a password still.
+package struct ServerAddress: Equatable, Sendable {
+  package struct Place: Hashable, Sendable, CustomStringConvertible {
+    package var host: String
+    package var port: Int
+
+    /// Reads `host`, `host:port` or `[::1]:port`.
+    package init?(_ text: Substring, usualPort: Int) {
+      let colon = text.lastIndex(of: ":").flatMap { text[$0...].contains("]") ? nil : $0 }
+      host = String(text[..<(colon ?? text.endIndex)].filter { $0 != "[" && $0 != "]" })
+      guard let number = colon.map({ Int(text[$0...].dropFirst()) }) ?? usualPort,
+        (1...65_535).contains(number)
+      else { return nil }
+      port = number
+    }
+
+    package var description: String { "\(host.contains(":") ? "[\(host)]" : host):\(port)" }
+  }
+
+  package var scheme: String
+  package var user: String?
+  package var password: String?
+  /// Tried in their order; at least one.
+  package var places: [Place] = []
+  /// The database, keyspace or virtual host; empty if none is named.
+  package var path = ""
+  /// Whether the text names a host and a port, or ``places`` holds the defaults.
+  package private(set) var hasHost = false
+  package private(set) var hasPort = false
+  /// By their names in lower case. ``ConnectionSettings`` interprets them.
+  var options: [String: String] = [:]
+
+  /// What stands before `://`, in small letters.
+  static func scheme(of text: String) -> String { text.prefix { $0 != ":" }.lowercased() }
+
+  init(_ text: String, usualPort: Int, optionSeparators: String = "&") throws(EngineError) {
+    scheme = Self.scheme(of: text)
+    // Protocols use a zero byte to end a field.
+    guard !Self.decoded(text[...]).utf8.contains(0) else {
+      throw .address("an address cannot contain a zero byte")
+    }
+    var rest = text.dropFirst(scheme.count + "://".count)
+    var authority = rest.prefix { $0 != "/" && $0 != "?" }
+    rest = rest[authority.endIndex...]
+    if let at = authority.lastIndex(of: "@") {
+      let parts = authority[..<at].split(
+        separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+      user = parts[0].isEmpty ? nil : Self.decoded(parts[0])
+      password = parts.count > 1 ? Self.decoded(parts[1]) : nil
+      authority = authority[at...].dropFirst()
+    }
+    for part in authority.split(separator: ",", omittingEmptySubsequences: false) {
+      guard var place = Place(part, usualPort: usualPort) else {
+        throw EngineError(
+          "usage", .usage, "the port of the address is no number from 1 to 65535",
+          hint: "In a password, `/` is written %2F and `?` %3F.")
+      }
+      guard Self.isHost(Self.decoded(place.host[...])) else {
+        throw .address(
+          "the host of the address is not a host name",
+          hint: "Options follow a `?`. Unix-domain sockets are not supported.")
+      }
+      hasHost = hasHost || !place.host.isEmpty
+      hasPort = hasPort || Place(part, usualPort: 0) != nil
+      if place.host.isEmpty { place.host = "localhost" }
+      places.append(place)
+    }
+    path = Self.decoded(rest.prefix { $0 != "?" }.dropFirst())
+    for option in rest.drop(while: { $0 != "?" }).dropFirst().split(
+      whereSeparator: optionSeparators.contains)
+    {
+      let name = option.prefix { $0 != "=" }
+      let value = Self.decoded(option[name.endIndex...].dropFirst())
+      guard options.updateValue(value, forKey: name.lowercased()) ?? value == value else {
+        throw .address("\(AddressOptions.label(ofOption: name.lowercased())) has two values")
+      }
+    }
+  }
+
+  /// False for the path of a socket, and for options that were written in place of a host.
+  package static func isHost(_ text: String) -> Bool { !text.contains(where: "/@=&;# ".contains) }
+
+  private static func decoded(_ text: Substring) -> String {
+    var rest = Array(text.utf8)[...]
+    var bytes: [UInt8] = []
+    while let byte = rest.popFirst() {
+      if byte == UInt8(ascii: "%"), rest.count >= 2, let one = Hexadecimal.bytes(of: rest.prefix(2))
+      {
+        bytes += one
+        rest = rest.dropFirst(2)
+      } else {
+        bytes.append(byte)
+      }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+}

@@ -1,0 +1,88 @@
+import Core
+import Workbench
+
+/// An engine that forwards statements to a real server.
+///
+///     statement ─► ServerSession ─► stand-in ─► ServerSession.ask ─► ProtocolClient ─► Wire
+///
+/// The stand-in is an empty local engine of the same family. It parses statements and formats
+/// responses, so local and remote results look the same. Each session has its own connection.
+final class ServerEngine: RemoteEngine {
+  /// While something may come unasked, it is looked for so often.
+  private static let lookingMilliseconds: Int64 = 50
+
+  let system: WireProtocol
+  private let settings: ConnectionSettings
+  private let family: Family
+  private let network: any Network
+  private let environment: Environment
+  private let standIn: any Engine
+  private(set) var sessions: [ServerSession] = []
+  var events = EventQueue()
+  var remarks: [String] = []
+  /// How the last connection was made.
+  var connection = RemoteConnection()
+  private var lookedMilliseconds: Int64 = 0
+
+  init(
+    _ system: WireProtocol, _ settings: ConnectionSettings, _ family: Family,
+    _ network: any Network,
+    _ environment: Environment
+  ) throws(EngineError) {
+    (self.system, self.settings, self.family) = (system, settings, family)
+    (self.network, self.environment) = (network, environment)
+    standIn = try Self.emptyEngine(family, environment, network)
+    remarks = settings.ignoredOptions.map {
+      "the option '\($0)' of the address is not used"
+    }
+  }
+
+  /// An engine of the family that holds nothing.
+  func emptyEngine() throws(EngineError) -> any Engine {
+    try Self.emptyEngine(family, environment, network)
+  }
+
+  private static func emptyEngine(
+    _ family: Family, _ environment: Environment, _ network: any Network
+  ) throws(EngineError) -> any Engine {
+    // Ids that the shell of doc makes must be new to the server, whatever the seed of this run is.
+    let seed = StableHash.hash(network.nonce(), seed: environment.seed)
+    return try family.open(
+      Environment(
+        time: environment.time, disk: MemoryDisk(), budget: environment.budget, seed: seed,
+        callDepthMax: environment.callDepthMax))
+  }
+
+  func openSession(named name: String) throws(EngineError) -> any Session {
+    let dialer = Dialer(settings, network, environment.budget)
+    let session = try ServerSession(try standIn.openSession(named: name), dialer, of: self)
+    sessions.append(session)
+    return session
+  }
+
+  func comparable(_ line: String) -> String { system.comparable(line) }
+
+  func forget(_ session: ServerSession) { sessions.removeAll { $0 === session } }
+
+  func advance() {
+    lookedMilliseconds = environment.time.nowMilliseconds
+    for session in sessions where session.expectsEvents { session.takeEvents() }
+  }
+
+  var nextDeadlineMilliseconds: Int64? {
+    sessions.contains(where: \.expectsEvents) ? lookedMilliseconds + Self.lookingMilliseconds : nil
+  }
+
+  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+    throw .onlyHere("\\view")
+  }
+
+  var recovery: any Snapshot { standIn.recovery }
+
+  func close() { for session in sessions { session.close() } }
+
+  func takeRemarks() -> [String] {
+    defer { remarks = [] }
+    return remarks
+  }
+}

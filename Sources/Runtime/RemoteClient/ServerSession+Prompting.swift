@@ -1,0 +1,94 @@
+import Core
+
+/// Colours and hints are the stand-in's; names and listings are the server's.
+extension ServerSession: Prompting {
+  var promptMark: String {
+    driver.map { (standIn.prompting?.promptMark ?? "") + $0.promptMark } ?? "(lost)"
+  }
+
+  func completions(in text: String, at offset: Int) -> CompletionList {
+    // A question would become a part of the transaction, and one that fails would end it.
+    let isFree = driver.map { !$0.isInTransaction } ?? false
+    let session = (isFree && !expectsEvents ? try? freshMirror() : mirror)?.session ?? standIn
+    return session.prompting?.completions(in: text, at: offset)
+      ?? CompletionList(replaced: offset..<offset, candidates: [])
+  }
+
+  func hint(after text: String) -> String? { standIn.prompting?.hint(after: text) }
+
+  func tokens(in text: String) -> [Token] { standIn.prompting?.tokens(in: text) ?? [] }
+
+  func isSensitive(_ statement: String) -> Bool {
+    standIn.prompting?.isSensitive(statement) ?? false
+  }
+
+  func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
+    guard name != "dump" else {
+      let lines = try using { (driver) throws(EngineError) in try driver.dump() }
+      takeRemarks()
+      let columns = [Column("dump", type: "text", kind: .line)]
+      return lines.map { .rows(RowList(columns: columns, batch: $0)) }
+    }
+    guard let statement = relay.listingStatement(name, pattern: pattern, isLong: isLong) else {
+      return nil
+    }
+    return try execute(statement)
+  }
+
+  func freshMirror() throws(EngineError) -> CatalogMirror {
+    if let mirror, !mirror.isStale { return mirror }
+    let made = try CatalogMirror(of: self)
+    mirror = made
+    return made
+  }
+}
+
+/// Files go to the server and come from it as statements. What would read or change the stand-in's
+/// own data in their place is refused.
+extension ServerSession: ImportExportSupport {
+  private var importing: (any ImportExportSupport)? {
+    engine.system.importsFiles ? standIn.importExport : nil
+  }
+
+  func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
+    try importing?.fileTransfer(text)
+  }
+
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    guard let importing else {
+      throw .onlyHere(
+        "\\import into this family",
+        hint: "A server could not take a file back that turns out to be wrong.")
+    }
+    guard engine.system.importNeedsCatalog else { return try importing.intake(for: table) }
+    let session = try freshMirror().session
+    mirror?.isStale = true
+    if driver?.isInTransaction == true { _ = try session.execute("BEGIN") }
+    return try session.importExport?.intake(for: table)
+  }
+
+  func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
+    try importing?.importStatement(file: file, into: name)
+  }
+
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    let source = engine.system.exportNeedsCatalog ? try freshMirror().session : standIn
+    guard case .statement(let query)? = try? source.importExport?.exported(text) else {
+      throw .onlyHere(
+        "\\export from this family", hint: "`\\o FILE` writes answers into a file.")
+    }
+    return .statement(query)
+  }
+
+  func exportStatement(_ text: String, file: String) throws(EngineError) -> String? {
+    try standIn.importExport?.exportStatement(text, file: file)
+  }
+
+  func filesRead(by statement: Span<UInt8>) -> [String] {
+    engine.system.readsFilesOnServer ? [] : standIn.importExport?.filesRead(by: statement) ?? []
+  }
+
+  func workbenchLine(for statement: Span<UInt8>) -> String? {
+    standIn.importExport?.workbenchLine(for: statement)
+  }
+}

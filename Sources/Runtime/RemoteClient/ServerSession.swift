@@ -1,0 +1,207 @@
+import Core
+import Workbench
+
+/// A session at a real server. It outlives its connections.
+///
+/// | the connection ends | then |
+/// | --- | --- |
+/// | between statements | the next one reconnects, restores the session's settings, and says so |
+/// | in a transaction, or with watched keys | statements fail until the transaction is ended |
+/// | with state that cannot be restored | statements fail until `\connect` starts a new session |
+/// | while a statement runs | that fails, and is not sent again: it may have had its effect |
+final class ServerSession: Session, RemoteServer {
+  /// How long a statement is given to free those that wait for it, so that their answers follow it.
+  private static let freeingMilliseconds = 100
+
+  unowned let engine: ServerEngine
+  let standIn: any Session
+  let relay: any RemoteExecution
+  let dialer: Dialer
+  /// Nil while there is no connection.
+  private(set) var driver: (any ProtocolClient)?
+  /// The state of the connection that ended, until it is restored or given up.
+  private var lost = SessionState()
+  /// The server's names, as they were; nil when a statement may have changed them.
+  var mirror: CatalogMirror?
+
+  init(_ standIn: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
+    guard let relay = standIn as? any RemoteExecution else { throw .onlyHere("this family") }
+    (self.standIn, self.relay, self.dialer, self.engine) = (standIn, relay, dialer, engine)
+    do throws(EngineError) { _ = try connect() } catch {
+      standIn.close()
+      throw error
+    }
+    if let statement = engine.system.standInSetup(dialer.address.path) {
+      _ = try standIn.execute(statement)
+    }
+  }
+
+  var name: String { standIn.name }
+
+  func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
+    standIn.extent(of: text, isAtEnd: isAtEnd)
+  }
+
+  func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    defer { finishStatement() }
+    return named(try relay.relay(statement, parameters: parameters, to: self))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    defer { finishStatement() }
+    return named(try relay.relay(words: words, to: self))
+  }
+
+  private func finishStatement() {
+    mirror?.isStale = true
+    takeRemarks()
+    for session in engine.sessions where session === self || session.expectsEvents {
+      let isFreed = session !== self && session.driver?.isWaiting == true
+      session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
+    }
+  }
+
+  /// A wait for a lock is told by the name of the session that holds it.
+  private func named(_ outcome: Outcome) -> Outcome {
+    guard case .blocked(let process?) = outcome else { return outcome }
+    let holder = engine.sessions.first { $0.driver?.serverProcess == Int(process) }
+    return .blocked(waitsFor: holder?.name)
+  }
+
+  // The connection.
+
+  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    if driver?.isWaiting != true { takeEvents() }
+    let ending = engine.system.ending(words)
+    if lost.hasTransaction, let ending {
+      lost.hasTransaction = false
+      guard case .rollback(let tag) = ending else {
+        throw .connection("the transaction was lost with its connection; nothing was committed")
+      }
+      return .tag(tag, notices: [])
+    }
+    let isNewSession = engine.system.startsNewSession(words)
+    let before = lost
+    if isNewSession { lost = SessionState() }
+    do throws(EngineError) {
+      return try using { (driver) throws(EngineError) in try driver.ask(words) }
+    } catch {
+      // The user has ended the transaction, whatever its outcome.
+      if ending != nil { lost.hasTransaction = false }
+      if isNewSession, before.hasTransaction || before.unrestorable != nil {
+        (driver, lost) = (nil, before)
+      }
+      throw error
+    }
+  }
+
+  /// Does something over the connection, which is made anew if it is over.
+  func using<Result>(_ work: (any ProtocolClient) throws(EngineError) -> Result) throws(EngineError)
+    -> Result
+  {
+    guard driver?.isWaiting != true else {
+      throw EngineError("usage", .usage, "the session waits for its last statement")
+    }
+    takeEvents()
+    try refuseIfStateIsLost()
+    let driver = if let driver { driver } else { try reconnect() }
+    driver.note(
+      otherProcesses: engine.sessions.compactMap { $0 === self ? nil : $0.driver?.serverProcess })
+    let state = driver.sessionState
+    do throws(EngineError) { return try work(driver) } catch {
+      // An AMQP channel takes its transaction with it.
+      if error.scope == .channel { lost.hasTransaction = state.hasTransaction }
+      guard error.endsConnection else { throw error }
+      (self.driver, lost) = (nil, state)
+      var error = error
+      if error.category == .device {
+        error.hint =
+          error.hint ?? "The statement may have had its effect. The next one connects anew."
+      }
+      throw error
+    }
+  }
+
+  private func refuseIfStateIsLost() throws(EngineError) {
+    if lost.hasTransaction {
+      throw .connection(
+        "the transaction was lost with its connection; this statement was not sent",
+        hint: "Run \(engine.system.rollbackCommand), then retry the transaction.")
+    }
+    if let name = lost.unrestorable {
+      throw .connection(
+        "the session's \(name) were lost with its connection; this statement was not sent",
+        hint: "Run \\connect ADDRESS to start a new session.")
+    }
+  }
+
+  private func connect() throws(EngineError) -> any ProtocolClient {
+    let made = try engine.system.makeClient(dialer)
+    for request in lost.setup {
+      do throws(EngineError) { _ = try made.ask(request) } catch {
+        made.close()
+        throw .connection(
+          "could not restore the session's settings; this statement was not sent: \(error.message)",
+          hint: "Run \\connect ADDRESS to start a new session.")
+      }
+    }
+    (driver, lost) = (made, SessionState())
+    engine.connection = RemoteConnection(
+      product: made.product, place: "\(made.wire.place)", isEncrypted: made.wire.isEncrypted)
+    return made
+  }
+
+  private func reconnect() throws(EngineError) -> any ProtocolClient {
+    let restored = lost.setup.isEmpty ? "" : " and restored the session's settings"
+    let made = try connect()
+    if !engine.system.isStateless {
+      engine.remarks.append("reconnected to \(made.wire.place)\(restored)")
+    }
+    return made
+  }
+
+  /// Passes on the driver's warnings.
+  func takeRemarks() {
+    engine.remarks += dialer.remarks
+    dialer.remarks = []
+  }
+
+  var expectsEvents: Bool { driver.map { $0.isWaiting || $0.isListening } ?? false }
+
+  /// Passes on what the server has sent, and notices a connection that is over.
+  func takeEvents(withinMilliseconds milliseconds: Int = 0) {
+    guard let driver else { return }
+    let (wasWaiting, wasListening) = (driver.isWaiting, driver.isListening)
+    var state = driver.sessionState
+    // AMQP may have lost the transaction with a channel already.
+    state.hasTransaction = state.hasTransaction || lost.hasTransaction
+    do throws(EngineError) {
+      for event in try driver.takeEvents(withinMilliseconds: milliseconds) {
+        switch event {
+        case .pushed(let push): engine.events.append(relay.shown(push), to: name)
+        case .finished(let result): engine.events.append(.init(session: name, result: result))
+        }
+      }
+    } catch {
+      (self.driver, lost) = (nil, state)
+      if wasWaiting {
+        engine.events.append(.init(session: name, result: .failure(error)))
+      } else if wasListening {
+        engine.remarks.append("\(error.message); session \(name) listens no more")
+      }
+    }
+  }
+
+  func cancelWait() {
+    guard let driver, driver.isWaiting, !driver.cancelWait() else { return }
+    (self.driver, lost) = (nil, driver.sessionState)
+  }
+
+  func close() {
+    cancelWait()
+    driver?.close()
+    driver = nil
+    standIn.close()
+    engine.forget(self)
+  }
+}

@@ -1,0 +1,132 @@
+import Core
+import TLS
+
+/// A buffered connection to a server, with optional TLS. Reads block until the data arrives, the
+/// timeout expires or the user presses Ctrl-C.
+package final class Wire {
+  /// A wait looks at the interrupt so often.
+  private static let sliceMilliseconds = 50
+  /// No protocol here has a larger message.
+  private static let messageSizeMax = 1 << 30
+
+  package let place: ServerAddress.Place
+  private let link: any Link
+  private let budget: StatementBudget
+  private var tls: TLSSession?
+  private var input: [UInt8] = []
+  private var start = 0
+  /// How long the server may say nothing; nil for ever.
+  package var patienceMilliseconds: Int?
+  /// Off while a driver waits for what the server says to Ctrl-C.
+  package var hearsInterrupt = true
+
+  init(_ link: any Link, to place: ServerAddress.Place, _ budget: StatementBudget) {
+    (self.link, self.place, self.budget) = (link, place, budget)
+  }
+
+  package var isEncrypted: Bool { tls != nil }
+
+  /// Goes on under TLS.
+  package func encrypt(_ encryption: Encryption) throws(EngineError) {
+    // What has come in the open must not pass for a part of what is encrypted.
+    guard start == input.count else { throw .unreadableAnswer("it has more before TLS begins") }
+    let verifies = encryption.checksAuthority
+    let session = try TLSSession(
+      try TLSContext(verifies: verifies, rootsPath: encryption.rootsPath), host: place.host,
+      checksHost: encryption.level == .verified)
+    while true {
+      let isOver = try session.shake(with: try take(input.count - start))
+      try link.send(session.takeOutput())
+      if isOver { break }
+      try fill()
+    }
+    tls = session
+    input += try session.unsealed([])
+  }
+
+  package func send(_ bytes: [UInt8]) throws(EngineError) {
+    guard let tls else { return try link.send(bytes) }
+    try tls.seal(bytes)
+    try link.send(tls.takeOutput())
+  }
+
+  /// Whether something is there to be read, now or within some time.
+  package func hasInput(withinMilliseconds milliseconds: Int = 0) throws(EngineError) -> Bool {
+    start < input.count ? true : try receive(waitingMilliseconds: milliseconds)
+  }
+
+  package func take(_ count: Int) throws(EngineError) -> [UInt8] {
+    let bytes = try peek(count)
+    start += count
+    return bytes
+  }
+
+  /// The next bytes, which stay to be taken.
+  package func peek(_ count: Int) throws(EngineError) -> [UInt8] {
+    guard (0...Self.messageSizeMax).contains(count) else {
+      throw .unreadableAnswer("a message has \(count) bytes; is it another system's port?")
+    }
+    while input.count - start < count { try fill() }
+    return Array(input[start..<start + count])
+  }
+
+  // Big-endian integers. These overloads keep the generic code specialized in this module.
+
+  package func number(_ type: Int32.Type) throws(EngineError) -> Int { try integer(type) }
+
+  package func number(_ type: UInt16.Type) throws(EngineError) -> Int { try integer(type) }
+
+  package func number(_ type: UInt32.Type) throws(EngineError) -> Int { try integer(type) }
+
+  private func integer<Number: FixedWidthInteger>(_ type: Number.Type) throws(EngineError) -> Int {
+    Int(try take(Number.bitWidth / 8).reduce(Number(0)) { $0 << 8 | .init(truncatingIfNeeded: $1) })
+  }
+
+  /// The bytes up to a line's end, without it.
+  package func line() throws(EngineError) -> String {
+    var count = 0
+    while true {
+      if let end = input[(start + count)...].firstIndex(of: 0x0A) {
+        var bytes = try take(end + 1 - start).dropLast()
+        if bytes.last == 0x0D { bytes.removeLast() }
+        return String(decoding: bytes, as: UTF8.self)
+      }
+      count = input.count - start
+      try fill()
+    }
+  }
+
+  /// All that comes until the server ends the connection.
+  package func rest() throws(EngineError) -> [UInt8] {
+    do throws(EngineError) { while true { try fill() } } catch {
+      guard error.category == .device else { throw error }
+      return try take(input.count - start)
+    }
+  }
+
+  /// Waits for more than there is.
+  private func fill() throws(EngineError) {
+    var waited = 0
+    repeat {
+      if hearsInterrupt, budget.interrupt.isSet { throw .interrupted() }
+      if let patienceMilliseconds, waited >= patienceMilliseconds {
+        throw .connection("\(place) has not answered for \(patienceMilliseconds / 1000) s")
+      }
+      waited += Self.sliceMilliseconds
+    } while try !receive(waitingMilliseconds: Self.sliceMilliseconds)
+  }
+
+  private func receive(waitingMilliseconds: Int) throws(EngineError) -> Bool {
+    var bytes = try link.receive(waitingMilliseconds: waitingMilliseconds)
+    if let tls, !bytes.isEmpty { bytes = try tls.unsealed(bytes) }
+    guard !bytes.isEmpty else { return false }
+    // What is made of the bytes takes about as much again.
+    if case .memory? = budget.poll(taking: 2 * bytes.count) {
+      throw .connection("there is no memory left for the answer", hint: "Ask for less at once.")
+    }
+    input.removeFirst(start)
+    start = 0
+    input += bytes
+    return true
+  }
+}

@@ -1,0 +1,102 @@
+import Core
+import Server
+
+/// Describes one wire protocol: the service that `loupe serve` offers, and the client that
+/// `\connect` uses. Each wire module exports one such value.
+public struct WireProtocol: Sendable {
+  /// The server side.
+  public let service: Service
+  /// The URL schemes of its addresses. Hints show the first one.
+  let schemes: [String]
+  let makeClient: @Sendable (Dialer) throws(EngineError) -> any ProtocolClient
+  /// Reads the address options that only this protocol has.
+  let readOptions: ConnectionSettings.Reader
+
+  // Addresses.
+
+  /// The default port of each scheme that does not use the service's port.
+  package var schemePorts: [String: Int] = [:]
+  /// The characters that separate the options of an address.
+  package var optionSeparators = "&"
+  /// The environment variable in which the system's own client looks for a password.
+  package var passwordVariable: String?
+  /// Common driver options that affect neither TLS, the target nor write safety. They are ignored
+  /// with a notice.
+  package var harmlessOptions: [String] = []
+  /// The schemes that require TLS.
+  package var tlsSchemes: [String] = []
+  /// The schemes that require TLS and accept any certificate.
+  package var unverifiedTLSSchemes: [String] = []
+  /// Set if the client negotiates TLS inside the protocol instead of starting with a handshake.
+  package var tlsNegotiation: Encryption.Negotiation?
+
+  // Sessions.
+
+  /// Whether a request ends a transaction, and how.
+  package var ending: @Sendable ([[UInt8]]) -> SessionState.Ending? = { _ in nil }
+  /// Whether a request replaces the session, so that lost state no longer matters.
+  package var startsNewSession: @Sendable ([[UInt8]]) -> Bool = { _ in false }
+  /// The statement that ends a transaction whose connection was lost.
+  package var rollbackCommand = "ROLLBACK"
+  /// A connection holds no state, so reconnecting is not reported.
+  package var isStateless = false
+  /// The statement that selects the address's database in a stand-in session, if it needs one.
+  package var standInSetup: @Sendable (_ database: String) -> String? = { _ in nil }
+  /// As ``RemoteEngine/comparable(_:)``.
+  package var comparable: @Sendable (String) -> String = { $0 }
+
+  // Completion and files.
+
+  /// The queries that fill the ``CatalogMirror``.
+  package var catalog: [CatalogQuestion] = []
+  /// The statement that selects the current database in the filled mirror, if it needs one.
+  package var mirrorSetup: @Sendable (_ database: String) -> String? = { _ in nil }
+  /// The family imports a file in a transaction, so an invalid file removes no data on the server.
+  package var importsFiles = false
+  /// Planning an import needs the server's catalog.
+  package var importNeedsCatalog = false
+  /// Planning an export needs the server's catalog.
+  package var exportNeedsCatalog = false
+  /// A file that a statement names is read by the server, not by this process.
+  package var readsFilesOnServer = false
+
+  package init(
+    service: Service, schemes: [String],
+    makeClient: @escaping @Sendable (Dialer) throws(EngineError) -> any ProtocolClient,
+    readOptions: @escaping ConnectionSettings.Reader
+  ) {
+    (self.service, self.schemes) = (service, schemes)
+    (self.makeClient, self.readOptions) = (makeClient, readOptions)
+  }
+
+  /// Parses an address that has one of this protocol's schemes.
+  func address(_ text: String) throws(EngineError) -> ServerAddress {
+    try ServerAddress(
+      text, usualPort: schemePorts[ServerAddress.scheme(of: text)] ?? service.port,
+      optionSeparators: optionSeparators)
+  }
+}
+
+extension [WireProtocol] {
+  /// Returns a family that sends its statements to the server at an address. Nothing is sent yet.
+  /// - Parameter families: includes the address's family, which parses the statements.
+  /// - Throws: `usage` for an invalid address or an unsupported option.
+  public func family(at text: String, among families: [Family], over network: any Network)
+    throws(EngineError) -> Family
+  {
+    let scheme = ServerAddress.scheme(of: text)
+    guard let system = first(where: { $0.schemes.contains(scheme) }),
+      let own = families.first(where: { $0.name == system.service.family })
+    else {
+      throw EngineError(
+        "usage", .usage, "no family speaks to such an address",
+        hint: "It begins with " + map { $0.schemes[0] + "://" }.joined(separator: ", ") + ".")
+    }
+    let settings = try ConnectionSettings(try system.address(text), of: system, network)
+    var family = own
+    family.open = { (environment) throws(EngineError) in
+      try ServerEngine(system, settings, own, network, environment)
+    }
+    return family
+  }
+}
