@@ -1,4 +1,5 @@
 # Loupe: `make run` opens the workbench, `make test` runs every test. Both install what is missing.
+# `make run FAMILIES=kv,sql` builds and runs only those families.
 
 SWIFT ?= swift
 PREFIX ?= /usr/local
@@ -8,7 +9,7 @@ export SWIFT PREFIX DESTDIR
 .PHONY: run build test bench conformance format lint install uninstall package clean
 
 run:
-	@Scripts/run $(ARGUMENTS)
+	@LOUPE_FAMILIES='$(FAMILIES)' Scripts/run $(ARGUMENTS)
 
 build:
 	@Scripts/build release

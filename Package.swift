@@ -77,6 +77,25 @@ let familyModules: KeyValuePairs<String, [String]> = [
   "queue": ["QueueEngine", "AMQPWire"],
 ]
 
+/// The families that `LOUPE_FAMILIES` (comma-separated) does not name; none if it is unset or empty.
+let omittedFamilies: [String] = {
+  let known = familyModules.map(\.key)
+  let chosen = (Context.environment["LOUPE_FAMILIES"] ?? "").split(separator: ",").map(String.init)
+  if let unknown = chosen.first(where: { !known.contains($0) }) {
+    let message = "unknown family '\(unknown)' (valid: \(known.joined(separator: ", ")))\n"
+    write(STDERR_FILENO, message, message.utf8.count)
+    exit(2)
+  }
+  return chosen.isEmpty ? [] : known.filter { !chosen.contains($0) }
+}()
+
+/// The modules of the families that the program includes.
+let hostedModules: [Target.Dependency] = familyModules.filter { !omittedFamilies.contains($0.key) }
+  .flatMap(\.value).map { .byName(name: $0) }
+
+/// Only the `loupe` target gets these, so every other module is shared with the full build.
+let omissions: [SwiftSetting] = omittedFamilies.map { .define("WITHOUT_\($0.uppercased())") }
+
 /// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
 func tests(of path: String, uses: [String] = []) -> Target {
   let folder = "Tests/\(path)Tests"
@@ -91,8 +110,10 @@ func tests(of path: String, uses: [String] = []) -> Target {
 ///
 /// The package manager builds every target before it runs any test, whatever `--filter` says.
 /// `Scripts/test` sets the variable, so that testing one module does not build the others.
+/// If families are omitted, only the program is kept, because the tests need all of them.
 func narrow(_ package: Package) {
-  guard let names = Context.environment["LOUPE_TESTS"], !names.isEmpty else { return }
+  let names = omittedFamilies.isEmpty ? Context.environment["LOUPE_TESTS"] : "loupe"
+  guard let names, !names.isEmpty else { return }
   var kept: Set<String> = []
   var pending = names.split(separator: ",").map(String.init)
   while let name = pending.popLast() {
@@ -200,8 +221,8 @@ let package = Package(
         "EngineHost", "Lessons", "Patterns", "Rendering", "TLS", "Server", "Shell", "Sockets",
         "LineEditor",
         "BundledLessons", "CAllocator", "Workbench",
-      ] + familyModules.flatMap(\.value).map { Target.Dependency.byName(name: $0) },
-      swiftSettings: rules, linkerSettings: linking),
+      ] + hostedModules,
+      swiftSettings: rules + omissions, linkerSettings: linking),
     tests(of: "Base/Core"), tests(of: "Libraries/RegularExpressions"),
     tests(of: "Libraries/Storage", uses: ["Rendering"]),
     tests(of: "Interface/Rendering"), tests(of: "Runtime/EngineHost", uses: ["Core", "Storage"]),
@@ -253,7 +274,7 @@ let package = Package(
       uses: [
         "BundledLessons", "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine",
         "Lessons", "QueueEngine", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
-        "WideColumnEngine", "Workbench",
+        "RemoteClient", "Server", "WideColumnEngine", "Workbench",
       ]),
     .testTarget(name: "TidyTests", swiftSettings: rules),
   ]

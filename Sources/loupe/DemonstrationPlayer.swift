@@ -19,22 +19,50 @@ struct DemonstrationPlayer {
         demonstrations.append(try Demonstration.named(name, among: Demonstration.all))
       }
     } catch {
-      errors.write("loupe: \(error.message)\n")
-      if let hint = error.hint { errors.write("HINT:  \(hint)\n") }
-      errors.flush()
+      show(error)
       return .usage
     }
     if names.isEmpty { list() }
     var status = ExitStatus.ok
     for demonstration in demonstrations where !Signals.interrupt.isSet {
-      let report = demonstration.play(
-        seed: seed, isQuick: Self.isBuiltForTests, families: families)
+      let report: DemonstrationReport
+      do throws(EngineError) { report = try play(demonstration, seed: seed) } catch {
+        show(error, in: demonstration.name)
+        status = .usage
+        continue
+      }
       for line in renderer.lines(of: report.figure()) { output.write(line + "\n") }
       if isAll { output.write("\n") }
       output.flush()
       if isChecking, !report.isAsExpected { status = .checkFailed }
     }
     return Signals.interrupt.isSet ? .interrupted : status
+  }
+
+  /// - Throws: if the demo opened a family that this build omits. A demo handles engine errors
+  ///   itself, so its report would show a failed experiment instead of the cause.
+  private func play(_ demonstration: Demonstration, seed: UInt64) throws(EngineError)
+    -> DemonstrationReport
+  {
+    let omitted = omittedFamilies.map { (names: $0, wasOpened: InterruptFlag()) }
+    let placeholders = omitted.map { names, wasOpened in
+      var family = names.placeholder
+      family.open = { (_) throws(EngineError) in
+        wasOpened.set()
+        throw names.omissionError
+      }
+      return family
+    }
+    let report = demonstration.play(
+      seed: seed, isQuick: Self.isBuiltForTests, families: builtFamilies + placeholders)
+    if let missing = omitted.first(where: \.wasOpened.isSet) { throw missing.names.omissionError }
+    return report
+  }
+
+  private func show(_ error: EngineError, in demonstration: String? = nil) {
+    errors.write("loupe: \(demonstration.map { "demo \($0): " } ?? "")\(error.message)\n")
+    if let hint = error.hint { errors.write("HINT:  \(hint)\n") }
+    errors.flush()
   }
 
   private func list() {

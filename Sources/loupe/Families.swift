@@ -1,37 +1,75 @@
-import AMQPWire
-import BoltWire
-import CQLWire
 import Core
-import DocumentEngine
-import GraphEngine
-import HTTPWire
-import KafkaWire
-import KeyValueEngine
-import MongoWire
-import PostgresWire
-import QueueEngine
-import RESPWire
 import RemoteClient
-import SQLEngine
-import SearchEngine
 import Server
-import StreamEngine
-import WideColumnEngine
+
+#if !WITHOUT_SQL
+  import PostgresWire
+  import SQLEngine
+#endif
+#if !WITHOUT_DOC
+  import DocumentEngine
+  import MongoWire
+#endif
+#if !WITHOUT_KV
+  import KeyValueEngine
+  import RESPWire
+#endif
+#if !WITHOUT_CQL
+  import CQLWire
+  import WideColumnEngine
+#endif
+#if !WITHOUT_CYPHER
+  import BoltWire
+  import GraphEngine
+#endif
+#if !WITHOUT_SEARCH
+  import HTTPWire
+  import SearchEngine
+#endif
+#if !WITHOUT_STREAM
+  import KafkaWire
+  import StreamEngine
+#endif
+#if !WITHOUT_QUEUE
+  import AMQPWire
+  import QueueEngine
+#endif
 
 /// Every family that this program hosts, with its wire protocol, in the order in which ports are
-/// listed. There is no other list.
-private let hosted: [(family: Family, wire: WireProtocol)] = [
-  (sqlFamily, postgresWire),
-  (documentFamily, mongoWire),
-  (keyValueFamily, respWire),
-  (wideColumnFamily, cqlWire),
-  (graphFamily, boltWire),
-  (searchFamily, httpWire),
-  (streamFamily, kafkaWire),
-  (queueFamily, amqpWire),
-]
+/// listed. Package.swift defines `WITHOUT_…` for the families that `make run FAMILIES=…` omits.
+private let hosted: [(family: Family, wire: WireProtocol)] = {
+  var list: [(family: Family, wire: WireProtocol)] = []
+  #if !WITHOUT_SQL
+    list.append((sqlFamily, postgresWire))
+  #endif
+  #if !WITHOUT_DOC
+    list.append((documentFamily, mongoWire))
+  #endif
+  #if !WITHOUT_KV
+    list.append((keyValueFamily, respWire))
+  #endif
+  #if !WITHOUT_CQL
+    list.append((wideColumnFamily, cqlWire))
+  #endif
+  #if !WITHOUT_CYPHER
+    list.append((graphFamily, boltWire))
+  #endif
+  #if !WITHOUT_SEARCH
+    list.append((searchFamily, httpWire))
+  #endif
+  #if !WITHOUT_STREAM
+    list.append((streamFamily, kafkaWire))
+  #endif
+  #if !WITHOUT_QUEUE
+    list.append((queueFamily, amqpWire))
+  #endif
+  return list
+}()
 
-/// The families, beginning with the one that a session starts in.
-let families = hosted.map(\.family).sorted { $0.name == "kv" && $1.name != "kv" }
+/// The families in this build, beginning with the one that a session starts in.
+let builtFamilies = hosted.map(\.family).sorted { $0.name == "kv" && $1.name != "kv" }
+/// The families that this build omits. It is empty in a full build.
+let omittedFamilies = FamilyNames.all.filter { builtFamilies.index(named: $0.name) == nil }
+let families = builtFamilies + omittedFamilies.map(\.placeholder)
 let wireProtocols = hosted.map(\.wire)
 let services = wireProtocols.map(\.service)

@@ -165,7 +165,10 @@ struct Program {
       errors.flush()
     }
     workbench.findServer = { (address) throws(EngineError) in
-      try wireProtocols.family(at: address, among: families, over: SystemNetwork())
+      if let omitted = omittedFamilies.first(where: { $0.matches(address: address) }) {
+        throw omitted.omissionError
+      }
+      return try wireProtocols.family(at: address, among: families, over: SystemNetwork())
     }
     return workbench
   }

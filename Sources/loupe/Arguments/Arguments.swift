@@ -296,8 +296,12 @@ struct Arguments: Equatable {
     guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
       throw Refusal(message: "--port is FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
+    let name = families.canonicalName(of: String(parts[0]))
+    if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {
+      throw Refusal(message: error.message, hint: error.hint)
+    }
     let known = services.map(\.family)
-    guard let family = families.canonicalName(of: String(parts[0])), known.contains(family) else {
+    guard let family = name, known.contains(family) else {
       throw Refusal(
         message: "no family '\(parts[0])' has a port",
         hint: "There are: " + known.joined(separator: ", ") + ".")

@@ -175,7 +175,7 @@ struct Interactive {
 
   private func greet() {
     let workbench = console.workbench
-    let greeting = Greeting(families: workbench.families, folder: workbench.folderPath)
+    let greeting = Greeting(families: builtFamilies, folder: workbench.folderPath)
     for line in greeting.lines { console.output.write(line + "\n") }
     if let problem = history.problem {
       console.errors.write("history: \(problem)\n")
