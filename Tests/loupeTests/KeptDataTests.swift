@@ -109,4 +109,11 @@ import Testing
     ])
     #expect(output.contains("T would be written under the same names as t of sql"), "\(output)")
   }
+
+  @Test func `a save that cannot open a family leaves no folder behind`() throws {
+    let home = try ScratchHome(["data/doc": "not a folder"])
+    let (status, _) = try home.run(["data", "-c", "SET a 1", "-c", "\\save copy"])
+    #expect(status != 0)
+    #expect(try home.run(shell: "ls").output == "data\n")
+  }
 }

@@ -7,10 +7,10 @@ extension Workbench {
 
   /// Writes what is there now into a new folder, and goes on there. If it fails, all is as it was.
   package func save(into folder: DataFolder) throws(EngineError) {
-    // Of a folder, families that were not asked for yet have data too.
-    if !isInMemory { for index in families.indices { _ = try ownHost(index) } }
     var moved: [(familyIndex: Int, host: EngineHost)] = []
     do throws(EngineError) {
+      // In a folder, families that have not been opened yet can have data too.
+      if !isInMemory { for index in families.indices { _ = try ownHost(index) } }
       try expectSettled()
       for (index, slot) in slots.enumerated() {
         guard let host = slot.main else { continue }
