@@ -8,9 +8,9 @@ import Testing
   private static let coordinator = 2
 
   /// Two participants and a coordinator.
-  private func table(_ doubt: CommitNode.Doubt) -> HandTable<CommitNode> {
+  private func table(_ termination: CommitNode.TerminationProtocol) -> HandTable<CommitNode> {
     HandTable(
-      (0..<3).map { CommitNode(id: $0, participantCount: 2, doubt: doubt) },
+      (0..<3).map { CommitNode(id: $0, participantCount: 2, termination: termination) },
       disks: [[], [], []]
     ) { _, _ in nil }
   }
@@ -20,8 +20,10 @@ import Testing
   }
 
   /// Everybody has said yes, and the first participant has heard what was decided.
-  private func halfDecided(_ doubt: CommitNode.Doubt) -> (HandTable<CommitNode>, transaction: Int) {
-    var table = table(doubt)
+  private func halfDecided(_ termination: CommitNode.TerminationProtocol) -> (
+    HandTable<CommitNode>, transaction: Int
+  ) {
+    var table = table(termination)
     let transaction = table.ask(Self.coordinator, .write(key: 0, value: 0))
     table.send(from: Self.coordinator)
     for node in 0..<2 {
@@ -35,40 +37,40 @@ import Testing
   }
 
   @Test func `who has said yes hears from the other one what became of it`() {
-    var (table, transaction) = halfDecided(.asksOthers)
+    var (table, transaction) = halfDecided(.cooperative)
     table.drop(to: [1, Self.coordinator])
-    check(table.nodes[1].holder?.transaction == transaction, "its row is locked")
-    table.tick(1, by: CommitNode.patience)
+    check(table.nodes[1].lockHolder?.transaction == transaction, "its row is locked")
+    table.tick(1, by: CommitNode.timeout)
     table.send(from: 1)
     table.deliver(to: 0)
     table.send(from: 0)
     table.deliver(to: 1)
     check(table.nodes[1].outcomes[transaction] == .committed, "it has committed, too")
-    check(table.nodes[1].holder == nil, "its row is free")
+    check(table.nodes[1].lockHolder == nil, "its row is free")
   }
 
   @Test func `a participant that was down asks when it is back`() {
-    var (table, transaction) = halfDecided(.waits)
+    var (table, transaction) = halfDecided(.blocking)
     table.drop(to: [1])
     table.start(1)
-    check(table.nodes[1].holder?.transaction == transaction, "its row is locked again")
-    table.tick(1, by: CommitNode.patience)
+    check(table.nodes[1].lockHolder?.transaction == transaction, "its row is locked again")
+    table.tick(1, by: CommitNode.timeout)
     table.settle()
     check(table.nodes[1].outcomes[transaction] == .committed, "it has committed")
   }
 
   @Test func `a coordinator that forgot aborts`() {
-    var table = table(.waits)
+    var table = table(.blocking)
     let transaction = table.ask(Self.coordinator, .write(key: 0, value: 0))
     table.send(from: Self.coordinator)
     for node in 0..<2 { table.deliver(to: node) }
     table.start(Self.coordinator)
     table.settle()
     check(table.nodes.allSatisfy { $0.outcomes.isEmpty }, "nothing is decided")
-    for node in 0..<2 { table.tick(node, by: CommitNode.patience) }
+    for node in 0..<2 { table.tick(node, by: CommitNode.timeout) }
     table.settle()
     check(
-      table.nodes.allSatisfy { $0.outcomes[transaction] == .aborted && $0.holder == nil },
+      table.nodes.allSatisfy { $0.outcomes[transaction] == .aborted && $0.lockHolder == nil },
       "all have aborted")
   }
 
@@ -96,7 +98,7 @@ import Testing
         let members = world.members.map(\.node)
         let (place, outcome) = ("n\(node + 1) down behind step \(step)", members[0].outcomes[7])
         check(CommitAgreement(world).holds, "\(place): one commits, and another one aborts")
-        check(members.allSatisfy { $0.promises.isEmpty }, "\(place): locks stay")
+        check(members.allSatisfy { $0.inDoubt.isEmpty }, "\(place): locks stay")
         if outcome == .committed { committedCount += 1 }
       }
     }
@@ -104,7 +106,7 @@ import Testing
   }
 
   @Test func `a row that is locked is waited for`() {
-    var table = table(.waits)
+    var table = table(.blocking)
     let first = table.ask(Self.coordinator, .write(key: 0, value: 0))
     let second = table.ask(Self.coordinator, .write(key: 0, value: 0))
     table.settle()

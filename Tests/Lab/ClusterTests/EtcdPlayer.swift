@@ -39,7 +39,7 @@ struct EtcdPlayer {
     switch words[0] {
     case "log-level", "raft-log", "raft-state", "status": return true
     case "add-nodes": return add(Int(words[1]) ?? 1, values)
-    case "campaign": table.act(nodes[0]) { $0.stand(&$1) }
+    case "campaign": table.act(nodes[0]) { $0.handleElectionTimeout(&$1) }
     case "stabilize": table.settle(nodes.isEmpty ? nil : nodes)
     case "process-ready": for node in nodes { table.send(from: node) }
     case "deliver-msgs":
@@ -47,7 +47,7 @@ struct EtcdPlayer {
       for node in nodes { table.deliver(to: node) }
     case "propose": table.ask(nodes[0], .write(key: 0, value: table.nodes[nodes[0]].log.lastIndex))
     case "tick-heartbeat":
-      table.act(nodes[0]) { $0.beat(&$1) }
+      table.act(nodes[0]) { $0.broadcastHeartbeat(&$1) }
     default: return false
     }
     return true
@@ -59,7 +59,7 @@ struct EtcdPlayer {
       ConformanceScripts.list(values["voters"]).count == count
     else { return false }
     var options = RaftOptions()
-    options.hasTrialVotes = values["prevote"] == "true"
+    options.usesPreVote = values["prevote"] == "true"
     options.checksQuorum = values["checkquorum"] == "true"
     options.announcesCommits = true
     let voters = NodeSet(count: count)
@@ -91,21 +91,21 @@ struct EtcdPlayer {
     -> (name: String, log: String, rest: String)
   {
     switch content {
-    case .vote(let index, let term, let isTrial, _):
-      return (isTrial ? "MsgPreVote" : "MsgVote", "\(term)/\(index)", "")
-    case .voteAnswer(let isGranted, let isTrial):
-      return (isTrial ? "MsgPreVoteResp" : "MsgVoteResp", "0/0", isGranted ? "" : " Rejected")
-    case .append(let index, let term, let entries, let commit):
+    case .requestVote(let index, let term, let isPreVote, _):
+      return (isPreVote ? "MsgPreVote" : "MsgVote", "\(term)/\(index)", "")
+    case .requestVoteResponse(let isGranted, let isPreVote):
+      return (isPreVote ? "MsgPreVoteResp" : "MsgVoteResp", "0/0", isGranted ? "" : " Rejected")
+    case .appendEntries(let index, let term, let entries, let commit):
       let list = entries.enumerated().map { "\($1.term)/\(index + 1 + $0)" }
       return (
         "MsgApp", "\(term)/\(index)",
         " Commit:\(commit)" + (list.isEmpty ? "" : " [\(list.joined(separator: " "))]")
       )
-    case .accepted(let index): return ("MsgAppResp", "0/\(index)", "")
-    case .rejected(let index, let hint, let term):
+    case .appendAccepted(let index): return ("MsgAppResp", "0/\(index)", "")
+    case .appendRejected(let index, let hint, let term):
       return ("MsgAppResp", "\(term)/\(index)", " Rejected (Hint: \(hint))")
     case .heartbeat(let commit, _): return ("MsgHeartbeat", "0/0", " Commit:\(commit)")
-    case .heartbeatAnswer: return ("MsgHeartbeatResp", "0/0", "")
+    case .heartbeatResponse: return ("MsgHeartbeatResp", "0/0", "")
     default: return ("?", "", "")
     }
   }

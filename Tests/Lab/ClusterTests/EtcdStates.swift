@@ -23,7 +23,7 @@ struct EtcdStates {
       guard run(words, values, steps) else { return "what is \(block.commands[0])" }
       if stepsDown {
         for node in table.nodes where node.isLeaving {
-          table.act(node.id) { $0.follow(nil, in: $0.term, &$1) }
+          table.act(node.id) { $0.becomeFollower(nil, in: $0.currentTerm, &$1) }
         }
       }
       if let broken = table.broken { return broken }
@@ -78,8 +78,8 @@ struct EtcdStates {
       // Who needs nobody else leads at once.
       if found.isLeader, due.role == "candidate", found.membership.isMajority(node) { continue }
       let role = Self.name(of: found.role).lowercased()
-      guard role == due.role.replacing("-", with: ""), "\(found.term)" == due.term else {
-        return "\(block.commands[0]): n\(node + 1) is a \(role) in term \(found.term), "
+      guard role == due.role.replacing("-", with: ""), "\(found.currentTerm)" == due.term else {
+        return "\(block.commands[0]): n\(node + 1) is a \(role) in term \(found.currentTerm), "
           + "not a \(due.role) in term \(due.term)"
       }
     }
@@ -92,14 +92,14 @@ struct EtcdStates {
     switch role {
     case .leader: "Leader"
     case .candidate: "Candidate"
-    case .trialCandidate: "PreCandidate"
+    case .preCandidate: "PreCandidate"
     case .follower: "Follower"
     }
   }
 
   private func state(of node: RaftNode) -> String {
     "\(node.id + 1): State\(Self.name(of: node.role)) "
-      + "(\(node.membership.isVoter(node.id) ? "" : "Non-")Voter) Term:\(node.term) Lead:\((node.leader ?? -1) + 1)"
+      + "(\(node.membership.isVoter(node.id) ? "" : "Non-")Voter) Term:\(node.currentTerm) Lead:\((node.leader ?? -1) + 1)"
   }
 
   /// `1: StateReplicate match=11 next=12` without what is not said alike.
@@ -110,7 +110,7 @@ struct EtcdStates {
 
   private func matches(known leader: Int) -> [String] {
     table.nodes[leader].membership.progress.enumerated().compactMap { node, progress in
-      progress.map { "\(node + 1): match=\($0.match)" }
+      progress.map { "\(node + 1): match=\($0.matchIndex)" }
     }
   }
 
@@ -128,7 +128,7 @@ struct EtcdStates {
     switch words[0] {
     case "log-level", "raft-log", "raft-state", "status": return true
     case "add-nodes": return add(Int(words[1]) ?? 1, values)
-    case "campaign": table.act(nodes[0]) { $0.stand(&$1) }
+    case "campaign": table.act(nodes[0]) { $0.handleElectionTimeout(&$1) }
     case "stabilize": table.settle(nodes.isEmpty ? nil : nodes)
     case "process-ready": for node in nodes { table.send(from: node) }
     // Disks write at once here.
@@ -145,14 +145,16 @@ struct EtcdStates {
       pass(words[0], at: nodes[0], timeout: values["timeout"].flatMap { Int($0) } ?? 1)
     case "send-snapshot":
       table.act(nodes[0]) { node, effects in
-        node.compact(&effects)
-        if let snapshot = node.snapshot { node.send(.snapshot(snapshot), to: nodes[1], &effects) }
+        node.takeSnapshot(&effects)
+        if let snapshot = node.snapshot {
+          node.send(.installSnapshot(snapshot), to: nodes[1], &effects)
+        }
       }
     case "transfer-leadership":
       guard let from = values["from"].flatMap({ Int($0) }),
         let to = values["to"].flatMap({ Int($0) })
       else { return false }
-      table.act(from - 1) { $0.transferLead(to: to - 1, &$1) }
+      table.act(from - 1) { $0.transferLeadership(to: to - 1, &$1) }
     case "propose-conf-change":
       guard !steps.isEmpty else {
         table.ask(nodes[0], .endChange)
@@ -161,7 +163,7 @@ struct EtcdStates {
       guard var change = change(steps) else { return false }
       change.waitsForEnd = values["transition"] == "explicit"
       table.ask(nodes[0], .change(change))
-    case "compact": table.act(nodes[0]) { $0.compact(&$1) }
+    case "compact": table.act(nodes[0]) { $0.takeSnapshot(&$1) }
     case "forget-leader": table.act(nodes[0]) { node, _ in if !node.isLeader { node.leader = nil } }
     case "report-unreachable":
       table.act(nodes[0]) { node, _ in node.membership.progress[nodes[1]]?.state = .probe }
@@ -173,7 +175,8 @@ struct EtcdStates {
   /// Lets a node's time pass, or says when it is to stand for election.
   private mutating func pass(_ command: String, at node: Int, timeout: Int) {
     switch command {
-    case "tick-heartbeat" where table.nodes[node].isLeader: table.act(node) { $0.beat(&$1) }
+    case "tick-heartbeat" where table.nodes[node].isLeader:
+      table.act(node) { $0.broadcastHeartbeat(&$1) }
     case "tick-heartbeat": table.tick(node, by: tickLength)
     case "tick-election": table.tick(node, by: options.electionTimeout.lowerBound)
     default:
@@ -217,7 +220,7 @@ struct EtcdStates {
       }
       return true
     }
-    options.hasTrialVotes = values["prevote"] == "true"
+    options.usesPreVote = values["prevote"] == "true"
     options.checksQuorum = values["checkquorum"] == "true"
     stepsDown = values["step-down-on-removal"] == "true"
     options.announcesCommits = true
@@ -225,7 +228,7 @@ struct EtcdStates {
     let learners = ConformanceScripts.list(values["learners"]).compactMap { Int($0) }
     guard
       let membership = try? Membership(voters: voters)
-        .changed(by: learners.map { .addLearner($0 - 1) }, next: 1)
+        .simpleChange(by: learners.map { .addLearner($0 - 1) }, next: 1)
     else { return false }
     let snapshot = RaftSnapshot(
       index: Int(values["index"] ?? "") ?? 0, term: 1, membership: membership,

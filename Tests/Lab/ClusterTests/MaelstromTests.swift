@@ -241,20 +241,22 @@ import Testing
 
   @Test func `messages come back from their text`() {
     let messages: [RaftMessage] = [
-      .init(term: 3, content: .vote(lastIndex: 1, lastTerm: 2, isTrial: true, isForced: false)),
-      .init(term: 3, content: .voteAnswer(isGranted: true, isTrial: false)),
+      .init(
+        term: 3,
+        content: .requestVote(lastLogIndex: 1, lastLogTerm: 2, isPreVote: true, isTransfer: false)),
+      .init(term: 3, content: .requestVoteResponse(isGranted: true, isPreVote: false)),
       .init(
         term: 4,
-        content: .append(
-          previousIndex: 5, previousTerm: 3,
+        content: .appendEntries(
+          prevLogIndex: 5, prevLogTerm: 3,
           entries: [
             Entry(term: 4, command: .nothing),
             Entry(term: 4, command: .statement("[1]"), request: 7),
           ], commit: 5)),
-      .init(term: 4, content: .accepted(index: 9)),
-      .init(term: 4, content: .rejected(index: 9, hintIndex: 4, hintTerm: 2)),
+      .init(term: 4, content: .appendAccepted(index: 9)),
+      .init(term: 4, content: .appendRejected(index: 9, hintIndex: 4, hintTerm: 2)),
       .init(term: 4, content: .heartbeat(commit: 9, round: 3)),
-      .init(term: 4, content: .heartbeatAnswer(round: 3)),
+      .init(term: 4, content: .heartbeatResponse(round: 3)),
       .init(term: 4, content: .forward(Request(number: 8, command: .statement("[2]")))),
       .init(term: 4, content: .answer(8, .refused("there is no leader"))),
     ]
@@ -265,11 +267,12 @@ import Testing
     let cells: [Cell] = [.set([1, 2]), .counter(added: [1, 2], taken: [0])]
     for cell in cells {
       let messages: [RingMessage] = [
-        .store(number: 1, key: 2, cell, hintedFor: nil), .fetched(number: 1, cell),
-        .fetched(number: 1, nil), .handOver(hint: 1, key: 2, cell),
-        .compare(.root, [.max, 3]),
-        .exchange(.root, [.init(key: 1, cell: cell)], wantsAnswer: true), .stored(number: 4),
-        .fetch(number: 4, key: 1), .takenOver(hint: 3),
+        .put(number: 1, key: 2, cell, hintedFor: nil), .getResponse(number: 1, cell),
+        .getResponse(number: 1, nil), .hintedHandoff(hint: 1, key: 2, cell),
+        .merkleHashes(.root, [.max, 3]),
+        .syncRange(.root, [.init(key: 1, cell: cell)], wantsResponse: true),
+        .putResponse(number: 4),
+        .get(number: 4, key: 1), .hintedHandoffResponse(hint: 3),
       ]
       for message in messages where RingMessage(json: message.json) != message {
         Issue.record("\(message)")

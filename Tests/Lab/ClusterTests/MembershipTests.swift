@@ -38,7 +38,7 @@ import Testing
     let broken = (leader + 1) % 3
     world.stop(broken)
     check(ask(&world, .change(.init(removed: NodeSet([broken])))) == .done, "it is out")
-    check(!world.members[leader].node.membership.everybody.contains(broken), "the leader knows")
+    check(!world.members[leader].node.membership.members.contains(broken), "the leader knows")
     world.members[broken].disk.erase()
     world.start(broken)
     check(ask(&world, .change(.init(voters: NodeSet([broken])))) == .done, "it is in again")
@@ -65,7 +65,7 @@ import Testing
 
   @Test func `a change that comes twice is not refused when it has happened`() {
     var table = RaftTable(nodeCount: 3, RaftOptions())
-    table.act(0) { $0.campaign(isForced: true, &$1) }
+    table.act(0) { $0.startElection(isTransfer: true, &$1) }
     table.settle()
     _ = table.takeReplies()
     // n2 hands it on, and the network brings it twice: the leader is about to go when the second
@@ -118,23 +118,23 @@ import Testing
   @Test func `one of those that have a write votes for every new leader`() {
     // Two of five have it. Three others are a majority, and must not be enough.
     var options = RaftOptions()
-    (options.hasTrialVotes, options.checksQuorum) = (false, false)
+    (options.usesPreVote, options.checksQuorum) = (false, false)
     options.acknowledgement = .followers(1)
     var table = RaftTable(nodeCount: 5, options)
-    table.act(0) { $0.stand(&$1) }
+    table.act(0) { $0.handleElectionTimeout(&$1) }
     table.settle()
     table.isCut = { $0 + $1 != 1 }
     let request = table.ask(0, .write(key: 0, value: 1))
     table.settle()
     check(table.replies.contains { $0.request == request && $0.answer == .done }, "two have it")
     table.isCut = { $0 < 2 || $1 < 2 }
-    table.act(2) { $0.stand(&$1) }
+    table.act(2) { $0.handleElectionTimeout(&$1) }
     table.settle()
     check(!table.nodes[2].isLeader, "three that lack the write have elected a leader")
     table.isCut = { $0 == 0 || $1 == 0 }
     // In the next term the others have not voted yet.
     for _ in 0..<2 {
-      table.act(1) { $0.stand(&$1) }
+      table.act(1) { $0.handleElectionTimeout(&$1) }
       table.settle()
     }
     check(table.nodes[1].isLeader, "four are enough")

@@ -99,11 +99,11 @@ struct QuorumScriptTests {
         do throws(Membership.Refusal) {
           membership =
             switch words[0] {
-            case "simple": try membership.changed(by: steps, next: number)
+            case "simple": try membership.simpleChange(by: steps, next: number)
             case "enter-joint":
-              try membership.joint(
-                with: steps, next: number, endsByItself: values["autoleave"] == "true")
-            default: try membership.ended()
+              try membership.enteringJoint(
+                with: steps, next: number, autoLeave: values["autoleave"] == "true")
+            default: try membership.leavingJoint()
             }
           expect(description(of: membership), block, file)
         } catch { expect([error.reason], block, file) }
@@ -125,7 +125,7 @@ struct QuorumScriptTests {
     ["\(membership)"]
       + membership.progress.enumerated().compactMap { node, progress in
         progress.map {
-          "\(node + 1): StateProbe match=\($0.match) next=\($0.next)"
+          "\(node + 1): StateProbe match=\($0.matchIndex) next=\($0.nextIndex)"
             + ($0.isLearner ? " learner" : "")
         }
       }

@@ -67,7 +67,7 @@ struct ToyPlayer {
   /// `{1: 2, 2: 2}`
   private func matches(known leader: RaftNode) -> String {
     let list = leader.membership.progress.enumerated().compactMap { node, progress in
-      progress.map { "\(node + 1): \($0.match)" }
+      progress.map { "\(node + 1): \($0.matchIndex)" }
     }
     return "{" + list.joined(separator: ", ") + "}"
   }
@@ -97,7 +97,9 @@ struct ToyPlayer {
   private static func describe(_ old: RaftNode, _ new: RaftNode) -> [String] {
     guard new.isLeader else { return [] }
     var events: [String] = []
-    if !old.isLeader || old.term != new.term { events.append("n\(new.id + 1) leads \(new.term)") }
+    if !old.isLeader || old.currentTerm != new.currentTerm {
+      events.append("n\(new.id + 1) leads \(new.currentTerm)")
+    }
     if old.commitIndex < new.commitIndex {
       events.append(
         "n\(new.id + 1) commit \(new.commitIndex)@\(new.log.term(at: new.commitIndex) ?? 0)")
@@ -150,11 +152,11 @@ struct ToyPlayer {
     case "status", "log", "state": return true
     case "step": return step(to: numbers[0], words[2])
     case "campaign":
-      for node in numbers { table.act(node) { $0.campaign(isForced: true, &$1) } }
+      for node in numbers { table.act(node) { $0.startElection(isTransfer: true, &$1) } }
     case "put":
       table.ask(numbers[0], .write(key: 0, value: table.nodes[numbers[0]].log.lastIndex))
     case "get": table.ask(numbers[0], .read(key: 0))
-    case "heartbeat": for node in numbers { table.act(node) { $0.beat(&$1) } }
+    case "heartbeat": for node in numbers { table.act(node) { $0.broadcastHeartbeat(&$1) } }
     case "tick":
       for node in numbers.isEmpty ? all : numbers { table.tick(node, by: Self.unit) }
     case "deliver":
@@ -165,7 +167,9 @@ struct ToyPlayer {
     case "stabilize":
       table.settle(numbers.isEmpty ? nil : numbers)
       if values["heartbeat"] == "true" {
-        for node in all where table.nodes[node].isLeader { table.act(node) { $0.beat(&$1) } }
+        for node in all where table.nodes[node].isLeader {
+          table.act(node) { $0.broadcastHeartbeat(&$1) }
+        }
         table.settle(numbers.isEmpty ? nil : numbers)
       }
     case "partition":
@@ -199,8 +203,8 @@ struct ToyPlayer {
       let refused = fields["reject_index"] ?? 0
       content =
         refused == 0
-        ? .accepted(index: fields["match_index"] ?? 0)
-        : .rejected(index: refused, hintIndex: refused - 1, hintTerm: 0)
+        ? .appendAccepted(index: fields["match_index"] ?? 0)
+        : .appendRejected(index: refused, hintIndex: refused - 1, hintTerm: 0)
     default: return false
     }
     table.act(node) {
@@ -211,7 +215,7 @@ struct ToyPlayer {
 
   private mutating func begin(_ values: [String: String]) {
     var options = RaftOptions()
-    (options.hasTrialVotes, options.checksQuorum, options.givesHints) = (false, false, false)
+    (options.usesPreVote, options.checksQuorum, options.sendsConflictHints) = (false, false, false)
     let timeout = values["election_timeout"].flatMap { Int($0) } ?? 1000
     options.electionTimeout = timeout * Self.unit...timeout * Self.unit
     options.heartbeatInterval =
@@ -222,9 +226,9 @@ struct ToyPlayer {
     // Who is alone leads at once.
     let alone = table.nodes.count == 1 ? 1 : nil
     guard let leader = values["leader"].flatMap({ Int($0) }) ?? alone else { return }
-    table.act(leader - 1) { $0.campaign(isForced: true, &$1) }
+    table.act(leader - 1) { $0.startElection(isTransfer: true, &$1) }
     table.settle()
-    table.act(leader - 1) { $0.beat(&$1) }
+    table.act(leader - 1) { $0.broadcastHeartbeat(&$1) }
     table.settle()
   }
 
@@ -232,10 +236,11 @@ struct ToyPlayer {
     let role =
       switch node.role {
       case .leader: "leader"
-      case .candidate, .trialCandidate: "follower()"
+      case .candidate, .preCandidate: "follower()"
       case .follower: "follower(\(node.leader.map { "n\($0 + 1)" } ?? ""))"
       }
-    return "n\(node.id + 1)@\(node.term) \(role) last=\(node.log.lastIndex)@\(node.log.lastTerm)"
+    return
+      "n\(node.id + 1)@\(node.currentTerm) \(role) last=\(node.log.lastIndex)@\(node.log.lastTerm)"
   }
 
   /// The same of a line of toydb's.

@@ -13,7 +13,7 @@ import Testing
 
   private func options(_ change: (inout RaftOptions) -> Void = { _ in }) -> RaftOptions {
     var options = RaftOptions()
-    (options.hasTrialVotes, options.checksQuorum) = (false, false)
+    (options.usesPreVote, options.checksQuorum) = (false, false)
     change(&options)
     return options
   }
@@ -26,7 +26,7 @@ import Testing
 
   @Test func `an election and a write take two messages for each other node`() {
     var table = RaftTable(nodeCount: 3, options())
-    table.act(0) { $0.stand(&$1) }
+    table.act(0) { $0.handleElectionTimeout(&$1) }
     table.send(from: 0)
     for node in [1, 2] { table.deliver(to: node) }
     for node in [1, 2] { table.send(from: node) }
@@ -48,13 +48,13 @@ import Testing
       [1, 1, 1, 4, 4, 4, 4], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ]
     var table = RaftTable(
-      options { $0.givesHints = false },
-      disks: logs.map { [.ballot(term: 7, vote: nil), .entries(from: 1, entries($0))] })
-    table.act(0) { $0.stand(&$1) }
+      options { $0.sendsConflictHints = false },
+      disks: logs.map { [.hardState(term: 7, vote: nil), .entries(from: 1, entries($0))] })
+    table.act(0) { $0.handleElectionTimeout(&$1) }
     table.settle()
-    check(table.nodes[0].isLeader && table.nodes[0].term == 8, "n1 leads term 8")
+    check(table.nodes[0].isLeader && table.nodes[0].currentTerm == 8, "n1 leads term 8")
     let refusals = table.takeDelivered().filter {
-      if case .rejected = $0.message.content { true } else { false }
+      if case .appendRejected = $0.message.content { true } else { false }
     }
     let counts = (1..<7).map { node in refusals.count { $0.sender == node } }
     check(counts == [1, 6, 0, 0, 5, 7], "entries were refused \(counts) times")
@@ -69,7 +69,7 @@ import Testing
     func elect(_ node: Int, by voters: [Int]) {
       table.isCut = { _, _ in false }
       table.drop(to: Array(0..<5))
-      table.act(node) { $0.campaign(isForced: true, &$1) }
+      table.act(node) { $0.startElection(isTransfer: true, &$1) }
       table.send(from: node)
       for voter in voters { table.deliver(to: voter) }
       table.drop(to: Array(0..<5))
@@ -117,14 +117,14 @@ import Testing
     for defect in [nil, RaftOptions.Defect.forgetsVote] {
       var table = RaftTable(nodeCount: 3, options { $0.defect = defect })
       table.isCut = { $0 + $1 == 1 }
-      table.act(0) { $0.stand(&$1) }
+      table.act(0) { $0.handleElectionTimeout(&$1) }
       table.send(from: 0)
       table.deliver(to: 2)
       table.send(from: 2)
       table.start(2)
       // It leads now, and nobody has heard of it yet.
       table.deliver(to: 0)
-      table.act(1) { $0.stand(&$1) }
+      table.act(1) { $0.handleElectionTimeout(&$1) }
       table.settle([1, 2])
       check((table.broken != nil) == (defect != nil), "\(table.broken ?? "nothing is broken")")
     }
@@ -133,28 +133,28 @@ import Testing
   @Test func `a vote that is split elects nobody, and the next term decides`() {
     var table = RaftTable(nodeCount: 4, options())
     table.isCut = { one, other in (one == 0 && other == 3) || (one == 1 && other == 2) }
-    for node in [0, 1] { table.act(node) { $0.stand(&$1) } }
+    for node in [0, 1] { table.act(node) { $0.handleElectionTimeout(&$1) } }
     table.settle()
     check(table.nodes.allSatisfy { !$0.isLeader }, "two of four are no majority")
     table.isCut = { _, _ in false }
-    table.act(1) { $0.stand(&$1) }
+    table.act(1) { $0.handleElectionTimeout(&$1) }
     table.settle()
-    check(table.nodes[1].isLeader && table.nodes[1].term == 2, "the next term")
+    check(table.nodes[1].isLeader && table.nodes[1].currentTerm == 2, "the next term")
   }
 
   @Test func `a leader that is cut off answers no read, and its write never happens`() {
     var table = RaftTable(nodeCount: 5, options())
-    table.act(0) { $0.stand(&$1) }
+    table.act(0) { $0.handleElectionTimeout(&$1) }
     table.settle()
     table.isCut = { ($0 < 2) != ($1 < 2) }
     let read = table.ask(0, .read(key: 0))
     let write = table.ask(0, .write(key: 0, value: 1))
     table.settle()
-    table.act(2) { $0.stand(&$1) }
+    table.act(2) { $0.handleElectionTimeout(&$1) }
     table.settle()
     check(table.nodes[2].isLeader, "the larger side elects a leader")
     table.isCut = { _, _ in false }
-    table.act(2) { $0.beat(&$1) }
+    table.act(2) { $0.broadcastHeartbeat(&$1) }
     table.settle()
     check(table.replies.allSatisfy { $0.request != read && $0.request != write }, "an answer came")
     check(table.nodes.allSatisfy { $0.registers[0] == nil }, "the write has happened")
@@ -172,7 +172,7 @@ import Testing
       (0..<3).map { PaxosNode(id: $0, nodeCount: 3, options: options) },
       disks: [[], [], []]
     ) { node, records in
-      agreement.note(records, by: node.id)
+      agreement.record(records, by: node.id)
       return nil
     }
     table.isCut = { $0 != $1 && $0 + $1 == 2 }
@@ -203,12 +203,12 @@ import Testing
 
   @Test func `a node that stands in keeps a write, and hands it over`() {
     var options = RingOptions()
-    options.isSloppy = true
+    options.usesSloppyQuorum = true
     var world = World(
       (0..<5).map { RingNode(id: $0, nodeCount: 5, options: options) },
       latency: .constant(Ticks.millisecond), seed: 1)
     world.start()
-    let order = world.members[0].node.ring.preferences(at: HashRing.position(ofKey: 0))
+    let order = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: 0))
     world.stop(order[2])
     _ = world.ask(order[0], for: .write(key: 0, value: 7))
     world.run(until: 90 * Ticks.millisecond)

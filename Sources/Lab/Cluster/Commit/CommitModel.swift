@@ -1,17 +1,18 @@
-/// Every state that two-phase commit can come to, without messages that take time: counted, and
-/// looked at.
+/// An exhaustive model check of two-phase commit. RM is a resource manager (participant), and TM is
+/// the transaction manager (coordinator).
 ///
-/// **Source:** J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006, whose model this is.
+/// **Source:** the TwoPhase specification in J. Gray, L. Lamport, "Consensus on Transaction
+/// Commit", 2006.
 struct CommitModel {
-  private enum Participant: UInt8 { case working, prepared, committed, aborted }
-  private enum Coordinator: UInt8 { case open, committed, aborted }
+  private enum RMState: UInt8 { case working, prepared, committed, aborted }
+  private enum TMState: UInt8 { case initial, committed, aborted }
 
   private struct State: Hashable {
-    var participants: [Participant]
-    var coordinator = Coordinator.open
-    /// Who has said yes, and of whom the coordinator knows.
-    var said = NodeSet()
-    var heard = NodeSet()
+    var rmState: [RMState]
+    var tmState = TMState.initial
+    /// The RMs that have sent Prepared, and those whose message the TM has received.
+    var preparedMessages = NodeSet()
+    var tmPrepared = NodeSet()
   }
 
   let participantCount: Int
@@ -19,12 +20,12 @@ struct CommitModel {
   /// How many states there are, and whether in one of them a participant has committed what
   /// another one has aborted.
   func explore() -> (stateCount: Int, isAtomic: Bool) {
-    let first = State(participants: Array(repeating: .working, count: participantCount))
+    let first = State(rmState: Array(repeating: .working, count: participantCount))
     var known: Set<State> = [first]
     var open = [first]
     var isAtomic = true
     while let state = open.popLast() {
-      if state.participants.contains(.committed), state.participants.contains(.aborted) {
+      if state.rmState.contains(.committed), state.rmState.contains(.aborted) {
         isAtomic = false
       }
       for next in successors(of: state) where known.insert(next).inserted { open.append(next) }
@@ -39,21 +40,23 @@ struct CommitModel {
       change(&next)
       found.append(next)
     }
-    if state.coordinator == .open {
-      if state.heard.count == participantCount { add { $0.coordinator = .committed } }
-      add { $0.coordinator = .aborted }
+    if state.tmState == .initial {
+      if state.tmPrepared.count == participantCount { add { $0.tmState = .committed } }
+      add { $0.tmState = .aborted }
     }
     for node in 0..<participantCount {
-      if state.coordinator == .open, state.said.contains(node) { add { $0.heard.insert(node) } }
-      if state.participants[node] == .working {
-        add {
-          $0.participants[node] = .prepared
-          $0.said.insert(node)
-        }
-        add { $0.participants[node] = .aborted }
+      if state.tmState == .initial, state.preparedMessages.contains(node) {
+        add { $0.tmPrepared.insert(node) }
       }
-      if state.coordinator == .committed { add { $0.participants[node] = .committed } }
-      if state.coordinator == .aborted { add { $0.participants[node] = .aborted } }
+      if state.rmState[node] == .working {
+        add {
+          $0.rmState[node] = .prepared
+          $0.preparedMessages.insert(node)
+        }
+        add { $0.rmState[node] = .aborted }
+      }
+      if state.tmState == .committed { add { $0.rmState[node] = .committed } }
+      if state.tmState == .aborted { add { $0.rmState[node] = .aborted } }
     }
     return found
   }

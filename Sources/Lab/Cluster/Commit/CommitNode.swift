@@ -1,108 +1,122 @@
 import Core
 
-/// A node that takes part in transactions over several nodes, or sees one through: two-phase
-/// commit.
+/// A coordinator or participant in two-phase commit with presumed abort.
 ///
-///     client ─► coordinator ── prepare ──► participants     the row is locked, and written down
-///                           ◄── yes ─────
-///               writes "committed": from here on it is
-///                           ── commit ───► participants     the lock is given back
-///                           ◄── done ────
+///     client ─► coordinator ── prepare ──► participants     lock the row, log "prepared"
+///                           ◄── vote ────
+///               logs the decision (the commit point)
+///                           ── decision ─► participants     log it, release the lock
+///                           ◄── ack ─────
 ///
-/// Whoever has said yes may not decide any longer: if the coordinator is gone, the lock stays. A
-/// coordinator that knows nothing of a transaction any longer had not decided, so it is aborted.
+/// A participant that voted yes is in doubt: it keeps its lock until it learns the decision.
+///
+/// Invariants:
+/// 1. The coordinator commits only if every participant voted yes.
+/// 2. A node never changes an outcome, and is not in doubt about a transaction that has one.
+/// 3. All nodes reach the same outcome. ``CommitAgreement`` checks this from outside, because
+///    `TerminationProtocol.heuristicAbort` violates it on purpose.
 ///
 /// **Source:** J. Gray, "Notes on Data Base Operating Systems", 1978; C. Mohan, B. Lindsay,
-/// "Efficient Commit Protocols for the Tree of Processes Model", 1983.
+/// "Efficient Commit Protocols for the Tree of Processes Model", 1983 (presumed abort). "§" refers
+/// to J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006.
 struct CommitNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
-  /// What a participant does that has said yes and hears nothing.
-  enum Doubt: Equatable, Sendable {
-    /// It asks the coordinator until that answers.
-    case waits
-    /// It asks the other participants, too.
-    case asksOthers
-    /// It aborts by itself: a fault of its programmer.
-    case decidesAlone
+  /// What an in-doubt participant does when no decision arrives.
+  enum TerminationProtocol: Equatable, Sendable {
+    /// It asks the coordinator until it responds, however long that takes (§3.3).
+    case blocking
+    /// It also asks the other participants.
+    case cooperative
+    /// It aborts unilaterally. This is an injected defect, which violates atomicity.
+    case heuristicAbort
   }
 
   enum Outcome: Equatable, Sendable { case committed, aborted }
 
-  /// Transactions are called by the numbers of their requests.
+  /// A transaction is identified by its request number.
   enum Message: Equatable, Sendable {
     case prepare(Int, participants: NodeSet, refusing: Int?)
     case vote(Int, Bool)
     case decision(Int, Outcome)
-    case acknowledged(Int)
-    case question(Int)
+    case ack(Int)
+    case inquiry(Int)
   }
 
   enum Record: Equatable, Sendable {
-    case prepared(Promise)
+    case prepared(PreparedTransaction)
     case decided(Int, Outcome)
   }
 
-  /// A yes, which can't be taken back.
-  struct Promise: Equatable, Sendable {
+  /// A transaction for which this node voted yes and which it may no longer abort.
+  struct PreparedTransaction: Equatable, Sendable {
     var transaction: Int
     var coordinator: Int
     var participants: NodeSet
   }
 
-  private struct Vote: Equatable, Sendable {
+  private struct Tally: Equatable, Sendable {
     var participants: NodeSet
     var yes = NodeSet()
     var no = NodeSet()
   }
 
-  /// How long a coordinator waits for votes, and a participant until it asks.
-  static let patience = 200 * Ticks.millisecond
+  /// How long a coordinator waits for votes, and a participant for the decision.
+  static let timeout = 200 * Ticks.millisecond
 
   let id: Int
   /// The nodes that a client's write is for. Each has one row, which a transaction locks; nil where
   /// engines have rows and locks of their own.
   let rowHolders: NodeSet?
-  let doubt: Doubt
-  /// Of a coordinator: what it has asked for and not decided.
-  private var votes: [Int: Vote] = [:]
+  let termination: TerminationProtocol
+  /// The coordinator's votes for undecided transactions.
+  private var tallies: [Int: Tally] = [:]
   private(set) var outcomes: [Int: Outcome] = [:]
-  /// Of a participant: what it has said yes to and does not know the end of.
-  private(set) var promises: [Promise] = []
-  /// Who waits for its row.
-  private var queue: [(promise: Promise, refusing: Int?)] = []
+  /// The participant's prepared transactions whose outcome it does not know.
+  private(set) var inDoubt: [PreparedTransaction] = []
+  /// The transactions that wait for this node's row.
+  private var lockQueue: [(prepared: PreparedTransaction, refusing: Int?)] = []
 
   /// - Parameter participantCount: the first nodes have a row each; the others coordinate.
-  init(id: Int, participantCount: Int, doubt: Doubt = .waits) {
-    self.init(id: id, rowHolders: NodeSet(count: participantCount), doubt: doubt)
+  init(id: Int, participantCount: Int, termination: TerminationProtocol = .blocking) {
+    self.init(id: id, rowHolders: NodeSet(count: participantCount), termination: termination)
   }
 
   /// A node that takes part in transactions and sees others through, as shards do.
-  init(shard id: Int) { self.init(id: id, rowHolders: nil, doubt: .asksOthers) }
+  init(shard id: Int) { self.init(id: id, rowHolders: nil, termination: .cooperative) }
 
-  private init(id: Int, rowHolders: NodeSet?, doubt: Doubt) {
-    (self.id, self.rowHolders, self.doubt) = (id, rowHolders, doubt)
+  private init(id: Int, rowHolders: NodeSet?, termination: TerminationProtocol) {
+    (self.id, self.rowHolders, self.termination) = (id, rowHolders, termination)
   }
 
-  /// Who has the lock of its row.
-  var holder: Promise? { promises.first }
+  /// The transaction that holds the lock on this node's row.
+  var lockHolder: PreparedTransaction? { inDoubt.first }
 
   mutating func start(from records: [Record], _ effects: inout Changes) {
-    self = CommitNode(id: id, rowHolders: rowHolders, doubt: doubt)
+    self = CommitNode(id: id, rowHolders: rowHolders, termination: termination)
     for record in records {
       switch record {
-      case .prepared(let promise): promises.append(promise)
+      case .prepared(let prepared): inDoubt.append(prepared)
       case .decided(let transaction, let outcome):
         outcomes[transaction] = outcome
-        promises.removeAll { $0.transaction == transaction }
+        inDoubt.removeAll { $0.transaction == transaction }
       }
     }
-    for promise in promises { effects.setTimer(Self.doubtTimer(promise.transaction), after: 1) }
+    for prepared in inDoubt { effects.setTimer(Self.inquiryTimer(prepared.transaction), after: 1) }
+    assertInvariants()
+  }
+
+  /// These hold under every termination protocol and every fault.
+  private func assertInvariants() {
+    assert(
+      inDoubt.allSatisfy { outcomes[$0.transaction] == nil },
+      "a transaction with an outcome is not in doubt")
+    assert(rowHolders == nil || inDoubt.count <= 1, "at most one transaction locks the row")
   }
 
   /// A node may see a transaction through and take part in it.
   private static func voteTimer(_ transaction: Int) -> Int { 2 * transaction }
-  private static func doubtTimer(_ transaction: Int) -> Int { 2 * transaction + 1 }
+  private static func inquiryTimer(_ transaction: Int) -> Int { 2 * transaction + 1 }
 
   // The coordinator.
 
@@ -115,96 +129,108 @@ struct CommitNode: NodeLogic {
       request.number, among: rowHolders, refusing: value > 0 ? value - 1 : nil, &effects)
   }
 
-  /// Asks all participants whether they can commit.
+  /// Phase 1: sends Prepare to every participant (§3.1).
   mutating func begin(
     _ transaction: Int, among participants: NodeSet, refusing: Int? = nil, _ effects: inout Changes
   ) {
-    votes[transaction] = Vote(participants: participants)
-    effects.setTimer(Self.voteTimer(transaction), after: Self.patience)
+    tallies[transaction] = Tally(participants: participants)
+    effects.setTimer(Self.voteTimer(transaction), after: Self.timeout)
     for node in participants.nodes where node != id {
       effects.send(
         .prepare(transaction, participants: participants, refusing: refusing), to: node)
     }
     guard participants.contains(id) else { return }
-    prepare(
-      Promise(transaction: transaction, coordinator: id, participants: participants),
+    handlePrepare(
+      PreparedTransaction(transaction: transaction, coordinator: id, participants: participants),
       refusing: refusing, &effects)
   }
 
-  private mutating func count(
+  /// Commits if all participants are prepared, and aborts if one refused (§3.1).
+  private mutating func handleVote(
     _ isYes: Bool, of node: Int, on transaction: Int, _ effects: inout Changes
   ) {
-    guard var vote = votes[transaction] else { return }
-    if isYes { vote.yes.insert(node) } else { vote.no.insert(node) }
-    votes[transaction] = vote
-    if vote.yes.count + vote.no.count == vote.participants.count {
-      decide(transaction, vote.no.isEmpty ? .committed : .aborted, &effects)
+    guard var tally = tallies[transaction] else { return }
+    if isYes { tally.yes.insert(node) } else { tally.no.insert(node) }
+    tallies[transaction] = tally
+    if tally.yes.count + tally.no.count == tally.participants.count {
+      decide(transaction, tally.no.isEmpty ? .committed : .aborted, &effects)
     }
   }
 
+  /// Phase 2: logs the decision and then sends it to the participants (§3.1).
   private mutating func decide(_ transaction: Int, _ outcome: Outcome, _ effects: inout Changes) {
-    guard let vote = votes.removeValue(forKey: transaction) else { return }
+    guard let tally = tallies.removeValue(forKey: transaction) else { return }
     effects.cancelTimer(Self.voteTimer(transaction))
-    // Who takes part itself writes it down once.
-    end(transaction, outcome, &effects)
+    assert(
+      outcome == .aborted || tally.yes == tally.participants,
+      "a commit needs a yes from every participant (§3.1)")
+    // A coordinator that is also a participant logs the outcome only once.
+    recordOutcome(transaction, outcome, &effects)
     effects.reply(outcome == .committed ? .done : .refused("it was aborted"), to: transaction)
-    // Whoever has said no knows. A moment lies between deciding and telling: power may fail in it.
-    for node in vote.participants.nodes where node != id && !vote.no.contains(node) {
+    // A participant that voted no has already aborted. The delay lets a simulation crash the
+    // coordinator between logging and sending.
+    for node in tally.participants.nodes where node != id && !tally.no.contains(node) {
       effects.send(.decision(transaction, outcome), to: node, after: 1)
     }
   }
 
   // The participant.
 
-  private mutating func prepare(
-    _ promise: Promise, refusing: Int?, _ effects: inout Changes
+  /// Logs the prepared state before it votes yes (§3.1).
+  private mutating func handlePrepare(
+    _ prepared: PreparedTransaction, refusing: Int?, _ effects: inout Changes
   ) {
-    let transaction = promise.transaction
+    let transaction = prepared.transaction
     if outcomes[transaction] != nil || refusing == id {
-      if outcomes[transaction] == nil { end(transaction, .aborted, &effects) }
-      vote(false, on: promise, &effects)
-    } else if rowHolders != nil, let holder, holder.transaction != transaction {
-      if !queue.contains(where: { $0.promise.transaction == transaction }) {
-        queue.append((promise, refusing))
+      if outcomes[transaction] == nil { recordOutcome(transaction, .aborted, &effects) }
+      sendVote(false, on: prepared, &effects)
+    } else if rowHolders != nil, let lockHolder, lockHolder.transaction != transaction {
+      if !lockQueue.contains(where: { $0.prepared.transaction == transaction }) {
+        lockQueue.append((prepared, refusing))
       }
     } else {
-      if !promises.contains(promise) {
-        effects.write(.prepared(promise))
-        promises.append(promise)
+      if !inDoubt.contains(prepared) {
+        effects.write(.prepared(prepared))
+        inDoubt.append(prepared)
       }
-      effects.setTimer(Self.doubtTimer(transaction), after: Self.patience)
-      vote(true, on: promise, &effects)
+      effects.setTimer(Self.inquiryTimer(transaction), after: Self.timeout)
+      sendVote(true, on: prepared, &effects)
     }
   }
 
-  private mutating func vote(_ isYes: Bool, on promise: Promise, _ effects: inout Changes) {
-    guard promise.coordinator != id else {
-      return count(isYes, of: id, on: promise.transaction, &effects)
+  private mutating func sendVote(
+    _ isYes: Bool, on prepared: PreparedTransaction, _ effects: inout Changes
+  ) {
+    guard prepared.coordinator != id else {
+      return handleVote(isYes, of: id, on: prepared.transaction, &effects)
     }
-    effects.send(.vote(promise.transaction, isYes), to: promise.coordinator)
+    effects.send(.vote(prepared.transaction, isYes), to: prepared.coordinator)
   }
 
-  /// Writes down what became of a transaction, and gives its lock to the next one.
-  private mutating func end(_ transaction: Int, _ outcome: Outcome, _ effects: inout Changes) {
+  /// Logs a transaction's outcome and passes its lock to the next waiting transaction.
+  private mutating func recordOutcome(
+    _ transaction: Int, _ outcome: Outcome, _ effects: inout Changes
+  ) {
     guard outcomes[transaction] == nil else { return }
     outcomes[transaction] = outcome
     effects.write(.decided(transaction, outcome))
-    queue.removeAll { $0.promise.transaction == transaction }
-    guard let place = promises.firstIndex(where: { $0.transaction == transaction }) else { return }
-    promises.remove(at: place)
-    guard !queue.isEmpty else { return }
-    let next = queue.removeFirst()
-    prepare(next.promise, refusing: next.refusing, &effects)
+    lockQueue.removeAll { $0.prepared.transaction == transaction }
+    guard let place = inDoubt.firstIndex(where: { $0.transaction == transaction }) else { return }
+    inDoubt.remove(at: place)
+    guard !lockQueue.isEmpty else { return }
+    let next = lockQueue.removeFirst()
+    handlePrepare(next.prepared, refusing: next.refusing, &effects)
   }
 
-  /// Somebody who has said yes asks what became of it.
-  private mutating func answer(_ transaction: Int, to node: Int, _ effects: inout Changes) {
+  /// Responds to an in-doubt participant, if this node knows the outcome or may still abort.
+  private mutating func handleInquiry(_ transaction: Int, to node: Int, _ effects: inout Changes) {
     if outcomes[transaction] == nil {
-      let promise = promises.first { $0.transaction == transaction }
-      let isOpen = votes[transaction] != nil || promise.map { $0.coordinator != id } ?? false
+      let prepared = inDoubt.first { $0.transaction == transaction }
+      let isOpen = tallies[transaction] != nil || prepared.map { $0.coordinator != id } ?? false
       guard !isOpen else { return }
-      // A coordinator that knows nothing has not decided; a participant that has not said yes may.
-      end(transaction, .aborted, &effects)
+      // Presumed abort: a coordinator without a record has not committed. A participant that has
+      // not voted yes may still abort.
+      recordOutcome(transaction, .aborted, &effects)
     }
     if let outcome = outcomes[transaction] {
       effects.send(.decision(transaction, outcome), to: node)
@@ -212,41 +238,44 @@ struct CommitNode: NodeLogic {
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
+    defer { assertInvariants() }
     let transaction = timer / 2
-    guard timer == Self.doubtTimer(transaction) else {
+    guard timer == Self.inquiryTimer(transaction) else {
       return decide(transaction, .aborted, &effects)
     }
-    guard let promise = promises.first(where: { $0.transaction == transaction }) else { return }
-    if promise.coordinator == id {
-      // It was down, and the votes are gone: nothing was decided.
-      if votes[transaction] == nil { end(transaction, .aborted, &effects) }
+    guard let prepared = inDoubt.first(where: { $0.transaction == transaction }) else { return }
+    if prepared.coordinator == id {
+      // Presumed abort: the coordinator restarted without having logged a decision.
+      if tallies[transaction] == nil { recordOutcome(transaction, .aborted, &effects) }
       return
     }
-    switch doubt {
-    case .decidesAlone: return end(transaction, .aborted, &effects)
-    case .asksOthers:
-      for node in promise.participants.nodes where node != id && node != promise.coordinator {
-        effects.send(.question(transaction), to: node)
+    switch termination {
+    case .heuristicAbort: return recordOutcome(transaction, .aborted, &effects)
+    case .cooperative:
+      for node in prepared.participants.nodes where node != id && node != prepared.coordinator {
+        effects.send(.inquiry(transaction), to: node)
       }
-    case .waits: break
+    case .blocking: break
     }
-    effects.send(.question(transaction), to: promise.coordinator)
-    effects.setTimer(Self.doubtTimer(transaction), after: Self.patience)
+    effects.send(.inquiry(transaction), to: prepared.coordinator)
+    effects.setTimer(Self.inquiryTimer(transaction), after: Self.timeout)
   }
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
+    defer { assertInvariants() }
     switch message {
     case .prepare(let transaction, let participants, let refusing):
-      prepare(
-        Promise(transaction: transaction, coordinator: sender, participants: participants),
+      handlePrepare(
+        PreparedTransaction(
+          transaction: transaction, coordinator: sender, participants: participants),
         refusing: refusing, &effects)
-    case .vote(let transaction, let isYes): count(isYes, of: sender, on: transaction, &effects)
+    case .vote(let transaction, let isYes): handleVote(isYes, of: sender, on: transaction, &effects)
     case .decision(let transaction, let outcome):
-      let promise = promises.first { $0.transaction == transaction }
-      if outcomes[transaction] == nil { end(transaction, outcome, &effects) }
-      if promise?.coordinator == sender { effects.send(.acknowledged(transaction), to: sender) }
-    case .acknowledged: break
-    case .question(let transaction): answer(transaction, to: sender, &effects)
+      let prepared = inDoubt.first { $0.transaction == transaction }
+      if outcomes[transaction] == nil { recordOutcome(transaction, outcome, &effects) }
+      if prepared?.coordinator == sender { effects.send(.ack(transaction), to: sender) }
+    case .ack: break
+    case .inquiry(let transaction): handleInquiry(transaction, to: sender, &effects)
     }
   }
 
@@ -256,14 +285,13 @@ struct CommitNode: NodeLogic {
     case .vote(let transaction, let isYes): "T\(transaction): \(isYes ? "yes" : "no")"
     case .decision(let transaction, .committed): "commit T\(transaction)"
     case .decision(let transaction, .aborted): "abort T\(transaction)"
-    case .acknowledged(let transaction): "T\(transaction) is done"
-    case .question(let transaction): "what became of T\(transaction)?"
+    case .ack(let transaction): "T\(transaction) is done"
+    case .inquiry(let transaction): "what became of T\(transaction)?"
     }
   }
 }
 
-/// What nodes have written and clients were told of each transaction, seen from outside: all of it
-/// happens, or nothing.
+/// Checks atomicity from outside: all logs and client responses agree on each outcome (§2).
 struct CommitAgreement: Sendable {
   private(set) var holds = true
   private var outcomes: [Int: CommitNode.Outcome] = [:]
@@ -271,15 +299,15 @@ struct CommitAgreement: Sendable {
   init(_ world: World<CommitNode>) {
     for member in world.members {
       for case .decided(let transaction, let outcome) in member.disk.records {
-        note(transaction, outcome)
+        record(transaction, outcome)
       }
     }
     for reply in world.replies {
-      note(reply.request, reply.answer == .done ? .committed : .aborted)
+      record(reply.request, reply.answer == .done ? .committed : .aborted)
     }
   }
 
-  private mutating func note(_ transaction: Int, _ outcome: CommitNode.Outcome) {
+  private mutating func record(_ transaction: Int, _ outcome: CommitNode.Outcome) {
     if outcomes[transaction] ?? outcome != outcome { holds = false }
     outcomes[transaction] = outcome
   }

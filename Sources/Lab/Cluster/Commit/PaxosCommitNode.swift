@@ -1,14 +1,14 @@
 import Core
 
-/// A transaction whose end does not hang on one node: each participant's vote is agreed on by
-/// acceptors, so any leader can count them.
+/// Paxos Commit: acceptors agree on each participant's vote, so a second leader can finish a
+/// transaction whose first leader crashed.
 ///
-///     leader ── prepare ──► participants ── my vote ──► acceptors ── all votes ──► leader
-///        ╳ gone                 └── what became of it? ──► another leader
-///                                       asks the acceptors, and decides
+///     leader ── prepare ──► participants ── vote ──► acceptors ── accepted votes ──► leader
+///        ╳ crashed              └── inquiry ──► second leader
+///                                    runs phases 1 and 2 with the acceptors, and decides
 ///
-/// **Source:** J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006.
-/// **Differs:** all acceptors are used, and not F + 1 of them; there are two leaders.
+/// **Source:** J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006, §4.2.
+/// **Differs:** all acceptors are used instead of F + 1, and there are exactly two leaders.
 struct PaxosCommitNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
@@ -17,14 +17,16 @@ struct PaxosCommitNode: NodeLogic {
 
   enum Message: Equatable, Sendable {
     case prepare
+    /// A participant's phase 2a message for ballot 0.
     case vote(Bool, by: Int)
-    case votes(Votes)
-    case question
-    /// Of a leader that takes over: acceptors take no more votes from participants.
-    case takeOver
-    case known(Votes)
-    case propose([Bool])
-    case accepted
+    /// An acceptor's phase 2b messages for ballot 0, bundled for all participants.
+    case acceptedVotes(Votes)
+    case inquiry
+    /// Starts the second leader's ballot. An acceptor then ignores votes for ballot 0.
+    case phase1a
+    case phase1b(Votes)
+    case phase2a([Bool])
+    case phase2b
     case decision(Bool)
   }
 
@@ -36,18 +38,18 @@ struct PaxosCommitNode: NodeLogic {
     case decided(Bool)
   }
 
-  static let patience = 200 * Ticks.millisecond
+  static let timeout = 200 * Ticks.millisecond
   static let acceptorCount = 3
 
   let id: Int
   let participantCount: Int
-  private(set) var isLocked = false
+  private(set) var isPrepared = false
   private(set) var outcome: Bool?
   private var votes: Votes
-  /// Of an acceptor: a second leader counts now.
+  /// Whether this acceptor has promised the second leader's ballot.
   private var hasPromised = false
-  /// Of a leader: who has answered, and what they knew.
-  private var answered = NodeSet()
+  /// The acceptors that have responded to this leader.
+  private var responders = NodeSet()
   private var accepted = NodeSet()
   private var proposal: [Bool]?
 
@@ -63,76 +65,81 @@ struct PaxosCommitNode: NodeLogic {
     self = PaxosCommitNode(id: id, participantCount: participantCount)
     for record in records {
       switch record {
-      case .prepared: isLocked = true
+      case .prepared: isPrepared = true
       case .vote(let vote, let node): votes[node] = vote
       case .promised: hasPromised = true
       case .accepted(let all): votes = all
-      case .decided(let outcome): (self.outcome, isLocked) = (outcome, false)
+      case .decided(let outcome): (self.outcome, isPrepared) = (outcome, false)
       }
     }
-    if isLocked { effects.setTimer(0, after: 1) }
+    if isPrepared { effects.setTimer(0, after: 1) }
   }
 
   mutating func take(_ request: Request, _ effects: inout Changes) {
     for node in 0..<participantCount { effects.send(.prepare, to: node) }
   }
 
-  /// A participant has heard nothing: the other leader finds out.
+  /// A prepared participant that times out asks the second leader.
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
-    guard isLocked else { return }
-    effects.send(.question, to: firstLeader + 1)
-    effects.setTimer(0, after: Self.patience)
+    guard isPrepared else { return }
+    effects.send(.inquiry, to: firstLeader + 1)
+    effects.setTimer(0, after: Self.timeout)
   }
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     switch message {
     case .prepare:
-      guard outcome == nil, !isLocked else { return }
-      isLocked = true
+      assert(id < participantCount, "only participants prepare")
+      guard outcome == nil, !isPrepared else { return }
+      isPrepared = true
       effects.write(.prepared)
       for acceptor in acceptors { effects.send(.vote(true, by: id), to: acceptor) }
-      effects.setTimer(0, after: Self.patience)
+      effects.setTimer(0, after: Self.timeout)
     case .vote(let vote, let node):
       guard !hasPromised, votes[node] == nil else { return }
       votes[node] = vote
       effects.write(.vote(vote, by: node))
-      if !votes.contains(nil) { effects.send(.votes(votes), to: firstLeader) }
-    case .votes(let all):
-      answered.insert(sender)
-      // More than half have the same votes: nobody can find others.
-      if answered.count > Self.acceptorCount / 2 { decide(all.allSatisfy { $0 == true }, &effects) }
+      if !votes.contains(nil) { effects.send(.acceptedVotes(votes), to: firstLeader) }
+    case .acceptedVotes(let all):
+      responders.insert(sender)
+      // A majority has accepted these votes, so they are chosen.
+      if responders.count > Self.acceptorCount / 2 {
+        decide(all.allSatisfy { $0 == true }, &effects)
+      }
     case .decision(let outcome):
       guard self.outcome == nil else { return }
-      (self.outcome, isLocked) = (outcome, false)
+      assert(isPrepared || !outcome, "only a prepared participant commits (§2)")
+      (self.outcome, isPrepared) = (outcome, false)
       effects.write(.decided(outcome))
-    default: takeOver(message, from: sender, &effects)
+    default: handleRecovery(message, from: sender, &effects)
     }
   }
 
-  private mutating func takeOver(
+  /// The second leader's ballot, which covers the Paxos instances of all participants (§4.2).
+  private mutating func handleRecovery(
     _ message: Message, from sender: Int, _ effects: inout Changes
   ) {
     switch message {
-    case .question:
+    case .inquiry:
       if let outcome { return effects.send(.decision(outcome), to: sender) }
-      for acceptor in acceptors { effects.send(.takeOver, to: acceptor) }
-    case .takeOver:
+      for acceptor in acceptors { effects.send(.phase1a, to: acceptor) }
+    case .phase1a:
       if !hasPromised { effects.write(.promised) }
       hasPromised = true
-      effects.send(.known(votes), to: sender)
-    case .known(let known):
-      answered.insert(sender)
+      effects.send(.phase1b(votes), to: sender)
+    case .phase1b(let known):
+      responders.insert(sender)
       for node in votes.indices { votes[node] = votes[node] ?? known[node] }
-      guard answered.count > Self.acceptorCount / 2 else { return }
-      // A vote that no majority may have is a no.
+      guard responders.count > Self.acceptorCount / 2 else { return }
+      // If no acceptor of a majority has a participant's vote, the leader proposes abort (§4.2).
       let all = proposal ?? votes.map { $0 ?? false }
       proposal = all
-      for acceptor in acceptors { effects.send(.propose(all), to: acceptor) }
-    case .propose(let all):
+      for acceptor in acceptors { effects.send(.phase2a(all), to: acceptor) }
+    case .phase2a(let all):
       votes = all
       effects.write(.accepted(all))
-      effects.send(.accepted, to: sender)
-    case .accepted:
+      effects.send(.phase2b, to: sender)
+    case .phase2b:
       accepted.insert(sender)
       if accepted.count > Self.acceptorCount / 2, let proposal {
         decide(proposal.allSatisfy { $0 }, &effects)
@@ -142,6 +149,7 @@ struct PaxosCommitNode: NodeLogic {
   }
 
   private mutating func decide(_ outcome: Bool, _ effects: inout Changes) {
+    assert(id >= firstLeader, "only a leader decides")
     guard self.outcome == nil else { return }
     self.outcome = outcome
     effects.write(.decided(outcome))
@@ -152,12 +160,12 @@ struct PaxosCommitNode: NodeLogic {
     switch message {
     case .prepare: "can you commit?"
     case .vote(let vote, _): vote ? "yes" : "no"
-    case .votes: "these are the votes"
-    case .question: "what became of it?"
-    case .takeOver: "who has voted what?"
-    case .known: "so far these"
-    case .propose: "let it be so"
-    case .accepted: "so be it"
+    case .acceptedVotes: "these are the votes"
+    case .inquiry: "what became of it?"
+    case .phase1a: "who has voted what?"
+    case .phase1b: "so far these"
+    case .phase2a: "let it be so"
+    case .phase2b: "so be it"
     case .decision(let outcome): outcome ? "commit" : "abort"
     }
   }

@@ -17,11 +17,14 @@ private struct CommitExperiment {
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
   private func world(
-    _ doubt: CommitNode.Doubt, _ latency: Latency = .constant(CommitExperiment.latency),
+    _ termination: CommitNode.TerminationProtocol,
+    _ latency: Latency = .constant(CommitExperiment.latency),
     seed: UInt64? = nil
   ) -> World<CommitNode> {
     var world = World(
-      (0..<4).map { CommitNode(id: $0, participantCount: Self.participantCount, doubt: doubt) },
+      (0..<4).map {
+        CommitNode(id: $0, participantCount: Self.participantCount, termination: termination)
+      },
       latency: latency, seed: seed ?? settings.seed)
     world.start()
     return world
@@ -32,7 +35,7 @@ private struct CommitExperiment {
   /// - Parameter refusing: the participant that says no, from 1; 0 for none.
   /// - Returns: messages, and records that had to be on a disk before anything was said.
   private func price(refusing: Int) -> (messageCount: Int, recordCount: Int) {
-    var world = world(.waits)
+    var world = world(.blocking)
     _ = world.ask(Self.first, for: .write(key: 0, value: refusing))
     world.run(until: Ticks.second)
     return (world.messageCount, world.members.reduce(0) { $0 + $1.disk.records.count })
@@ -51,8 +54,8 @@ private struct CommitExperiment {
 
   /// The coordinator loses power when its decision has reached one participant and not the other,
   /// and is back after two seconds.
-  private func absence(_ doubt: CommitNode.Doubt) -> Absence {
-    var world = world(doubt)
+  private func absence(_ termination: CommitNode.TerminationProtocol) -> Absence {
+    var world = world(termination)
     var absence = Absence()
     let transaction = world.ask(Self.first, for: .write(key: 0, value: 0))
     var (other, starts) = (-1, [Tick?](repeating: nil, count: Self.participantCount))
@@ -74,7 +77,7 @@ private struct CommitExperiment {
       default: break
       }
       for node in 0..<Self.participantCount {
-        let isLocked = world.members[node].node.holder?.transaction == transaction
+        let isLocked = world.members[node].node.lockHolder?.transaction == transaction
         if isLocked, starts[node] == nil { starts[node] = world.now }
         if !isLocked, let start = starts[node], absence.lockedFor[node] == 0 {
           absence.lockedFor[node] = world.now - start
@@ -91,12 +94,14 @@ private struct CommitExperiment {
 
   /// - Returns: in how many runs one node committed what another one aborted, and in how many a row
   ///   stayed locked.
-  private func brokenCounts(_ doubt: CommitNode.Doubt, runCount: Int) -> (halves: Int, stuck: Int) {
+  private func brokenCounts(_ termination: CommitNode.TerminationProtocol, runCount: Int) -> (
+    halves: Int, stuck: Int
+  ) {
     var random = settings.random(for: "restarts")
     var (halves, stuck) = (0, 0)
     for _ in 0..<runCount {
       var world = world(
-        doubt, .uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
+        termination, .uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
       for node in world.members.indices {
         world.members[node].disk.latency = .uniform(0, 3 * Ticks.millisecond)
       }
@@ -121,7 +126,7 @@ private struct CommitExperiment {
         }
       }
       if !CommitAgreement(world).holds { halves += 1 }
-      if world.members.contains(where: { $0.node.holder != nil }) { stuck += 1 }
+      if world.members.contains(where: { $0.node.lockHolder != nil }) { stuck += 1 }
     }
     return (halves, stuck)
   }
@@ -153,10 +158,10 @@ private struct CommitExperiment {
 
   func report() -> DemonstrationReport {
     let (commit, abort) = (price(refusing: 0), price(refusing: 2))
-    let (waiting, asking) = (absence(.waits), absence(.asksOthers))
+    let (waiting, asking) = (absence(.blocking), absence(.cooperative))
     let count = settings.count(2000, quick: 300)
-    let right = brokenCounts(.asksOthers, runCount: count)
-    let alone = brokenCounts(.decidesAlone, runCount: count)
+    let right = brokenCounts(.cooperative, runCount: count)
+    let alone = brokenCounts(.heuristicAbort, runCount: count)
     let saga = saga()
     let modelSize = settings.isQuick ? 3 : 5
     let model = CommitModel(participantCount: modelSize).explore()

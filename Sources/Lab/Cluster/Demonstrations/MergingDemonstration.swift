@@ -25,7 +25,7 @@ private struct MergingExperiment {
   private func play(_ merging: Cell.Merging, skew: Tick = 0) -> Outcome {
     var options = RingOptions()
     (options.merging, options.readCount, options.writeCount) = (merging, 1, 1)
-    options.comparisonInterval = 200 * Ticks.millisecond
+    options.antiEntropyInterval = 200 * Ticks.millisecond
     var world = World(
       (0..<Self.nodeCount).map {
         RingNode(id: $0, nodeCount: Self.nodeCount, options: options)

@@ -55,8 +55,8 @@ private struct PartitionExperiment {
     let raft = play(
       (0..<5).map { RaftNode(id: $0, voters: NodeSet(count: 5)) })
     var options = RingOptions()
-    (options.readCount, options.writeCount, options.isSloppy) = (1, 1, true)
-    options.comparisonInterval = 500 * Ticks.millisecond
+    (options.readCount, options.writeCount, options.usesSloppyQuorum) = (1, 1, true)
+    options.antiEntropyInterval = 500 * Ticks.millisecond
     let ring = play((0..<5).map { RingNode(id: $0, nodeCount: 5, options: options) })
     let (strict, open) = (side(raft.history), side(ring.history))
     let unordered = raft.history.unorderedRead

@@ -36,7 +36,7 @@ private struct PaxosCommitExperiment {
       if dies, world.now >= 3 * Self.latency, world.members[Self.leader].state == .running {
         world.stop(Self.leader)
       }
-      let isLocked = world.members.contains { $0.node.isLocked }
+      let isLocked = world.members.contains { $0.node.isPrepared }
       if isLocked, start == nil { start = world.now }
       if !isLocked, start != nil, end == nil { end = world.now }
     }
@@ -61,7 +61,7 @@ private struct PaxosCommitExperiment {
       }
       let outcomes = Set(world.members.compactMap(\.node.outcome))
       if outcomes.count > 1 { halves += 1 }
-      if world.members.contains(where: { $0.node.isLocked }) { stuck += 1 }
+      if world.members.contains(where: { $0.node.isPrepared }) { stuck += 1 }
     }
     return (halves, stuck)
   }
@@ -72,7 +72,7 @@ private struct PaxosCommitExperiment {
     let broken = brokenCounts(count: count)
     let (n, a) = (Self.participantCount, PaxosCommitNode.acceptorCount)
     // Asked after their patience, by way of the other leader: six messages.
-    let expected = Ticks.inMilliseconds(PaxosCommitNode.patience + 6 * Self.latency)
+    let expected = Ticks.inMilliseconds(PaxosCommitNode.timeout + 6 * Self.latency)
     let rows = [("nobody dies", quiet), ("the leader dies for good", orphaned)].map { name, run in
       FigureTable.Row([
         name, Ticks.text(run.locked), run.outcome == true ? "committed" : "rolled back",

@@ -65,7 +65,7 @@ private struct PaxosExperiment {
       }
       while let happening = world.next(until: Ticks.second) {
         switch happening {
-        case .step(let node): agreement.note(world.effects.records, by: node)
+        case .step(let node): agreement.record(world.effects.records, by: node)
         case .wake(let node):
           world.stop(node)
           world.start(node)

@@ -18,7 +18,7 @@ private struct QuorumExperiment {
 
   private func world(_ options: RingOptions, _ latency: Latency) -> World<RingNode> {
     var options = options
-    (options.keepsHints, options.repairsReads) = (false, false)
+    (options.usesHintedHandoff, options.usesReadRepair) = (false, false)
     var world = World(
       (0..<Self.nodeCount).map {
         RingNode(id: $0, nodeCount: Self.nodeCount, options: options)
@@ -29,7 +29,7 @@ private struct QuorumExperiment {
 
   /// The node that holds no replica of a key.
   private func coordinator(of key: Int, _ world: World<RingNode>) -> Int {
-    let preferences = world.members[0].node.ring.preferences(at: HashRing.position(ofKey: key))
+    let preferences = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: key))
     return preferences[Self.replicaCount]
   }
 
@@ -40,7 +40,7 @@ private struct QuorumExperiment {
   private func ages(readCount: Int, writeCount: Int, count: Int) -> [Int] {
     var options = RingOptions()
     (options.readCount, options.writeCount) = (readCount, writeCount)
-    options.asksOnlyNeeded = true
+    options.contactsOnlyQuorum = true
     var world = world(options, .constant(Ticks.microsecond))
     var ages = [Int](repeating: 0, count: 6)
     for key in 0..<count {
@@ -98,7 +98,7 @@ private struct QuorumExperiment {
     var options = RingOptions()
     (options.readCount, options.writeCount) = (readCount, writeCount)
     (options.storingTime, options.answeringTime) = (times.storing, times.answering)
-    options.patience = 10 * Ticks.second
+    options.requestTimeout = 10 * Ticks.second
     var world = world(options, .zero)
     var freshCounts = [Int](repeating: 0, count: Self.delays.count)
     for key in 0..<count {
@@ -125,8 +125,8 @@ private struct QuorumExperiment {
   /// Each replica is up nine times of ten: how often so many of them can answer.
   private func availability(readCount: Int, count: Int) -> Double {
     var options = RingOptions()
-    (options.readCount, options.patience) = (readCount, 20 * Ticks.millisecond)
-    options.standInDelay = 20 * Ticks.millisecond
+    (options.readCount, options.requestTimeout) = (readCount, 20 * Ticks.millisecond)
+    options.fallbackDelay = 20 * Ticks.millisecond
     var world = world(options, .constant(Ticks.millisecond))
     var random = settings.random(for: "failures")
     let node = coordinator(of: 0, world)

@@ -35,7 +35,7 @@ private struct RaftExperiment {
   private func elections(timeout: ClosedRange<Tick>, count: Int) -> Elections {
     var options = RaftOptions()
     (options.electionTimeout, options.heartbeatInterval) = (timeout, 75 * Ticks.millisecond)
-    (options.hasTrialVotes, options.checksQuorum) = (false, false)
+    (options.usesPreVote, options.checksQuorum) = (false, false)
     var elections = Elections()
     var random = settings.random(for: "elections")
     for _ in 0..<count {
@@ -68,14 +68,14 @@ private struct RaftExperiment {
   /// How many messages an election and a write take, and how long the client waits, in round trips.
   private func costs() -> (election: Int, write: Int, roundTrips: Double) {
     var options = RaftOptions()
-    options.hasTrialVotes = false
+    options.usesPreVote = false
     // Nothing but what is counted is on its way.
     options.heartbeatInterval = 10 * Ticks.second
     options.electionTimeout = 20 * Ticks.second...30 * Ticks.second
     var world = world(options, seed: settings.seed)
     world.network.latency = .constant(5 * Ticks.millisecond)
     world.start()
-    world.step(0) { node, effects in node.campaign(isForced: true, &effects) }
+    world.step(0) { node, effects in node.startElection(isTransfer: true, &effects) }
     world.run(until: 12 * Ticks.millisecond)
     // What the new leader sends at once is no part of the election.
     let election = world.messageCount - (Self.nodeCount - 1)
@@ -150,16 +150,16 @@ extension World where Node == RaftNode {
   /// The node that leads the newest term, if one does.
   var leader: Int? {
     members.indices.filter { members[$0].state == .running && members[$0].node.isLeader }
-      .max { members[$0].node.term < members[$1].node.term }
+      .max { members[$0].node.currentTerm < members[$1].node.currentTerm }
   }
 
   /// Runs until somebody leads a term that was not led before.
   /// - Returns: nil if nobody does in time.
   mutating func runToLeader(until end: Tick) -> Int? {
-    let before = leader.map { members[$0].node.term } ?? 0
+    let before = leader.map { members[$0].node.currentTerm } ?? 0
     while let happening = next(until: end) {
       guard case .step(let node) = happening, members[node].node.isLeader else { continue }
-      if members[node].node.term > before || leader == node { return node }
+      if members[node].node.currentTerm > before || leader == node { return node }
     }
     return nil
   }

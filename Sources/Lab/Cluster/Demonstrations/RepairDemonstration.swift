@@ -34,8 +34,8 @@ private struct RepairExperiment {
     -> Way
   {
     var options = RingOptions()
-    (options.keepsHints, options.repairsReads) = (false, false)
-    options.patience = 50 * Ticks.millisecond
+    (options.usesHintedHandoff, options.usesReadRepair) = (false, false)
+    options.requestTimeout = 50 * Ticks.millisecond
     set(&options)
     var world = world(options)
     var random = settings.random(for: "reads")
@@ -63,7 +63,7 @@ private struct RepairExperiment {
   /// Two replicas that differ in one key: how many hashes they exchange until it is found.
   private func hashCount(depth: Int) -> Int {
     var options = RingOptions()
-    (options.keepsHints, options.treeDepth, options.writeCount) = (false, depth, 3)
+    (options.usesHintedHandoff, options.treeDepth, options.writeCount) = (false, depth, 3)
     var world = world(options)
     for key in 0..<500 { _ = world.ask(0, for: .write(key: key, value: key)) }
     world.run(until: Ticks.second)
@@ -71,7 +71,7 @@ private struct RepairExperiment {
     _ = world.ask(0, for: .write(key: 7, value: -1))
     world.run(until: 2 * Ticks.second)
     world.apply(.heal)
-    world.step(0) { node, effects in node.beginComparison(with: 2, &effects) }
+    world.step(0) { node, effects in node.startAntiEntropy(with: 2, &effects) }
     world.run(until: 3 * Ticks.second)
     guard world.members[0].node.cell(of: 7) == world.members[2].node.cell(of: 7) else { return 0 }
     return world.members.reduce(0) { $0 + $1.node.hashCount }
@@ -81,9 +81,9 @@ private struct RepairExperiment {
     let depth = settings.count(15, quick: 10)
     let ways = [
       play("nothing") { _ in },
-      play("hints kept by others") { $0.keepsHints = true },
-      play("repair behind 100 reads a second", readsPerSecond: 100) { $0.repairsReads = true },
-      play("comparison every second") { $0.comparisonInterval = Ticks.second },
+      play("hints kept by others") { $0.usesHintedHandoff = true },
+      play("repair behind 100 reads a second", readsPerSecond: 100) { $0.usesReadRepair = true },
+      play("comparison every second") { $0.antiEntropyInterval = Ticks.second },
     ]
     let hashes = hashCount(depth: depth)
     let headings = Self.moments.map {

@@ -99,8 +99,8 @@ public struct MaelstromServer {
       (options.merging, options.replicaCount) = (merging, count)
       (options.readCount, options.writeCount) = (1, 1)
       // What a node has missed comes with the next comparison. There is one key, so no tree.
-      (options.keepsHints, options.repairsReads, options.treeDepth) = (false, false, 0)
-      options.comparisonInterval = 100 * Ticks.millisecond
+      (options.usesHintedHandoff, options.usesReadRepair, options.treeDepth) = (false, false, 0)
+      options.antiEntropyInterval = 100 * Ticks.millisecond
       ring = HostedNode(
         RingNode(id: id, nodeCount: count, options: options), seed: seed, now: now)
     case .raft:
@@ -242,7 +242,7 @@ public struct MaelstromServer {
       refuse(question, .unavailable(reason))
     }
     // Each node does what is committed, and the one that was asked answers.
-    while let node = raft?.node, store.appliedIndex < node.appliedIndex {
+    while let node = raft?.node, store.appliedIndex < node.lastApplied {
       let command = node.log[store.appliedIndex + 1]?.command ?? .nothing
       guard let (request, body) = store.apply(command),
         let question = questions.removeValue(forKey: request)

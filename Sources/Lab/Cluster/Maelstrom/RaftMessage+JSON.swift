@@ -8,26 +8,26 @@ extension RaftMessage {
   var json: JSON? {
     let parts: [JSON]
     switch content {
-    case .vote(let index, let lastTerm, let isTrial, let isForced):
-      parts = ["vote", .int(index), .int(lastTerm), .bool(isTrial), .bool(isForced)]
-    case .voteAnswer(let isGranted, let isTrial):
-      parts = ["vote-answer", .bool(isGranted), .bool(isTrial)]
-    case .append(let index, let previousTerm, let entries, let commit):
+    case .requestVote(let index, let lastTerm, let isPreVote, let isTransfer):
+      parts = ["vote", .int(index), .int(lastTerm), .bool(isPreVote), .bool(isTransfer)]
+    case .requestVoteResponse(let isGranted, let isPreVote):
+      parts = ["vote-answer", .bool(isGranted), .bool(isPreVote)]
+    case .appendEntries(let index, let previousTerm, let entries, let commit):
       parts = [
         "append", .int(index), .int(previousTerm), .int(commit), .array(entries.map(\.json)),
       ]
-    case .accepted(let index): parts = ["accepted", .int(index)]
-    case .rejected(let index, let hint, let hintTerm):
+    case .appendAccepted(let index): parts = ["accepted", .int(index)]
+    case .appendRejected(let index, let hint, let hintTerm):
       parts = ["rejected", .int(index), .int(hint), .int(hintTerm)]
     case .heartbeat(let commit, let round): parts = ["heartbeat", .int(commit), .int(round)]
-    case .heartbeatAnswer(let round): parts = ["heartbeat-answer", .int(round)]
+    case .heartbeatResponse(let round): parts = ["heartbeat-answer", .int(round)]
     case .forward(let request):
       guard case .statement(let text) = request.command else { return nil }
       parts = ["forward", .int(request.number), .string(text)]
     case .answer(let request, .refused(let reason)):
       parts = ["refused", .int(request), .string(reason)]
     // The node that was asked answers when it has done the entry itself.
-    case .answer, .snapshot, .campaign: return nil
+    case .answer, .installSnapshot, .timeoutNow: return nil
     }
     return .array([parts[0], .int(term)] + parts.dropFirst())
   }
@@ -44,22 +44,22 @@ extension RaftMessage {
     let numbers = parts.map { $0.intValue ?? 0 }
     switch (name, parts.count) {
     case ("vote", 4):
-      return .vote(
-        lastIndex: numbers[0], lastTerm: numbers[1], isTrial: parts[2] == true,
-        isForced: parts[3] == true)
+      return .requestVote(
+        lastLogIndex: numbers[0], lastLogTerm: numbers[1], isPreVote: parts[2] == true,
+        isTransfer: parts[3] == true)
     case ("vote-answer", 2):
-      return .voteAnswer(isGranted: parts[0] == true, isTrial: parts[1] == true)
+      return .requestVoteResponse(isGranted: parts[0] == true, isPreVote: parts[1] == true)
     case ("append", 4):
       guard case .array(let list) = parts[3] else { return nil }
       let entries = list.compactMap(Entry.init(json:))
       guard entries.count == list.count else { return nil }
-      return .append(
-        previousIndex: numbers[0], previousTerm: numbers[1], entries: entries, commit: numbers[2])
-    case ("accepted", 1): return .accepted(index: numbers[0])
+      return .appendEntries(
+        prevLogIndex: numbers[0], prevLogTerm: numbers[1], entries: entries, commit: numbers[2])
+    case ("accepted", 1): return .appendAccepted(index: numbers[0])
     case ("rejected", 3):
-      return .rejected(index: numbers[0], hintIndex: numbers[1], hintTerm: numbers[2])
+      return .appendRejected(index: numbers[0], hintIndex: numbers[1], hintTerm: numbers[2])
     case ("heartbeat", 2): return .heartbeat(commit: numbers[0], round: numbers[1])
-    case ("heartbeat-answer", 1): return .heartbeatAnswer(round: numbers[0])
+    case ("heartbeat-answer", 1): return .heartbeatResponse(round: numbers[0])
     case ("forward", 2):
       return parts[1].stringValue.map {
         .forward(Request(number: numbers[0], command: .statement($0)))

@@ -6,22 +6,22 @@ import Core
 extension RingMessage {
   var json: JSON {
     switch self {
-    case .store(let number, let key, let cell, _): ["store", .int(number), .int(key), cell.json]
-    case .stored(let number): ["stored", .int(number)]
-    case .fetch(let number, let key): ["fetch", .int(number), .int(key)]
-    case .fetched(let number, let cell): ["fetched", .int(number), cell?.json ?? .null]
-    case .handOver(let hint, let key, let cell):
+    case .put(let number, let key, let cell, _): ["store", .int(number), .int(key), cell.json]
+    case .putResponse(let number): ["stored", .int(number)]
+    case .get(let number, let key): ["fetch", .int(number), .int(key)]
+    case .getResponse(let number, let cell): ["fetched", .int(number), cell?.json ?? .null]
+    case .hintedHandoff(let hint, let key, let cell):
       ["hand-over", .int(hint), .int(key), cell.json]
-    case .takenOver(let hint): ["taken-over", .int(hint)]
-    case .compare(let place, let hashes):
+    case .hintedHandoffResponse(let hint): ["taken-over", .int(hint)]
+    case .merkleHashes(let range, let hashes):
       [
-        "compare", .int(place.level), .int(place.index),
+        "compare", .int(range.level), .int(range.index),
         .array(hashes.map { .string(String($0, radix: 16)) }),
       ]
-    case .exchange(let place, let cells, let wantsAnswer):
+    case .syncRange(let range, let cells, let wantsResponse):
       [
-        "exchange", .int(place.level), .int(place.index),
-        .array(cells.map { [.int($0.key), $0.cell.json] }), .bool(wantsAnswer),
+        "exchange", .int(range.level), .int(range.index),
+        .array(cells.map { [.int($0.key), $0.cell.json] }), .bool(wantsResponse),
       ]
     }
   }
@@ -33,18 +33,18 @@ extension RingMessage {
     switch (name, parts.count) {
     case ("store", 4):
       guard let cell = Cell(json: parts[3]) else { return nil }
-      self = .store(number: numbers[0], key: numbers[1], cell, hintedFor: nil)
-    case ("stored", 2): self = .stored(number: numbers[0])
-    case ("fetch", 3): self = .fetch(number: numbers[0], key: numbers[1])
-    case ("fetched", 3): self = .fetched(number: numbers[0], Cell(json: parts[2]))
+      self = .put(number: numbers[0], key: numbers[1], cell, hintedFor: nil)
+    case ("stored", 2): self = .putResponse(number: numbers[0])
+    case ("fetch", 3): self = .get(number: numbers[0], key: numbers[1])
+    case ("fetched", 3): self = .getResponse(number: numbers[0], Cell(json: parts[2]))
     case ("hand-over", 4):
       guard let cell = Cell(json: parts[3]) else { return nil }
-      self = .handOver(hint: numbers[0], key: numbers[1], cell)
-    case ("taken-over", 2): self = .takenOver(hint: numbers[0])
+      self = .hintedHandoff(hint: numbers[0], key: numbers[1], cell)
+    case ("taken-over", 2): self = .hintedHandoffResponse(hint: numbers[0])
     case ("compare", 4):
       guard case .array(let hashes) = parts[3] else { return nil }
-      self = .compare(
-        HashTreePlace(level: numbers[0], index: numbers[1]),
+      self = .merkleHashes(
+        MerkleRange(level: numbers[0], index: numbers[1]),
         hashes.compactMap { $0.stringValue.flatMap { UInt64($0, radix: 16) } })
     case ("exchange", 5):
       guard case .array(let list) = parts[3] else { return nil }
@@ -54,8 +54,8 @@ extension RingMessage {
         else { return nil }
         return KeyedCell(key: key, cell: cell)
       }
-      self = .exchange(
-        HashTreePlace(level: numbers[0], index: numbers[1]), cells, wantsAnswer: parts[4] == true)
+      self = .syncRange(
+        MerkleRange(level: numbers[0], index: numbers[1]), cells, wantsResponse: parts[4] == true)
     default: return nil
     }
   }

@@ -1,64 +1,70 @@
 import Core
 
-/// A node that helps to choose one value, for ever: proposer and acceptor in one.
+/// Single-decree Paxos: each node is a proposer and an acceptor, and learns its own result.
 ///
-///     proposer                 acceptors
-///     prepare(ballot) ───────► promise, with what was accepted before ── majority ─┐
-///     accept(ballot, value) ◄──────────────────────────────────────────────────────┘
-///                     ───────► accepted ── majority ──► chosen
+///     phase 1   prepare(n)    ──► acceptors ── promise(n, last accepted) ──► majority
+///     phase 2   accept(n, v)  ──► acceptors ── accepted(n) ────────────────► majority: chosen
 ///
-/// Whoever finds an accepted value among the promises must propose that one: so a value that may
-/// have been chosen stays.
+/// Invariants:
+/// 1. An acceptor accepts ballot n only if it has promised no higher ballot (P1a).
+/// 2. A proposer proposes the value of the highest-numbered proposal that its majority reported, if
+///    there is one (P2c).
+/// 3. At most one value is chosen. ``PaxosAgreement`` checks this from outside, because
+///    `Options.forgetsPromises` violates it on purpose.
 ///
-/// **Source:** L. Lamport, "Paxos Made Simple", 2001.
+/// **Source:** L. Lamport, "Paxos Made Simple", 2001, to which "§" refers. A ballot is that paper's
+/// proposal number.
 struct PaxosNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
   struct Options: Equatable, Sendable {
-    /// After a refusal it tries again after a time drawn up to here; 0 tries again at once.
+    /// The longest random delay before a retry, which ends duels between proposers (§2.4). With 0,
+    /// a proposer retries immediately.
     var backOffMax: Tick = 0
-    /// What it takes a proposer to write down what it proposes.
+    /// The time that a proposer needs to persist its proposal.
     var proposalDelay: Tick = 0
-    /// Does not write down what it promised: a fault of its programmer.
+    /// An injected defect: promises are not persisted, although §2.5 requires it.
     var forgetsPromises = false
   }
 
-  /// What an acceptor has accepted last.
-  struct Accepted: Equatable, Sendable {
+  /// A ballot and the value proposed in it (§2.2).
+  struct Proposal: Equatable, Sendable {
     var ballot: Int
     var value: Int
   }
 
   enum Message: Equatable, Sendable {
     case prepare(Int)
-    case promise(Int, Accepted?)
-    case accept(Accepted)
+    case promise(Int, Proposal?)
+    case accept(Proposal)
     case accepted(Int)
-    case refused(Int, promised: Int)
+    /// Tells the proposer to abandon its ballot, which is an optimization (§2.2).
+    case nack(Int, promised: Int)
   }
 
   enum Record: Equatable, Sendable {
     case promised(Int)
-    case accepted(Accepted)
+    case accepted(Proposal)
   }
 
-  private struct Proposal: Equatable, Sendable {
+  /// A proposer's state for its current ballot.
+  private struct Round: Equatable, Sendable {
     var request: Int
-    /// What the client wants; another value may have to be proposed.
-    var wanted: Int
+    /// The value to propose if no acceptor reports an accepted one.
+    var clientValue: Int
     var ballot: Int
-    var isAccepting = false
-    var answers = NodeSet()
-    var newest: Accepted?
+    var isInPhase2 = false
+    var responders = NodeSet()
+    var highestAccepted: Proposal?
   }
 
   let id: Int
   let nodeCount: Int
   let options: Options
   private(set) var promised = 0
-  private(set) var accepted: Accepted?
-  private var proposal: Proposal?
-  /// How often it has begun a ballot.
+  private(set) var accepted: Proposal?
+  private var round: Round?
+  /// The number of ballots that this node has started.
   private(set) var ballotCount = 0
 
   init(id: Int, nodeCount: Int, options: Options = Options()) {
@@ -81,82 +87,98 @@ struct PaxosNode: NodeLogic {
     guard case .write(_, let value) = request.command else {
       return effects.reply(.refused("only values are proposed"), to: request.number)
     }
-    proposal = Proposal(request: request.number, wanted: value, ballot: 0)
-    beginBallot(above: promised, &effects)
+    round = Round(request: request.number, clientValue: value, ballot: 0)
+    startPhase1(above: promised, &effects)
   }
 
-  /// Ballots of different nodes differ.
-  private mutating func beginBallot(above other: Int, _ effects: inout Changes) {
-    guard let old = proposal else { return }
+  /// Phase 1a (§2.2). Proposers draw their ballots from disjoint sets (§2.5).
+  private mutating func startPhase1(above other: Int, _ effects: inout Changes) {
+    guard let old = round else { return }
     ballotCount += 1
     let ballot = (other / nodeCount + 1) * nodeCount + id
-    proposal = Proposal(request: old.request, wanted: old.wanted, ballot: ballot)
+    assert(ballot > other && ballot % nodeCount == id, "a ballot is higher and unique (§2.5)")
+    round = Round(request: old.request, clientValue: old.clientValue, ballot: ballot)
     for node in 0..<nodeCount { effects.send(.prepare(ballot), to: node) }
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
-    beginBallot(above: max(promised, proposal?.ballot ?? 0), &effects)
+    startPhase1(above: max(promised, round?.ballot ?? 0), &effects)
   }
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
+    let (promisedBefore, acceptedBefore) = (promised, accepted?.ballot ?? 0)
+    defer {
+      assert(promised >= promisedBefore, "a promise is never withdrawn (§2.2)")
+      assert(accepted?.ballot ?? 0 >= acceptedBefore, "accepted ballots never decrease (P1a)")
+      assert(accepted?.ballot ?? 0 <= promised, "accepting a ballot also promises it")
+    }
     switch message {
-    case .prepare(let ballot): prepare(ballot, from: sender, &effects)
-    case .accept(let new): accept(new, from: sender, &effects)
-    case .promise(let ballot, let known): count(ballot, known, from: sender, &effects)
-    case .accepted(let ballot): count(ballot, from: sender, &effects)
-    case .refused(let ballot, let higher):
-      guard let current = proposal, current.ballot == ballot else { return }
-      // Others that refuse the same ballot change nothing.
-      proposal?.ballot = higher
+    case .prepare(let ballot): handlePrepare(ballot, from: sender, &effects)
+    case .accept(let new): handleAccept(new, from: sender, &effects)
+    case .promise(let ballot, let known): handlePromise(ballot, known, from: sender, &effects)
+    case .accepted(let ballot): handleAccepted(ballot, from: sender, &effects)
+    case .nack(let ballot, let higher):
+      guard let current = round, current.ballot == ballot else { return }
+      // Changing the ballot makes the proposer ignore further nacks for the old one.
+      round?.ballot = higher
       if options.backOffMax > 0 {
         effects.setTimer(0, after: 1 + effects.random.below(options.backOffMax))
       } else {
-        beginBallot(above: higher, &effects)
+        startPhase1(above: higher, &effects)
       }
     }
   }
 
-  private mutating func count(
-    _ ballot: Int, _ known: Accepted?, from sender: Int, _ effects: inout Changes
+  /// Phase 2a (§2.2): with promises from a majority, proposes the highest-numbered accepted value,
+  /// or the client's value if there is none.
+  private mutating func handlePromise(
+    _ ballot: Int, _ known: Proposal?, from sender: Int, _ effects: inout Changes
   ) {
-    guard var current = proposal, current.ballot == ballot, !current.isAccepting else { return }
-    current.answers.insert(sender)
-    if let known, known.ballot > current.newest?.ballot ?? 0 { current.newest = known }
-    if current.answers.count >= Quorum.size(of: nodeCount) {
-      (current.isAccepting, current.answers) = (true, NodeSet())
-      let value = current.newest?.value ?? current.wanted
-      current.newest = Accepted(ballot: ballot, value: value)
+    guard var current = round, current.ballot == ballot, !current.isInPhase2 else { return }
+    assert(known?.ballot ?? 0 < ballot, "a promise reports only lower ballots (§2.2)")
+    current.responders.insert(sender)
+    if let known, known.ballot > current.highestAccepted?.ballot ?? 0 {
+      current.highestAccepted = known
+    }
+    if current.responders.count >= Quorum.size(of: nodeCount) {
+      (current.isInPhase2, current.responders) = (true, NodeSet())
+      let value = current.highestAccepted?.value ?? current.clientValue
+      current.highestAccepted = Proposal(ballot: ballot, value: value)
       for node in 0..<nodeCount {
         effects.send(
-          .accept(Accepted(ballot: ballot, value: value)), to: node, after: options.proposalDelay)
+          .accept(Proposal(ballot: ballot, value: value)), to: node, after: options.proposalDelay)
       }
     }
-    proposal = current
+    round = current
   }
 
-  private mutating func count(_ ballot: Int, from sender: Int, _ effects: inout Changes) {
-    guard var current = proposal, current.ballot == ballot, current.isAccepting else { return }
-    current.answers.insert(sender)
-    proposal = current
-    guard current.answers.count == Quorum.size(of: nodeCount) else { return }
-    effects.tell("knows that \(current.newest?.value ?? 0) is chosen")
-    effects.reply(.value(current.newest?.value), to: current.request)
+  /// A value is chosen when a majority has accepted it in one ballot (§2.3).
+  private mutating func handleAccepted(_ ballot: Int, from sender: Int, _ effects: inout Changes) {
+    guard var current = round, current.ballot == ballot, current.isInPhase2 else { return }
+    current.responders.insert(sender)
+    round = current
+    guard current.responders.count == Quorum.size(of: nodeCount) else { return }
+    assert(current.highestAccepted != nil, "phase 2 has a proposal")
+    effects.tell("knows that \(current.highestAccepted?.value ?? 0) is chosen")
+    effects.reply(.value(current.highestAccepted?.value), to: current.request)
   }
 
   // The acceptor.
 
-  private mutating func prepare(_ ballot: Int, from sender: Int, _ effects: inout Changes) {
+  /// Phase 1b (§2.2): promises to accept no lower ballot, and reports the last accepted proposal.
+  private mutating func handlePrepare(_ ballot: Int, from sender: Int, _ effects: inout Changes) {
     guard ballot > promised else {
-      return effects.send(.refused(ballot, promised: promised), to: sender)
+      return effects.send(.nack(ballot, promised: promised), to: sender)
     }
     promised = ballot
     if !options.forgetsPromises { effects.write(.promised(ballot)) }
     effects.send(.promise(ballot, accepted), to: sender)
   }
 
-  private mutating func accept(_ new: Accepted, from sender: Int, _ effects: inout Changes) {
+  /// Phase 2b (§2.2): accepts a proposal unless a higher ballot was promised.
+  private mutating func handleAccept(_ new: Proposal, from sender: Int, _ effects: inout Changes) {
     guard new.ballot >= promised else {
-      return effects.send(.refused(new.ballot, promised: promised), to: sender)
+      return effects.send(.nack(new.ballot, promised: promised), to: sender)
     }
     (promised, accepted) = (new.ballot, new)
     effects.write(.accepted(new))
@@ -171,13 +193,13 @@ struct PaxosNode: NodeLogic {
       "promise \(ballot), accepted \(known.value) in \(known.ballot)"
     case .accept(let new): "accept \(new.value) in \(new.ballot)"
     case .accepted(let ballot): "accepted \(ballot)"
-    case .refused(let ballot, let promised): "not \(ballot): promised \(promised)"
+    case .nack(let ballot, let promised): "not \(ballot): promised \(promised)"
     }
   }
 }
 
-/// What acceptors have accepted, seen from outside: a value is chosen once a majority has accepted
-/// it in one ballot, whether anybody knows or not.
+/// Checks from outside that at most one value is chosen (§2.1). A value is chosen when a majority
+/// has accepted it in one ballot, even if no node has learned that.
 struct PaxosAgreement: Sendable {
   private var accepted: [Int: (value: Int, nodes: NodeSet)] = [:]
   private(set) var chosen: [Int] = []
@@ -185,8 +207,8 @@ struct PaxosAgreement: Sendable {
 
   init(nodeCount: Int) { self.nodeCount = nodeCount }
 
-  /// Takes note of what a node wrote in its last step.
-  mutating func note(_ records: [PaxosNode.Record], by node: Int) {
+  /// Records the proposals that a node accepted in its last step.
+  mutating func record(_ records: [PaxosNode.Record], by node: Int) {
     for record in records {
       guard case .accepted(let new) = record else { continue }
       var known = accepted[new.ballot] ?? (new.value, NodeSet())

@@ -24,19 +24,18 @@ enum MembershipStep: Equatable, Sendable {
   case remove(Int)
 }
 
-/// Who takes part, and how far the leader knows each of them to be.
+/// A cluster configuration, with the leader's replication progress for each member.
 ///
-///     voters       whose majority decides
-///     outgoing     while a change is on its way: its majority has to agree, too
-///     learners     who gets the log and has no vote
+///     voters       the nodes whose majority decides; C-new during joint consensus
+///     outgoing     C-old during joint consensus, whose majority must also agree
+///     learners     non-voting members, which only receive the log (thesis §4.2.1)
 ///
 /// Invariants:
-/// 1. Whoever takes part has a progress, and nobody else.
-/// 2. A voter is no learner. One that is to become a learner and is in `outgoing` waits in
-///    `learnersNext`.
+/// 1. A node has a progress if and only if it is a member.
+/// 2. No voter is a learner. An outgoing voter that will become one waits in `learnersNext`.
 ///
-/// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4; its form,
-/// with changes that take effect when they are applied, is that of etcd's raft.
+/// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4. As in etcd's
+/// raft, a change takes effect when it is applied.
 struct Membership: Equatable, Sendable {
   /// Why a change is not possible.
   struct Refusal: Error, Equatable {
@@ -49,8 +48,8 @@ struct Membership: Equatable, Sendable {
   private(set) var outgoing = NodeSet()
   private(set) var learners = NodeSet()
   private(set) var learnersNext = NodeSet()
-  /// The leader ends the change by itself.
-  private(set) var endsByItself = false
+  /// Whether the leader leaves the joint configuration without being asked.
+  private(set) var autoLeave = false
   /// By node.
   var progress: [Progress?] = []
 
@@ -58,11 +57,11 @@ struct Membership: Equatable, Sendable {
 
   init(voters: NodeSet) {
     self.voters = voters
-    for node in voters.nodes { set(node, Progress(next: 1)) }
+    for node in voters.nodes { set(node, Progress(nextIndex: 1)) }
   }
 
   var isJoint: Bool { !outgoing.isEmpty }
-  var everybody: NodeSet {
+  var members: NodeSet {
     voters.union(outgoing).union(learners).union(learnersNext)
   }
 
@@ -96,9 +95,9 @@ struct Membership: Equatable, Sendable {
 
   // Changes.
 
-  /// A change of one voter at most, which one majority decides.
-  /// - Parameter next: where a new node is tried first.
-  func changed(by steps: [MembershipStep], next: Int) throws(Refusal) -> Membership {
+  /// Adds or removes at most one voter, so that old and new majorities overlap (thesis §4.1).
+  /// - Parameter next: the initial `nextIndex` of a new member.
+  func simpleChange(by steps: [MembershipStep], next: Int) throws(Refusal) -> Membership {
     guard !isJoint else { throw Refusal("can't apply simple config change in joint config") }
     let changed = try applying(steps, next: next)
     guard voters.distance(to: changed.voters) <= 1 else {
@@ -107,8 +106,8 @@ struct Membership: Equatable, Sendable {
     return changed
   }
 
-  /// The beginning of any change: from here on two majorities decide.
-  func joint(with steps: [MembershipStep], next: Int, endsByItself: Bool) throws(Refusal)
+  /// Enters joint consensus, in which decisions need both majorities (thesis §4.3).
+  func enteringJoint(with steps: [MembershipStep], next: Int, autoLeave: Bool) throws(Refusal)
     -> Membership
   {
     guard !isJoint else { throw Refusal("config is already joint") }
@@ -116,24 +115,33 @@ struct Membership: Equatable, Sendable {
     var joint = self
     joint.outgoing = voters
     joint = try joint.applying(steps, next: next)
-    joint.endsByItself = endsByItself
+    joint.autoLeave = autoLeave
     return joint
   }
 
-  /// The end of a change.
-  func ended() throws(Refusal) -> Membership {
+  /// Leaves joint consensus for the new configuration (thesis §4.3).
+  func leavingJoint() throws(Refusal) -> Membership {
     guard isJoint else { throw Refusal("can't leave a non-joint config") }
     var ended = self
     for node in learnersNext.nodes {
       ended.learners.insert(node)
       ended.progress[node]?.isLearner = true
     }
-    (ended.learnersNext, ended.outgoing, ended.endsByItself) = (NodeSet(), NodeSet(), false)
+    (ended.learnersNext, ended.outgoing, ended.autoLeave) = (NodeSet(), NodeSet(), false)
     for node in outgoing.nodes
     where !ended.voters.contains(node) && !ended.learners.contains(node) {
       ended.set(node, nil)
     }
+    ended.assertInvariants()
     return ended
+  }
+
+  private func assertInvariants() {
+    assert(
+      members == NodeSet(progress.indices.filter { progress[$0] != nil }),
+      "exactly the members have a progress")
+    assert(!learners.nodes.contains(where: isVoter), "no voter is a learner")
+    assert(learnersNext.nodes.allSatisfy(outgoing.contains), "future learners are outgoing voters")
   }
 
   private func applying(_ steps: [MembershipStep], next: Int) throws(Refusal) -> Membership {
@@ -146,11 +154,12 @@ struct Membership: Equatable, Sendable {
       }
     }
     guard !changed.voters.isEmpty else { throw Refusal("removed all voters") }
+    changed.assertInvariants()
     return changed
   }
 
   private mutating func addVoter(_ node: Int, next: Int) {
-    if self[node] == nil { set(node, Progress(next: next)) }
+    if self[node] == nil { set(node, Progress(nextIndex: next)) }
     progress[node]?.isLearner = false
     learners.remove(node)
     learnersNext.remove(node)
@@ -159,7 +168,7 @@ struct Membership: Equatable, Sendable {
 
   private mutating func addLearner(_ node: Int, next: Int) {
     guard let known = self[node] else {
-      set(node, Progress(next: next, isLearner: true))
+      set(node, Progress(nextIndex: next, isLearner: true))
       learners.insert(node)
       return
     }
@@ -193,6 +202,6 @@ extension Membership: CustomStringConvertible {
     if isJoint { text += "&&\(list(outgoing))" }
     if !learners.isEmpty { text += " learners=\(list(learners))" }
     if !learnersNext.isEmpty { text += " learners_next=\(list(learnersNext))" }
-    return endsByItself ? text + " autoleave" : text
+    return autoLeave ? text + " autoleave" : text
   }
 }

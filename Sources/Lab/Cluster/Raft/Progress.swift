@@ -1,57 +1,57 @@
-/// How far the leader knows a node's log to agree with its own.
+/// The leader's view of one follower's log (Figure 2).
 ///
-///     match   up to here it does
-///     next    what is sent next; `next > match`
+///     matchIndex   the highest entry known to be replicated on the follower
+///     nextIndex    the next entry to send
 ///
-/// While it is probed, one message at a time looks for the place where the logs part. Once that is
-/// found, entries follow each other without waiting.
+/// In the probe state, the leader sends one message at a time to find where the logs diverge
+/// (§5.3). In the replicate state, it pipelines entries without waiting. The states are etcd's.
 struct Progress: Equatable, Sendable {
   enum State: Equatable, Sendable {
     case probe, replicate
   }
 
   var state = State.probe
-  var match = 0
-  var next: Int
+  var matchIndex = 0
+  var nextIndex: Int
   var isLearner = false
-  /// It has answered since the leader last looked.
-  var isActive = true
-  /// A probe is on its way; nothing more is sent before it is answered, or the next heartbeat is.
-  var isWaiting = false
-  /// The last commit index that it was sent with entries.
+  /// Whether the follower has responded since the last quorum check.
+  var isRecentlyActive = true
+  /// A probe is in flight. Nothing more is sent until it or a heartbeat gets a response.
+  var isPaused = false
+  /// The commit index in the last AppendEntries sent.
   var sentCommit = 0
-  /// The last round of heartbeats that it answered.
+  /// The last heartbeat round that the follower confirmed.
   var round = 0
 
-  init(next: Int, isLearner: Bool = false) {
-    self.next = max(next, 1)
+  init(nextIndex: Int, isLearner: Bool = false) {
+    self.nextIndex = max(nextIndex, 1)
     self.isLearner = isLearner
   }
 
-  /// It has everything up to an index.
-  /// - Returns: whether that is news.
+  /// Records that the follower's log matches up to an index.
+  /// - Returns: whether `matchIndex` advanced.
   mutating func accept(_ index: Int) -> Bool {
-    next = max(next, index + 1)
-    guard index > match else { return false }
-    match = index
-    isWaiting = false
+    nextIndex = max(nextIndex, index + 1)
+    guard index > matchIndex else { return false }
+    matchIndex = index
+    isPaused = false
     return true
   }
 
-  /// It has no such entry as was sent before `rejected + 1`.
-  /// - Parameter hint: where the logs may agree.
-  /// - Returns: false if that is an old answer.
+  /// Lowers `nextIndex` after the follower rejected `rejected` as `prevLogIndex` (§5.3).
+  /// - Parameter hint: the last index at which the logs may match.
+  /// - Returns: false if the response is stale.
   mutating func reject(_ rejected: Int, hint: Int) -> Bool {
     if state == .replicate {
-      guard rejected > match else { return false }
-      (next, state, isWaiting) = (match + 1, .probe, false)
+      guard rejected > matchIndex else { return false }
+      (nextIndex, state, isPaused) = (matchIndex + 1, .probe, false)
       return true
     }
-    guard next - 1 == rejected else { return false }
-    isWaiting = false
-    // It refuses what it had accepted: its disk has lost something. Asking again changes nothing.
-    guard rejected > match else { return false }
-    next = max(min(rejected, hint + 1), match + 1)
+    guard nextIndex - 1 == rejected else { return false }
+    isPaused = false
+    // The follower rejects an entry that it had accepted, so its disk lost it. A retry cannot help.
+    guard rejected > matchIndex else { return false }
+    nextIndex = max(min(rejected, hint + 1), matchIndex + 1)
     return true
   }
 }

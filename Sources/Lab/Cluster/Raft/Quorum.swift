@@ -1,7 +1,6 @@
-/// What a majority of some nodes has agreed on.
+/// Majority quorums. Any two majorities of the same nodes overlap.
 ///
-/// Nodes that are none agree on everything: so an outgoing configuration that is not there stands
-/// in nobody's way.
+/// An empty set agrees to everything, so an absent outgoing configuration blocks no decision.
 enum Quorum {
   enum Result: Equatable, Sendable {
     case pending, won, lost

@@ -1,4 +1,4 @@
-/// Raft's five safety properties, checked after every step of every node.
+/// Raft's five safety properties (Figure 3), checked after every step of every node.
 ///
 /// | property | how it is checked |
 /// | --- | --- |
@@ -25,7 +25,7 @@ struct RaftInvariants: Sendable {
   private struct Seen: Sendable {
     var leadsIn = 0
     var lastIndex = 0
-    var appliedIndex = 0
+    var lastApplied = 0
     var life = 0
   }
 
@@ -53,7 +53,7 @@ struct RaftInvariants: Sendable {
   ) -> String? {
     let id = node.id
     if seen[id].life != life {
-      seen[id] = Seen(appliedIndex: node.log.snapshotIndex, life: life)
+      seen[id] = Seen(lastApplied: node.log.snapshotIndex, life: life)
     }
     if let broken = checkWritten(records, by: node) ?? checkLeader(node) { return broken }
     defer { seen[id].lastIndex = node.log.lastIndex }
@@ -62,18 +62,19 @@ struct RaftInvariants: Sendable {
   }
 
   private mutating func checkLeader(_ node: RaftNode) -> String? {
-    guard node.isLeader, seen[node.id].leadsIn != node.term else { return nil }
-    seen[node.id].leadsIn = node.term
+    guard node.isLeader, seen[node.id].leadsIn != node.currentTerm else { return nil }
+    seen[node.id].leadsIn = node.currentTerm
     let name = "n\(node.id + 1)"
-    if let other = leaders[node.term], other != node.id {
-      return "election safety: n\(other + 1) and \(name) are both leader of term \(node.term)"
+    if let other = leaders[node.currentTerm], other != node.id {
+      return
+        "election safety: n\(other + 1) and \(name) are both leader of term \(node.currentTerm)"
     }
-    leaders[node.term] = node.id
+    leaders[node.currentTerm] = node.id
     // Votes that come late make leaders of terms that are over: what came since is not theirs.
-    let last = (committedTerms.lastIndex { $0 < node.term } ?? -1) + 1
+    let last = (committedTerms.lastIndex { $0 < node.currentTerm } ?? -1) + 1
     if last > node.log.snapshotIndex, last > 0, node.log.term(at: last) != committed[last - 1].term
     {
-      return "leader completeness: \(name) leads term \(node.term) "
+      return "leader completeness: \(name) leads term \(node.currentTerm) "
         + "without the committed entry \(last)@\(committed[last - 1].term)"
     }
     return nil
@@ -103,8 +104,8 @@ struct RaftInvariants: Sendable {
   }
 
   private mutating func checkApplied(by node: RaftNode) -> String? {
-    var index = max(seen[node.id].appliedIndex, node.log.snapshotIndex)
-    while index < node.appliedIndex {
+    var index = max(seen[node.id].lastApplied, node.log.snapshotIndex)
+    while index < node.lastApplied {
       index += 1
       guard let entry = node.log[index] else { continue }
       if index <= committed.count {
@@ -114,10 +115,10 @@ struct RaftInvariants: Sendable {
         }
       } else if index == committed.count + 1 {
         committed.append(entry)
-        committedTerms.append(node.term)
+        committedTerms.append(node.currentTerm)
       }
     }
-    seen[node.id].appliedIndex = index
+    seen[node.id].lastApplied = index
     return nil
   }
 }

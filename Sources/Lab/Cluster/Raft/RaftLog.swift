@@ -1,4 +1,4 @@
-/// A command at its place in the log.
+/// A log entry: a command and the term in which a leader received it (§5.3).
 struct Entry: Hashable, Sendable {
   /// Of the leader that took it.
   var term: Int
@@ -7,7 +7,7 @@ struct Entry: Hashable, Sendable {
   var request = 0
 }
 
-/// A log whose beginning may have been replaced by what came of it.
+/// The replicated log. A snapshot may have replaced a prefix of it (§7).
 ///
 ///     snapshot │ entries
 ///     …  4@2   │ 5@2  6@3  7@3
@@ -42,6 +42,7 @@ struct RaftLog: Equatable, Sendable {
 
   /// Replaces everything from an index on.
   mutating func replace(from index: Int, with new: ArraySlice<Entry>) {
+    assert(index >= firstIndex && index <= lastIndex + 1, "the log has no gaps")
     let start = index - snapshotIndex - 1
     if start < entries.count { entries.removeSubrange(start...) }
     entries.append(contentsOf: new)
@@ -88,8 +89,8 @@ struct RaftLog: Equatable, Sendable {
     return committed
   }
 
-  /// Whether a log that ends so has everything that this one has.
-  func isCovered(byLogEndingAt index: Int, term: Int) -> Bool {
+  /// The election restriction: the later last term wins, and then the longer log (§5.4.1).
+  func isAtMostAsUpToDate(asLogEndingAt index: Int, term: Int) -> Bool {
     term > lastTerm || (term == lastTerm && index >= lastIndex)
   }
 }

@@ -1,33 +1,38 @@
 import Core
 
-/// What the nodes of a Raft cluster tell each other.
+/// A Raft RPC or its response (Figure 2), sent as a one-way message.
 struct RaftMessage: Equatable, Sendable {
   enum Content: Equatable, Sendable {
-    /// - isTrial: the sender only asks whether it would be elected.
-    /// - isForced: the leader itself wants it.
-    case vote(lastIndex: Int, lastTerm: Int, isTrial: Bool, isForced: Bool)
-    case voteAnswer(isGranted: Bool, isTrial: Bool)
-    case append(previousIndex: Int, previousTerm: Int, entries: [Entry], commit: Int)
-    case accepted(index: Int)
-    /// - index: before the entries that were refused.
-    /// - hint: where the logs may agree, and the term there.
-    case rejected(index: Int, hintIndex: Int, hintTerm: Int)
+    /// RequestVote (§5.2).
+    /// - isPreVote: the sender only asks whether it could win (thesis §9.6).
+    /// - isTransfer: the leader requested this election (thesis §3.10).
+    case requestVote(lastLogIndex: Int, lastLogTerm: Int, isPreVote: Bool, isTransfer: Bool)
+    case requestVoteResponse(isGranted: Bool, isPreVote: Bool)
+    /// AppendEntries (§5.3).
+    case appendEntries(prevLogIndex: Int, prevLogTerm: Int, entries: [Entry], commit: Int)
+    /// AppendEntries or InstallSnapshot succeeded: the follower's log matches up to `index`.
+    case appendAccepted(index: Int)
+    /// AppendEntries failed the consistency check.
+    /// - index: the request's `prevLogIndex`.
+    /// - hintIndex, hintTerm: the last entry at which the logs may match.
+    case appendRejected(index: Int, hintIndex: Int, hintTerm: Int)
     case heartbeat(commit: Int, round: Int)
-    case heartbeatAnswer(round: Int)
-    case snapshot(RaftSnapshot)
-    /// Stand for election at once.
-    case campaign
-    /// A client's request, handed on to the leader, and its answer.
+    case heartbeatResponse(round: Int)
+    /// InstallSnapshot (§7), in one chunk.
+    case installSnapshot(RaftSnapshot)
+    /// TimeoutNow: the receiver starts an election immediately (thesis §3.10).
+    case timeoutNow
+    /// A client request forwarded to the leader, and its response (thesis §6.2).
     case forward(Request)
     case answer(Int, Answer)
   }
 
-  /// Of the sender; of a trial, that in which it would stand.
+  /// The sender's current term. A pre-vote request or grant carries the proposed term instead.
   var term: Int
   var content: Content
 }
 
-/// All that a log's beginning came to.
+/// The state after applying the log up to `index`, whose entry has `term` (§7).
 struct RaftSnapshot: Equatable, Sendable {
   var index: Int
   var term: Int
@@ -35,10 +40,11 @@ struct RaftSnapshot: Equatable, Sendable {
   var registers: Registers
 }
 
-/// What a Raft node writes to its disk before it says anything that depends on it.
+/// Persistent state, which is durable before any message that depends on it is sent (Figure 2).
 enum RaftRecord: Equatable, Sendable {
-  case ballot(term: Int, vote: Int?)
-  /// Everything from `index` on is replaced.
+  /// `currentTerm` and `votedFor`. The name is etcd's.
+  case hardState(term: Int, vote: Int?)
+  /// Replaces the log from the given index on.
   case entries(from: Int, [Entry])
   case snapshot(RaftSnapshot)
 }
@@ -47,20 +53,20 @@ extension RaftMessage {
   /// In a few words, as `\step` and views say it.
   var words: String {
     switch content {
-    case .vote(let index, let lastTerm, let isTrial, _):
-      "\(isTrial ? "would you elect me" : "elect me") in term \(term)? my log ends at "
+    case .requestVote(let index, let lastTerm, let isPreVote, _):
+      "\(isPreVote ? "would you elect me" : "elect me") in term \(term)? my log ends at "
         + "\(index)@\(lastTerm)"
-    case .voteAnswer(let isGranted, let isTrial):
-      (isGranted ? "yes" : "no") + (isTrial ? ", I would\(isGranted ? "" : " not")" : "")
-    case .append(let index, let previousTerm, let entries, let commit):
+    case .requestVoteResponse(let isGranted, let isPreVote):
+      (isGranted ? "yes" : "no") + (isPreVote ? ", I would\(isGranted ? "" : " not")" : "")
+    case .appendEntries(let index, let previousTerm, let entries, let commit):
       "append behind \(index)@\(previousTerm): \(Self.words(for: entries, from: index + 1))"
         + "commit \(commit)"
-    case .accepted(let index): "I have everything up to \(index)"
-    case .rejected(let index, let hint, _): "I have no such entry \(index); try \(hint)"
+    case .appendAccepted(let index): "I have everything up to \(index)"
+    case .appendRejected(let index, let hint, _): "I have no such entry \(index); try \(hint)"
     case .heartbeat(let commit, _): "heartbeat, commit \(commit)"
-    case .heartbeatAnswer: "still with you"
-    case .snapshot(let snapshot): "snapshot up to \(snapshot.index)@\(snapshot.term)"
-    case .campaign: "stand for election now"
+    case .heartbeatResponse: "still with you"
+    case .installSnapshot(let snapshot): "snapshot up to \(snapshot.index)@\(snapshot.term)"
+    case .timeoutNow: "stand for election now"
     case .forward(let request): "for the leader: request \(request.number)"
     case .answer(let request, _): "answer to request \(request)"
     }

@@ -1,196 +1,216 @@
 import Core
 
 extension RaftNode {
-  /// Draws for how long this node waits for a leader.
-  mutating func draw(_ effects: inout Changes) {
+  /// Randomized election timeouts make split votes rare (§5.2).
+  mutating func randomizeElectionTimeout(_ effects: inout Changes) {
     let range = options.electionTimeout
     electionTimeout =
       range.lowerBound + effects.random.below(range.upperBound - range.lowerBound + 1)
   }
 
-  private mutating func waitForLeader(_ effects: inout Changes) {
-    draw(&effects)
+  private mutating func resetElectionTimer(_ effects: inout Changes) {
+    randomizeElectionTimeout(&effects)
     effects.setTimer(Self.electionTimer, after: electionTimeout)
   }
 
-  /// Becomes a follower.
-  /// - Parameter leader: nil if it is not known.
-  mutating func follow(_ leader: Int?, in newTerm: Int, _ effects: inout Changes) {
-    if newTerm > term {
-      (term, vote) = (newTerm, nil)
-      writeBallot(&effects)
+  /// Converts to follower, and clears the vote if the term is new (§5.1).
+  /// - Parameter leader: nil if the leader is unknown.
+  mutating func becomeFollower(_ leader: Int?, in newTerm: Int, _ effects: inout Changes) {
+    assert(newTerm >= currentTerm, "a node never returns to an earlier term (§5.1)")
+    if newTerm > currentTerm {
+      (currentTerm, votedFor) = (newTerm, nil)
+      persistHardState(&effects)
     }
     if isLeader {
-      effects.tell("steps down in term \(term)")
+      effects.tell("steps down in term \(currentTerm)")
       effects.cancelTimer(Self.heartbeatTimer)
     }
     (role, self.leader, leaseEnd) = (.follower, leader, .min)
-    // Clients that wait are not told anything: whether their commands happen is not known.
-    (waiting, pendingReads) = ([], [])
-    waitForLeader(&effects)
+    // Waiting clients get no response, because the outcome of their writes is unknown.
+    (pendingWrites, pendingReads) = ([], [])
+    resetElectionTimer(&effects)
   }
 
-  /// A leader of this term has sent something.
-  mutating func hear(of sender: Int, _ effects: inout Changes) {
+  /// Accepts the sender as the leader of the current term and restarts the election timer (§5.2).
+  mutating func recognizeLeader(_ sender: Int, _ effects: inout Changes) {
     if role != .follower {
-      follow(sender, in: term, &effects)
+      becomeFollower(sender, in: currentTerm, &effects)
     } else if leader != sender {
       leader = sender
-      effects.tell("follows n\(sender + 1) in term \(term)")
+      effects.tell("follows n\(sender + 1) in term \(currentTerm)")
     }
-    leaderHeard = effects.now
+    lastLeaderContact = effects.now
     effects.setTimer(Self.electionTimer, after: electionTimeout)
   }
 
-  private func writeBallot(_ effects: inout Changes) {
-    effects.write(.ballot(term: term, vote: options.defect == .forgetsVote ? nil : vote))
+  private func persistHardState(_ effects: inout Changes) {
+    effects.write(
+      .hardState(term: currentTerm, vote: options.defect == .forgetsVote ? nil : votedFor))
   }
 
-  // Standing for election.
+  // Leader election.
 
-  /// No leader has been heard of for too long.
-  mutating func stand(_ effects: inout Changes) {
-    guard membership.isVoter(id) else { return follow(nil, in: term, &effects) }
-    standAnyway(&effects)
+  /// A voter that receives nothing from a leader for an election timeout campaigns (§5.2).
+  mutating func handleElectionTimeout(_ effects: inout Changes) {
+    guard membership.isVoter(id) else { return becomeFollower(nil, in: currentTerm, &effects) }
+    campaign(&effects)
   }
 
-  private mutating func standAnyway(_ effects: inout Changes) {
-    guard options.hasTrialVotes else { return campaign(isForced: false, &effects) }
-    (role, leader) = (.trialCandidate, nil)
-    effects.tell("hears of no leader and asks who would elect it in term \(term + 1)")
-    askForVotes(in: term + 1, isTrial: true, isForced: false, &effects)
+  /// Starts with a pre-vote, if enabled: the node asks whether it could win before it increments
+  /// its term (thesis §9.6).
+  private mutating func campaign(_ effects: inout Changes) {
+    guard options.usesPreVote else { return startElection(isTransfer: false, &effects) }
+    (role, leader) = (.preCandidate, nil)
+    effects.tell("hears of no leader and asks who would elect it in term \(currentTerm + 1)")
+    requestVotes(in: currentTerm + 1, isPreVote: true, isTransfer: false, &effects)
   }
 
-  mutating func campaign(isForced: Bool, _ effects: inout Changes) {
-    (role, leader, term, vote) = (.candidate, nil, term + 1, id)
-    writeBallot(&effects)
-    effects.tell("stands for election in term \(term)")
-    askForVotes(in: term, isTrial: false, isForced: isForced, &effects)
+  /// Increments the term, votes for itself and requests the other votes (§5.2).
+  /// - Parameter isTransfer: whether the leader requested this election (thesis §3.10).
+  mutating func startElection(isTransfer: Bool, _ effects: inout Changes) {
+    (role, leader, currentTerm, votedFor) = (.candidate, nil, currentTerm + 1, id)
+    persistHardState(&effects)
+    effects.tell("stands for election in term \(currentTerm)")
+    requestVotes(in: currentTerm, isPreVote: false, isTransfer: isTransfer, &effects)
   }
 
-  private mutating func askForVotes(
-    in term: Int, isTrial: Bool, isForced: Bool, _ effects: inout Changes
+  private mutating func requestVotes(
+    in term: Int, isPreVote: Bool, isTransfer: Bool, _ effects: inout Changes
   ) {
     votes = [Bool?](repeating: nil, count: max(membership.progress.count, id + 1))
     votes[id] = true
-    waitForLeader(&effects)
-    guard result != .won else { return win(&effects) }
-    let content = RaftMessage.Content.vote(
-      lastIndex: log.lastIndex, lastTerm: log.lastTerm, isTrial: isTrial, isForced: isForced)
-    for node in membership.everybody.nodes where node != id && membership.isVoter(node) {
+    resetElectionTimer(&effects)
+    guard electionResult != .won else { return handleElectionWon(&effects) }
+    let content = RaftMessage.Content.requestVote(
+      lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm, isPreVote: isPreVote,
+      isTransfer: isTransfer)
+    for node in membership.members.nodes where node != id && membership.isVoter(node) {
       effects.send(RaftMessage(term: term, content: content), to: node)
     }
   }
 
-  mutating func answerVote(
-    from candidate: Int, in newTerm: Int, endingAt index: Int, _ lastTerm: Int, isTrial: Bool,
+  /// Grants at most one vote per term (§5.2), and only to a candidate whose log is at least as
+  /// up-to-date as this node's (§5.4.1).
+  mutating func handleRequestVote(
+    from candidate: Int, in newTerm: Int, endingAt index: Int, _ lastTerm: Int, isPreVote: Bool,
     _ effects: inout Changes
   ) {
-    let isFree =
-      vote == candidate || (vote == nil && leader == nil) || (isTrial && newTerm > term)
-    let isCovered =
-      options.defect == .ignoresLogs || log.isCovered(byLogEndingAt: index, term: lastTerm)
-    let isGranted = isFree && isCovered
-    if isGranted, !isTrial {
-      vote = candidate
-      writeBallot(&effects)
-      effects.tell("votes for n\(candidate + 1) in term \(term)")
+    let canVote =
+      votedFor == candidate || (votedFor == nil && leader == nil)
+      || (isPreVote && newTerm > currentTerm)
+    let isUpToDate =
+      options.defect == .ignoresLogs || log.isAtMostAsUpToDate(asLogEndingAt: index, term: lastTerm)
+    let isGranted = canVote && isUpToDate
+    if isGranted, !isPreVote {
+      votedFor = candidate
+      persistHardState(&effects)
+      effects.tell("votes for n\(candidate + 1) in term \(currentTerm)")
       effects.setTimer(Self.electionTimer, after: electionTimeout)
     }
-    // Who grants a trial does so for the term that was asked for.
+    // A node grants a pre-vote for the requested term without changing its own.
     effects.send(
       RaftMessage(
-        term: isGranted ? newTerm : term,
-        content: .voteAnswer(isGranted: isGranted, isTrial: isTrial)), to: candidate)
-    // The candidate does not know yet that this node takes part no longer, and lacks what it has:
-    // so nobody else can be elected before this one has brought it to them.
-    if !isCovered, role == .follower, !membership.isVoter(id), !membership.voters.isEmpty {
-      standAnyway(&effects)
+        term: isGranted ? newTerm : currentTerm,
+        content: .requestVoteResponse(isGranted: isGranted, isPreVote: isPreVote)), to: candidate)
+    // This node was removed, but the candidate lacks the entries that say so and still needs its
+    // vote. The cluster can progress only if this node is elected and replicates them (thesis
+    // §4.2.2).
+    if !isUpToDate, role == .follower, !membership.isVoter(id), !membership.voters.isEmpty {
+      campaign(&effects)
     }
   }
 
-  mutating func count(
-    _ isGranted: Bool, of voter: Int, isTrial: Bool, _ effects: inout Changes
+  mutating func handleRequestVoteResponse(
+    _ isGranted: Bool, of voter: Int, isPreVote: Bool, _ effects: inout Changes
   ) {
-    guard role == (isTrial ? .trialCandidate : .candidate), voter < votes.count else { return }
+    guard role == (isPreVote ? .preCandidate : .candidate), voter < votes.count else { return }
     if votes[voter] == nil { votes[voter] = isGranted }
-    switch result {
-    case .won: win(&effects)
-    case .lost: follow(nil, in: term, &effects)
+    switch electionResult {
+    case .won: handleElectionWon(&effects)
+    case .lost: becomeFollower(nil, in: currentTerm, &effects)
     case .pending: break
     }
   }
 
-  /// How an election stands.
+  /// A candidate wins with the votes of a majority (§5.2).
   ///
-  /// Where a write is answered before a majority has it, fewer than that may be missing: one of the
-  /// voters has to be among those that have it.
-  private var result: Quorum.Result {
+  /// Semi-synchronous replication acknowledges a write before a majority has it. A candidate then
+  /// needs enough votes to include at least one node that has the write.
+  private var electionResult: Quorum.Result {
     let result = membership.result { $0 < votes.count ? votes[$0] : nil }
     guard result == .won, case .followers(let count) = options.acknowledgement else {
       return result
     }
-    let voters = membership.everybody.nodes.filter(membership.isVoter)
+    let voters = membership.members.nodes.filter(membership.isVoter)
     let missingCount = voters.count { votes[$0] != true }
     return missingCount <= count ? .won : .pending
   }
 
-  private mutating func win(_ effects: inout Changes) {
-    if role == .trialCandidate { campaign(isForced: false, &effects) } else { lead(&effects) }
+  private mutating func handleElectionWon(_ effects: inout Changes) {
+    if role == .preCandidate {
+      startElection(isTransfer: false, &effects)
+    } else {
+      becomeLeader(&effects)
+    }
   }
 
-  // Leading.
+  // Leadership.
 
-  private mutating func lead(_ effects: inout Changes) {
+  /// Initializes each follower's `nextIndex` to the end of the log (§5.3).
+  private mutating func becomeLeader(_ effects: inout Changes) {
+    assert(role == .candidate, "only a candidate becomes leader (Figure 4)")
+    assert(electionResult == .won, "a leader has the votes of a majority (§5.2)")
     (role, leader) = (.leader, id)
-    effects.tell("is the leader of term \(term)")
+    effects.tell("is the leader of term \(currentTerm)")
     for node in membership.progress.indices {
       guard let known = membership.progress[node] else { continue }
-      membership.progress[node] = Progress(next: log.lastIndex + 1, isLearner: known.isLearner)
+      membership.progress[node] = Progress(nextIndex: log.lastIndex + 1, isLearner: known.isLearner)
     }
     (round, roundStarts, leaseEnd, hasLease) = (0, [], .min, options.reads == .lease)
     effects.setTimer(Self.electionTimer, after: options.electionTimeout.lowerBound)
     effects.setTimer(Self.heartbeatTimer, after: options.heartbeatInterval)
-    // Only an entry of its own term tells it what is committed.
+    // A no-op entry from its own term lets the leader learn which entries are committed (§8).
     let first = append(.nothing, &effects)
-    changeIndex = max(changeIndex, first)
-    if membership.endsByItself { append(.endChange, &effects) }
-    sendToAll(&effects)
+    pendingChangeIndex = max(pendingChangeIndex, first)
+    if membership.autoLeave { append(.endChange, &effects) }
+    broadcastAppendEntries(&effects)
   }
 
-  /// Steps down if no majority has answered since it looked last.
+  /// Steps down if no majority has responded within an election timeout (thesis §6.2).
   mutating func checkQuorum(_ effects: inout Changes) {
     effects.setTimer(Self.electionTimer, after: options.electionTimeout.lowerBound)
     guard options.checksQuorum else { return }
     let own = id
     let result = membership.result { node in
-      node == own || membership[node]?.isActive == true
+      node == own || membership[node]?.isRecentlyActive == true
     }
     guard result == .won else {
       effects.tell("has heard of no majority")
-      return follow(nil, in: term, &effects)
+      return becomeFollower(nil, in: currentTerm, &effects)
     }
     for node in membership.progress.indices where node != id {
-      membership.progress[node]?.isActive = false
+      membership.progress[node]?.isRecentlyActive = false
     }
   }
 
-  /// A leader that takes part no longer, and goes on until another one can take over.
+  /// Whether this leader was removed and leads only until a successor is ready (thesis §4.2.2).
   var isLeaving: Bool { isLeader && !membership.isVoter(id) }
 
-  /// Hands the lead to whoever has everything.
-  mutating func leave(_ effects: inout Changes) {
+  /// Transfers leadership to the first voter that has the whole log, once all of it is committed.
+  mutating func transferLeadershipIfCaughtUp(_ effects: inout Changes) {
     guard commitIndex == log.lastIndex,
-      let heir = membership.voters.nodes.first(where: { membership[$0]?.match == log.lastIndex })
+      let successor = membership.voters.nodes.first(where: {
+        membership[$0]?.matchIndex == log.lastIndex
+      })
     else { return }
-    transferLead(to: heir, &effects)
+    transferLeadership(to: successor, &effects)
   }
 
-  /// Hands the lead to a follower that has everything.
-  mutating func transferLead(to node: Int, _ effects: inout Changes) {
-    guard isLeader, membership[node]?.match == log.lastIndex else { return }
-    // A forced election does not wait for the end of a lease, so there is none from here on.
+  /// Sends TimeoutNow to a follower that has the whole log (thesis §3.10).
+  mutating func transferLeadership(to node: Int, _ effects: inout Changes) {
+    guard isLeader, membership[node]?.matchIndex == log.lastIndex else { return }
+    // The successor's election does not wait for the lease to expire, so the lease ends now.
     (leaseEnd, hasLease) = (.min, false)
-    send(.campaign, to: node, &effects)
+    send(.timeoutNow, to: node, &effects)
   }
 }

@@ -1,160 +1,172 @@
 extension RaftNode {
-  // The leader's part.
+  // Leader.
 
-  /// Appends a command to the leader's own log.
-  /// - Returns: its index.
+  /// Appends a command to the leader's log (§5.3).
+  /// - Returns: the index of the new entry.
   @discardableResult
   mutating func append(
     _ command: Command, handedOnAs request: Int = 0, _ effects: inout Changes
   ) -> Int {
-    let entry = Entry(term: term, command: command, request: request)
+    assert(isLeader, "only a leader creates entries (§5.3)")
+    let entry = Entry(term: currentTerm, command: command, request: request)
     log.append(entry)
     switch command {
-    case .change, .endChange: changeIndex = log.lastIndex
+    case .change, .endChange: pendingChangeIndex = log.lastIndex
     default: break
     }
     effects.write(.entries(from: log.lastIndex, [entry]))
     _ = membership.progress[id]?.accept(log.lastIndex)
-    commitWhatIsCommitted(&effects)
+    commitReplicatedEntries(&effects)
     return log.lastIndex
   }
 
-  mutating func sendToAll(_ effects: inout Changes) {
+  mutating func broadcastAppendEntries(_ effects: inout Changes) {
     for node in membership.progress.indices where node != id {
-      sendEntries(to: node, evenIfNone: true, &effects)
+      sendAppendEntries(to: node, evenIfEmpty: true, &effects)
     }
   }
 
-  /// Sends a follower what it may lack.
-  /// - Returns: whether something was sent.
+  /// Sends a follower the entries from its `nextIndex` on (§5.3), or a snapshot if they have been
+  /// compacted (§7).
+  /// - Returns: whether a message was sent.
   @discardableResult
-  mutating func sendEntries(to node: Int, evenIfNone: Bool, _ effects: inout Changes) -> Bool {
-    guard let progress = membership[node], !progress.isWaiting else { return false }
-    let previous = progress.next - 1
+  mutating func sendAppendEntries(to node: Int, evenIfEmpty: Bool, _ effects: inout Changes) -> Bool
+  {
+    guard let progress = membership[node], !progress.isPaused else { return false }
+    let previous = progress.nextIndex - 1
     guard let previousTerm = log.term(at: previous) else {
       return sendSnapshot(to: node, &effects)
     }
-    let entries = log.entries(from: progress.next, countMax: options.entryCountPerMessageMax)
-    guard !entries.isEmpty || evenIfNone else { return false }
-    let content = RaftMessage.Content.append(
-      previousIndex: previous, previousTerm: previousTerm, entries: entries, commit: commitIndex)
+    let entries = log.entries(from: progress.nextIndex, countMax: options.entryCountPerMessageMax)
+    guard !entries.isEmpty || evenIfEmpty else { return false }
+    let content = RaftMessage.Content.appendEntries(
+      prevLogIndex: previous, prevLogTerm: previousTerm, entries: entries, commit: commitIndex)
     effects.send(
-      RaftMessage(term: term, content: content), to: node, after: options.shippingDelay)
+      RaftMessage(term: currentTerm, content: content), to: node, after: options.shippingDelay)
     membership.progress[node]?.sentCommit = commitIndex
     if progress.state == .replicate {
-      membership.progress[node]?.next += entries.count
+      membership.progress[node]?.nextIndex += entries.count
     } else if !entries.isEmpty {
-      membership.progress[node]?.isWaiting = true
+      membership.progress[node]?.isPaused = true
     }
     return true
   }
 
   private mutating func sendSnapshot(to node: Int, _ effects: inout Changes) -> Bool {
-    guard let snapshot, membership[node]?.isActive == true else { return false }
-    send(.snapshot(snapshot), to: node, &effects)
-    membership.progress[node]?.next = snapshot.index + 1
-    membership.progress[node]?.isWaiting = true
+    guard let snapshot, membership[node]?.isRecentlyActive == true else { return false }
+    send(.installSnapshot(snapshot), to: node, &effects)
+    membership.progress[node]?.nextIndex = snapshot.index + 1
+    membership.progress[node]?.isPaused = true
     return true
   }
 
-  /// Starts a round of heartbeats.
-  mutating func beat(_ effects: inout Changes) {
+  /// Starts a heartbeat round, which prevents elections (§5.2) and confirms reads (§8).
+  mutating func broadcastHeartbeat(_ effects: inout Changes) {
+    assert(isLeader, "only a leader sends heartbeats (§5.2)")
     round += 1
     roundStarts.append((round, effects.now))
     for node in membership.progress.indices where node != id {
       guard let progress = membership.progress[node] else { continue }
-      send(.heartbeat(commit: min(progress.match, commitIndex), round: round), to: node, &effects)
+      send(
+        .heartbeat(commit: min(progress.matchIndex, commitIndex), round: round), to: node, &effects)
     }
     membership.progress[id]?.round = round
-    finishReads(&effects)
+    serveConfirmedReads(&effects)
   }
 
-  /// A follower has answered.
-  mutating func note(
+  /// Updates a follower's progress. After a rejection the leader lowers `nextIndex` and retries
+  /// (§5.3).
+  mutating func handleResponse(
     _ answer: RaftMessage.Content, of sender: Int, _ effects: inout Changes
   ) {
     guard membership[sender] != nil else { return }
-    membership.progress[sender]?.isActive = true
+    membership.progress[sender]?.isRecentlyActive = true
     switch answer {
-    case .accepted(let index): noteAccepted(index, of: sender, &effects)
-    case .rejected(let index, let hintIndex, let hintTerm):
+    case .appendAccepted(let index): handleAppendAccepted(index, of: sender, &effects)
+    case .appendRejected(let index, let hintIndex, let hintTerm):
       let hint =
-        options.givesHints ? log.lastIndex(upTo: hintIndex, withTermAtMost: hintTerm) : index - 1
+        options.sendsConflictHints
+        ? log.lastIndex(upTo: hintIndex, withTermAtMost: hintTerm) : index - 1
       if membership.progress[sender]?.reject(index, hint: hint) == true {
-        sendEntries(to: sender, evenIfNone: true, &effects)
+        sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
-    case .heartbeatAnswer(let answered):
-      membership.progress[sender]?.isWaiting = false
-      if let known = membership[sender], known.match < log.lastIndex || known.state == .probe {
-        sendEntries(to: sender, evenIfNone: true, &effects)
+    case .heartbeatResponse(let answered):
+      membership.progress[sender]?.isPaused = false
+      if let known = membership[sender], known.matchIndex < log.lastIndex || known.state == .probe {
+        sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
       if let known = membership[sender], answered > known.round {
         membership.progress[sender]?.round = answered
-        finishReads(&effects)
+        serveConfirmedReads(&effects)
       }
     default: break
     }
   }
 
-  private mutating func noteAccepted(_ index: Int, of sender: Int, _ effects: inout Changes) {
+  private mutating func handleAppendAccepted(_ index: Int, of sender: Int, _ effects: inout Changes)
+  {
     guard var progress = membership[sender] else { return }
-    let isNews = progress.accept(index)
-    guard isNews || (progress.match == index && progress.state == .probe) else { return }
-    if progress.state == .probe, progress.match + 1 >= log.firstIndex {
-      (progress.state, progress.isWaiting) = (.replicate, false)
-      progress.next = max(progress.match + 1, progress.next)
+    let hasAdvanced = progress.accept(index)
+    guard hasAdvanced || (progress.matchIndex == index && progress.state == .probe) else { return }
+    if progress.state == .probe, progress.matchIndex + 1 >= log.firstIndex {
+      (progress.state, progress.isPaused) = (.replicate, false)
+      progress.nextIndex = max(progress.matchIndex + 1, progress.nextIndex)
     }
     membership.progress[sender] = progress
-    let hasCommitted = commitWhatIsCommitted(&effects)
+    let hasCommitted = commitReplicatedEntries(&effects)
     guard isLeader else { return }
     if options.announcesCommits {
       if hasCommitted {
-        sendToAll(&effects)
+        broadcastAppendEntries(&effects)
       } else if let known = membership[sender], commitIndex > known.sentCommit,
-        known.sentCommit < known.next - 1
+        known.sentCommit < known.nextIndex - 1
       {
-        sendEntries(to: sender, evenIfNone: true, &effects)
+        sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
     }
-    while sendEntries(to: sender, evenIfNone: false, &effects) {}
+    while sendAppendEntries(to: sender, evenIfEmpty: false, &effects) {}
   }
 
-  /// Takes for committed what a majority has, if the last of it is of this term: an entry of an
-  /// earlier one may still be replaced, though a majority has it.
+  /// Commits the highest entry that a majority stores (§5.3), provided that it is from the current
+  /// term. An entry from an earlier term can still be overwritten (§5.4.2, Figure 8).
   @discardableResult
-  private mutating func commitWhatIsCommitted(_ effects: inout Changes) -> Bool {
-    let index = membership.committed(\.match)
+  private mutating func commitReplicatedEntries(_ effects: inout Changes) -> Bool {
+    assert(isLeader, "only a leader commits by counting replicas (§5.3)")
+    let index = membership.committed(\.matchIndex)
     defer { acknowledge(&effects) }
     guard index > commitIndex,
-      log.term(at: index) == term || options.defect == .countsOldTerms
+      log.term(at: index) == currentTerm || options.defect == .countsOldTerms
     else { return false }
-    commitUpTo(index, &effects)
+    advanceCommitIndex(to: index, &effects)
     return true
   }
 
-  // The follower's part.
+  // Follower.
 
-  mutating func append(
-    _ entries: [Entry], behind previous: Int, _ previousTerm: Int, commit: Int,
+  /// The receiver's rules for AppendEntries (Figure 2).
+  mutating func handleAppendEntries(
+    _ entries: [Entry], after previous: Int, _ previousTerm: Int, commit: Int,
     _ effects: inout Changes
   ) {
+    assert(role == .follower, "only a follower accepts entries (§5.2)")
     guard let leader else { return }
     guard previous >= commitIndex else {
-      // What is committed is the same everywhere; what comes behind it may be new.
+      // Committed entries are identical on all nodes, so only the entries after them can be new.
       let known = commitIndex - previous
       guard entries.count > known, let term = log.term(at: commitIndex) else {
-        return send(.accepted(index: commitIndex), to: leader, &effects)
+        return send(.appendAccepted(index: commitIndex), to: leader, &effects)
       }
-      return append(
-        Array(entries[known...]), behind: commitIndex, term, commit: commit, &effects)
+      return handleAppendEntries(
+        Array(entries[known...]), after: commitIndex, term, commit: commit, &effects)
     }
+    // The consistency check, which maintains Log Matching (§5.3).
     guard log.term(at: previous) == previousTerm else {
       let hint = log.lastIndex(upTo: previous, withTermAtMost: previousTerm)
       return send(
-        .rejected(index: previous, hintIndex: hint, hintTerm: log.term(at: hint) ?? 0),
+        .appendRejected(index: previous, hintIndex: hint, hintTerm: log.term(at: hint) ?? 0),
         to: leader, &effects)
     }
-    // What is there already stays: the message may be an old one.
+    // Truncate only at a conflict (§5.3), because the message may be delayed or duplicated.
     var index = previous + 1
     var known = 0
     while known < entries.count, log.term(at: index) == entries[known].term {
@@ -162,48 +174,49 @@ extension RaftNode {
       known += 1
     }
     if known < entries.count {
+      assert(index > commitIndex, "a committed entry is never overwritten (§5.4)")
       let new = entries[known...]
       log.replace(from: index, with: new)
       effects.write(.entries(from: index, Array(new)))
     }
     let last = previous + entries.count
-    commitUpTo(min(commit, last), &effects)
-    send(.accepted(index: last), to: leader, &effects)
+    advanceCommitIndex(to: min(commit, last), &effects)
+    send(.appendAccepted(index: last), to: leader, &effects)
   }
 
-  // Both.
+  // All servers.
 
-  /// Applies everything up to an index.
-  mutating func commitUpTo(_ index: Int, _ effects: inout Changes) {
+  /// Raises `commitIndex` and applies the newly committed entries in log order (§5.3).
+  mutating func advanceCommitIndex(to index: Int, _ effects: inout Changes) {
     guard index > commitIndex else { return }
-    if appliedIndex - log.snapshotIndex >= options.entryCountPerSnapshot { compact(&effects) }
+    if lastApplied - log.snapshotIndex >= options.entryCountPerSnapshot { takeSnapshot(&effects) }
     commitIndex = index
-    while appliedIndex < commitIndex, let entry = log[appliedIndex + 1] {
-      appliedIndex += 1
+    while lastApplied < commitIndex, let entry = log[lastApplied + 1] {
+      lastApplied += 1
       let answer =
         entry.request == 0
         ? registers.apply(entry.command)
         : registers.apply(entry.command, handedOnAs: entry.request)
       if isLeader { answerApplied(answer, &effects) }
       switch entry.command {
-      // One that was handed on twice happens once.
+      // A change that was forwarded twice is applied once.
       case .change(let change) where answer != nil: apply(change, &effects)
       case .endChange: endChange(&effects)
       default: break
       }
     }
-    finishReads(&effects)
+    serveConfirmedReads(&effects)
   }
 
-  /// Why a command about membership can't be taken now; nil if it can.
+  /// Why a membership command is refused, or nil. Only one change may be in progress (thesis §4.1).
   func refusal(of command: Command) -> String? {
-    let isBusy = changeIndex > appliedIndex
+    let isBusy = pendingChangeIndex > lastApplied
     switch command {
     case .endChange where !membership.isJoint: return "there is no change to end"
     case .endChange where !isBusy: return nil
     case .change(let change) where !isBusy && !membership.isJoint:
       do throws(Membership.Refusal) {
-        _ = try membership(behind: change)
+        _ = try membership(after: change)
         return nil
       } catch { return error.reason }
     case .change, .endChange: return "another change is on its way"
@@ -211,85 +224,88 @@ extension RaftNode {
     }
   }
 
-  private func membership(behind change: MembershipChange) throws(Membership.Refusal) -> Membership
-  {
+  private func membership(after change: MembershipChange) throws(Membership.Refusal) -> Membership {
     let (steps, next) = (change.steps, log.lastIndex + 1)
     guard !steps.isEmpty else { throw Membership.Refusal("nothing is to change") }
     return steps.count > 1 || change.waitsForEnd
-      ? try membership.joint(with: steps, next: next, endsByItself: !change.waitsForEnd)
-      : try membership.changed(by: steps, next: next)
+      ? try membership.enteringJoint(with: steps, next: next, autoLeave: !change.waitsForEnd)
+      : try membership.simpleChange(by: steps, next: next)
   }
 
   private mutating func apply(_ change: MembershipChange, _ effects: inout Changes) {
     do throws(Membership.Refusal) {
-      takePart(with: try membership(behind: change), &effects)
-      if isLeader, membership.endsByItself { append(.endChange, &effects) }
+      switchMembership(to: try membership(after: change), &effects)
+      if isLeader, membership.autoLeave { append(.endChange, &effects) }
     } catch { effects.tell("can't change who takes part: \(error.reason)") }
   }
 
   private mutating func endChange(_ effects: inout Changes) {
-    // One that was ended by an earlier leader, too, is over.
-    if let ended = try? membership.ended() { takePart(with: ended, &effects) }
+    // An earlier leader may already have left the joint configuration.
+    if let ended = try? membership.leavingJoint() { switchMembership(to: ended, &effects) }
   }
 
-  /// Another set of nodes takes part from here on.
-  private mutating func takePart(with new: Membership, _ effects: inout Changes) {
+  /// Switches to a new configuration (§6).
+  private mutating func switchMembership(to new: Membership, _ effects: inout Changes) {
     let old = membership
     membership = new
     effects.tell("takes part with \(membership)")
     guard isLeader else { return }
-    // Others elect now than those that have promised not to.
+    // The lease was confirmed by a majority of the old configuration.
     (leaseEnd, roundStarts) = (.min, [])
-    sendToAll(&effects)
-    // Those that are out hear of it, too. Otherwise they would miss a leader.
-    for node in old.everybody.nodes where node != id && !new.everybody.contains(node) {
-      let previous = old[node]?.match ?? 0
+    broadcastAppendEntries(&effects)
+    // Removed nodes also receive the change. Otherwise they would time out and start elections.
+    for node in old.members.nodes where node != id && !new.members.contains(node) {
+      let previous = old[node]?.matchIndex ?? 0
       guard let previousTerm = log.term(at: previous) else { continue }
       let entries = log.entries(
         from: previous + 1,
         countMax: min(max(0, commitIndex - previous), options.entryCountPerMessageMax))
       send(
-        .append(
-          previousIndex: previous, previousTerm: previousTerm, entries: entries,
+        .appendEntries(
+          prevLogIndex: previous, prevLogTerm: previousTerm, entries: entries,
           commit: commitIndex), to: node, &effects)
     }
   }
 
   // Snapshots.
 
-  /// Puts a snapshot in the place of what has been applied.
-  mutating func compact(_ effects: inout Changes) {
-    guard let term = log.term(at: appliedIndex) else { return }
-    // How far the leader knows others to be is of no use to anybody else.
+  /// Replaces the applied entries with a snapshot (§7).
+  mutating func takeSnapshot(_ effects: inout Changes) {
+    guard let term = log.term(at: lastApplied) else { return }
+    // Replication progress is the leader's volatile state and does not belong in a snapshot.
     var membership = membership
     for node in membership.progress.indices {
       guard let known = membership.progress[node] else { continue }
-      membership.progress[node] = Progress(next: 1, isLearner: known.isLearner)
+      membership.progress[node] = Progress(nextIndex: 1, isLearner: known.isLearner)
     }
     snapshot = RaftSnapshot(
-      index: appliedIndex, term: term, membership: membership, registers: registers)
-    log.compact(to: appliedIndex)
+      index: lastApplied, term: term, membership: membership, registers: registers)
+    log.compact(to: lastApplied)
     rewriteLog(&effects)
   }
 
   private func rewriteLog(_ effects: inout Changes) {
-    var records: [RaftRecord] = [.ballot(term: term, vote: vote)]
+    var records: [RaftRecord] = [.hardState(term: currentTerm, vote: votedFor)]
     if let snapshot { records.append(.snapshot(snapshot)) }
     if !log.entries.isEmpty { records.append(.entries(from: log.firstIndex, log.entries)) }
     effects.rewriteLog(records)
   }
 
-  mutating func install(_ new: RaftSnapshot, from sender: Int, _ effects: inout Changes) {
+  /// The receiver's rules for InstallSnapshot (§7, Figure 13). If the log already contains the
+  /// snapshot's last entry, the log is kept.
+  mutating func handleInstallSnapshot(
+    _ new: RaftSnapshot, from sender: Int, _ effects: inout Changes
+  ) {
     guard new.index > commitIndex else {
-      return send(.accepted(index: commitIndex), to: sender, &effects)
+      return send(.appendAccepted(index: commitIndex), to: sender, &effects)
     }
     guard log.term(at: new.index) != new.term else {
-      commitUpTo(new.index, &effects)
-      return send(.accepted(index: commitIndex), to: sender, &effects)
+      advanceCommitIndex(to: new.index, &effects)
+      return send(.appendAccepted(index: commitIndex), to: sender, &effects)
     }
     restore(new)
     rewriteLog(&effects)
     effects.tell("takes over a snapshot up to \(new.index)")
-    send(.accepted(index: log.lastIndex), to: sender, &effects)
+    send(.appendAccepted(index: log.lastIndex), to: sender, &effects)
   }
 }

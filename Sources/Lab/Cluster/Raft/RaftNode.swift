@@ -1,37 +1,40 @@
 import Core
 
-/// A node that keeps a log which a majority agrees on, with one leader at a time.
+/// A Raft server: it replicates a log through one elected leader per term.
 ///
-///     follower ──time-out──► trial candidate ──majority would──► candidate ──majority──► leader
-///        ▲                        │                                  │                     │
-///        └────────────────────────┴── a leader, or a higher term ────┴─────────────────────┘
+///     follower ──timeout──► pre-candidate ──pre-votes──► candidate ──votes──► leader
+///        ▲                        │                          │                  │
+///        └────────────────────────┴─ a leader or higher term ┴──────────────────┘
 ///
-/// Invariants, which ``RaftInvariants`` checks after every step:
-/// 1. There is one leader a term at most.
-/// 2. A leader only appends to its log.
-/// 3. Logs that have the same entry at an index are the same up to there.
-/// 4. A leader has everything that was committed before it was elected.
-/// 5. No two nodes apply different commands at the same index.
+/// Raft guarantees five properties (Figure 3). They span nodes, so ``RaftInvariants`` checks them
+/// from outside. A node asserts its local invariants itself (`assertInvariants`).
+/// 1. Election Safety: at most one leader is elected in a term.
+/// 2. Leader Append-Only: a leader never overwrites or deletes entries in its log.
+/// 3. Log Matching: logs with the same index and term are identical up to that index.
+/// 4. Leader Completeness: a leader has every entry committed in earlier terms.
+/// 5. State Machine Safety: no two nodes apply different entries at the same index.
 ///
-/// **Source:** D. Ongaro, J. Ousterhout, "In Search of an Understandable Consensus Algorithm",
-/// 2014, and Ongaro's thesis. **Differs:** changes of membership take effect when they are applied,
-/// as in etcd's raft, from which the rules on probing and on leases are, too.
+/// **Source:** "§" and "Figure" refer to D. Ongaro, J. Ousterhout, "In Search of an Understandable
+/// Consensus Algorithm (Extended Version)", 2014. "Thesis" is D. Ongaro, "Consensus: Bridging
+/// Theory and Practice", 2014.
+/// **Differs:** as in etcd's raft, a membership change takes effect when it is applied, heartbeats
+/// are separate messages, and a leader probes a follower before it pipelines entries.
 struct RaftNode: NodeLogic {
   typealias Changes = Effects<RaftMessage, RaftRecord>
 
   enum Role: Equatable, Sendable {
-    case follower, trialCandidate, candidate, leader
+    case follower, preCandidate, candidate, leader
   }
 
-  /// A client that is told when its command has taken effect.
-  struct Waiting: Equatable, Sendable {
+  /// A write whose client is waiting for an acknowledgment.
+  struct PendingWrite: Equatable, Sendable {
     var index: Int
     var request: Int
-    /// The node that it asked; nil for this one.
+    /// The node that forwarded the request, or nil if this node received it.
     var origin: Int?
   }
 
-  /// A read that waits until the leader knows that it still is one.
+  /// A read that waits until a majority confirms the leadership (thesis §6.4).
   struct PendingRead: Equatable, Sendable {
     var request: Request
     var origin: Int?
@@ -44,36 +47,36 @@ struct RaftNode: NodeLogic {
 
   let id: Int
   let options: RaftOptions
-  private let firstMembership: Membership
+  private let initialMembership: Membership
 
-  // What the disk holds, too.
-  var term = 0
-  var vote: Int?
+  // Persistent state (Figure 2).
+  var currentTerm = 0
+  var votedFor: Int?
   var log = RaftLog()
   var snapshot: RaftSnapshot?
 
-  // What only memory holds.
+  // Volatile state.
   var role = Role.follower
   var leader: Int?
   var commitIndex = 0
-  var appliedIndex = 0
+  var lastApplied = 0
   var registers = Registers()
   var membership: Membership
   var votes: [Bool?] = []
   var electionTimeout: Tick = 0
-  /// When a leader was heard of last, by this node's clock.
-  var leaderHeard: Tick = .min / 2
-  var waiting: [Waiting] = []
+  /// When the last message from a leader arrived, by this node's clock.
+  var lastLeaderContact: Tick = .min / 2
+  var pendingWrites: [PendingWrite] = []
   var pendingReads: [PendingRead] = []
-  /// The last round of heartbeats that was sent, and when those were that are not answered yet.
+  /// The last heartbeat round sent, and the start times of the unconfirmed rounds.
   var round = 0
   var roundStarts: [(round: Int, start: Tick)] = []
-  /// Until then nobody else is elected.
+  /// No other leader can be elected before this time (thesis §6.4.1).
   var leaseEnd: Tick = .min
-  /// A leader may answer reads until then without asking.
+  /// Whether the leader may serve reads before `leaseEnd` without a heartbeat round.
   var hasLease = false
-  /// Up to here a leader has to have applied its log before it takes the next change of membership.
-  var changeIndex = 0
+  /// The leader accepts the next membership change only after it has applied this index.
+  var pendingChangeIndex = 0
 
   /// - Parameters:
   ///   - id: from 0.
@@ -81,34 +84,35 @@ struct RaftNode: NodeLogic {
   init(id: Int, voters: NodeSet, options: RaftOptions = RaftOptions()) {
     self.id = id
     self.options = options
-    firstMembership = Membership(voters: voters)
-    membership = firstMembership
+    initialMembership = Membership(voters: voters)
+    membership = initialMembership
   }
 
   var isLeader: Bool { role == .leader }
 
-  // Beginning.
+  // Startup and recovery.
 
   mutating func start(from records: [RaftRecord], _ effects: inout Changes) {
-    self = RaftNode(id: id, options: options, membership: firstMembership)
-    for record in records { take(up: record) }
-    commitUpTo(log.indexOfCommittedChange, &effects)
-    // It may have promised a leader not to elect another one, and doesn't know.
-    if !records.isEmpty { leaderHeard = effects.now }
-    draw(&effects)
+    self = RaftNode(id: id, options: options, membership: initialMembership)
+    for record in records { replay(record) }
+    advanceCommitIndex(to: log.indexOfCommittedChange, &effects)
+    // A leader may still hold a lease that this node confirmed before it crashed.
+    if !records.isEmpty { lastLeaderContact = effects.now }
+    randomizeElectionTimeout(&effects)
     effects.setTimer(Self.electionTimer, after: electionTimeout)
+    assertInvariants(since: monotonicState)
   }
 
   private init(id: Int, options: RaftOptions, membership: Membership) {
     self.id = id
     self.options = options
-    firstMembership = membership
+    initialMembership = membership
     self.membership = membership
   }
 
-  private mutating func take(up record: RaftRecord) {
+  private mutating func replay(_ record: RaftRecord) {
     switch record {
-    case .ballot(let term, let vote): (self.term, self.vote) = (term, vote)
+    case .hardState(let term, let vote): (currentTerm, votedFor) = (term, vote)
     case .entries(let index, let entries):
       guard index <= log.lastIndex + 1, index > log.snapshotIndex else { return }
       log.replace(from: index, with: entries[...])
@@ -116,12 +120,12 @@ struct RaftNode: NodeLogic {
     }
   }
 
-  /// Everything up to a snapshot's end is as it says.
+  /// Replaces the log, state machine and membership with a snapshot (§7).
   mutating func restore(_ snapshot: RaftSnapshot) {
     self.snapshot = snapshot
     log.reset(toSnapshotAt: snapshot.index, term: snapshot.term)
     (registers, membership) = (snapshot.registers, snapshot.membership)
-    (commitIndex, appliedIndex) = (snapshot.index, snapshot.index)
+    (commitIndex, lastApplied) = (snapshot.index, snapshot.index)
   }
 
   // Messages.
@@ -129,91 +133,100 @@ struct RaftNode: NodeLogic {
   static func words(for message: RaftMessage) -> String { message.words }
 
   func send(_ content: RaftMessage.Content, to node: Int, _ effects: inout Changes) {
-    effects.send(RaftMessage(term: term, content: content), to: node)
+    effects.send(RaftMessage(term: currentTerm, content: content), to: node)
   }
 
   mutating func receive(_ message: RaftMessage, from sender: Int, _ effects: inout Changes) {
-    if message.term > term {
-      guard !keepsLeader(against: message, effects.now) else { return }
-      if !message.isAboutTrial {
-        follow(message.isFromLeader ? sender : nil, in: message.term, &effects)
+    let before = monotonicState
+    defer { assertInvariants(since: before) }
+    // §5.1: a higher term makes this node a follower, and a lower term is rejected.
+    if message.term > currentTerm {
+      guard !ignoresVoteRequest(message, effects.now) else { return }
+      if !message.carriesProposedTerm {
+        becomeFollower(message.isFromLeader ? sender : nil, in: message.term, &effects)
       }
-    } else if message.term < term {
-      return answerOld(message, from: sender, &effects)
+    } else if message.term < currentTerm {
+      return handleStaleTerm(message, from: sender, &effects)
     }
     switch message.content {
-    case .vote(let lastIndex, let lastTerm, let isTrial, _):
-      answerVote(
-        from: sender, in: message.term, endingAt: lastIndex, lastTerm, isTrial: isTrial, &effects)
-    case .voteAnswer(let isGranted, let isTrial):
-      count(isGranted, of: sender, isTrial: isTrial, &effects)
-    case .append(let index, let previousTerm, let entries, let commit):
-      hear(of: sender, &effects)
-      append(entries, behind: index, previousTerm, commit: commit, &effects)
+    case .requestVote(let lastIndex, let lastTerm, let isPreVote, _):
+      handleRequestVote(
+        from: sender, in: message.term, endingAt: lastIndex, lastTerm, isPreVote: isPreVote,
+        &effects)
+    case .requestVoteResponse(let isGranted, let isPreVote):
+      handleRequestVoteResponse(isGranted, of: sender, isPreVote: isPreVote, &effects)
+    case .appendEntries(let index, let previousTerm, let entries, let commit):
+      recognizeLeader(sender, &effects)
+      handleAppendEntries(entries, after: index, previousTerm, commit: commit, &effects)
     case .heartbeat(let commit, let round):
-      hear(of: sender, &effects)
-      commitUpTo(min(commit, log.lastIndex), &effects)
-      send(.heartbeatAnswer(round: round), to: sender, &effects)
-    case .snapshot(let snapshot):
-      hear(of: sender, &effects)
-      install(snapshot, from: sender, &effects)
-    case .accepted, .rejected, .heartbeatAnswer:
-      if isLeader { note(message.content, of: sender, &effects) }
-    case .campaign:
-      if membership.isVoter(id), !isLeader { campaign(isForced: true, &effects) }
+      recognizeLeader(sender, &effects)
+      advanceCommitIndex(to: min(commit, log.lastIndex), &effects)
+      send(.heartbeatResponse(round: round), to: sender, &effects)
+    case .installSnapshot(let snapshot):
+      recognizeLeader(sender, &effects)
+      handleInstallSnapshot(snapshot, from: sender, &effects)
+    case .appendAccepted, .appendRejected, .heartbeatResponse:
+      if isLeader { handleResponse(message.content, of: sender, &effects) }
+    case .timeoutNow:
+      if membership.isVoter(id), !isLeader { startElection(isTransfer: true, &effects) }
     case .forward(let request): take(request, from: sender, &effects)
     case .answer(let request, let answer): effects.reply(answer, to: request)
     }
   }
 
-  /// Nobody is elected while a leader is heard of, unless that wants it.
-  private func keepsLeader(against message: RaftMessage, _ now: Tick) -> Bool {
-    guard case .vote(_, _, _, let isForced) = message.content, !isForced, options.checksQuorum,
+  /// A node that has heard from a leader within the minimum election timeout ignores vote requests,
+  /// except during a leadership transfer (thesis §4.2.3).
+  private func ignoresVoteRequest(_ message: RaftMessage, _ now: Tick) -> Bool {
+    guard case .requestVote(_, _, _, let isTransfer) = message.content, !isTransfer,
+      options.checksQuorum,
       leader != nil || options.reads == .lease
     else { return false }
-    return isLeader || now - leaderHeard < options.electionTimeout.lowerBound
+    return isLeader || now - lastLeaderContact < options.electionTimeout.lowerBound
   }
 
-  private func answerOld(_ message: RaftMessage, from sender: Int, _ effects: inout Changes) {
+  private func handleStaleTerm(_ message: RaftMessage, from sender: Int, _ effects: inout Changes) {
     switch message.content {
-    case .append, .heartbeat:
-      // An old leader has to hear that there is a new term; otherwise it would never step down.
-      if options.checksQuorum || options.hasTrialVotes {
-        send(.accepted(index: 0), to: sender, &effects)
+    case .appendEntries, .heartbeat:
+      // The response carries the current term, which makes the stale leader step down (§5.1).
+      if options.checksQuorum || options.usesPreVote {
+        send(.appendAccepted(index: 0), to: sender, &effects)
       }
-    case .vote(_, _, true, _):
-      send(.voteAnswer(isGranted: false, isTrial: true), to: sender, &effects)
+    case .requestVote(_, _, true, _):
+      send(.requestVoteResponse(isGranted: false, isPreVote: true), to: sender, &effects)
     case .answer(let request, let answer): effects.reply(answer, to: request)
     default: break
     }
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
+    let before = monotonicState
+    defer { assertInvariants(since: before) }
     switch (timer, role) {
     case (Self.heartbeatTimer, .leader):
-      beat(&effects)
-      if isLeaving { leave(&effects) }
+      broadcastHeartbeat(&effects)
+      if isLeaving { transferLeadershipIfCaughtUp(&effects) }
       effects.setTimer(Self.heartbeatTimer, after: options.heartbeatInterval)
     case (Self.electionTimer, .leader): checkQuorum(&effects)
-    case (Self.electionTimer, _): stand(&effects)
+    case (Self.electionTimer, _): handleElectionTimeout(&effects)
     default: break
     }
   }
 }
 
 extension RaftMessage {
-  /// A trial changes nobody's term; its refusal tells of a real one.
-  fileprivate var isAboutTrial: Bool {
+  /// A pre-vote request or grant carries a term that has not started, so the receiver does not
+  /// adopt it. A refusal carries the sender's real term.
+  fileprivate var carriesProposedTerm: Bool {
     switch content {
-    case .vote(_, _, let isTrial, _): isTrial
-    case .voteAnswer(let isGranted, let isTrial): isTrial && isGranted
+    case .requestVote(_, _, let isPreVote, _): isPreVote
+    case .requestVoteResponse(let isGranted, let isPreVote): isPreVote && isGranted
     default: false
     }
   }
 
   fileprivate var isFromLeader: Bool {
     switch content {
-    case .append, .heartbeat, .snapshot: true
+    case .appendEntries, .heartbeat, .installSnapshot: true
     default: false
     }
   }

@@ -1,4 +1,4 @@
-/// How a Raft cluster is set up, and how it may be broken on purpose.
+/// The settings of a Raft cluster, including defects that are injected on purpose.
 struct RaftOptions: Equatable, Sendable {
   /// When a client is told that its write has happened.
   enum Acknowledgement: Equatable, Sendable {
@@ -14,9 +14,9 @@ struct RaftOptions: Equatable, Sendable {
 
   /// How the leader makes sure that it is still one before it answers a read.
   enum Reads: Equatable, Sendable {
-    /// It asks a majority.
+    /// It exchanges heartbeats with a majority (ReadIndex, thesis §6.4).
     case confirmed
-    /// A majority has promised to elect nobody else for a while.
+    /// It relies on a lease, during which a majority elects no other leader (thesis §6.4.1).
     case lease
     /// Any node answers with what it has.
     case local
@@ -40,15 +40,14 @@ struct RaftOptions: Equatable, Sendable {
 
   var electionTimeout = 150 * Ticks.millisecond...300 * Ticks.millisecond
   var heartbeatInterval = 50 * Ticks.millisecond
-  /// Whoever wants to be elected first asks whether it would be: so a node that was cut off does
-  /// not depose a leader when it is back.
-  var hasTrialVotes = true
-  /// A leader that hears of no majority for as long as an election takes steps down, and nobody
-  /// votes while it hears of a leader.
+  /// Pre-vote keeps a node that rejoins after a partition from deposing the leader (thesis §9.6).
+  var usesPreVote = true
+  /// A leader steps down when it loses contact with a majority (thesis §6.2), and a node ignores
+  /// vote requests while it has a leader (thesis §4.2.3).
   var checksQuorum = true
-  /// A follower that refuses entries says where the logs may agree; else the leader goes back one
-  /// by one.
-  var givesHints = true
+  /// The leader uses a follower's hint to skip conflicting entries, instead of going back one entry
+  /// per rejection (§5.3).
+  var sendsConflictHints = true
   /// Followers hear at once that something is committed, not with the next heartbeat.
   var announcesCommits = false
   var acknowledgement = Acknowledgement.majority

@@ -177,9 +177,9 @@ extension LeaderlessEngine {
   {
     // Which have answered decides, and not only how many.
     if case .count(let needed) = level {
-      world.members[node].node.demandedCount = needed
+      world.members[node].node.quorumOverride = needed
     } else {
-      world.members[node].node.demandedCount = nodeCount
+      world.members[node].node.quorumOverride = nodeCount
     }
     let request = world.ask(node, for: command)
     let end = world.now + Self.patience
@@ -187,7 +187,7 @@ extension LeaderlessEngine {
     var answered = NodeSet()
     while answer == nil, world.next(until: end) != nil {
       if let pending = world.members[node].node.pending[request] {
-        answered = pending.answered
+        answered = pending.responded
         if level.isMet(by: answered, at: node, in: topology) {
           answer = command.isRead ? pending.cell?.answer ?? .value(nil) : .done
         }

@@ -42,12 +42,13 @@ struct NodesSnapshot: Snapshot {
       let cut = present.filter { $0 != number && !reach(number, $0) }
       return Row(
         name: World<RaftNode>.name(number), state: "\(member.state)",
-        role: member.state == .running ? member.node.role.words : "-", term: member.node.term,
+        role: member.state == .running ? member.node.role.words : "-",
+        term: member.node.currentTerm,
         lastIndex: member.node.log.lastIndex, commitIndex: member.node.commitIndex,
         cutOff: cut.map { World<RaftNode>.name($0) },
         clockErrorMilliseconds: member.clock.error(at: world.now) / Ticks.millisecond)
     }
-    let newest = present.map { world.members[$0].node }.max { $0.appliedIndex < $1.appliedIndex }
+    let newest = present.map { world.members[$0].node }.max { $0.lastApplied < $1.lastApplied }
     let voters = newest?.membership.voters.nodes ?? present
     let running = voters.filter { world.members[$0].state == .running }
     majority = Quorum.size(of: voters.count)
@@ -152,7 +153,7 @@ extension RaftNode.Role {
   var words: String {
     switch self {
     case .follower: "follower"
-    case .trialCandidate: "asks for votes"
+    case .preCandidate: "asks for votes"
     case .candidate: "candidate"
     case .leader: "leader"
     }

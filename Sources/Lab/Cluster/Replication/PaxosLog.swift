@@ -1,20 +1,20 @@
 import Core
 
-/// The order of lightweight transactions: the nodes vote on each place in it.
+/// Orders lightweight transactions by running one Paxos instance for each slot of a log.
 ///
-///     place      1          2          3
-///     chosen     write 7    nothing    … a ballot that was left off goes on with the next one
+///     slot       1          2          3
+///     chosen     write 7    no-op      undecided: the next transaction resumes this instance
 ///
-/// A transaction whose answer came too late may have been chosen all the same. Whoever comes next
-/// finds that out, finishes it, and begins again behind it.
+/// A transaction that timed out may still have been chosen. The next proposer discovers it,
+/// completes it, and retries its own transaction in the following slot.
 ///
-/// **Source:** Cassandra 4.0's documentation, "Lightweight transactions"; the vote is
-/// ``PaxosNode``. **Differs:** there is one order for all partitions, not one for each.
+/// **Source:** Cassandra 4.0's documentation, "Lightweight transactions"; L. Lamport, "Paxos Made
+/// Simple", 2001, §3. **Differs:** all partitions share one log.
 struct PaxosLog {
   enum Decision {
-    /// What was proposed has this place.
+    /// The caller's proposal was chosen.
     case own
-    /// Another one has it, which was left off earlier; nil for one that changes nothing.
+    /// An earlier, unfinished proposal was chosen. It is nil if it changes nothing.
     case earlier(LeaderlessEngine.Write?)
     case undecided
   }
@@ -24,17 +24,17 @@ struct PaxosLog {
 
   private let nodeCount: Int
   private let seed: UInt64
-  private var place: UInt64 = 0
-  /// On the next place, as far as it has come.
-  private var ballot: World<PaxosNode>?
-  /// For that place: values are their numbers.
+  private var slot: UInt64 = 0
+  /// The unfinished instance for the next slot.
+  private var instance: World<PaxosNode>?
+  /// The proposals for that slot. A Paxos value is an index into this array.
   private var proposals: [LeaderlessEngine.Write?] = []
   /// Of the last transaction: the next one is later, whatever clocks say.
   private(set) var lastMilliseconds = Int64.min
 
   init(nodeCount: Int, seed: UInt64) { (self.nodeCount, self.seed) = (nodeCount, seed) }
 
-  /// Votes on the next place.
+  /// Runs Paxos for the next slot.
   /// - Parameters:
   ///   - write: what is proposed; nil for a transaction whose condition does not hold.
   ///   - cluster: whose nodes and links these are.
@@ -42,8 +42,8 @@ struct PaxosLog {
   mutating func decide(
     on write: LeaderlessEngine.Write?, at node: Int, in cluster: World<RingNode>
   ) -> (Decision, MessageTrace, duration: Tick) {
-    var world = ballot ?? newBallot(cluster)
-    takeOver(cluster, into: &world)
+    var world = instance ?? newInstance(cluster)
+    copyFaults(cluster, into: &world)
     let (start, value) = (world.now, proposals.count)
     proposals.append(write)
     var chosen: Int?
@@ -59,27 +59,27 @@ struct PaxosLog {
     let talk = MessageTrace(start: start, lines: world.trace.lines)
     let duration = world.now - start
     guard let chosen else {
-      ballot = world
+      instance = world
       return (.undecided, talk, duration)
     }
     let winner = proposals[chosen]
     lastMilliseconds = max(lastMilliseconds, winner?.milliseconds ?? .min)
-    (ballot, proposals, place) = (nil, [], place + 1)
+    (instance, proposals, slot) = (nil, [], slot + 1)
     return (chosen == value ? .own : .earlier(winner), talk, duration)
   }
 
-  private func newBallot(_ cluster: World<RingNode>) -> World<PaxosNode> {
+  private func newInstance(_ cluster: World<RingNode>) -> World<PaxosNode> {
     let options = PaxosNode.Options(backOffMax: 20 * Ticks.millisecond)
     var world = World(
       (0..<nodeCount).map { PaxosNode(id: $0, nodeCount: nodeCount, options: options) },
-      latency: cluster.network.latency, seed: StableHash.hash(place, seed: seed))
+      latency: cluster.network.latency, seed: StableHash.hash(slot, seed: seed))
     world.trace.isTold = true
     world.start()
     return world
   }
 
-  /// What has happened to the cluster has happened to those who vote.
-  private func takeOver(_ cluster: World<RingNode>, into world: inout World<PaxosNode>) {
+  /// Gives the Paxos nodes the cluster's current network and node failures.
+  private func copyFaults(_ cluster: World<RingNode>, into world: inout World<PaxosNode>) {
     world.network = cluster.network
     for node in 0..<nodeCount {
       switch cluster.members[node].state {

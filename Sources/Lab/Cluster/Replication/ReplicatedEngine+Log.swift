@@ -22,7 +22,7 @@ extension ReplicatedEngine {
   func catchUp() {
     _ = world.takeReplies()
     for node in present.nodes {
-      bring(node, to: world.members[node].node.appliedIndex)
+      bring(node, to: world.members[node].node.lastApplied)
       dropOldEngine(of: node)
     }
     keepCommitted()
@@ -65,7 +65,7 @@ extension ReplicatedEngine {
   private func dropOldEngine(of node: Int) {
     let (machine, member) = (machines[node], world.members[node])
     guard let running = machine.running else { return }
-    let term = member.node.isLeader ? member.node.term : nil
+    let term = member.node.isLeader ? member.node.currentTerm : nil
     let isOld = term == nil && running.index < machine.appliedIndex && !machine.isHeld
     if member.state == .stopped || running.term != term || isOld { drop(node) }
   }

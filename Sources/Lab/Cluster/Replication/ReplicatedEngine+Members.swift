@@ -39,7 +39,7 @@ extension ReplicatedEngine {
       drive(until: world.now + Self.patience) {
         guard let leader = world.leader else { return false }
         let leading = world.members[leader].node
-        return (leading.membership[node]?.match ?? 0) >= leading.commitIndex
+        return (leading.membership[node]?.matchIndex ?? 0) >= leading.commitIndex
       }
       try change(MembershipChange(voters: NodeSet([node])))
     } catch {
@@ -68,7 +68,7 @@ extension ReplicatedEngine {
     // The others may have to elect one of them, and have to hear that the change is made.
     drive(until: world.now + Self.patience) {
       guard let leader = world.leader else { return false }
-      return !world.members[leader].node.membership.everybody.contains(node)
+      return !world.members[leader].node.membership.members.contains(node)
     }
     catchUp()
   }
@@ -79,7 +79,7 @@ extension ReplicatedEngine {
     while world.now < end {
       let leader = try waitForLeader()
       let node = world.members[leader].node
-      let place = LogPlace(index: node.log.lastIndex + 1, term: node.term)
+      let place = LogPlace(index: node.log.lastIndex + 1, term: node.currentTerm)
       let request = ask(leader, for: .change(change))
       let isRefused = world.takeReplies().contains { reply in
         if case .refused = reply.answer { reply.request == request } else { false }

@@ -67,11 +67,11 @@ extension ReplicatedEngine {
   ) throws(EngineError) -> Outcome {
     for _ in 0..<Self.leaderCountMax {
       let leader = try waitForLeader()
-      let term = world.members[leader].node.term
+      let term = world.members[leader].node.currentTerm
       if let outcome = try execute(statement, leader: leader, as: name, use) { return outcome }
       // Was it deposed, and is another one there? A read does no harm twice, unless it has ended a
       // transaction.
-      guard let next = world.leader, next != leader || world.members[next].node.term != term,
+      guard let next = world.leader, next != leader || world.members[next].node.currentTerm != term,
         statement.words.first?.uppercased() != "EXEC"
       else { break }
     }
@@ -160,7 +160,7 @@ extension ReplicatedEngine {
       return isReadCertain(at: leader, mustBeNewest: demand?.reading != .majority)
     }
     let node = world.members[leader].node
-    let place = LogPlace(index: node.log.lastIndex + 1, term: node.term)
+    let place = LogPlace(index: node.log.lastIndex + 1, term: node.currentTerm)
     let number = steps.append(
       DiskStep(label: label, operations: running.openOperations), at: place.index)
     running.openOperations = []

@@ -56,7 +56,7 @@ final class ReplicatedEngine: ClusterEngine {
     world.trace.isTold = true
     for node in voters.nodes { world.start(node) }
     // Somebody has to begin, and people count from one.
-    world.step(0) { node, effects in node.campaign(isForced: true, &effects) }
+    world.step(0) { node, effects in node.startElection(isTransfer: true, &effects) }
     drive(until: world.now + 100 * Ticks.millisecond)
     catchUp()
     _ = try leadingEngine()
@@ -156,7 +156,7 @@ final class ReplicatedEngine: ClusterEngine {
     let clock = StatementClock(stopwatch: environment.time)
     set(clock, of: node)
     // What one leader has drawn, the next must not draw again.
-    let place = UInt64(protocolNode.term) << 40 | UInt64(protocolNode.log.lastIndex) << 8
+    let place = UInt64(protocolNode.currentTerm) << 40 | UInt64(protocolNode.log.lastIndex) << 8
     let engine = try family.open(
       Environment(
         time: clock, disk: disk, budget: environment.budget,
@@ -164,7 +164,7 @@ final class ReplicatedEngine: ClusterEngine {
         callDepthMax: environment.callDepthMax))
     let running = ReplicaMachine.Running(
       engine: engine, disk: disk, clock: clock, index: machines[node].appliedIndex,
-      term: protocolNode.isLeader ? protocolNode.term : nil)
+      term: protocolNode.isLeader ? protocolNode.currentTerm : nil)
     running.openOperations = disk.takeOperations()
     return running
   }

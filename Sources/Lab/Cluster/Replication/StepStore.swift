@@ -104,7 +104,7 @@ struct CommittedLog {
   /// Takes up what a node has just applied. Asked behind each step of a node, so none of it is
   /// forgotten by then.
   mutating func note(_ node: RaftNode) {
-    while lastIndex < node.appliedIndex, let entry = node.log[lastIndex + 1] {
+    while lastIndex < node.lastApplied, let entry = node.log[lastIndex + 1] {
       entries.append(Entry(entry))
     }
   }

@@ -44,9 +44,9 @@ extension ReplicatedEngine {
       let term = committed[place.index]?.term ?? node.log.term(at: place.index)
       return node.commitIndex >= place.index && term == place.term
     }
-    guard node.isLeader, node.term == place.term else { return false }
-    let others = node.membership.everybody.nodes.filter { $0 != leader }
-    let count = others.count { (node.membership[$0]?.match ?? 0) >= place.index }
+    guard node.isLeader, node.currentTerm == place.term else { return false }
+    let others = node.membership.members.nodes.filter { $0 != leader }
+    let count = others.count { (node.membership[$0]?.matchIndex ?? 0) >= place.index }
     switch confirmation {
     case .leader, .majority: return true
     case .followers(let needed): return count >= needed
@@ -54,7 +54,7 @@ extension ReplicatedEngine {
     case .inSync(let least):
       let inSync = others.filter { isInSync($0, with: node) }
       return inSync.count + 1 >= least
-        && inSync.allSatisfy { (node.membership[$0]?.match ?? 0) >= place.index }
+        && inSync.allSatisfy { (node.membership[$0]?.matchIndex ?? 0) >= place.index }
     }
   }
 
@@ -66,7 +66,7 @@ extension ReplicatedEngine {
   /// The nodes as they are told to engines.
   func replicaPlaces(with leader: Int) -> ReplicaPlaces {
     let node = world.members[leader].node
-    let all = node.membership.everybody.nodes
+    let all = node.membership.members.nodes
     var places = ReplicaPlaces(
       leader: leader + 1, all: all.map { $0 + 1 },
       inSync: all.filter { $0 == leader || isInSync($0, with: node) }.map { $0 + 1 })
@@ -107,7 +107,7 @@ extension ReplicatedEngine {
       let isNewest =
         topology.kind == .raft || !mustBeNewest
         || node.membership.committed(\.round) > before.round
-      return isAnswered && isNewest && node.term == before.term
+      return isAnswered && isNewest && node.currentTerm == before.currentTerm
         && node.commitIndex >= before.log.lastIndex
     }
   }
@@ -117,14 +117,14 @@ extension ReplicatedEngine {
   func waitForFollowers(_ count: Int, milliseconds: Int) throws(EngineError) -> Int {
     let leader = try waitForLeader()
     let node = world.members[leader].node
-    let place = LogPlace(index: node.log.lastIndex, term: node.term)
+    let place = LogPlace(index: node.log.lastIndex, term: node.currentTerm)
     // 0 is for ever, and nobody waits that long.
     let patience = milliseconds == 0 ? 60 * Ticks.second : milliseconds * Ticks.millisecond
     _ = wait(for: place, at: leader, as: [.followers(count)], atMost: patience)
     catchUp()
     let membership = world.members[leader].node.membership
-    return membership.everybody.nodes.count {
-      $0 != leader && (membership[$0]?.match ?? 0) >= place.index
+    return membership.members.nodes.count {
+      $0 != leader && (membership[$0]?.matchIndex ?? 0) >= place.index
     }
   }
 }

@@ -1,9 +1,9 @@
 import Core
 
-/// What a replica holds under a key, in a form that can be merged with what another one holds.
+/// A replica's versioned value for one key (Dynamo §4.4).
 ///
-/// Merging takes any order and any number of repetitions and comes out the same: so replicas that
-/// have heard the same, hold the same.
+/// Merging is commutative, associative and idempotent, so replicas that received the same writes
+/// converge.
 enum Cell: Equatable, Sendable {
   /// The last write by the clocks of the nodes that took it; of two at the same time that of the
   /// higher node.
@@ -46,7 +46,7 @@ enum Cell: Equatable, Sendable {
   private static func merged(_ mine: [Sibling], _ theirs: [Sibling]) -> [Sibling] {
     let all = mine + theirs.filter { !mine.contains($0) }
     let left = all.filter { one in
-      !all.contains { $0.version != one.version && $0.version.covers(one.version) }
+      !all.contains { $0.version != one.version && $0.version.descends(from: one.version) }
     }
     return left.sorted { one, other in
       one.value != other.value
@@ -77,6 +77,8 @@ enum Cell: Equatable, Sendable {
     }
     return result
   }
+
+  var isSet: Bool { if case .set = self { true } else { false } }
 
   /// What a client reads.
   var answer: Answer {

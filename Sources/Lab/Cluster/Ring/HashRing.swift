@@ -1,13 +1,13 @@
 import Core
 
-/// Consistent hashing: each node has some places on a ring, and a key belongs to the node whose
-/// place comes next.
+/// Consistent hashing: each node owns some tokens on a ring, and a key belongs to the node with the
+/// next token (Dynamo §4.2).
 ///
 ///     0 ├──n2──┼──n1──┼─────n3─────┼──n2──┼──n1──┤ 2⁶⁴
 ///                          ▲ key → n3, then n2, then n1
 ///
-/// With one place a node some get much more than others; with many each gets about the same, and a
-/// node that leaves gives a bit to everybody.
+/// Many tokens per node (virtual nodes) even out the load, and spread the keys of a departing node
+/// over all the others.
 ///
 /// **Source:** D. Karger et al., "Consistent Hashing and Random Trees", 1997; G. DeCandia et al.,
 /// "Dynamo: Amazon's Highly Available Key-value Store", 2007.
@@ -63,9 +63,9 @@ struct HashRing: Equatable, Sendable {
 
   func owner(at position: UInt64) -> Int { tokens[tokenIndex(at: position)].node }
 
-  /// Distinct nodes in the order in which they are asked to hold a key: the first are its replicas,
-  /// the others stand in for them.
-  func preferences(at position: UInt64) -> [Int] {
+  /// The distinct nodes clockwise from a position (Dynamo §4.3). The first N are the replicas, and
+  /// the others are fallbacks.
+  func preferenceList(at position: UInt64) -> [Int] {
     var (index, found) = (tokenIndex(at: position), [Int]())
     found.reserveCapacity(nodes.count)
     for _ in tokens.indices where found.count < nodes.count {

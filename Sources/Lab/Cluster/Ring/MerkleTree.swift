@@ -1,31 +1,31 @@
 import Core
 
-/// A range of the ring in a tree of halves: level 0 is all of it.
-struct HashTreePlace: Hashable, Sendable {
+/// The range of the ring that one Merkle tree node covers. Level 0 is the whole ring.
+struct MerkleRange: Hashable, Sendable {
   var level: Int
   var index: Int
 
-  static let root = HashTreePlace(level: 0, index: 0)
+  static let root = MerkleRange(level: 0, index: 0)
 
   /// The left half; the right one is behind it.
-  var firstChild: HashTreePlace { HashTreePlace(level: level + 1, index: index * 2) }
+  var firstChild: MerkleRange { MerkleRange(level: level + 1, index: index * 2) }
 
-  func holds(_ position: UInt64) -> Bool {
+  func contains(_ position: UInt64) -> Bool {
     level == 0 || Int(position >> UInt64(64 - level)) == index
   }
 }
 
-/// Hashes over halves of halves of what a replica holds (a Merkle tree): two replicas that differ
-/// in one range find it with two hashes a level, whatever they hold.
+/// A Merkle tree over a replica's cells (Dynamo §4.7). Two replicas find a differing range by
+/// exchanging two hashes per level.
 ///
-/// **Differs from** trees that are kept: here the hash of a range is the sum of those of its cells,
-/// made when it is asked for.
+/// **Differs:** the tree is not stored. A range's hash is the sum of its cells' hashes, computed on
+/// demand.
 enum MerkleTree {
   static func hash(
-    of place: HashTreePlace, _ cells: some Sequence<(key: Int, cell: Cell)>
+    of range: MerkleRange, _ cells: some Sequence<(key: Int, cell: Cell)>
   ) -> UInt64 {
     var sum: UInt64 = 0
-    for (key, cell) in cells where place.holds(HashRing.position(ofKey: key)) {
+    for (key, cell) in cells where range.contains(HashRing.position(ofKey: key)) {
       sum &+= cell.digest(ofKey: key)
     }
     return sum

@@ -1,19 +1,19 @@
 import Core
 
-/// What the nodes of a ring tell each other.
+/// A message between ``RingNode``s. Section numbers refer to the Dynamo paper.
 enum RingMessage: Equatable, Sendable {
-  /// - hintedFor: the replica that the receiver stands in for.
-  case store(number: Int, key: Int, Cell, hintedFor: Int?)
-  case stored(number: Int)
-  case fetch(number: Int, key: Int)
-  case fetched(number: Int, Cell?)
-  /// What a replica missed while it was away.
-  case handOver(hint: Int, key: Int, Cell)
-  case takenOver(hint: Int)
-  /// Hashes of neighbouring ranges, from the one at a place on.
-  case compare(HashTreePlace, [UInt64])
-  /// All cells of a range.
-  case exchange(HashTreePlace, [KeyedCell], wantsAnswer: Bool)
+  /// A write (§4.5). In a sloppy quorum, `hintedFor` names the intended replica (§4.6).
+  case put(number: Int, key: Int, Cell, hintedFor: Int?)
+  case putResponse(number: Int)
+  case get(number: Int, key: Int)
+  case getResponse(number: Int, Cell?)
+  /// Delivers a write that the replica missed (§4.6).
+  case hintedHandoff(hint: Int, key: Int, Cell)
+  case hintedHandoffResponse(hint: Int)
+  /// Anti-entropy: the hashes of adjacent ranges, starting at the given one (§4.7).
+  case merkleHashes(MerkleRange, [UInt64])
+  /// Anti-entropy: all cells of a range whose hashes differ.
+  case syncRange(MerkleRange, [KeyedCell], wantsResponse: Bool)
 
   struct KeyedCell: Equatable, Sendable {
     var key: Int
@@ -22,16 +22,16 @@ enum RingMessage: Equatable, Sendable {
 
   var words: String {
     switch self {
-    case .store(_, let key, let cell, let replica):
+    case .put(_, let key, let cell, let replica):
       "store k\(key) = \(cell)" + (replica.map { ", to keep for n\($0 + 1)" } ?? "")
-    case .stored: "stored"
-    case .fetch(_, let key): "what is k\(key)?"
-    case .fetched(_, let cell): cell.map { "\($0)" } ?? "nothing"
-    case .handOver(_, let key, let cell): "you missed k\(key) = \(cell)"
-    case .takenOver: "thanks"
-    case .compare(let place, let hashes):
-      "\(counted(hashes.count, "hash", "hashes")) of level \(place.level)"
-    case .exchange(_, let cells, _): "\(counted(cells.count, "cell")) of a range that differs"
+    case .putResponse: "stored"
+    case .get(_, let key): "what is k\(key)?"
+    case .getResponse(_, let cell): cell.map { "\($0)" } ?? "nothing"
+    case .hintedHandoff(_, let key, let cell): "you missed k\(key) = \(cell)"
+    case .hintedHandoffResponse: "thanks"
+    case .merkleHashes(let range, let hashes):
+      "\(counted(hashes.count, "hash", "hashes")) of level \(range.level)"
+    case .syncRange(_, let cells, _): "\(counted(cells.count, "cell")) of a range that differs"
     }
   }
 }

@@ -1,19 +1,22 @@
 import Core
 
 extension RingNode {
+  /// Coordinates a get or put: contacts the first N nodes of the key's preference list (§4.3) and
+  /// waits for R or W responses (§4.5).
   mutating func take(_ request: Request, _ effects: inout Changes) {
     let key = request.command.key ?? 0
-    let preferences = ring.preferences(at: HashRing.position(ofKey: key))
-    var replicas = Array(preferences.prefix(options.replicaCount))
-    let neededCount =
-      demandedCount ?? (request.command.isRead ? options.readCount : options.writeCount)
-    if options.asksOnlyNeeded {
+    let preferenceList = ring.preferenceList(at: HashRing.position(ofKey: key))
+    assert(NodeSet(preferenceList).count == preferenceList.count, "replicas are distinct (§4.3)")
+    var replicas = Array(preferenceList.prefix(options.replicaCount))
+    let quorum =
+      quorumOverride ?? (request.command.isRead ? options.readCount : options.writeCount)
+    if options.contactsOnlyQuorum {
       effects.random.shuffle(&replicas)
-      replicas.removeSubrange(min(neededCount, replicas.count)...)
+      replicas.removeSubrange(min(quorum, replicas.count)...)
     }
-    var pending = Pending(
-      request: request, key: key, start: effects.now, neededCount: neededCount,
-      asked: NodeSet(replicas))
+    var pending = PendingRequest(
+      request: request, key: key, start: effects.now, quorum: quorum,
+      awaited: NodeSet(replicas))
     if !request.command.isRead {
       let old = cell(of: key)
       guard
@@ -21,147 +24,158 @@ extension RingNode {
           request.command, over: old, by: id, at: effects.now, options.merging)
       else { return effects.reply(.refused("this store has no such command"), to: request.number) }
       pending.cell = cell
-      // What other writes are told apart from is what this node has written before, so it has to
-      // know that, replica or not.
+      // The next version is derived from this node's earlier writes, so it stores them even if it
+      // is not a replica.
       if options.merging != .lastWriteWins,
-        !preferences.prefix(options.replicaCount).contains(id)
+        !preferenceList.prefix(options.replicaCount).contains(id)
       {
-        keep(cell, under: key, &effects)
+        store(cell, under: key, &effects)
       }
     }
     self.pending[request.number] = pending
     pendingNumbers.append(request.number)
     if pendingNumbers.count == 1 {
-      effects.setTimer(Self.sweepTimer, after: options.standInDelay)
+      effects.setTimer(Self.timeoutTimer, after: options.fallbackDelay)
     }
-    for replica in replicas { ask(replica, for: pending, &effects) }
+    for replica in replicas { sendRequest(replica, for: pending, &effects) }
   }
 
-  /// Asks a replica, which may be this node: then its answer is there at once, unless storing takes
-  /// time.
-  private mutating func ask(_ replica: Int, for pending: Pending, _ effects: inout Changes) {
+  /// Sends a request to a replica. A local request completes immediately unless storing takes time.
+  private mutating func sendRequest(
+    _ replica: Int, for pending: PendingRequest, _ effects: inout Changes
+  ) {
     let number = pending.request.number
     guard let cell = pending.cell, !pending.request.command.isRead else {
       guard replica != id else {
-        return noteFetched(number, self.cell(of: pending.key), from: id, &effects)
+        return handleGetResponse(number, self.cell(of: pending.key), from: id, &effects)
       }
-      return answer(.fetch(number: number, key: pending.key), to: replica, &effects)
+      return answer(.get(number: number, key: pending.key), to: replica, &effects)
     }
     if replica == id, options.storingTime == .zero {
-      keep(cell, under: pending.key, &effects)
-      return noteStored(number, by: id, &effects)
+      store(cell, under: pending.key, &effects)
+      return handlePutResponse(number, by: id, &effects)
     }
     let delay = options.storingTime.draw(&effects.random)
     effects.send(
-      .store(number: number, key: pending.key, cell, hintedFor: nil), to: replica, after: delay)
+      .put(number: number, key: pending.key, cell, hintedFor: nil), to: replica, after: delay)
   }
 
-  mutating func noteStored(_ number: Int, by node: Int, _ effects: inout Changes) {
+  /// A write succeeds after W responses (§4.5).
+  mutating func handlePutResponse(_ number: Int, by node: Int, _ effects: inout Changes) {
     guard var request = pending[number] else { return }
-    request.asked.remove(node)
-    request.answered.insert(node)
-    if !request.isAnswered, request.answered.count >= request.neededCount {
-      request.isAnswered = true
+    request.awaited.remove(node)
+    request.responded.insert(node)
+    if !request.hasReplied, request.responded.count >= request.quorum {
+      request.hasReplied = true
       effects.reply(.done, to: number)
     }
     pending[number] = request
-    forgetIfOver(number)
+    removeIfComplete(number)
   }
 
-  mutating func noteFetched(
+  /// A read returns the reconciled versions after R responses (§4.5). Later responses still count
+  /// for read repair.
+  mutating func handleGetResponse(
     _ number: Int, _ cell: Cell?, from node: Int, _ effects: inout Changes
   ) {
     guard var request = pending[number] else { return }
-    request.asked.remove(node)
-    request.answered.insert(node)
-    request.found.append((node, cell))
+    request.awaited.remove(node)
+    request.responded.insert(node)
+    request.versions.append((node, cell))
     if let cell { request.cell = request.cell.map { $0.merged(with: cell) } ?? cell }
-    if !request.isAnswered, request.answered.count >= request.neededCount {
-      request.isAnswered = true
+    if !request.hasReplied, request.responded.count >= request.quorum {
+      request.hasReplied = true
       effects.reply(request.cell?.answer ?? .value(nil), to: number)
     }
     pending[number] = request
-    if request.asked.isEmpty { repair(request, &effects) }
-    forgetIfOver(number)
+    if request.awaited.isEmpty { readRepair(request, &effects) }
+    removeIfComplete(number)
   }
 
-  /// Sends the newest version to replicas that had an older one.
-  private mutating func repair(_ request: Pending, _ effects: inout Changes) {
-    guard options.repairsReads, let newest = request.cell else { return }
-    for (node, cell) in request.found where cell != newest {
+  /// Read repair: sends the reconciled version to the replicas that returned a stale one (§5).
+  private mutating func readRepair(_ request: PendingRequest, _ effects: inout Changes) {
+    guard options.usesReadRepair, let newest = request.cell else { return }
+    assert(request.request.command.isRead, "only a read starts read repair (§5)")
+    for (node, cell) in request.versions where cell != newest {
       if node == id {
-        keep(newest, under: request.key, &effects)
+        store(newest, under: request.key, &effects)
       } else {
         effects.tell("repairs k\(request.key) at n\(node + 1)")
-        effects.send(.store(number: 0, key: request.key, newest, hintedFor: nil), to: node)
+        effects.send(.put(number: 0, key: request.key, newest, hintedFor: nil), to: node)
       }
     }
   }
 
-  private mutating func forgetIfOver(_ number: Int) {
-    guard let request = pending[number], request.isAnswered, request.asked.isEmpty else { return }
+  private mutating func removeIfComplete(_ number: Int) {
+    guard let request = pending[number] else { return }
+    assert(
+      request.hasReplied == (request.responded.count >= request.quorum),
+      "a request succeeds exactly when a quorum has responded (§4.5)")
+    guard request.hasReplied, request.awaited.isEmpty else { return }
     pending[number] = nil
     pendingNumbers.removeAll { $0 == number }
   }
 
-  // Silence.
+  // Timeouts.
 
-  /// Looks at requests that wait: others stand in for silent replicas, and in the end the client is
-  /// told.
-  mutating func sweep(_ effects: inout Changes) {
+  /// Contacts fallback nodes for slow requests, and fails requests that have timed out.
+  mutating func checkTimeouts(_ effects: inout Changes) {
     for number in pendingNumbers {
       guard let request = pending[number] else { continue }
       let age = effects.now - request.start
-      if age >= options.patience {
-        end(request, &effects)
-      } else if age >= options.standInDelay, options.isSloppy,
-        request.standInCount == 0 || !request.isAnswered
+      if age >= options.requestTimeout {
+        timeOut(request, &effects)
+      } else if age >= options.fallbackDelay, options.usesSloppyQuorum,
+        request.fallbackCount == 0 || !request.hasReplied
       {
-        askStandIns(for: request, &effects)
+        contactFallbacks(for: request, &effects)
       }
     }
-    if !pendingNumbers.isEmpty { effects.setTimer(Self.sweepTimer, after: options.standInDelay) }
+    if !pendingNumbers.isEmpty { effects.setTimer(Self.timeoutTimer, after: options.fallbackDelay) }
   }
 
-  /// Asks the next nodes of the ring in place of those that are silent: one for each, and the next
-  /// ones if they are silent, too.
-  private mutating func askStandIns(for request: Pending, _ effects: inout Changes) {
-    let preferences = ring.preferences(at: HashRing.position(ofKey: request.key))
-    let silent = request.asked.nodes
-    let others = preferences.dropFirst(options.replicaCount + request.standInCount)
-      .prefix(silent.count)
+  /// Sloppy quorum: replaces each unresponsive replica with the next node of the preference list. A
+  /// write carries a hint that names the intended replica (§4.6).
+  private mutating func contactFallbacks(for request: PendingRequest, _ effects: inout Changes) {
+    let preferenceList = ring.preferenceList(at: HashRing.position(ofKey: request.key))
+    let unresponsive = request.awaited.nodes
+    let others = preferenceList.dropFirst(options.replicaCount + request.fallbackCount)
+      .prefix(unresponsive.count)
+    assert(!others.contains(where: request.awaited.contains), "a fallback is not a replica (§4.6)")
     guard !others.isEmpty else { return }
     let number = request.request.number
-    pending[number]?.standInCount += others.count
-    effects.tell("asks others in place of \(silent.map { "n\($0 + 1)" }.joined(separator: " "))")
-    for (replica, standIn) in zip(silent, others) {
+    pending[number]?.fallbackCount += others.count
+    effects.tell(
+      "asks others in place of \(unresponsive.map { "n\($0 + 1)" }.joined(separator: " "))")
+    for (replica, fallback) in zip(unresponsive, others) {
       guard let cell = request.cell, !request.request.command.isRead else {
-        ask(standIn, for: request, &effects)
+        sendRequest(fallback, for: request, &effects)
         continue
       }
-      if standIn == id {
-        keepHint(for: replica, request.key, cell, &effects)
-        noteStored(number, by: id, &effects)
+      if fallback == id {
+        storeHint(for: replica, request.key, cell, &effects)
+        handlePutResponse(number, by: id, &effects)
       } else {
         effects.send(
-          .store(number: number, key: request.key, cell, hintedFor: replica), to: standIn)
+          .put(number: number, key: request.key, cell, hintedFor: replica), to: fallback)
       }
     }
   }
 
-  /// Gives up on replicas that have not answered.
-  private mutating func end(_ request: Pending, _ effects: inout Changes) {
+  /// Stops waiting for the remaining replicas. As in Cassandra, the coordinator stores hints for
+  /// those that missed a write.
+  private mutating func timeOut(_ request: PendingRequest, _ effects: inout Changes) {
     let number = request.request.number
-    if !request.isAnswered {
+    if !request.hasReplied {
       effects.reply(
-        .unreachable(answered: request.answered.count, needed: request.neededCount), to: number)
+        .unreachable(answered: request.responded.count, needed: request.quorum), to: number)
     }
     if let cell = request.cell {
       if request.request.command.isRead {
-        repair(request, &effects)
-      } else if request.standInCount == 0 {
-        for replica in request.asked.nodes where replica != id {
-          keepHint(for: replica, request.key, cell, &effects)
+        readRepair(request, &effects)
+      } else if request.fallbackCount == 0 {
+        for replica in request.awaited.nodes where replica != id {
+          storeHint(for: replica, request.key, cell, &effects)
         }
       }
     }

@@ -1,17 +1,21 @@
 import Core
 
-/// A node of a store without a leader: any node takes any request, and the replicas of its key
-/// decide together.
+/// A node of a Dynamo-style leaderless store. Any node can coordinate a request.
 ///
 ///     client ─► coordinator ─┬─► replica 1 ─┐
-///                            ├─► replica 2 ─┼─► enough have answered ─► client
-///                            └─► replica 3 ─┘   the others hear of it, too
+///                            ├─► replica 2 ─┼─► R or W responses ─► client
+///                            └─► replica 3 ─┘
 ///
-/// What a replica misses reaches it in three ways: hints that are kept for it, repair behind reads,
-/// and comparing everything now and then.
+/// A replica recovers missed writes through hinted handoff (§4.6), read repair (§5) and
+/// anti-entropy with Merkle trees (§4.7).
 ///
-/// **Source:** G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007;
-/// Cassandra 4.0's documentation.
+/// Invariants:
+/// 1. A request succeeds only after a quorum of distinct nodes has responded, and gets one reply.
+/// 2. Merging is idempotent, so a duplicated write changes nothing.
+/// 3. A node stores hints only for other nodes.
+///
+/// **Source:** G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007, to
+/// which "§" refers; Cassandra 4.0's documentation.
 struct RingNode: NodeLogic {
   typealias Changes = Effects<RingMessage, RingRecord>
 
@@ -19,9 +23,10 @@ struct RingNode: NodeLogic {
   enum RingRecord: Equatable, Sendable {
     case cell(key: Int, Cell)
     case hint(Hint)
-    case hintDone(Int)
+    case hintDelivered(Int)
   }
 
+  /// A write held for an unreachable replica (§4.6).
   struct Hint: Equatable, Sendable {
     var number: Int
     var replica: Int
@@ -30,32 +35,32 @@ struct RingNode: NodeLogic {
   }
 
   /// A request that this node coordinates.
-  struct Pending: Equatable, Sendable {
+  struct PendingRequest: Equatable, Sendable {
     var request: Request
     var key: Int
     var start: Tick
-    /// How many have to answer.
-    var neededCount: Int
-    /// Nodes that were asked and have not answered.
-    var asked: NodeSet
-    /// A message may come twice, and counts once.
-    var answered = NodeSet()
-    var isAnswered = false
-    /// How many others were asked to stand in for those that were silent.
-    var standInCount = 0
-    /// What is stored, or what has been read so far.
+    /// The number of responses needed: R for a read, W for a write (§4.5).
+    var quorum: Int
+    /// The contacted replicas that have not responded.
+    var awaited: NodeSet
+    /// A set, so that a duplicated response counts once.
+    var responded = NodeSet()
+    var hasReplied = false
+    /// The number of fallback nodes contacted for a sloppy quorum (§4.6).
+    var fallbackCount = 0
+    /// The version to write, or the merge of the versions read so far.
     var cell: Cell?
-    /// What each replica had.
-    var found: [(node: Int, cell: Cell?)] = []
+    /// Each replica's version, for read repair.
+    var versions: [(node: Int, cell: Cell?)] = []
 
-    static func == (one: Pending, other: Pending) -> Bool {
-      one.request == other.request && one.asked == other.asked
+    static func == (one: PendingRequest, other: PendingRequest) -> Bool {
+      one.request == other.request && one.awaited == other.awaited
     }
   }
 
-  static let sweepTimer = 0
+  static let timeoutTimer = 0
   static let handoffTimer = 1
-  static let comparisonTimer = 2
+  static let antiEntropyTimer = 2
 
   let id: Int
   let nodeCount: Int
@@ -65,12 +70,12 @@ struct RingNode: NodeLogic {
   private(set) var cells: [Cell?] = []
   private(set) var hints: [Hint] = []
   private var hintCount = 0
-  var pending: [Int: Pending] = [:]
+  var pending: [Int: PendingRequest] = [:]
   /// In the order in which they came.
   var pendingNumbers: [Int] = []
-  /// How many have to answer what is asked next; nil as the options say.
-  var demandedCount: Int?
-  /// Hashes that were sent to find differences.
+  /// Overrides R or W for the following requests.
+  var quorumOverride: Int?
+  /// The number of Merkle tree hashes sent.
   var hashCount = 0
 
   init(id: Int, nodeCount: Int, options: RingOptions) {
@@ -90,12 +95,14 @@ struct RingNode: NodeLogic {
       case .hint(let hint):
         hints.append(hint)
         hintCount = max(hintCount, hint.number)
-      case .hintDone(let number): hints.removeAll { $0.number == number }
+      case .hintDelivered(let number): hints.removeAll { $0.number == number }
       }
     }
-    if options.keepsHints { effects.setTimer(Self.handoffTimer, after: options.handoffInterval) }
-    if let interval = options.comparisonInterval {
-      effects.setTimer(Self.comparisonTimer, after: 1 + effects.random.below(interval))
+    if options.usesHintedHandoff {
+      effects.setTimer(Self.handoffTimer, after: options.handoffInterval)
+    }
+    if let interval = options.antiEntropyInterval {
+      effects.setTimer(Self.antiEntropyTimer, after: 1 + effects.random.below(interval))
     }
   }
 
@@ -105,17 +112,20 @@ struct RingNode: NodeLogic {
 
   func cell(of key: Int) -> Cell? { key < cells.count ? cells[key] : nil }
 
-  /// - Returns: whether that changed anything.
+  /// Reconciles a version with the stored one (§4.4).
+  /// - Returns: whether the stored cell changed.
   @discardableResult
   private mutating func merge(_ cell: Cell, into key: Int) -> Bool {
     while cells.count <= key { cells.append(nil) }
     let merged = cells[key].map { $0.merged(with: cell) } ?? cell
     guard merged != cells[key] else { return false }
+    // A set read from a Maelstrom message may be unsorted, and its union is then not idempotent.
+    assert(merged.isSet || merged.merged(with: cell) == merged, "merging is idempotent")
     cells[key] = merged
     return true
   }
 
-  mutating func keep(_ cell: Cell, under key: Int, _ effects: inout Changes) {
+  mutating func store(_ cell: Cell, under key: Int, _ effects: inout Changes) {
     if merge(cell, into: key), let merged = cells[key] {
       effects.write(.cell(key: key, merged))
     }
@@ -129,48 +139,55 @@ struct RingNode: NodeLogic {
 
   mutating func receive(_ message: RingMessage, from sender: Int, _ effects: inout Changes) {
     switch message {
-    case .store(let number, let key, let cell, let replica):
+    case .put(let number, let key, let cell, let replica):
       if let replica {
-        keepHint(for: replica, key, cell, &effects)
+        storeHint(for: replica, key, cell, &effects)
       } else {
-        keep(cell, under: key, &effects)
+        store(cell, under: key, &effects)
       }
-      answer(.stored(number: number), to: sender, &effects)
-    case .stored(let number): noteStored(number, by: sender, &effects)
-    case .fetch(let number, let key):
-      answer(.fetched(number: number, cell(of: key)), to: sender, &effects)
-    case .fetched(let number, let cell): noteFetched(number, cell, from: sender, &effects)
-    case .handOver(let hint, let key, let cell):
-      keep(cell, under: key, &effects)
-      effects.send(.takenOver(hint: hint), to: sender)
-    case .takenOver(let number):
+      answer(.putResponse(number: number), to: sender, &effects)
+    case .putResponse(let number): handlePutResponse(number, by: sender, &effects)
+    case .get(let number, let key):
+      answer(.getResponse(number: number, cell(of: key)), to: sender, &effects)
+    case .getResponse(let number, let cell): handleGetResponse(number, cell, from: sender, &effects)
+    case .hintedHandoff(let hint, let key, let cell):
+      store(cell, under: key, &effects)
+      effects.send(.hintedHandoffResponse(hint: hint), to: sender)
+    case .hintedHandoffResponse(let number):
       hints.removeAll { $0.number == number }
-      effects.write(.hintDone(number))
-    case .compare(let place, let hashes): compare(hashes, from: place, with: sender, &effects)
-    case .exchange(let place, let theirs, let wantsAnswer):
-      if wantsAnswer { sendRange(place, to: sender, wantsAnswer: false, &effects) }
-      for keyed in theirs { keep(keyed.cell, under: keyed.key, &effects) }
+      effects.write(.hintDelivered(number))
+    case .merkleHashes(let range, let hashes):
+      handleMerkleHashes(hashes, from: range, with: sender, &effects)
+    case .syncRange(let range, let theirs, let wantsResponse):
+      if wantsResponse { sendRange(range, to: sender, wantsResponse: false, &effects) }
+      for keyed in theirs { store(keyed.cell, under: keyed.key, &effects) }
     }
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
     switch timer {
-    case Self.sweepTimer: sweep(&effects)
-    case Self.handoffTimer:
-      for hint in hints.prefix(100) {
-        effects.send(.handOver(hint: hint.number, key: hint.key, hint.cell), to: hint.replica)
-      }
-      effects.setTimer(Self.handoffTimer, after: options.handoffInterval)
-    default: beginComparison(&effects)
+    case Self.timeoutTimer: checkTimeouts(&effects)
+    case Self.handoffTimer: deliverHints(&effects)
+    default: startAntiEntropy(&effects)
     }
+  }
+
+  /// Hinted handoff: periodically sends stored hints to their replicas (§4.6).
+  private func deliverHints(_ effects: inout Changes) {
+    for hint in hints.prefix(100) {
+      effects.send(.hintedHandoff(hint: hint.number, key: hint.key, hint.cell), to: hint.replica)
+    }
+    effects.setTimer(Self.handoffTimer, after: options.handoffInterval)
   }
 
   func answer(_ message: RingMessage, to node: Int, _ effects: inout Changes) {
     effects.send(message, to: node, after: options.answeringTime.draw(&effects.random))
   }
 
-  mutating func keepHint(for replica: Int, _ key: Int, _ cell: Cell, _ effects: inout Changes) {
-    guard options.keepsHints else { return }
+  /// Stores a write for hinted handoff. It is deleted once the replica acknowledges it (§4.6).
+  mutating func storeHint(for replica: Int, _ key: Int, _ cell: Cell, _ effects: inout Changes) {
+    guard options.usesHintedHandoff else { return }
+    assert(replica != id, "a hint is for another node (§4.6)")
     hintCount += 1
     let hint = Hint(number: hintCount, replica: replica, key: key, cell: cell)
     hints.append(hint)

@@ -1,27 +1,27 @@
-/// How a cluster without a leader is set up.
+/// The settings of a leaderless cluster. Section numbers refer to the Dynamo paper.
 struct RingOptions: Equatable, Sendable {
-  /// How many replicas a key has, how many must have answered a read, and how many a write.
+  /// N, R and W: the replicas per key, and the responses that a read and a write need (§4.5).
   var replicaCount = 3
   var readCount = 2
   var writeCount = 2
   var tokenCountPerNode = 16
   var merging = Cell.Merging.lastWriteWins
-  /// Other nodes stand in for replicas that don't answer, and count.
-  var isSloppy = false
-  /// What a replica missed is kept for it.
-  var keepsHints = true
-  /// Who reads an old version gets the new one behind the answer.
-  var repairsReads = true
-  /// How often a node compares all it has with another one; nil for never.
-  var comparisonInterval: Tick?
-  /// 2 to its power are the ranges that are compared.
+  /// Fallback nodes replace unresponsive replicas and count toward the quorum (§4.6).
+  var usesSloppyQuorum = false
+  /// Writes that a replica missed are stored and delivered later (§4.6).
+  var usesHintedHandoff = true
+  /// A read updates the replicas that returned a stale version (§5).
+  var usesReadRepair = true
+  /// How often a node compares Merkle trees with a peer (§4.7), or nil for never.
+  var antiEntropyInterval: Tick?
+  /// The Merkle tree has 2^`treeDepth` leaves.
   var treeDepth = 10
-  /// Asks no more replicas than have to answer, drawn at random: then some hear of a write never.
-  var asksOnlyNeeded = false
-  /// When others are asked to stand in.
-  var standInDelay = 30 * Ticks.millisecond
-  /// When a client is told that it can't be done.
-  var patience = 500 * Ticks.millisecond
+  /// Contacts only R or W random replicas, so the others miss the write.
+  var contactsOnlyQuorum = false
+  /// How long the coordinator waits before it contacts fallback nodes.
+  var fallbackDelay = 30 * Ticks.millisecond
+  /// How long the coordinator waits before it fails a request.
+  var requestTimeout = 500 * Ticks.millisecond
   var handoffInterval = 100 * Ticks.millisecond
   /// What storing takes a replica, and what every other message takes, besides the network.
   var storingTime = Latency.zero

@@ -1,6 +1,6 @@
-/// How many writes of each node a version has seen.
+/// The number of writes from each node that a version includes: Dynamo's vector clock (§4.4).
 ///
-///     [2, 0] and [1, 1]: neither has seen the other, so they are concurrent
+///     [2, 0] and [1, 1] are concurrent, because neither descends from the other
 struct VersionVector: Equatable, Sendable {
   private(set) var counts: [Int] = []
 
@@ -11,8 +11,8 @@ struct VersionVector: Equatable, Sendable {
     counts[node] += 1
   }
 
-  /// Whether it has seen all that another has.
-  func covers(_ other: VersionVector) -> Bool {
+  /// Whether this version includes every write of another.
+  func descends(from other: VersionVector) -> Bool {
     other.counts.indices.allSatisfy { self[$0] >= other[$0] }
   }
 

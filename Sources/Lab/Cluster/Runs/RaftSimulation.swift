@@ -23,9 +23,9 @@ enum RaftSimulation {
   /// together find more than the usual ones.
   static func vary(_ options: inout RaftOptions, _ seed: UInt64) {
     var random = RandomStreams.stream("options", seed)
-    options.hasTrialVotes = random.chance(1, in: 2)
+    options.usesPreVote = random.chance(1, in: 2)
     options.checksQuorum = random.chance(1, in: 2)
-    options.givesHints = random.chance(3, in: 4)
+    options.sendsConflictHints = random.chance(3, in: 4)
     options.announcesCommits = random.chance(1, in: 2)
     if options.reads == .confirmed, options.checksQuorum, random.chance(1, in: 2) {
       options.reads = .lease
@@ -46,7 +46,7 @@ enum RaftSimulation {
     // A leader that is alone applies entries before its disk has them, and those are judged later:
     // no snapshot may have taken their place by then.
     if changesNodes {
-      (options.hasTrialVotes, options.checksQuorum) = (true, true)
+      (options.usesPreVote, options.checksQuorum) = (true, true)
       options.entryCountPerSnapshot = .max
     }
     let voters = NodeSet(count: schedule.nodeCount)
@@ -70,8 +70,8 @@ enum RaftSimulation {
     var (lastTerm, changeCount, hasSnapshot, wasJoint) = (0, 0, false, false)
     func inspect(_ world: World<RaftNode>, _ node: Int) -> String? {
       let member = world.members[node]
-      if member.node.isLeader, member.node.term > lastTerm {
-        (lastTerm, changeCount) = (member.node.term, changeCount + 1)
+      if member.node.isLeader, member.node.currentTerm > lastTerm {
+        (lastTerm, changeCount) = (member.node.currentTerm, changeCount + 1)
       }
       hasSnapshot = hasSnapshot || member.node.log.snapshotIndex > 0
       wasJoint = wasJoint || member.node.membership.isJoint
@@ -103,8 +103,8 @@ enum RaftSimulation {
     guard let leader = world.leader.map({ nodes[$0] }) else {
       return "liveness: everything is whole, and there is no leader"
     }
-    for node in nodes where leader.membership.everybody.contains(node.id) {
-      guard node.appliedIndex == leader.appliedIndex, node.registers == leader.registers else {
+    for node in nodes where leader.membership.members.contains(node.id) {
+      guard node.lastApplied == leader.lastApplied, node.registers == leader.registers else {
         return "agreement: n\(node.id + 1) does not hold what the leader n\(leader.id + 1) does"
       }
     }

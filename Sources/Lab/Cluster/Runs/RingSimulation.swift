@@ -15,11 +15,13 @@ enum RingSimulation {
 
   static func options(for subject: SimulationSubject) -> RingOptions {
     var options = RingOptions()
-    options.comparisonInterval = 300 * Ticks.millisecond
+    options.antiEntropyInterval = 300 * Ticks.millisecond
     switch subject.defect.flatMap({ Defect(rawValue: $0) }) {
     case .smallQuorum?: (options.readCount, options.writeCount) = (1, 1)
     case .repairsNothing?:
-      (options.keepsHints, options.repairsReads, options.comparisonInterval) = (false, false, nil)
+      (options.usesHintedHandoff, options.usesReadRepair, options.antiEntropyInterval) = (
+        false, false, nil
+      )
     case .skipsSync?, nil: break
     }
     return options
@@ -60,7 +62,7 @@ enum RingSimulation {
   static func difference(in world: World<RingNode>) -> String? {
     let nodes = world.members.map(\.node)
     for key in 0..<(nodes.map(\.cells.count).max() ?? 0) {
-      let replicas = nodes[0].ring.preferences(at: HashRing.position(ofKey: key))
+      let replicas = nodes[0].ring.preferenceList(at: HashRing.position(ofKey: key))
         .prefix(nodes[0].options.replicaCount)
       guard let first = replicas.first else { continue }
       for other in replicas.dropFirst()

@@ -183,7 +183,7 @@ extension ShardedEngine {
       guard let part = commits[place].parts.firstIndex(where: { $0.node == node }) else { continue }
       let number = commits[place].number
       if commits[place].parts[part].promised == nil,
-        protocolNode.promises.contains(where: { $0.transaction == number })
+        protocolNode.inDoubt.contains(where: { $0.transaction == number })
           || protocolNode.outcomes[number] != nil
       {
         commits[place].parts[part].promised = world.now
@@ -263,7 +263,7 @@ extension ShardedEngine {
     for var part in shards[node].parts {
       let number = part.transaction
       let isOwed = protocolNode.outcomes[number] == .committed
-      guard isOwed || protocolNode.promises.contains(where: { $0.transaction == number }) else {
+      guard isOwed || protocolNode.inDoubt.contains(where: { $0.transaction == number }) else {
         continue
       }
       part.session = try repeated(part.deeds, as: "T\(number)", at: node)
