@@ -97,6 +97,7 @@ let hostedModules: [Target.Dependency] = familyModules.filter { !omittedFamilies
 let omissions: [SwiftSetting] = omittedFamilies.map { .define("WITHOUT_\($0.uppercased())") }
 
 /// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
+/// - Parameter uses: what the tests need besides the module, TestKit and their dependencies.
 func tests(of path: String, uses: [String] = []) -> Target {
   let folder = "Tests/\(path)Tests"
   let hasScripts = access("\(Context.packageDirectory)/\(folder)/Scripts", R_OK) == 0
@@ -126,157 +127,159 @@ func narrow(_ package: Package) {
   package.products.removeAll { !kept.contains($0.name) }
 }
 
+let engines = familyModules.map { $0.value[0] }
+
+let libraries: [Target] = [
+  module("Base/Core", uses: ["CChecksum"]),
+  module("Libraries/JavaScript", uses: ["Core", "RegularExpressions"]),
+  module("Libraries/RegularExpressions", uses: ["Core"]),
+  module("Libraries/Storage", uses: ["Core"]),
+  module("Libraries/TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
+]
+
+let families: [Target] = [
+  module("Families/SQL/SQLSyntax", uses: ["Core"]),
+  module(
+    "Families/SQL/SQLEngine",
+    uses: ["CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
+  wire("Families/SQL/PostgresWire"),
+  module(
+    "Families/Document/DocumentEngine",
+    uses: ["Core", "JavaScript", "RegularExpressions", "Storage", "TextAnalysis"]),
+  wire("Families/Document/MongoWire"),
+  module("Families/KeyValue/KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
+  wire("Families/KeyValue/RESPWire"),
+  module("Families/WideColumn/WideColumnEngine", uses: ["Core", "Storage"]),
+  wire("Families/WideColumn/CQLWire"),
+  module(
+    "Families/Graph/GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
+  wire("Families/Graph/BoltWire"),
+  module(
+    "Families/Search/SearchEngine",
+    uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
+  wire("Families/Search/HTTPWire"),
+  module("Families/Stream/StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
+  wire("Families/Stream/KafkaWire"),
+  module("Families/Queue/QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
+  wire("Families/Queue/AMQPWire"),
+]
+
+let runtime: [Target] = [
+  module("Runtime/EngineHost", uses: ["Core"]),
+  module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
+  module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
+  module("Runtime/Workbench", uses: ["ChangeCapture", "Cluster", "Core", "EngineHost"]),
+]
+
+let lab: [Target] = [
+  module("Lab/ChangeCapture", uses: ["Core"]),
+  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Core", "SQLSyntax"]),
+  module("Lab/ConsistencyCheckers", uses: ["Core"]),
+  module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
+]
+
+let interface: [Target] = [
+  .plugin(name: "EmbedLessons", capability: .buildTool()),
+  .target(
+    name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
+    plugins: ["EmbedLessons"]),
+  module("Interface/ImportExport", uses: ["Core"]),
+  module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
+  module("Interface/LineEditor", uses: ["CEdit", "Core"]),
+  module("Interface/Rendering", uses: ["Core"]),
+  module("Interface/Samples", uses: ["Core"]),
+  module(
+    "Interface/Shell",
+    uses: [
+      "ChangeCapture", "Cluster", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
+      "Samples", "Workbench",
+    ]),
+]
+
+let platform: [Target] = [
+  module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
+  module("Platform/TLS", uses: ["COpenSSL", "Core"]),
+  .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
+  .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
+  .systemLibrary(
+    name: "CEdit", path: "Sources/Platform/C/CEdit", pkgConfig: "libedit",
+    providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
+  .target(
+    name: "CLua", path: "Sources/Platform/C/CLua",
+    cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
+    linkerSettings: hasLua ? [.linkedLibrary("lua5.1"), .linkedLibrary("m")] : []),
+  .target(
+    name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
+    cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
+    linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
+  .systemLibrary(name: "CPrefetch", path: "Sources/Platform/C/CPrefetch"),
+  .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
+  .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
+]
+
+let programModules = [
+  "BundledLessons", "CAllocator", "Cluster", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
+  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Sockets", "Storage",
+  "TLS", "Workbench",
+]
+
+let program: Target = .executableTarget(
+  name: "loupe", dependencies: programModules.map { .byName(name: $0) } + hostedModules,
+  swiftSettings: rules + omissions, linkerSettings: linking)
+
+let testTargets: [Target] = [
+  .target(
+    name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
+    swiftSettings: rules),
+  .testTarget(name: "TidyTests", swiftSettings: rules),
+  tests(of: "Base/Core"),
+  tests(of: "Libraries/JavaScript"),
+  tests(of: "Libraries/RegularExpressions"),
+  tests(of: "Libraries/Storage"),
+  tests(of: "Libraries/TextAnalysis"),
+  tests(of: "Families/SQL/SQLSyntax"),
+  tests(of: "Families/SQL/SQLEngine"),
+  tests(of: "Families/Document/DocumentEngine"),
+  tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Shell"]),
+  tests(of: "Families/WideColumn/WideColumnEngine"),
+  tests(of: "Families/Graph/GraphEngine"),
+  tests(of: "Families/Search/SearchEngine"),
+  tests(of: "Families/Stream/StreamEngine"),
+  tests(of: "Families/Queue/QueueEngine"),
+  tests(of: "Runtime/EngineHost", uses: ["Storage"]),
+  tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + familyModules.flatMap(\.value)),
+  tests(of: "Lab/ChangeCapture", uses: ["Demos"] + engines),
+  tests(
+    of: "Lab/Cluster",
+    uses: [
+      "DocumentEngine", "KeyValueEngine", "QueueEngine", "SQLEngine", "StreamEngine",
+      "WideColumnEngine",
+    ]),
+  tests(of: "Lab/ConsistencyCheckers"),
+  tests(of: "Lab/Demos", uses: engines),
+  tests(
+    of: "Interface/ImportExport",
+    uses: ["KeyValueEngine", "SQLEngine", "Shell", "WideColumnEngine"]),
+  tests(of: "Interface/Lessons", uses: engines),
+  .executableTarget(
+    name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],
+    path: "Tests/Interface/LineEditorDemo", swiftSettings: rules),
+  tests(of: "Interface/LineEditor", uses: ["LineEditorDemo"]),
+  tests(of: "Interface/Rendering"),
+  tests(of: "Interface/Shell"),
+  tests(of: "loupe"),
+]
+
 let package = Package(
   name: "loupe",
   // `Array.span` needs macOS 26. Only Linux is tested.
   platforms: [.macOS(.v26)],
   products: [
     .executable(name: "loupe", targets: ["loupe"]),
-    // For the package of benchmarks.
+    // For the package in Benchmarks.
     .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
     .library(name: "Cluster", targets: ["Cluster"]),
   ],
-  targets: [
-    .systemLibrary(
-      name: "CEdit", path: "Sources/Platform/C/CEdit", pkgConfig: "libedit",
-      providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
-    .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
-    .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
-    .systemLibrary(name: "CPrefetch", path: "Sources/Platform/C/CPrefetch"),
-    module("Base/Core", uses: ["CChecksum"]),
-    module("Libraries/Storage", uses: ["Core"]),
-    .target(
-      name: "CLua", path: "Sources/Platform/C/CLua",
-      cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
-      linkerSettings: hasLua ? [.linkedLibrary("lua5.1"), .linkedLibrary("m")] : []),
-    module("Families/KeyValue/KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
-    module("Families/WideColumn/WideColumnEngine", uses: ["Core", "Storage"]),
-    module("Families/SQL/SQLSyntax", uses: ["Core"]),
-    module("Libraries/RegularExpressions", uses: ["Core"]),
-    module(
-      "Families/SQL/SQLEngine",
-      uses: ["CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
-    module("Libraries/JavaScript", uses: ["Core", "RegularExpressions"]),
-    .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
-    module("Libraries/TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
-    module(
-      "Families/Document/DocumentEngine",
-      uses: ["Core", "JavaScript", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module("Families/Stream/StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-    module("Families/Queue/QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-    module(
-      "Families/Graph/GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module(
-      "Families/Search/SearchEngine",
-      uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-    module("Interface/Rendering", uses: ["Core"]),
-    module("Runtime/EngineHost", uses: ["Core"]),
-    module("Runtime/Workbench", uses: ["Cluster", "Core", "EngineHost", "Patterns"]),
-    module("Interface/ImportExport", uses: ["Core"]),
-    module("Interface/Samples", uses: ["Core"]),
-    module("Lab/Patterns", uses: ["Cluster", "Core"]),
-    module(
-      "Interface/Shell",
-      uses: [
-        "Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples",
-        "Workbench",
-      ]),
-    .target(
-      name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
-      cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
-      linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
-    module("Platform/TLS", uses: ["Core", "COpenSSL"]),
-    module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
-    module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
-    wire("Families/SQL/PostgresWire"),
-    wire("Families/Document/MongoWire"),
-    wire("Families/KeyValue/RESPWire"),
-    wire("Families/WideColumn/CQLWire"),
-    wire("Families/Graph/BoltWire"),
-    wire("Families/Search/HTTPWire"),
-    wire("Families/Stream/KafkaWire"),
-    wire("Families/Queue/AMQPWire"),
-    .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
-    module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
-    module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
-    .plugin(name: "EmbedLessons", capability: .buildTool()),
-    .target(
-      name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
-      plugins: ["EmbedLessons"]),
-    module("Lab/ConsistencyCheckers", uses: ["Core"]),
-    module("Lab/Cluster", uses: ["Core", "ConsistencyCheckers", "SQLSyntax"]),
-    module("Interface/LineEditor", uses: ["CEdit", "Core"]),
-    .target(
-      name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
-      swiftSettings: rules),
-    .executableTarget(
-      name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],
-      path: "Tests/Interface/LineEditorDemo",
-      swiftSettings: rules),
-    .executableTarget(
-      name: "loupe",
-      dependencies: [
-        "Core", "Storage", "RemoteClient", "Cluster",
-        "ConsistencyCheckers",
-        "EngineHost", "Lessons", "Patterns", "Rendering", "TLS", "Server", "Shell", "Sockets",
-        "LineEditor",
-        "BundledLessons", "CAllocator", "Workbench",
-      ] + hostedModules,
-      swiftSettings: rules + omissions, linkerSettings: linking),
-    tests(of: "Base/Core"), tests(of: "Libraries/RegularExpressions"),
-    tests(of: "Libraries/Storage", uses: ["Rendering"]),
-    tests(of: "Interface/Rendering"), tests(of: "Runtime/EngineHost", uses: ["Core", "Storage"]),
-    tests(of: "Interface/LineEditor", uses: ["LineEditorDemo"]),
-    tests(of: "Families/KeyValue/KeyValueEngine", uses: ["Rendering", "Shell", "Workbench"]),
-    tests(of: "Families/WideColumn/WideColumnEngine", uses: ["Rendering", "Shell"]),
-    tests(
-      of: "Interface/ImportExport",
-      uses: ["KeyValueEngine", "Rendering", "SQLEngine", "Shell", "WideColumnEngine", "Workbench"]),
-    tests(of: "Lab/ConsistencyCheckers", uses: ["Core"]),
-    tests(
-      of: "Lab/Patterns",
-      uses: [
-        "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "QueueEngine", "SQLEngine",
-        "SearchEngine", "StreamEngine", "WideColumnEngine",
-      ]),
-    tests(
-      of: "Lab/Cluster",
-      uses: [
-        "Core", "DocumentEngine", "EngineHost", "KeyValueEngine", "QueueEngine", "Rendering",
-        "SQLEngine", "StreamEngine", "WideColumnEngine",
-      ]),
-    tests(of: "Libraries/JavaScript"),
-    tests(of: "Libraries/TextAnalysis", uses: ["Core"]),
-    tests(
-      of: "Families/Document/DocumentEngine",
-      uses: ["Core", "EngineHost", "JavaScript", "Rendering"]),
-    tests(of: "Families/Stream/StreamEngine", uses: ["Core", "Rendering"]),
-    tests(of: "Families/Queue/QueueEngine", uses: ["Core", "EngineHost", "Rendering"]),
-    tests(of: "Families/Graph/GraphEngine", uses: ["Core", "EngineHost", "Rendering"]),
-    tests(of: "Families/Search/SearchEngine", uses: ["Core", "EngineHost", "Rendering"]),
-    tests(of: "Families/SQL/SQLSyntax"),
-    tests(of: "Families/SQL/SQLEngine", uses: ["Rendering", "Shell", "Storage"]),
-    tests(of: "Interface/Shell", uses: ["Rendering", "Workbench"]),
-    tests(
-      of: "Runtime/Server",
-      uses: [
-        "Core", "EngineHost", "RemoteClient", "Rendering", "TLS", "Shell", "Workbench",
-      ] + familyModules.flatMap(\.value)),
-    tests(
-      of: "Interface/Lessons",
-      uses: [
-        "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine", "Patterns",
-        "QueueEngine", "Rendering", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
-        "WideColumnEngine", "Workbench",
-      ]),
-    tests(
-      of: "loupe",
-      uses: [
-        "BundledLessons", "Cluster", "Core", "DocumentEngine", "GraphEngine", "KeyValueEngine",
-        "Lessons", "QueueEngine", "SQLEngine", "SearchEngine", "Shell", "StreamEngine",
-        "RemoteClient", "Server", "WideColumnEngine", "Workbench",
-      ]),
-    .testTarget(name: "TidyTests", swiftSettings: rules),
-  ]
+  targets: libraries + families + runtime + lab + interface + platform + [program] + testTargets
 )
 narrow(package)

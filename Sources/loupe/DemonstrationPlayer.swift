@@ -1,6 +1,6 @@
 import Cluster
 import Core
-import Patterns
+import Demos
 import Rendering
 import Shell
 
@@ -54,7 +54,7 @@ struct DemonstrationPlayer {
       return family
     }
     let report = demonstration.play(
-      seed: seed, isQuick: Self.isBuiltForTests, families: builtFamilies + placeholders)
+      seed: seed, isQuick: Self.isUnoptimized, families: builtFamilies + placeholders)
     if let missing = omitted.first(where: \.wasOpened.isSet) { throw missing.names.omissionError }
     return report
   }
@@ -74,7 +74,7 @@ struct DemonstrationPlayer {
   }
 
   /// A build with assertions takes thirty times as long, so it repeats less.
-  private static var isBuiltForTests: Bool {
+  private static var isUnoptimized: Bool {
     var hasAssertions = false
     assert(
       {

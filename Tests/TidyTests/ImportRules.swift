@@ -14,14 +14,15 @@ enum ImportRules {
     var table: [String: [String]] = [
       "Core": ["Synchronization"], "Storage": ["Core"],
       "SQLSyntax": ["Core"], "RegularExpressions": ["Core"],
-      "ConsistencyCheckers": ["Core"], "Patterns": ["Cluster", "Core"], "Rendering": ["Core"],
+      "ConsistencyCheckers": ["Core"], "ChangeCapture": ["Core"], "Rendering": ["Core"],
+      "Demos": ["ChangeCapture", "Cluster", "Core"],
       "Cluster": ["Core", "ConsistencyCheckers", "SQLSyntax"], "EngineHost": ["Core"],
       "ImportExport": ["Core"], "Samples": ["Core"], "BundledLessons": [],
       "Shell": [
-        "Cluster", "Core", "EngineHost", "ImportExport", "Patterns", "Rendering", "Samples",
-        "Workbench",
+        "Cluster", "Core", "EngineHost", "ImportExport", "ChangeCapture", "Demos", "Rendering",
+        "Samples", "Workbench",
       ],
-      "Workbench": ["Cluster", "Core", "EngineHost", "Patterns"],
+      "Workbench": ["Cluster", "Core", "EngineHost", "ChangeCapture"],
       // Signal handlers count in atomics.
       "LineEditor": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
       "Lessons": ["Core", "EngineHost", "Rendering", "Shell", "Workbench"],
@@ -47,7 +48,7 @@ enum ImportRules {
     ]
     table["loupe"] =
       engines + wires + [
-        "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Patterns",
+        "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Demos",
         "Rendering",
         "TLS", "Server", "Shell", "Sockets", "LineEditor", "Glibc", "Darwin", "CAllocator",
         "BundledLessons", "RemoteClient", "Workbench",

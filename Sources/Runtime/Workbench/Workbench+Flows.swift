@@ -1,6 +1,6 @@
 import Core
 import EngineHost
-import Patterns
+import ChangeCapture
 
 /// Changes that go on to other families while people work.
 package struct LiveFlow {

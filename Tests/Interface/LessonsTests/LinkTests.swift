@@ -1,6 +1,6 @@
 import Cluster
 import Core
-import Patterns
+import Demos
 import Rendering
 import Testing
 import Workbench

@@ -1,7 +1,7 @@
 import Cluster
 import Core
-import Patterns
 import Workbench
+import Demos
 
 extension MetaCommand {
   /// `\decide`: which family fits, measured.

@@ -1,6 +1,6 @@
 import Core
-import Patterns
 import Workbench
+import ChangeCapture
 
 extension MetaCommand {
   /// `\flow`: what changes in one family changes in others.

@@ -1,7 +1,7 @@
 import Cluster
 import Core
-import Patterns
 import Workbench
+import Demos
 
 extension MetaCommand {
   /// Commands about databases that work together, and the choice among them.

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// Clients that read and write prices through a cache in kv, in front of a table of sql. Each does

@@ -9,7 +9,8 @@ import TestKit
 import Testing
 import WideColumnEngine
 
-@testable import Patterns
+@testable import ChangeCapture
+@testable import Demos
 
 /// Changes of one database in others.
 @Suite struct FlowTests {

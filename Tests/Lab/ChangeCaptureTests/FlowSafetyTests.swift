@@ -7,7 +7,8 @@ import StreamEngine
 import Testing
 import WideColumnEngine
 
-@testable import Patterns
+@testable import ChangeCapture
+@testable import Demos
 
 /// A flow keeps rows apart, follows ALTER TABLE, and touches only its own data.
 @Suite struct FlowSafetyTests {

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Cluster
 import Core
 

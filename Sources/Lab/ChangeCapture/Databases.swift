@@ -1,22 +1,24 @@
 import Core
 
-/// Databases of several families that a pattern drives, each by its family's name.
+/// Runs statements in databases of several families, each addressed by its family name.
 public protocol Databases: AnyObject {
   /// Runs a statement in a session that belongs to the pattern.
   func run(_ statement: IntakeStatement, in family: String) throws(EngineError) -> Outcome
 }
 
 extension Databases {
-  func run(_ statement: String, in family: String) throws(EngineError) -> Outcome {
+  package func run(_ statement: String, in family: String) throws(EngineError) -> Outcome {
     try run(.text(statement), in: family)
   }
 
-  func run(words: [String], in family: String) throws(EngineError) -> Outcome {
+  package func run(words: [String], in family: String) throws(EngineError) -> Outcome {
     try run(.words(words.map { Array($0.utf8) }), in: family)
   }
 
   /// The cells of all rows that a statement gives; nil for NULL.
-  func rows(_ statement: IntakeStatement, in family: String) throws(EngineError) -> [[String?]] {
+  package func rows(_ statement: IntakeStatement, in family: String) throws(EngineError)
+    -> [[String?]]
+  {
     guard case .rows(let source) = try run(statement, in: family) else { return [] }
     var rows: [[String?]] = []
     while let batch = try source.nextBatch() {
@@ -30,7 +32,7 @@ extension Databases {
     return rows
   }
 
-  func rows(_ statement: String, in family: String) throws(EngineError) -> [[String?]] {
+  package func rows(_ statement: String, in family: String) throws(EngineError) -> [[String?]] {
     try rows(.text(statement), in: family)
   }
 }

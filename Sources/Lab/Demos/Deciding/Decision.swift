@@ -1,9 +1,10 @@
+import ChangeCapture
 import Core
 
-/// Which family fits an application, measured on a small part of its work.
+/// Recommends a family for an application by running a sample of its workload.
 ///
-/// Each candidate writes records and reads them, 200 a second, and then the power fails. What it
-/// loses and what it takes on the disk follow from the seed alone, so a memo can be made again.
+/// Each candidate writes and reads 200 records per second and then crashes. Lost writes and disk
+/// usage depend only on the seed, so the result is reproducible.
 public struct Decision: Snapshot {
   /// What is asked for beside the work itself.
   struct Needs: Equatable, Sendable {

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Cluster
 import Core
 import DocumentEngine
@@ -11,7 +12,7 @@ import StreamEngine
 import Testing
 import WideColumnEngine
 
-@testable import Patterns
+@testable import Demos
 
 @Suite struct DemonstrationTests {
   private static let families = [

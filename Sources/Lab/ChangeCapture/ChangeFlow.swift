@@ -1,13 +1,14 @@
 import Core
 
-/// The changes of a table on their way to other databases:
+/// A change data capture (CDC) pipeline, which copies a table's changes to other databases.
 ///
 ///     source ─► stream ─┬─► kv
 ///                       ├─► search
 ///                       └─► cql
 ///
-/// Each station keeps its place in its own database, so the flow itself holds nothing that a crash
-/// could take. What has arrived but is not yet marked so comes again: at least once, never not.
+/// Each stage stores its offset in its own database, so the pipeline has no state to lose in a
+/// crash. A change that was applied before its offset was stored is delivered again, so delivery is
+/// at-least-once.
 ///
 /// ALTER TABLE changes rows without a record of each. When the table's ``FlowShape/version``
 /// changes, the flow therefore sends a truncation and a new snapshot, and targets skip the rows of

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// What makes entries leave a cache by themselves: time, or a want of room.

@@ -1,9 +1,10 @@
+import ChangeCapture
 import Cluster
 import Core
 
-/// Databases of their own, in memory and under one clock: what patterns are measured on.
+/// In-memory databases that share one virtual clock, on which demos and `\decide` run.
 ///
-/// The power can fail for all of them at once, before any statement.
+/// All of them can be crashed together before any statement.
 public final class MemoryDatabases: Databases {
   private struct Place {
     var disk = MemoryDisk()
