@@ -35,33 +35,39 @@ import Server
   import QueueEngine
 #endif
 
+private struct HostedFamily {
+  let family: Family
+  /// Only `serve` and `\connect` need this. Building all of them would slow startup by a tenth.
+  let wire: @Sendable () -> WireProtocol
+}
+
 /// Every family that this program hosts, with its wire protocol, in the order in which ports are
 /// listed. Package.swift defines `WITHOUT_…` for the families that `make run FAMILIES=…` omits.
-private let hosted: [(family: Family, wire: WireProtocol)] = {
-  var list: [(family: Family, wire: WireProtocol)] = []
+private let hosted: [HostedFamily] = {
+  var list: [HostedFamily] = []
   #if !WITHOUT_SQL
-    list.append((sqlFamily, postgresWire))
+    list.append(HostedFamily(family: sqlFamily) { postgresWire })
   #endif
   #if !WITHOUT_DOC
-    list.append((documentFamily, mongoWire))
+    list.append(HostedFamily(family: documentFamily) { mongoWire })
   #endif
   #if !WITHOUT_KV
-    list.append((keyValueFamily, respWire))
+    list.append(HostedFamily(family: keyValueFamily) { respWire })
   #endif
   #if !WITHOUT_CQL
-    list.append((wideColumnFamily, cqlWire))
+    list.append(HostedFamily(family: wideColumnFamily) { cqlWire })
   #endif
   #if !WITHOUT_CYPHER
-    list.append((graphFamily, boltWire))
+    list.append(HostedFamily(family: graphFamily) { boltWire })
   #endif
   #if !WITHOUT_SEARCH
-    list.append((searchFamily, httpWire))
+    list.append(HostedFamily(family: searchFamily) { httpWire })
   #endif
   #if !WITHOUT_STREAM
-    list.append((streamFamily, kafkaWire))
+    list.append(HostedFamily(family: streamFamily) { kafkaWire })
   #endif
   #if !WITHOUT_QUEUE
-    list.append((queueFamily, amqpWire))
+    list.append(HostedFamily(family: queueFamily) { amqpWire })
   #endif
   return list
 }()
@@ -71,5 +77,5 @@ let builtFamilies = hosted.map(\.family).sorted { $0.name == "kv" && $1.name != 
 /// The families that this build omits. It is empty in a full build.
 let omittedFamilies = FamilyNames.all.filter { builtFamilies.index(named: $0.name) == nil }
 let families = builtFamilies + omittedFamilies.map(\.placeholder)
-let wireProtocols = hosted.map(\.wire)
+let wireProtocols = hosted.map { $0.wire() }
 let services = wireProtocols.map(\.service)
