@@ -21,7 +21,7 @@ func measure(_ name: String, _ work: () throws -> Int) rethrows {
 /// How long each demonstration takes, and whether all comes out as it has to. Those that need a
 /// database have none here.
 func playDemonstrations() {
-  for demonstration in Demonstration.all where !demonstration.needsDatabase {
+  for demonstration in Demonstration.ofClusters where !demonstration.needsDatabase {
     measure(demonstration.name) {
       let report = demonstration.play(seed: 1)
       if !report.isAsExpected { print(report) }
