@@ -105,7 +105,7 @@ private struct RepairExperiment {
         Verdict("comparison: differs after 5 s", ways[3].differences.last ?? 0, expected: 0),
         Verdict("hashes until 1 key of 500 is found, 1 + 2d", hashes, expected: 1 + 2 * depth),
       ],
-      conclusion: "reads mend only what is read: "
+      conclusion: "read repair fixes only the keys that are read: "
         + "\(counted(read, "key still differs", "keys still differ")). Comparing everything "
         + "takes \(hashes) hashes, not \(1 << depth)")
   }

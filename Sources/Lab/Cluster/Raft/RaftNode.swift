@@ -80,7 +80,7 @@ struct RaftNode: NodeLogic {
 
   /// - Parameters:
   ///   - id: from 0.
-  ///   - voters: who takes part in the beginning.
+  ///   - voters: the initial voting members.
   init(id: Int, voters: NodeSet, options: RaftOptions = RaftOptions()) {
     self.id = id
     self.options = options
