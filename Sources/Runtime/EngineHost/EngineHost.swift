@@ -182,17 +182,36 @@ public final class EngineHost {
   public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
     -> Outcome
   {
-    let engine = engine
+    try execute(nil, storedAs: words, in: conversation)
+  }
+
+  public func execute(request: any Request, in conversation: HostedSession) throws(EngineError)
+    -> Outcome
+  {
+    try execute(request, storedAs: request.storedWords, in: conversation)
+  }
+
+  private func execute(
+    _ request: (any Request)?, storedAs words: [[UInt8]], in conversation: HostedSession
+  ) throws(EngineError) -> Outcome {
+    let (engine, session) = (engine, conversation.session)
     recipe.clock.set(clock)
     conversation.interrupt.begin()
     recipe.budget.statement.set(words: words)
     memoryStopCount = recipe.budget.memoryStopCount
-    if let outcome = try conversation.session.peek(words: words) { return outcome }
+    let peeked =
+      if let request { try session.peek(request: request) } else { try session.peek(words: words) }
+    if let peeked { return peeked }
     try engine.advance()
     journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))
     let changes = engine.changeCount
     do throws(EngineError) {
-      let outcome = try conversation.session.execute(words: words)
+      let outcome =
+        if let request {
+          try session.execute(request: request)
+        } else {
+          try session.execute(words: words)
+        }
       finish(conversation, engine, changes, outcome)
       return outcome
     } catch {

@@ -19,6 +19,7 @@ public struct Family: Sendable {
   public var manual: @Sendable () -> Manual
   /// Opens the engine over what its disk holds, recovering it first.
   public var open: @Sendable (Environment) throws(EngineError) -> any Engine
+  private var supports: [(type: ObjectIdentifier, make: @Sendable () -> Any)] = []
 
   public init(
     name: String, aliases: [String] = [], clientNames: [String] = [], fileExtensions: [String] = [],
@@ -35,6 +36,20 @@ public struct Family: Sendable {
     self.summary = summary
     self.manual = manual
     self.open = open
+  }
+
+  /// The same family with support for a feature of a shared module, such as a wire protocol or a
+  /// shard router. The shared module defines the type, and the family supplies the value.
+  /// - Parameter make: runs each time the support is requested, so startup does not pay for it.
+  public func adding<Support>(_ make: @escaping @Sendable () -> Support) -> Family {
+    var family = self
+    family.supports.append((ObjectIdentifier(Support.self), make))
+    return family
+  }
+
+  /// The support of this type; nil if the family has none.
+  public func support<Support>(_ type: Support.Type) -> Support? {
+    supports.last { $0.type == ObjectIdentifier(type) }?.make() as? Support
   }
 
   /// The extension of a path in lower case; empty if it has none.

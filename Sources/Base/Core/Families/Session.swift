@@ -13,6 +13,10 @@ public protocol Session: AnyObject {
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome
   /// Runs one command whose words are already split (kv, stream, queue).
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome
+  /// Runs a request that the family's wire protocol or shard router has already decoded.
+  func execute(request: any Request) throws(EngineError) -> Outcome
+  /// Like ``peek(words:)``, for a decoded request.
+  func peek(request: any Request) throws(EngineError) -> Outcome?
   /// Answers a command of words that changes nothing, so that no journal need have it: consumers of
   /// stream ask for records all the time.
   /// - Returns: nil for all others; they are to be executed.
@@ -48,6 +52,12 @@ public protocol Session: AnyObject {
 
 extension Session {
   public func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? { nil }
+
+  public func execute(request: any Request) throws(EngineError) -> Outcome {
+    try execute(words: request.storedWords)
+  }
+
+  public func peek(request: any Request) throws(EngineError) -> Outcome? { nil }
 
   public func prefetch(_ text: Span<UInt8>) -> Int { text.count }
 

@@ -125,6 +125,11 @@ public final class Client {
     lastStatement = Array(Excerpt.text(ofWords: words).prefix(Self.statementSizeMax))
   }
 
+  func note(_ summary: RequestSummary) {
+    statementCount += 1
+    lastStatement = Array(summary.line.utf8.prefix(Self.statementSizeMax))
+  }
+
   /// The beginning of the last statement in one line, with a blank for each byte that is no text.
   package var lastStatementText: String {
     let bytes = lastStatement.map { (0x20..<0x7F).contains($0) || $0 >= 0x80 ? $0 : 0x20 }

@@ -64,13 +64,30 @@ public final class ClientSession {
     words: [[UInt8]], recordedAs form: RecordedForm = .words, then take: @escaping (Answer) -> Void
   ) {
     client.note(words)
+    record(form, words: words)
+    answer(take) { (conversation) throws(EngineError) in
+      try host.execute(words: words, in: conversation)
+    }
+  }
+
+  /// Runs a request that the protocol has decoded.
+  /// - Parameter form: evaluated only while `\record` is on.
+  public func run(
+    request: any Request, recordedAs form: @autoclosure () -> RecordedForm = .words,
+    then take: @escaping (Answer) -> Void
+  ) {
+    client.note(request.summary)
+    if client.workbench.recordClient != nil { record(form(), words: request.storedWords) }
+    answer(take) { (conversation) throws(EngineError) in
+      try host.execute(request: request, in: conversation)
+    }
+  }
+
+  private func record(_ form: RecordedForm, words: [[UInt8]]) {
     switch form {
     case .words: record { ClientRecording.line(of: words) }
     case .text(let text): record { ClientRecording.line(of: text) }
     case .nothing: break
-    }
-    answer(take) { (conversation) throws(EngineError) in
-      try host.execute(words: words, in: conversation)
     }
   }
 
