@@ -60,21 +60,26 @@ func module(_ path: String, uses: [String] = [], library: String? = nil) -> Targ
     linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
 }
 
-/// A family's wire protocol, both the server side and the client. It does not depend on the engine.
-func wire(_ path: String) -> Target {
-  module(path, uses: ["Core", "RemoteClient", "Server", "TLS", "Workbench"])
+/// A family's wire protocol, both the server side and the client.
+func wire(_ path: String, of engine: String) -> Target {
+  module(path, uses: [engine, "Core", "RemoteClient", "Server", "TLS", "Workbench"])
+}
+
+/// The module that exports a family with its support for the shared modules.
+func family(_ path: String, uses: [String]) -> Target {
+  module(path, uses: uses + ["ChangeCapture", "Cluster", "Core", "Samples", "Workbench"])
 }
 
 /// The modules of each family, by the family's name. Scripts/run reads the names from these lines.
 let familyModules: KeyValuePairs<String, [String]> = [
-  "kv": ["KeyValueEngine", "RESPWire"],
-  "sql": ["SQLEngine", "PostgresWire"],
-  "doc": ["DocumentEngine", "MongoWire"],
-  "cql": ["WideColumnEngine", "CQLWire"],
-  "cypher": ["GraphEngine", "BoltWire"],
-  "search": ["SearchEngine", "HTTPWire"],
-  "stream": ["StreamEngine", "KafkaWire"],
-  "queue": ["QueueEngine", "AMQPWire"],
+  "kv": ["KeyValueFamily", "RESPWire"],
+  "sql": ["SQLFamily", "PostgresWire"],
+  "doc": ["DocumentFamily", "MongoWire"],
+  "cql": ["WideColumnFamily", "CQLWire"],
+  "cypher": ["GraphFamily", "BoltWire"],
+  "search": ["SearchFamily", "HTTPWire"],
+  "stream": ["StreamFamily", "KafkaWire"],
+  "queue": ["QueueFamily", "AMQPWire"],
 ]
 
 /// The families that `LOUPE_FAMILIES` (comma-separated) does not name; none if it is unset or empty.
@@ -131,37 +136,51 @@ let engines = familyModules.map { $0.value[0] }
 
 let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
-  module("Libraries/JavaScript", uses: ["Core", "RegularExpressions"]),
-  module("Libraries/RegularExpressions", uses: ["Core"]),
-  module("Libraries/Storage", uses: ["Core"]),
-  module("Libraries/TextAnalysis", uses: ["Core", "CStemmer"], library: "stemmer"),
+  module("Libraries/Compression", uses: ["CCompression", "Core"]),
+  module("Libraries/Containers"),
+  module("Libraries/DataFormats", uses: ["Compression", "Core", "DateTime"]),
+  module("Libraries/DateTime", uses: ["Core"]),
+  module("Libraries/Digests", uses: ["Core"]),
+  module("Libraries/Geo", uses: ["Core"]),
+  module("Libraries/JavaScript", uses: ["Core", "DateTime", "RegularExpressions", "UnicodeText"]),
+  module("Libraries/RegularExpressions", uses: ["CPCRE2", "Core"]),
+  module("Libraries/Storage", uses: ["Compression", "Containers", "Core"]),
+  module("Libraries/TextAnalysis", uses: ["Core", "CStemmer", "UnicodeText"], library: "stemmer"),
+  module("Libraries/UnicodeText", uses: ["CUTF8Proc", "Core"]),
+]
+
+/// The libraries that every engine may import.
+let engineLibraries = [
+  "Compression", "Containers", "Core", "DataFormats", "DateTime", "Digests", "Geo",
+  "RegularExpressions", "Storage", "TextAnalysis", "UnicodeText",
 ]
 
 let families: [Target] = [
   module("Families/SQL/SQLSyntax", uses: ["Core"]),
-  module(
-    "Families/SQL/SQLEngine",
-    uses: ["CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis"]),
-  wire("Families/SQL/PostgresWire"),
-  module(
-    "Families/Document/DocumentEngine",
-    uses: ["Core", "JavaScript", "RegularExpressions", "Storage", "TextAnalysis"]),
-  wire("Families/Document/MongoWire"),
-  module("Families/KeyValue/KeyValueEngine", uses: ["CLua", "CPrefetch", "Core", "Storage"]),
-  wire("Families/KeyValue/RESPWire"),
-  module("Families/WideColumn/WideColumnEngine", uses: ["Core", "Storage"]),
-  wire("Families/WideColumn/CQLWire"),
-  module(
-    "Families/Graph/GraphEngine", uses: ["Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-  wire("Families/Graph/BoltWire"),
-  module(
-    "Families/Search/SearchEngine",
-    uses: ["CPrefetch", "Core", "RegularExpressions", "Storage", "TextAnalysis"]),
-  wire("Families/Search/HTTPWire"),
-  module("Families/Stream/StreamEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-  wire("Families/Stream/KafkaWire"),
-  module("Families/Queue/QueueEngine", uses: ["Core", "RegularExpressions", "Storage"]),
-  wire("Families/Queue/AMQPWire"),
+  module("Families/SQL/SQLEngine", uses: engineLibraries + ["CPrefetch", "SQLSyntax"]),
+  wire("Families/SQL/PostgresWire", of: "SQLEngine"),
+  family("Families/SQL/SQLFamily", uses: ["SQLEngine", "PostgresWire"]),
+  module("Families/Document/DocumentEngine", uses: engineLibraries + ["JavaScript"]),
+  wire("Families/Document/MongoWire", of: "DocumentEngine"),
+  family("Families/Document/DocumentFamily", uses: ["DocumentEngine", "MongoWire"]),
+  module("Families/KeyValue/KeyValueEngine", uses: engineLibraries + ["CLua", "CPrefetch"]),
+  wire("Families/KeyValue/RESPWire", of: "KeyValueEngine"),
+  family("Families/KeyValue/KeyValueFamily", uses: ["KeyValueEngine", "RESPWire"]),
+  module("Families/WideColumn/WideColumnEngine", uses: engineLibraries),
+  wire("Families/WideColumn/CQLWire", of: "WideColumnEngine"),
+  family("Families/WideColumn/WideColumnFamily", uses: ["WideColumnEngine", "CQLWire"]),
+  module("Families/Graph/GraphEngine", uses: engineLibraries),
+  wire("Families/Graph/BoltWire", of: "GraphEngine"),
+  family("Families/Graph/GraphFamily", uses: ["GraphEngine", "BoltWire"]),
+  module("Families/Search/SearchEngine", uses: engineLibraries + ["CPrefetch"]),
+  wire("Families/Search/HTTPWire", of: "SearchEngine"),
+  family("Families/Search/SearchFamily", uses: ["SearchEngine", "HTTPWire"]),
+  module("Families/Stream/StreamEngine", uses: engineLibraries),
+  wire("Families/Stream/KafkaWire", of: "StreamEngine"),
+  family("Families/Stream/StreamFamily", uses: ["StreamEngine", "KafkaWire"]),
+  module("Families/Queue/QueueEngine", uses: engineLibraries),
+  wire("Families/Queue/AMQPWire", of: "QueueEngine"),
+  family("Families/Queue/QueueFamily", uses: ["QueueEngine", "AMQPWire"]),
 ]
 
 let runtime: [Target] = [
@@ -173,7 +192,7 @@ let runtime: [Target] = [
 
 let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
-  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Core", "SQLSyntax"]),
+  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests", "SQLSyntax"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
 ]
@@ -183,22 +202,22 @@ let interface: [Target] = [
   .target(
     name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
     plugins: ["EmbedLessons"]),
-  module("Interface/ImportExport", uses: ["Core"]),
+  module("Interface/ImportExport", uses: ["Compression", "Core", "DataFormats", "DateTime"]),
   module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
   module("Interface/LineEditor", uses: ["CEdit", "Core"]),
-  module("Interface/Rendering", uses: ["Core"]),
+  module("Interface/Rendering", uses: ["Core", "DataFormats", "DateTime"]),
   module("Interface/Samples", uses: ["Core"]),
   module(
     "Interface/Shell",
     uses: [
       "ChangeCapture", "Cluster", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
-      "Samples", "Workbench",
+      "RegularExpressions", "Samples", "Workbench",
     ]),
 ]
 
 let platform: [Target] = [
   module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
-  module("Platform/TLS", uses: ["COpenSSL", "Core"]),
+  module("Platform/TLS", uses: ["COpenSSL", "Core", "Digests"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
   .systemLibrary(
@@ -212,6 +231,9 @@ let platform: [Target] = [
     name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
     cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
     linkerSettings: hasOpenSSL ? [.linkedLibrary("ssl"), .linkedLibrary("crypto")] : []),
+  .systemLibrary(name: "CCompression", path: "Sources/Platform/C/CCompression"),
+  .systemLibrary(name: "CPCRE2", path: "Sources/Platform/C/CPCRE2"),
+  .systemLibrary(name: "CUTF8Proc", path: "Sources/Platform/C/CUTF8Proc"),
   .systemLibrary(name: "CPrefetch", path: "Sources/Platform/C/CPrefetch"),
   .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
   .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
@@ -232,7 +254,7 @@ let testTargets: [Target] = [
     name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
     swiftSettings: rules),
   .testTarget(name: "TidyTests", swiftSettings: rules),
-  tests(of: "Base/Core"),
+  tests(of: "Base/Core", uses: ["DateTime"]),
   tests(of: "Libraries/JavaScript"),
   tests(of: "Libraries/RegularExpressions"),
   tests(of: "Libraries/Storage"),
@@ -252,14 +274,14 @@ let testTargets: [Target] = [
   tests(
     of: "Lab/Cluster",
     uses: [
-      "DocumentEngine", "KeyValueEngine", "QueueEngine", "SQLEngine", "StreamEngine",
-      "WideColumnEngine",
+      "DocumentFamily", "KeyValueFamily", "QueueFamily", "SQLFamily", "StreamFamily",
+      "WideColumnFamily",
     ]),
   tests(of: "Lab/ConsistencyCheckers"),
   tests(of: "Lab/Demos", uses: engines),
   tests(
     of: "Interface/ImportExport",
-    uses: ["KeyValueEngine", "SQLEngine", "Shell", "WideColumnEngine"]),
+    uses: ["KeyValueFamily", "SQLFamily", "Shell", "WideColumnFamily"]),
   tests(of: "Interface/Lessons", uses: engines),
   .executableTarget(
     name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],

@@ -4,35 +4,35 @@ import Server
 
 #if !WITHOUT_SQL
   import PostgresWire
-  import SQLEngine
+  import SQLFamily
 #endif
 #if !WITHOUT_DOC
-  import DocumentEngine
+  import DocumentFamily
   import MongoWire
 #endif
 #if !WITHOUT_KV
-  import KeyValueEngine
+  import KeyValueFamily
   import RESPWire
 #endif
 #if !WITHOUT_CQL
   import CQLWire
-  import WideColumnEngine
+  import WideColumnFamily
 #endif
 #if !WITHOUT_CYPHER
   import BoltWire
-  import GraphEngine
+  import GraphFamily
 #endif
 #if !WITHOUT_SEARCH
   import HTTPWire
-  import SearchEngine
+  import SearchFamily
 #endif
 #if !WITHOUT_STREAM
   import KafkaWire
-  import StreamEngine
+  import StreamFamily
 #endif
 #if !WITHOUT_QUEUE
   import AMQPWire
-  import QueueEngine
+  import QueueFamily
 #endif
 
 private struct HostedFamily {

@@ -1,15 +1,15 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import GraphEngine
-import KeyValueEngine
-import QueueEngine
-import SQLEngine
-import SearchEngine
-import StreamEngine
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
+import SearchFamily
+import StreamFamily
 import TestKit
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 /// Time travel over the real families. `REPLAY_SEEDS=1000` makes the runs as many.
 @Suite struct ReplayTests {

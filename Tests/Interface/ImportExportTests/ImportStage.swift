@@ -1,10 +1,10 @@
 import Core
 import EngineHost
-import KeyValueEngine
+import KeyValueFamily
 import Rendering
-import SQLEngine
+import SQLFamily
 import Shell
-import WideColumnEngine
+import WideColumnFamily
 import Workbench
 
 /// A console over the real families, with files in memory.

@@ -1,3 +1,4 @@
+import Compression
 import Core
 import TestKit
 import Testing

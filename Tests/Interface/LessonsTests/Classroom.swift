@@ -1,14 +1,14 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import GraphEngine
-import KeyValueEngine
-import QueueEngine
-import SQLEngine
-import SearchEngine
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
+import SearchFamily
 import Shell
-import StreamEngine
-import WideColumnEngine
+import StreamFamily
+import WideColumnFamily
 
 @testable import Lessons
 

@@ -1,11 +1,11 @@
 import Core
-import DocumentEngine
-import KeyValueEngine
-import SQLEngine
-import SearchEngine
-import StreamEngine
+import DocumentFamily
+import KeyValueFamily
+import SQLFamily
+import SearchFamily
+import StreamFamily
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import ChangeCapture
 @testable import Demos

@@ -1,13 +1,13 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import KeyValueEngine
-import SQLEngine
-import SearchEngine
-import StreamEngine
+import KeyValueFamily
+import SQLFamily
+import SearchFamily
+import StreamFamily
 import TestKit
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import ChangeCapture
 @testable import Demos

@@ -1,4 +1,4 @@
-import SQLEngine
+import SQLFamily
 import TestKit
 import Testing
 

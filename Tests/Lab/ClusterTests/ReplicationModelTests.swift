@@ -1,11 +1,11 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import KeyValueEngine
-import SQLEngine
+import KeyValueFamily
+import SQLFamily
 import TestKit
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import Cluster
 

@@ -1,13 +1,13 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import EngineHost
-import KeyValueEngine
-import QueueEngine
-import SQLEngine
-import StreamEngine
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
+import StreamFamily
 import TestKit
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import Cluster
 

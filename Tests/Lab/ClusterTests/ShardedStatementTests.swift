@@ -1,6 +1,6 @@
 import Core
 import Foundation
-import SQLEngine
+import SQLFamily
 import TestKit
 import Testing
 

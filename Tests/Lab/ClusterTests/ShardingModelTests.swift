@@ -1,8 +1,8 @@
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import KeyValueEngine
-import SQLEngine
+import KeyValueFamily
+import SQLFamily
 import TestKit
 import Testing
 

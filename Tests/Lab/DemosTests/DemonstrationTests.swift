@@ -1,16 +1,16 @@
 import ChangeCapture
 import Cluster
 import Core
-import DocumentEngine
+import DocumentFamily
 import Foundation
-import GraphEngine
-import KeyValueEngine
-import QueueEngine
-import SQLEngine
-import SearchEngine
-import StreamEngine
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
+import SearchFamily
+import StreamFamily
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import Demos
 

@@ -1,7 +1,8 @@
 import Core
-import Workbench
+import GraphFamily
 import TestKit
 import Testing
+import Workbench
 
 @testable import BoltWire
 @testable import GraphEngine

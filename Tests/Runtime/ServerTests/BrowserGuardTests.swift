@@ -1,14 +1,14 @@
 import Core
-import DocumentEngine
-import GraphEngine
+import DocumentFamily
 import EngineHost
-import KeyValueEngine
-import QueueEngine
-import SQLEngine
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
 import SearchEngine
-import StreamEngine
+import StreamFamily
 import Testing
-import WideColumnEngine
+import WideColumnFamily
 
 @testable import HTTPWire
 @testable import Server

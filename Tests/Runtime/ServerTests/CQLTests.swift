@@ -2,6 +2,7 @@ import Core
 import RemoteClient
 import TestKit
 import Testing
+import WideColumnFamily
 
 @testable import CQLWire
 @testable import Server

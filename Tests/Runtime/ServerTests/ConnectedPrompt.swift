@@ -1,17 +1,17 @@
 import Core
-import DocumentEngine
-import GraphEngine
+import DocumentFamily
 import EngineHost
-import KeyValueEngine
-import QueueEngine
+import GraphFamily
+import KeyValueFamily
+import QueueFamily
 import RemoteClient
 import Rendering
-import SQLEngine
-import SearchEngine
+import SQLFamily
+import SearchFamily
 import Shell
+import StreamFamily
+import WideColumnFamily
 import Workbench
-import StreamEngine
-import WideColumnEngine
 
 /// A prompt whose `\connect` reaches another workbench: both doors, without a socket between them.
 final class ConnectedPrompt {

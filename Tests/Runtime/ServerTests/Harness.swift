@@ -1,8 +1,8 @@
 import Core
 import EngineHost
-import KeyValueEngine
-import QueueEngine
-import SearchEngine
+import KeyValueFamily
+import QueueFamily
+import SearchFamily
 import Server
 import Workbench
 

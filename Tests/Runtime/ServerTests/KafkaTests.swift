@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import StreamFamily
 import TestKit
 import Testing
 

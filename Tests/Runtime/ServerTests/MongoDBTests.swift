@@ -1,4 +1,5 @@
 import Core
+import DocumentFamily
 import EngineHost
 import TestKit
 import Testing

@@ -1,5 +1,5 @@
 import Core
-import SQLEngine
+import SQLFamily
 import TestKit
 import Testing
 

@@ -1,6 +1,6 @@
 import Core
 import EngineHost
-import SQLEngine
+import SQLFamily
 import TLS
 import Testing
 

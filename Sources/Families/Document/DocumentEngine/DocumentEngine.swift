@@ -1,4 +1,5 @@
 import Core
+import DateTime
 import Storage
 
 /// The doc engine: collections with their indexes, the journal that keeps them, and its clients.

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Dates and times as people and programs write them.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// What the number format of a cell makes of its number: whether people see a date there.
 ///

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// A ZIP file that is in memory: names, and what is packed under them.

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// Writes rows as an Excel workbook with one sheet.

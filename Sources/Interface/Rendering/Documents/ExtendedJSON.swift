@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// MongoDB's types inside JSON: an object with one member whose name begins with `$`.
 ///

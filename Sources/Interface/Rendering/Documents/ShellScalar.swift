@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Values without parts, as one types them in `mongosh`.
 enum ShellScalar {

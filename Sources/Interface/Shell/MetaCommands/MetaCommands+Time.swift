@@ -1,4 +1,5 @@
 import Core
+import DateTime
 import EngineHost
 import Workbench
 

@@ -36,7 +36,7 @@ import Testing
   }
 
   private static func complaint(_ steps: [Step]) throws -> String? {
-    let harness = try FamilyHarness(documentFamily)
+    let harness = try FamilyHarness(documentEngineFamily)
     _ = harness.run("db.c.createIndex({u: 1}, {unique: true})")
     _ = harness.run("db.c.createIndex({tags: 1, size: -1})")
     // The sizes of the documents by their `_id`, and those before each change.

@@ -130,7 +130,7 @@ import Testing
 
   @Test(.long) func `any script has an answer before long`() {
     Fuzzing.run("scripts", quickCount: 25) { random, count in
-      let engine = try documentFamily.open(
+      let engine = try documentEngineFamily.open(
         Environment(
           time: VirtualClock(), disk: MemoryDisk(),
           budget: StatementBudget(

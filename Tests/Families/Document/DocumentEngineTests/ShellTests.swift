@@ -7,11 +7,11 @@ import Testing
   @Test(arguments: try GoldenScript.all(in: "Scripts/Shell")) func `scripts`(script: GoldenScript)
     throws
   {
-    let harness = try FamilyHarness(documentFamily)
+    let harness = try FamilyHarness(documentEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
   @Test func `the manual's examples are true`() throws {
-    try FamilyHarness(documentFamily).checkManual()
+    try FamilyHarness(documentEngineFamily).checkManual()
   }
 }

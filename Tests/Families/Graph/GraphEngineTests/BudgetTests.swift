@@ -67,7 +67,7 @@ import Testing
       "WITH " + String(repeating: "[", count: 10) + "a" + String(repeating: "]", count: 10)
       + " AS a "
     let statement = "WITH 1 AS a " + String(repeating: wrapping, count: 120) + "RETURN 1;"
-    let output = Fuzzing.onLargeStack { try? FamilyHarness(graphFamily).run(statement) }
+    let output = Fuzzing.onLargeStack { try? FamilyHarness(graphEngineFamily).run(statement) }
     #expect(output?.contains("nested too deeply") == true)
   }
 }

@@ -35,6 +35,6 @@ import Testing
     })
 
   @Test func `nothing acknowledged is lost, and nothing is half there`() throws {
-    #expect(try FamilyHarness.checkFaults(graphFamily, Self.workload) > 100)
+    #expect(try FamilyHarness.checkFaults(graphEngineFamily, Self.workload) > 100)
   }
 }

@@ -6,9 +6,9 @@ import Testing
 @Suite struct GoldenTests {
   @Test(arguments: try GoldenScript.all())
   func `queries answer as their scripts say`(script: GoldenScript) throws {
-    let harness = try FamilyHarness(graphFamily)
+    let harness = try FamilyHarness(graphEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `the manual is true`() throws { try FamilyHarness(graphFamily).checkManual() }
+  @Test func `the manual is true`() throws { try FamilyHarness(graphEngineFamily).checkManual() }
 }

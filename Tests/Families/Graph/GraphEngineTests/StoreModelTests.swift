@@ -163,7 +163,7 @@ import Testing
 
   @Test func `the store holds what a model holds`() {
     forAll(seeds: 0..<6) { random in
-      let harness = try FamilyHarness(graphFamily)
+      let harness = try FamilyHarness(graphEngineFamily)
       for target in [
         "(e:A) ON (e.v)", "(e:A) ON (e.i)", "(e:A) ON (e.v, e.w)", "()-[e:R]-() ON (e.v)",
       ] {

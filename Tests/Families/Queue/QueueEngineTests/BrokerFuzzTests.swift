@@ -58,7 +58,7 @@ import Testing
 
   @Test func `any line has an answer`() {
     Fuzzing.run("broker commands", quickCount: 40) { random, count in
-      let harness = try FamilyHarness(queueFamily)
+      let harness = try FamilyHarness(queueEngineFamily)
       _ = harness.run("queue.declare a durable")
       for _ in 0..<100 {
         let line = Self.line(&random)

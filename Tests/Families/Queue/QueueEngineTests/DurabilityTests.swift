@@ -31,7 +31,7 @@ import Testing
     })
 
   @Test func `nothing acknowledged is lost, whatever fails and wherever the power goes`() throws {
-    let count = try FamilyHarness.checkFaults(queueFamily, Self.workload)
+    let count = try FamilyHarness.checkFaults(queueEngineFamily, Self.workload)
     #expect(count > 100)
     print("queue: \(count) faults and crash points")
   }

@@ -10,7 +10,7 @@ import Testing
   private static let century = "\\advance 3153600000000"
 
   @Test func `the largest durations of a policy never expire`() throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     for line in [
       "queue.declare q", #"rabbitmqctl set_policy p q '{"expires": 10}'"#,
       #"rabbitmqctl set_policy p q '{"expires": \#(Int64.max), "message-ttl": \#(Int64.max - 9)}'"#,
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test func `a dead-letter cycle of expiring queues ends after one lap`() throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     for (name, next) in [("a", "b"), ("b", "a")] {
       let arguments =
         #"{"x-message-ttl":1,"x-dead-letter-exchange":"","x-dead-letter-routing-key":"\#(next)"}"#
@@ -36,7 +36,7 @@ import Testing
   @Test func `interrupted expiry loses no dead letter, and resumes`() throws {
     let (clock, interrupt) = (VirtualClock(), InterruptFlag())
     let recipe = EngineHost.Recipe(
-      family: queueFamily, clock: WorkbenchClock(virtual: clock),
+      family: queueEngineFamily, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: interrupt), seed: 1)
     let host = try EngineHost(recipe, disk: MemoryDisk())
     let session = try host.conversation(named: "main").session

@@ -7,13 +7,13 @@ import Testing
   /// Every block starts from an empty broker.
   @Test(arguments: try GoldenScript.all())
   func `commands answer as a broker does`(script: GoldenScript) throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
   @Test(arguments: [20, 70])
   func `a truncated result is a flaw unless the block sets the width`(width: Int) throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     let (setWidth, get) = ("\\width \(width)", "basic.get q")
     let setup = ["queue.declare q", "publish q " + String(repeating: "x", count: 500)]
     let truncated = ([setWidth] + setup + [get]).map(harness.run).last ?? ""
@@ -25,13 +25,13 @@ import Testing
   }
 
   @Test func `every example of the manual answers as its page says`() throws {
-    try FamilyHarness(queueFamily).checkManual()
+    try FamilyHarness(queueEngineFamily).checkManual()
   }
 
   @Test func `every command has a page`() {
-    let pages = Set(queueFamily.manual().pages.map(\.name))
-    #expect(pages.count == queueFamily.manual().pages.count)
-    for page in queueFamily.manual().pages {
+    let pages = Set(queueEngineFamily.manual().pages.map(\.name))
+    #expect(pages.count == queueEngineFamily.manual().pages.count)
+    for page in queueEngineFamily.manual().pages {
       #expect(page.summary.hasSuffix(".") && !page.group.isEmpty, "\(page.name)")
     }
   }

@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test func `a quorum queue keeps paged messages that are not marked persistent`() throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     _ = harness.run("queue.declare q durable x-queue-type=quorum")
     let queue = try #require((harness.host.engine as? QueueEngine)?.broker.hosts["/"]?.queues["q"])
     // Quorum queues are never lazy; this makes one page as early as a lazy queue does.
@@ -105,7 +105,7 @@ private final class ModelRun {
   private var lastID = 0
 
   init() throws {
-    host = try FamilyHarness(queueFamily).host
+    host = try FamilyHarness(queueEngineFamily).host
     try run("journal.sync always")
     try run(Self.declaration)
     history = []

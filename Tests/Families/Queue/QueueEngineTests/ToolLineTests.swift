@@ -16,7 +16,7 @@ import Testing
     """
 
   @Test func `a line for a tool ends where a shell ends it`() throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     let session = try harness.host.conversation(named: "main").session
     let text = Array(Self.pasted.utf8)
     let end = try #require(Self.pasted.utf8.firstIndex(of: UInt8(ascii: "}"))).utf16Offset(
@@ -46,7 +46,7 @@ import Testing
     """
 
   @Test func `what a file defines is taken up, and what can't be is told`() throws {
-    let harness = try FamilyHarness(queueFamily)
+    let harness = try FamilyHarness(queueEngineFamily)
     let answer = harness.run("rabbitmqctl import_definitions\n" + Self.definitions)
     #expect(answer.contains("taken up: 1 vhost, 1 exchange, 1 queue, 1 binding"))
     for part in ["queue events", "binding events", "shovel mover"] {

@@ -9,7 +9,7 @@ import Testing
   private let harness: FamilyHarness
 
   init() throws {
-    harness = try FamilyHarness(queueFamily)
+    harness = try FamilyHarness(queueEngineFamily)
     for line in ["queue.declare jobs durable", "publish jobs precious"] { _ = harness.run(line) }
   }
 

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct TableModelTests {
   @Test func `heap and indexes hold their model through growth, deletes, restarts and undo`() {
-    FamilyHarness.checkModel(sqlFamily, TableModel(), seeds: 0..<1, steps: 50)
+    FamilyHarness.checkModel(sqlEngineFamily, TableModel(), seeds: 0..<1, steps: 50)
   }
 }
 

@@ -102,7 +102,7 @@ import Testing
     var mergeCount = 0
     forAll(seeds: 0..<4) { random in
       let disk = MemoryDisk()
-      let harness = try FamilyHarness(searchFamily, disk: disk)
+      let harness = try FamilyHarness(searchEngineFamily, disk: disk)
       var engine: SearchEngine? { harness.host.engine as? SearchEngine }
       _ = harness.run(
         #"PUT /a {"mappings": {"properties": {"t": {"type": "text"}, "n": {"type": "long"}, "parts": {"type": "nested"}}}}"#

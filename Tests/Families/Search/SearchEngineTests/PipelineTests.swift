@@ -142,7 +142,7 @@ import Testing
   }
 
   @Test func `a policy that fails midway keeps what it has copied`() throws {
-    let harness = try FamilyHarness(searchFamily)
+    let harness = try FamilyHarness(searchEngineFamily)
     for request in [
       "PUT /a {\"mappings\": {\"enabled\": false}}", "PUT /a/_doc/1 {\"e\": \"x\", \"n\": 1}",
       "PUT /a/_doc/2?refresh {\"e\": {\"no\": \"text\"}}",

@@ -154,7 +154,7 @@ import Testing
 
   @Test func `any request has an answer`() {
     Fuzzing.run("search requests", quickCount: 40) { random, count in
-      let harness = try FamilyHarness(searchFamily)
+      let harness = try FamilyHarness(searchEngineFamily)
       _ = harness.run("PUT /a\n" + Self.index)
       for (number, document) in Self.documents.enumerated() {
         _ = harness.run("PUT /a/_doc/\(number)?refresh=true\n" + document)

@@ -16,7 +16,7 @@ import Testing
   @Test(arguments: ["retention.ms=0", "retention.ms=604800000", "cleanup.policy=compact"])
   func `records with any timestamp are stored, shown and expired`(setting: String) throws {
     for (first, second) in zip(Self.times + Self.times, Self.times.reversed() + Self.times) {
-      let harness = try FamilyHarness(streamFamily)
+      let harness = try FamilyHarness(streamEngineFamily)
       _ = harness.run("topic create t \(setting)")
       _ = harness.run(Self.stream("t"))
       for time in [first, second] {
@@ -49,7 +49,7 @@ import Testing
   ])
   func `windows and joins accept any event time`(query: String) throws {
     for times in [Self.times, Self.times.reversed()] {
-      let harness = try FamilyHarness(streamFamily)
+      let harness = try FamilyHarness(streamEngineFamily)
       for name in ["a", "b"] {
         _ = harness.run(Self.stream(name, ", TIMESTAMP='at'"))
         for time in times { _ = harness.run(#"produce \#(name) {"k": "x", "at": \#(time)}"#) }

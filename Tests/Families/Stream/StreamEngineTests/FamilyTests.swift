@@ -8,12 +8,12 @@ import Testing
   /// Every block starts from an empty broker.
   @Test(arguments: try GoldenScript.all())
   func `commands answer as the scripts say`(script: GoldenScript) throws {
-    let harness = try FamilyHarness(streamFamily)
+    let harness = try FamilyHarness(streamEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
   @Test func `every example of the manual answers as its page says`() throws {
-    try FamilyHarness(streamFamily).checkManual()
+    try FamilyHarness(streamEngineFamily).checkManual()
   }
 
   /// `FAULT_SEEDS=20` makes the runs as many.
@@ -22,7 +22,7 @@ import Testing
 
   @Test func `nothing acknowledged is lost, whatever the disk refuses`() throws {
     for seed in 1...Self.faultSeedCount {
-      let count = try FamilyHarness.checkFaults(streamFamily, .durable, seed: seed)
+      let count = try FamilyHarness.checkFaults(streamEngineFamily, .durable, seed: seed)
       #expect(count > 100)
     }
   }

@@ -63,7 +63,7 @@ import Testing
 
   @Test func `any line has an answer`() {
     Fuzzing.run("stream commands", quickCount: 30) { random, count in
-      let harness = try FamilyHarness(streamFamily)
+      let harness = try FamilyHarness(streamEngineFamily)
       _ = harness.run("topic create t partitions=3")
       _ = harness.run("produce t hello")
       _ = harness.run(

@@ -44,7 +44,7 @@ import Testing
   ]
 
   @Test func `a refused line changes nothing`() throws {
-    let harness = try FamilyHarness(streamFamily)
+    let harness = try FamilyHarness(streamEngineFamily)
     _ = ["produce t a", "kafka-console-consumer --topic t --group g --from-beginning"].map(
       harness.run)
     let count = harness.runningEngine.changeCount

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Writes values as Extended JSON, straight from their encoded form.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Reads moments as ISO 8601 writes them: `2024-01-15T10:30:00.000Z`, `2024-01-15`.
 enum ISODate {

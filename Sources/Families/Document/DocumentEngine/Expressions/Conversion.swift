@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Values of one type made into another: `$convert` and its short forms.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Writes moments by a format: `%Y-%m-%d`.
 ///

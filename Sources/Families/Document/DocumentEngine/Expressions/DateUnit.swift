@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Steps through time: what `$dateAdd`, `$dateDiff` and `$dateTrunc` count in.
 ///

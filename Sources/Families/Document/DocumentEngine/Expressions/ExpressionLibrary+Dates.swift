@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Parts of moments: `{$year: "$at"}`, `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
 extension ExpressionLibrary {

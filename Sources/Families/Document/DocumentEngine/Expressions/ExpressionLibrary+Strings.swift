@@ -1,4 +1,5 @@
 import Core
+import DateTime
 import RegularExpressions
 
 /// Texts: by their bytes, and by their characters (code points).

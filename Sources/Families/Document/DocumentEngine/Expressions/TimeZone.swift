@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A time zone as date operators take it: a name, or how far it is from UTC.
 struct TimeZone {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// APOC's functions that examples lean on: over lists, maps, texts and moments.
 extension GraphFunction {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The four ways to say a day of a year: by month, week, quarter or number.
 enum DayParts {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// How temporal values are written, and what is asked of them.
 extension Temporal {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Makes temporal values of maps: `date({year: 1984, week: 10})`, `time({time: other, second:
 /// 42})`.

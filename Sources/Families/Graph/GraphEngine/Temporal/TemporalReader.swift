@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Reads temporal values as ISO 8601 writes them, in its short forms too.
 struct TemporalReader {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Reads values that a driver sends as PackStream; they may be anything.
 ///

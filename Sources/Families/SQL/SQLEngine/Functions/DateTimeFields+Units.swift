@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The units of extract, date_part and date_trunc.
 enum DateTimeUnit: String, Sendable {

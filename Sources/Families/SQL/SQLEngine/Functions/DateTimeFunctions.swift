@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Functions of dates and times.
 enum DateTimeFunctions {

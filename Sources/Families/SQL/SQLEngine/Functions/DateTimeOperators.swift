@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Arithmetic of dates, times, timestamps and intervals.
 enum DateTimeOperators {

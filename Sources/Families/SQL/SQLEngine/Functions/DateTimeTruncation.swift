@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// date_trunc, date_bin and age.
 enum DateTimeTruncation {

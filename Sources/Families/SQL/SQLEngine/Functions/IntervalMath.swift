@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Arithmetic of intervals, and of moments with intervals.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Functions that tell of the session, or change it.
 enum SessionFunctions {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Casts between dates, times, timestamps and intervals.
 enum TemporalCasts {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// How many rows a condition leaves.
 ///

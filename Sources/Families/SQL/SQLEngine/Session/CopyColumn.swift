@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// One column of the rows that COPY reads, a batch at a time.
 ///

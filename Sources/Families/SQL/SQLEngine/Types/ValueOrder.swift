@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Order and equality of values of one type.
 enum ValueOrder {

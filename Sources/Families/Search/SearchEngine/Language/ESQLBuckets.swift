@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The steps of `BUCKET` and `DATE_TRUNC`.
 ///

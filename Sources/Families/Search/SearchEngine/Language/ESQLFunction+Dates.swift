@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Functions over dates.
 extension ESQLFunction {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A function over the values of one row.
 struct ESQLFunction: Sendable {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// How a field or a request writes dates: `yyyy/MM/dd||epoch_millis`.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Dates that are reckoned: `now-1d/d`, `2024-02-01||+1M`.
 enum DateMath {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// An element of a pattern of letters: `yyyy`, `MM`, a mark.
 enum DatePart: Equatable, Sendable {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A point in time, to the nanosecond.
 struct Instant: Equatable, Comparable, Sendable {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension Router {
   static let catRoutes: [(String, Handler)] = [

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Java's dates, as far as scripts ask them: `doc['@timestamp'].value.dayOfWeekEnum`.
 enum ScriptDates {

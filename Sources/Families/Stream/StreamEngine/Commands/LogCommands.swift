@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Under the protocol: segments, batches, markers, housekeeping.
 enum LogCommands {

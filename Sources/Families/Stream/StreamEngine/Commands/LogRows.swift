@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Records as a table.
 final class LogRows: RowSource {

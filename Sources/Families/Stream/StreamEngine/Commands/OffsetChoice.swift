@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A place in a partition, as people say it.
 enum OffsetChoice: Equatable, Sendable {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Transactions: of the session's producer, and of any producer by its number.
 enum TransactionCommands {

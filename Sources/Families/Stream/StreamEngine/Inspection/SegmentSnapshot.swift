@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// `\view stream.segment FILE [OFFSET]`: one batch of a segment, to its bytes.
 struct SegmentSnapshot: Snapshot {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Queries that are asked once, and what there is.
 extension QueryRunner {

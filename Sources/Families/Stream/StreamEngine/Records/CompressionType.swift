@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// How the records of a batch are packed. Kafka's numbers and names.

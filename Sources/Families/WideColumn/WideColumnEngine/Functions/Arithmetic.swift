@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The operators on numbers, timestamps and dates.
 enum Arithmetic {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// `CAST(… AS …)`: which types can become which, and how.
 enum Cast {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension FunctionRegistry {
   static let times: [Function] = makers + bounds + conversions

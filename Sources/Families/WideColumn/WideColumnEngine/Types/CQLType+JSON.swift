@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension CQLType {
   /// A value as `toJson()` gives it. Also the text form of a cell:

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The written forms of timestamps, dates and times.
 enum TimeText {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 import JavaScript
 
 /// The forms in which MongoDB's tools keep documents.

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The loops of a ``ConstantComparison``, one for each storage of a column.
 ///

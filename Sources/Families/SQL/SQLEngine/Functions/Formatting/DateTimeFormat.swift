@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// to_char of timestamps, times and intervals.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The single fields of a text.
 extension DateTimeScanner {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// What the fields that were read make together: the second half of to_date and to_timestamp.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// to_char, to_date, to_timestamp and to_number.
 enum FormattingFunctions {

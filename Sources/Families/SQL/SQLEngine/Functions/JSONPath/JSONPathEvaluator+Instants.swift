@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// `datetime()`, and the order of what it gives.
 extension JSONPathEvaluator {

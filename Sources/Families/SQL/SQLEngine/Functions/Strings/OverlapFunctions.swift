@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// OVERLAPS: whether two spans of time have a moment in common.
 enum OverlapFunctions {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Why a text is no date or time; the caller says for which type and text.
 enum DateTimeFault: Error {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension DateTimeText {
   /// date, time, timestamp and timestamptz.

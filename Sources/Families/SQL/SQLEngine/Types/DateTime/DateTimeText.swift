@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The text forms of dates and times.
 enum DateTimeText {

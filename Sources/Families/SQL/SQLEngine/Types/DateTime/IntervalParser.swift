@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Reads an interval from its text.
 ///

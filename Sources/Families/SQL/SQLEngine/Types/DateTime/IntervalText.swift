@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// The text forms of intervals.
 enum IntervalText {

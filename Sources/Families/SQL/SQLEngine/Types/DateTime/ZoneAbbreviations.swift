@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension TimeZoneTable {
   /// Abbreviations that mean one offset: seconds east, whether it is daylight saving.

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A moment as text by a pattern: `yyyy-MM-dd'T'HH:mm:ss.SSSX`.
 ///

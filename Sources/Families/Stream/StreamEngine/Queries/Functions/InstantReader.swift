@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Reads a moment piece by piece, as a ``InstantPattern`` says.
 struct InstantReader {

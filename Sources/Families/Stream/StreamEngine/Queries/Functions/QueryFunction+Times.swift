@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension QueryFunction {
   static let times: [QueryFunction] = [

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A time zone by its name, or by how far it is from UTC: `Europe/London`, `UTC`, `+02:00`.
 enum QueryZone: Equatable, Sendable {

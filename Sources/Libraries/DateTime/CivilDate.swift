@@ -1,3 +1,5 @@
+import Core
+
 /// A day of the proleptic Gregorian calendar. Year 0 is 1 BC.
 public struct CivilDate: Equatable, Sendable {
   public var year: Int

@@ -1,3 +1,5 @@
+import Core
+
 /// Bytes that DEFLATE has packed, unpacked while they are read.
 ///
 ///     block   last? 1 bit │ kind 2 bits │ stored: length, bytes

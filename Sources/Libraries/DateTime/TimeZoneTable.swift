@@ -1,3 +1,4 @@
+import Core
 import Synchronization
 
 /// The time zones of the world. What changes in a zone is read when the zone is first asked for.

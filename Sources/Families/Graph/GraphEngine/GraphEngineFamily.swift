@@ -1,7 +1,7 @@
 import Core
 
 /// Neo4j 5 in one process: the `cypher` family.
-public let graphFamily = Family(
+public let graphEngineFamily = Family(
   name: "cypher", aliases: ["neo4j"], clientNames: ["cypher-shell"],
   fileExtensions: ["cypher", "cyp"], sharedFileExtensions: ["cql"], system: "Neo4j 5",
   summary: "nodes and relationships, asked by patterns",

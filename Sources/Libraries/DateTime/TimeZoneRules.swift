@@ -1,3 +1,5 @@
+import Core
+
 /// When and how local time changes in a zone.
 public struct TimeZoneRules: Sendable, Equatable {
   /// What a clock shows, from one change to the next.

@@ -1,3 +1,5 @@
+import Core
+
 /// Moments as text, in UTC.
 public enum InstantText {
   /// `2024-01-15T10:30:00.000Z`

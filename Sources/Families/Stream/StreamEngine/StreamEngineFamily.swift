@@ -1,7 +1,7 @@
 import Core
 
 /// Kafka 3.7 in one process: the `stream` family.
-public let streamFamily = Family(
+public let streamEngineFamily = Family(
   name: "stream", aliases: ["kafka", "ksql", "ksqldb"],
   fileExtensions: ["kafka", "ksql"], sharedFileExtensions: ["sql"], system: "Kafka 3.7",
   summary: "partitioned logs with consumer groups and transactions",

@@ -1,7 +1,7 @@
 import Core
 
 /// RabbitMQ 3.10 in one process: the `queue` family.
-public let queueFamily = Family(
+public let queueEngineFamily = Family(
   name: "queue", aliases: ["rabbitmq", "rabbit", "amqp"],
   fileExtensions: ["amqp", "rabbitmq"], system: "RabbitMQ 3.10",
   summary: "exchanges and queues with acknowledgements",

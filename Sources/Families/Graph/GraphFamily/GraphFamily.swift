@@ -1,0 +1,9 @@
+import BoltWire
+import Core
+import GraphEngine
+import RemoteClient
+
+/// The engine with its wire protocol and its support for the shared modules.
+public let graphFamily: Family =
+  graphEngineFamily
+  .adding { boltWire }

@@ -1,0 +1,9 @@
+import AMQPWire
+import Core
+import QueueEngine
+import RemoteClient
+
+/// The engine with its wire protocol and its support for the shared modules.
+public let queueFamily: Family =
+  queueEngineFamily
+  .adding { amqpWire }

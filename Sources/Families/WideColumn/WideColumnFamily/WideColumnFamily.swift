@@ -1,0 +1,9 @@
+import CQLWire
+import Core
+import RemoteClient
+import WideColumnEngine
+
+/// The engine with its wire protocol and its support for the shared modules.
+public let wideColumnFamily: Family =
+  wideColumnEngineFamily
+  .adding { cqlWire }
