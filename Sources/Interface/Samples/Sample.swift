@@ -15,18 +15,11 @@ public enum Sample: String, CaseIterable, Sendable {
     }
   }
 
-  private static let writers: [String: any SampleWriter] = [
-    "sql": SQLSample(), "doc": DocumentSample(), "kv": KeyValueSample(),
-    "cql": WideColumnSample(), "cypher": GraphSample(), "search": SearchSample(),
-    "stream": StreamSample(),
-    "queue": QueueSample(),
-  ]
-
   /// What puts it into a family.
   /// - Parameter seed: another seed is another world of the same kind.
   /// - Returns: nil if the family has no form of it.
-  public func script(for family: String, seed: UInt64 = 1) -> SampleScript? {
-    guard let writer = Self.writers[family] else { return nil }
+  public func script(for family: Family, seed: UInt64 = 1) -> SampleScript? {
+    guard let writer = family.support((any SampleWriter).self) else { return nil }
     return switch self {
     case .shop: writer.script(for: Shop(seed: seed))
     case .social: writer.script(for: Social(seed: seed))
@@ -48,10 +41,18 @@ public struct SampleScript: Sendable {
   public var contents: String
   /// Worth typing first.
   public var question: String
+
+  package init(
+    probe: String? = nil, statements: [String], abandoning: String? = nil, contents: String,
+    question: String
+  ) {
+    (self.probe, self.statements, self.abandoning) = (probe, statements, abandoning)
+    (self.contents, self.question) = (contents, question)
+  }
 }
 
-/// A family's way to keep each of the samples.
-protocol SampleWriter: Sendable {
+/// Models each sample in a family's own language. A family adds its writer as a support.
+package protocol SampleWriter: Sendable {
   func script(for shop: Shop) -> SampleScript
   func script(for social: Social) -> SampleScript
   func script(for sensors: Sensors) -> SampleScript

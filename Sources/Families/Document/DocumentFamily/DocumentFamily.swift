@@ -2,8 +2,10 @@ import Core
 import DocumentEngine
 import MongoWire
 import RemoteClient
+import Samples
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
+  .adding { DocumentSample() as any SampleWriter }

@@ -2,8 +2,10 @@ import AMQPWire
 import Core
 import QueueEngine
 import RemoteClient
+import Samples
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let queueFamily: Family =
   queueEngineFamily
   .adding { amqpWire }
+  .adding { QueueSample() as any SampleWriter }

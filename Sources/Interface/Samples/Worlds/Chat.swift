@@ -1,14 +1,14 @@
 import Core
 
 /// Rooms, who is in them, and what was said.
-struct Chat {
-  struct Room { var name: String, members: [String] }
+package struct Chat {
+  package struct Room { package var name: String, members: [String] }
 
-  struct Message { var id: Int, room: String, author: String, at: Moment, text: String }
+  package struct Message { package var id: Int, room: String, author: String, at: Moment, text: String }
 
-  let rooms: [Room]
+  package let rooms: [Room]
   /// By time.
-  let messages: [Message]
+  package let messages: [Message]
 
   private static let sentences = [
     "Anybody here?", "The build is green.", "Lunch at noon?", "I'll look into it.", "Thanks!",
@@ -33,5 +33,5 @@ struct Chat {
     }
   }
 
-  var contents: String { "\(rooms.count) rooms, \(messages.count) messages" }
+  package var contents: String { "\(rooms.count) rooms, \(messages.count) messages" }
 }

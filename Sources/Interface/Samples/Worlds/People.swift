@@ -1,25 +1,25 @@
 import Core
 
 /// Names that samples draw from.
-enum People {
-  static let names = [
+package enum People {
+  package static let names = [
     "Ada", "Ben", "Cleo", "Dan", "Eva", "Finn", "Gina", "Hugo", "Iris", "Jan", "Kim", "Leo", "Mia",
     "Noah", "Olga",
   ]
-  static let cities = ["Berlin", "Lyon", "Oslo", "Porto"]
+  package static let cities = ["Berlin", "Lyon", "Oslo", "Porto"]
 }
 
 /// A day of the year 2024, in which all samples happen.
-struct Day: Comparable {
+package struct Day: Comparable {
   /// From 0, the first of January.
-  let number: Int
+  package let number: Int
 
-  init(_ number: Int) { self.number = min(max(0, number), 365) }
+  package init(_ number: Int) { self.number = min(max(0, number), 365) }
 
   private static let monthLengths = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
   /// `2024-03-09`
-  var text: String {
+  package var text: String {
     var (day, month) = (number, 0)
     while day >= Self.monthLengths[month] {
       day -= Self.monthLengths[month]
@@ -28,24 +28,24 @@ struct Day: Comparable {
     return "2024-\(twoDigits(month + 1))-\(twoDigits(day + 1))"
   }
 
-  static func < (first: Day, second: Day) -> Bool { first.number < second.number }
+  package static func < (first: Day, second: Day) -> Bool { first.number < second.number }
 }
 
 /// A minute of a day of 2024.
-struct Moment {
+package struct Moment {
   private static let newYearMilliseconds: Int64 = 1_704_067_200_000
 
-  var day: Day
+  package var day: Day
   /// From 0, midnight.
-  var minute: Int
+  package var minute: Int
 
   /// `2024-03-09 08:05:00`
-  var text: String { "\(day.text) \(twoDigits(minute / 60)):\(twoDigits(minute % 60)):00" }
+  package var text: String { "\(day.text) \(twoDigits(minute / 60)):\(twoDigits(minute % 60)):00" }
 
   /// Since 1970.
-  var milliseconds: Int64 {
+  package var milliseconds: Int64 {
     Self.newYearMilliseconds + Int64(day.number * 1440 + minute) * 60_000
   }
 }
 
-func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+package func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }

@@ -1,20 +1,20 @@
 import Core
 
 /// Five sensors that read temperature and humidity every five minutes, for a day.
-struct Sensors {
-  struct Reading {
-    var sensor: Int, at: Moment
+package struct Sensors {
+  package struct Reading {
+    package var sensor: Int, at: Moment
     /// In tenths of a degree.
-    var temperature: Int
+    package var temperature: Int
     /// In per cent.
-    var humidity: Int
+    package var humidity: Int
   }
 
-  static let rooms = ["attic", "cellar", "hall", "kitchen", "office"]
-  static let day = Day(60)
+  package static let rooms = ["attic", "cellar", "hall", "kitchen", "office"]
+  package static let day = Day(60)
 
   /// By time, then sensor.
-  let readings: [Reading]
+  package let readings: [Reading]
 
   init(seed: UInt64) {
     var random = SeededRandom(seed: seed)
@@ -36,8 +36,8 @@ struct Sensors {
     self.readings = readings
   }
 
-  var contents: String { "\(Self.rooms.count) sensors, \(readings.count) readings" }
+  package var contents: String { "\(Self.rooms.count) sensors, \(readings.count) readings" }
 }
 
 /// Tenths as a number with one place: `21.5`.
-func tenths(_ value: Int) -> String { "\(value / 10).\(value % 10)" }
+package func tenths(_ value: Int) -> String { "\(value / 10).\(value % 10)" }

@@ -1,25 +1,25 @@
 import Core
 
 /// A shop: of its customers some order often and some never.
-struct Shop {
-  struct Customer { var id: Int, name: String, city: String, joined: Day }
+package struct Shop {
+  package struct Customer { package var id: Int, name: String, city: String, joined: Day }
 
-  struct Product {
-    var id: Int, name: String, category: String
-    var priceCents: Int
-    var stock: Int
+  package struct Product {
+    package var id: Int, name: String, category: String
+    package var priceCents: Int
+    package var stock: Int
   }
 
-  struct Order {
-    var id: Int, customer: Int, day: Day, status: String
-    var items: [Item]
+  package struct Order {
+    package var id: Int, customer: Int, day: Day, status: String
+    package var items: [Item]
   }
 
-  struct Item { var product: Int, quantity: Int }
+  package struct Item { package var product: Int, quantity: Int }
 
-  let customers: [Customer]
-  let products: [Product]
-  let orders: [Order]
+  package let customers: [Customer]
+  package let products: [Product]
+  package let orders: [Order]
 
   private static let goods = [
     ("Atlas", "books", 3900), ("Novel", "books", 1250), ("Cookbook", "books", 2400),
@@ -58,16 +58,16 @@ struct Shop {
     self.orders = orders
   }
 
-  func totalCents(of order: Order) -> Int {
+  package func totalCents(of order: Order) -> Int {
     order.items.reduce(0) { $0 + products[$1.product - 1].priceCents * $1.quantity }
   }
 
-  var contents: String {
+  package var contents: String {
     "\(customers.count) customers, \(products.count) products, \(orders.count) orders"
   }
 }
 
 /// An amount of money with two places: `12.50`.
-func money(_ cents: Int) -> String {
+package func money(_ cents: Int) -> String {
   "\(cents / 100)." + (cents % 100 < 10 ? "0" : "") + "\(cents % 100)"
 }

@@ -1,20 +1,20 @@
 import Core
 
 /// People who follow each other, and what they post.
-struct Social {
-  struct Person { var name: String, city: String, born: Int }
+package struct Social {
+  package struct Person { package var name: String, city: String, born: Int }
 
-  struct Follow { var follower: String, followed: String, since: Day }
+  package struct Follow { package var follower: String, followed: String, since: Day }
 
-  struct Post {
-    var id: Int, author: String, at: Moment
-    var text: String
-    var likes: [String]
+  package struct Post {
+    package var id: Int, author: String, at: Moment
+    package var text: String
+    package var likes: [String]
   }
 
-  let people: [Person]
-  let follows: [Follow]
-  let posts: [Post]
+  package let people: [Person]
+  package let follows: [Follow]
+  package let posts: [Post]
 
   private static let subjects = ["the lake", "my garden", "old maps", "a new bike", "rye bread"]
   private static let openings = ["Thinking about", "Today:", "All about", "No end of", "Finally,"]
@@ -48,7 +48,7 @@ struct Social {
     }
   }
 
-  var contents: String {
+  package var contents: String {
     "\(people.count) people, \(follows.count) follow somebody, \(posts.count) posts"
   }
 }

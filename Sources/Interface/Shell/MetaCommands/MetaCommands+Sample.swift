@@ -41,9 +41,9 @@ extension Workbench {
   /// Puts a sample into the current family, as one step.
   fileprivate func add(_ sample: Sample, seed: UInt64) throws(EngineError) -> SampleScript {
     let conversation = try currentConversation()
-    let family = conversation.host.family.name
+    let family = conversation.host.family
     guard let script = sample.script(for: family, seed: seed) else {
-      throw .usage("\(family) has no sample '\(sample)'")
+      throw .usage("\(family.name) has no sample '\(sample)'")
     }
     if let probe = script.probe, isThere(probe, in: conversation) {
       throw .usage("there is a sample '\(sample)' already", hint: "\\undo takes back the last one")

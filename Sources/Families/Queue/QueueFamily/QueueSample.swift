@@ -1,3 +1,5 @@
+import Samples
+
 /// A queue for each kind of work, and an exchange that knows which message is whose.
 struct QueueSample: SampleWriter {
   /// - Parameter queues: with the pattern of the routing keys that each of them takes.

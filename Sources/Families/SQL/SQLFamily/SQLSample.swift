@@ -1,3 +1,5 @@
+import Samples
+
 /// Tables with keys and references between them.
 struct SQLSample: SampleWriter {
   private func script(_ statements: [String], _ contents: String, _ question: String)

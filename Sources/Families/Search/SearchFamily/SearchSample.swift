@@ -1,3 +1,5 @@
+import Samples
+
 /// An index of documents whose texts are worth searching.
 struct SearchSample: SampleWriter {
   private func quoted(_ text: String) -> String { "\"\(text)\"" }

@@ -1,3 +1,5 @@
+import Samples
+
 /// Collections whose documents hold what is read together.
 struct DocumentSample: SampleWriter {
   private func quoted(_ text: String) -> String { "\"\(text)\"" }

@@ -1,3 +1,5 @@
+import Samples
+
 /// A table for each question, with the partition that answers it.
 struct WideColumnSample: SampleWriter {
   private func keyspace(_ name: String) -> [String] {

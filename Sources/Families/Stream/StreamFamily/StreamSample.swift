@@ -1,3 +1,5 @@
+import Samples
+
 /// A topic for what happens, keyed by whom it happens to.
 struct StreamSample: SampleWriter {
   private func script(

@@ -1,3 +1,5 @@
+import Samples
+
 /// Keys that are named after what they hold: a hash for each thing, and beside it what is asked for
 /// in an order of its own.
 struct KeyValueSample: SampleWriter {

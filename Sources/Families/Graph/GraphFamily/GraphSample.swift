@@ -1,3 +1,5 @@
+import Samples
+
 /// Nodes for things and relationships for what is between them.
 struct GraphSample: SampleWriter {
   private func quoted(_ text: String) -> String { "'\(text)'" }
