@@ -4,8 +4,8 @@ import Core
 ///
 ///     {"number": 7, "operation": "update", "key": {"id": 1}, "row": {"id": 1, "name": "Ada"},
 ///      "source": "sql users", "schema": "3f0c…"}
-struct Change: Equatable {
-  enum Operation: String {
+package struct Change: Equatable {
+  package enum Operation: String {
     /// It was there when the flow began.
     case read
     case insert, update, delete
@@ -14,23 +14,23 @@ struct Change: Equatable {
   }
 
   /// Grows with each change of the same row.
-  var number: Int
-  var operation: Operation
+  package var number: Int
+  package var operation: Operation
   /// What tells the row from others, by column.
-  var key: [JSON.Member]
+  package var key: [JSON.Member]
   /// Nil if it is gone.
-  var row: [JSON.Member]?
+  package var row: [JSON.Member]?
   /// Where its source stands behind it, in the source's own words. It does not travel.
-  var place = ""
+  package var place = ""
 
   /// See ``RowName``. It travels as the key of the record.
-  var name = ""
+  package var name = ""
   /// The family and the table; nil in records of earlier releases.
-  var source: String?
+  package var source: String?
   /// The ``FlowShape/version`` under which it was captured; nil in records of earlier releases.
-  var schema: String?
+  package var schema: String?
 
-  var json: JSON {
+  package var json: JSON {
     [
       "number": .int(number), "operation": .string(operation.rawValue), "key": .object(key),
       "row": row.map { .object($0) } ?? .null, "source": .string(source ?? ""),
@@ -39,7 +39,7 @@ struct Change: Equatable {
   }
 
   /// - Returns: nil for what is no change: somebody else writes to the stream, too.
-  init?(_ json: JSON, name: String) {
+  package init?(_ json: JSON, name: String) {
     guard case .number(let digits)? = json["number"], let number = Int(digits),
       let operation = json["operation"]?.stringValue.flatMap({ Operation(rawValue: $0) }),
       case .object(let key)? = json["key"], !key.isEmpty || operation == .truncate
@@ -50,7 +50,7 @@ struct Change: Equatable {
     if row == nil, operation != .delete, operation != .truncate { return nil }
   }
 
-  init(
+  package init(
     number: Int, _ operation: Operation, key: [JSON.Member], row: [JSON.Member]?, place: String = ""
   ) {
     (self.number, self.operation, self.key) = (number, operation, key)
@@ -58,5 +58,7 @@ struct Change: Equatable {
   }
 
   /// A value as people write it: texts without their quotes.
-  static func text(_ value: JSON) -> String { value.stringValue ?? value.serialized(spaced: true) }
+  package static func text(_ value: JSON) -> String {
+    value.stringValue ?? value.serialized(spaced: true)
+  }
 }

@@ -26,16 +26,17 @@ public struct ChangeFlow: Sendable {
     var fault: String?
   }
 
-  /// How changes of a table of sql are noticed.
+  /// A method of capturing changes.
   public enum Capture: String, Sendable { case log, trigger }
 
+  private let sources: [any ChangeSource]
   private var source: any ChangeSource
   private let capture: Capture?
-  private let topic: ChangeTopic
+  private let topic: any ChangeLog
   private let targets: [any ChangeTarget]
   private(set) var shape: FlowShape
   private(set) var sourceStation: Station
-  private(set) var streamStation = Station(family: "stream")
+  private(set) var streamStation: Station
   private(set) var targetStations: [Station]
   /// What has been sent, but not taken from the source.
   private var sent: Set<String> = []
@@ -48,35 +49,39 @@ public struct ChangeFlow: Sendable {
   public var sourceFamily: String { source.family }
   public var table: String { shape.table }
 
-  /// - Parameter capture: nil goes on as it was begun, or takes the log.
-  /// - Throws: `usage` for a family that has no log to follow, or takes over nothing.
+  /// - Parameter capture: nil resumes with the method already in use, or takes the default.
+  /// - Throws: `usage` for a family that cannot play its part.
   public init(
-    from family: String, _ table: String, to families: [String], by capture: Capture? = nil
+    from family: String, _ table: String, to names: [String], by capture: Capture? = nil,
+    among families: [Family]
   ) throws(EngineError) {
-    switch (family, capture) {
-    case ("sql", .trigger): source = TriggerSource(table: table)
-    case ("sql", _): source = LogSource(table: table)
-    case ("doc", nil): source = CollectionSource(table: table)
-    case ("doc", _):
-      throw EngineError("flow", .usage, "a collection has a change stream, and no other way")
-    default:
+    let supports = families.compactMap { $0.support(ChangeCaptureSupport.self) }
+    let all = supports.compactMap { $0.sources?(table) }
+    sources = all.first { $0.first?.family == family } ?? []
+    guard let first = sources.first else {
+      let known = all.compactMap(\.first?.family).joined(separator: ", ")
       throw EngineError(
-        "flow", .usage, "changes are captured in sql and doc, not in \(family)")
+        "flow", .usage, "changes cannot be captured in \(family)", hint: "Sources: \(known).")
     }
-    self.capture = capture
-    let known = changeTargets.filter { $0.family != family }
-    targets = try families.filter { $0 != "stream" }.map { (name) throws(EngineError) in
+    guard let source = capture == nil ? first : sources.first(where: { $0.method == capture })
+    else { throw EngineError("flow", .usage, "\(family) captures changes only by \(first.way)") }
+    guard let makeLog = supports.compactMap(\.log).first else {
+      throw EngineError("flow", .unsupported, "this build has no family that can carry changes")
+    }
+    (self.source, self.capture, shape) = (source, capture, FlowShape(table: table))
+    let log = makeLog(shape.plainName, "\(family) \(table)")
+    let known = supports.compactMap(\.target).filter { $0.family != family }
+    targets = try names.filter { $0 != log.family }.map { (name) throws(EngineError) in
       guard let target = known.first(where: { $0.family == name }) else {
         throw EngineError(
-          "flow", .usage, "\(name) takes over no changes of \(family)",
-          hint: "These do: \(known.map(\.family).joined(separator: ", ")).")
+          "flow", .usage, "\(name) cannot receive changes from \(family)",
+          hint: "Targets: \(known.map(\.family).joined(separator: ", ")).")
       }
       return target
     }
-    shape = FlowShape(table: table)
-    topic = ChangeTopic(name: shape.plainName, source: "\(family) \(table)")
+    topic = log
     opened = targets.map { _ in nil }
-    sourceStation = Station(family: family)
+    (sourceStation, streamStation) = (Station(family: family), Station(family: log.family))
     targetStations = targets.map { Station(family: $0.family) }
     reached = targets.map { _ in 0 }
   }
@@ -90,7 +95,7 @@ public struct ChangeFlow: Sendable {
   /// Creates what it needs in each database, and starts the snapshot of all rows.
   /// - Throws: `conflict` where other data has the names that it would write to.
   public mutating func begin(_ databases: any Databases) throws(EngineError) {
-    if source.family == "sql" { try takeUp(databases) }
+    try takeUp(databases)
     shape = try source.shape(databases)
     for target in targets { try target.expectFree(shape, databases) }
     let newest = try topic.open(databases)
@@ -103,13 +108,12 @@ public struct ChangeFlow: Sendable {
   /// Goes on with what notes the table's changes already.
   private mutating func takeUp(_ databases: any Databases) throws(EngineError) {
     let table = shape.table
-    for other in [TriggerSource(table: table), LogSource(table: table)] as [any ChangeSource]
-    where other.way != source.way {
+    for other in sources where other.method != source.method {
       guard try other.isNoting(databases) else { continue }
       if capture != nil {
         throw EngineError(
-          "flow", .usage, "\(other.way) tells of \(table) already",
-          hint: "`\\flow sql \(table) to …` takes that up, and `\\flow off` ends it.")
+          "flow", .usage, "\(table) is already captured by \(other.way)",
+          hint: "`\\flow \(other.family) \(table) to …` resumes that, and `\\flow off` ends it.")
       }
       source = other
     }
@@ -160,7 +164,7 @@ public struct ChangeFlow: Sendable {
   /// From the source into the stream.
   private mutating func relay(_ databases: any Databases) -> Bool {
     do throws(EngineError) {
-      let changes = try source.waiting(ChangeTopic.batchCount, databases)
+      let changes = try source.waiting(type(of: topic).batchCount, databases)
       sourceStation.fault = nil
       if changes.isEmpty { return false }
       for var change in changes {

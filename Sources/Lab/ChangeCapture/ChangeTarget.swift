@@ -4,7 +4,7 @@ import Core
 ///
 /// A target stores its offset in the topic together with its data, and writes it after the changes.
 /// A crash can therefore repeat changes but not skip any, and applying a change is idempotent.
-protocol ChangeTarget: Sendable {
+package protocol ChangeTarget: Sendable {
   var family: String { get }
   /// Where the rows go, for messages: `the index orders`.
   func destination(_ shape: FlowShape) -> String
@@ -14,6 +14,9 @@ protocol ChangeTarget: Sendable {
   func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool
   /// Creates or extends what the rows need. It is idempotent.
   func open(_ shape: FlowShape, _ databases: any Databases) throws(EngineError)
+  /// Runs one of its statements.
+  /// - Throws: if the statement failed.
+  func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError)
   func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement]
   /// The offset of the next change in the topic; nil if no flow has written here.
   func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int?
@@ -21,16 +24,8 @@ protocol ChangeTarget: Sendable {
 }
 
 extension ChangeTarget {
-  /// Runs a statement. Search reports a failure as a status, where the others throw.
-  func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError) {
-    guard case .response(let response) = try databases.run(statement, in: family),
-      // 409: a newer version is stored. 404: there is nothing to delete.
-      response.status >= 400, response.status != 409, response.status != 404
-    else { return }
-    let error = (try? JSON(parsing: response.body))?["error"]
-    let type = error?["type"]?.stringValue ?? "\(response.status)"
-    if type == "resource_already_exists_exception" { return }
-    throw EngineError(type, .constraint, error?["reason"]?.stringValue ?? type)
+  package func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError) {
+    _ = try databases.run(statement, in: family)
   }
 
   /// - Throws: `conflict` if the flow could overwrite data that is not its own.
@@ -48,15 +43,10 @@ extension ChangeTarget {
   }
 
   /// For families in which `_id` is the key.
-  func expectNoOtherID(in shape: FlowShape) throws(EngineError) {
+  package func expectNoOtherID(in shape: FlowShape) throws(EngineError) {
     guard shape.columns.contains(where: { $0.name == "_id" && !$0.isKey }) else { return }
     throw EngineError(
       "flow", .usage, "\(family) stores the key as _id, so the column _id would be lost",
       hint: "Rename the column.")
   }
 }
-
-/// Every family that can follow changes.
-let changeTargets: [any ChangeTarget] = [
-  KeyValueTarget(), SearchTarget(), WideColumnTarget(), DocumentTarget(),
-]

@@ -1,21 +1,29 @@
 import Core
 
-/// What flows: a table or a collection, with what is known of its columns.
-struct FlowShape: Equatable {
-  struct Column: Equatable {
-    var name: String
+/// The table or collection that a flow copies, with its columns if it has a schema.
+package struct FlowShape: Equatable {
+  package struct Column: Equatable {
+    package var name: String
     /// PostgreSQL's, without what stands in parentheses: `numeric`.
-    var type: String
-    var isKey: Bool
+    package var type: String
+    package var isKey: Bool
+
+    package init(name: String, type: String, isKey: Bool) {
+      (self.name, self.type, self.isKey) = (name, type, isKey)
+    }
   }
 
   /// As it was typed.
-  var table: String
+  package var table: String
   /// Empty for documents, which have no columns.
-  var columns: [Column] = []
+  package var columns: [Column]
   /// Changes whenever rows may have changed without a record of each: ALTER TABLE, a partition that
   /// is attached or dropped, a new table under the same name.
-  var version = ""
+  package var version: String
+
+  package init(table: String, columns: [Column] = [], version: String = "") {
+    (self.table, self.columns, self.version) = (table, columns, version)
+  }
 
   /// The members of a key in the order of the columns, whatever order their source gave them.
   func ordered(_ key: [JSON.Member]) -> [JSON.Member] {
@@ -24,7 +32,7 @@ struct FlowShape: Equatable {
   }
 
   /// Letters, digits, `_` and `-` only: what every family takes for a name.
-  var plainName: String {
+  package var plainName: String {
     String(
       String.UnicodeScalarView(
         table.unicodeScalars.map {

@@ -9,9 +9,9 @@ import Core
 /// | (7, 'x') | `7,x` |
 /// | ('Lee,Jr', 'Ann') | `"Lee,Jr",Ann` |
 /// | `_id` 1, and `_id` "1" | `1`, `"1"` |
-enum RowName {
+package enum RowName {
   /// - Parameter key: in the order of the table's columns.
-  static func of(_ key: [JSON.Member], in shape: FlowShape) -> String {
+  package static func of(_ key: [JSON.Member], in shape: FlowShape) -> String {
     key.map { member in
       let isJSON = shape.columns.contains { $0.name == member.name && $0.type == "jsonb" }
       let text = isJSON ? ofAnyType(member.value) : Change.text(member.value)
@@ -23,7 +23,7 @@ enum RowName {
   }
 
   /// - Parameter id: a document's `_id` in relaxed Extended JSON.
-  static func of(id: JSON) -> String {
+  package static func of(id: JSON) -> String {
     guard case .object(let members) = id, members.count == 1,
       let text = members[0].value.stringValue, ["$oid", "$date"].contains(members[0].name)
     else { return ofAnyType(id) }

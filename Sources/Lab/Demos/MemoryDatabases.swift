@@ -14,7 +14,7 @@ public final class MemoryDatabases: Databases {
   }
 
   public let clock = VirtualClock()
-  private let families: [Family]
+  let families: [Family]
   private let seed: UInt64
   private let budget: StatementBudget
   private var places: [Place]

@@ -30,7 +30,8 @@ import WideColumnFamily
     -> ChangeFlow
   {
     let targets = ["kv", "search", "cql", "doc"].filter { $0 != family }
-    var flow = try ChangeFlow(from: family, "t", to: targets, by: capture)
+    var flow = try ChangeFlow(
+      from: family, "t", to: targets, by: capture, among: databases.families)
     try flow.begin(databases)
     advance(&flow)
     return flow

@@ -38,7 +38,8 @@ import WideColumnFamily
     -> ChangeFlow
   {
     var flow = try ChangeFlow(
-      from: "sql", "users", to: ["kv", "search", "cql", "doc"], by: capture)
+      from: "sql", "users", to: ["kv", "search", "cql", "doc"], by: capture,
+      among: databases.families)
     try flow.begin(databases)
     return flow
   }
@@ -138,7 +139,8 @@ import WideColumnFamily
       var done = 0
       do throws(EngineError) {
         var flow = try ChangeFlow(
-          from: "sql", "users", to: ["kv", "search", "cql", "doc"], by: capture)
+          from: "sql", "users", to: ["kv", "search", "cql", "doc"], by: capture,
+          among: databases.families)
         try flow.begin(databases)
         for change in Self.changes {
           _ = try databases.run(change, in: "sql")
@@ -179,7 +181,7 @@ import WideColumnFamily
         "INSERT INTO app SELECT n / 7, 'b' || n % 7, n FROM generate_series(0, 249) n", in: "sql")
       databases.statementsUntilPowerCut = cut
       do throws(EngineError) {
-        var flow = try ChangeFlow(from: "sql", "app", to: ["kv"])
+        var flow = try ChangeFlow(from: "sql", "app", to: ["kv"], among: databases.families)
         try flow.begin(databases)
         _ = try databases.run("UPDATE app SET v = -1 WHERE a = 0", in: "sql")
         flow.advance(databases)
@@ -187,7 +189,7 @@ import WideColumnFamily
         #expect(error.code == "power", "\(error)")
       }
       try databases.restart()
-      var flow = try ChangeFlow(from: "sql", "app", to: ["kv"])
+      var flow = try ChangeFlow(from: "sql", "app", to: ["kv"], among: databases.families)
       try flow.begin(databases)
       _ = try databases.run("DELETE FROM app WHERE a = 35", in: "sql")
       flow.advance(databases)
@@ -241,7 +243,8 @@ import WideColumnFamily
     let databases = try prepared()
     _ = try databases.run(
       "db.pets.insertMany([{_id: 1, name: 'Rex'}, {_id: 'b', name: 'Tom', age: 3}])", in: "doc")
-    var flow = try ChangeFlow(from: "doc", "pets", to: ["kv", "cql", "search"])
+    var flow = try ChangeFlow(
+      from: "doc", "pets", to: ["kv", "cql", "search"], among: databases.families)
     try flow.begin(databases)
     _ = try databases.run("db.pets.updateOne({_id: 1}, {$set: {age: 5}})", in: "doc")
     flow.advance(databases)
@@ -273,7 +276,7 @@ import WideColumnFamily
   @Test func `a collection that was dropped is followed when it comes back`() throws {
     let databases = try prepared()
     _ = try databases.run("db.pets.insertOne({_id: 1})", in: "doc")
-    var flow = try ChangeFlow(from: "doc", "pets", to: ["kv"])
+    var flow = try ChangeFlow(from: "doc", "pets", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)
     _ = try databases.run("db.pets.drop(); db.pets.insertOne({_id: 2})", in: "doc")
@@ -290,7 +293,7 @@ import WideColumnFamily
       ("sql", "missing", ["kv"]),
     ] {
       #expect(throws: EngineError.self) {
-        var flow = try ChangeFlow(from: family, table, to: targets)
+        var flow = try ChangeFlow(from: family, table, to: targets, among: databases.families)
         try flow.begin(databases)
       }
     }

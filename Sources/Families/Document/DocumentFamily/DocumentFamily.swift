@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import DocumentEngine
 import MongoWire
@@ -9,3 +10,6 @@ public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
   .adding { DocumentSample() as any SampleWriter }
+  .adding {
+    ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
+  }

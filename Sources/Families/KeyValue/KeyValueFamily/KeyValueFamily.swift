@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import KeyValueEngine
 import RESPWire
@@ -9,3 +10,4 @@ public let keyValueFamily: Family =
   keyValueEngineFamily
   .adding { respWire }
   .adding { KeyValueSample() as any SampleWriter }
+  .adding { ChangeCaptureSupport(target: KeyValueTarget()) }

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import PostgresWire
 import RemoteClient
@@ -9,3 +10,4 @@ public let sqlFamily: Family =
   sqlEngineFamily
   .adding { postgresWire }
   .adding { SQLSample() as any SampleWriter }
+  .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }

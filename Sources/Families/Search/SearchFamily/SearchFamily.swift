@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import HTTPWire
 import RemoteClient
@@ -9,3 +10,4 @@ public let searchFamily: Family =
   searchEngineFamily
   .adding { httpWire }
   .adding { SearchSample() as any SampleWriter }
+  .adding { ChangeCaptureSupport(target: SearchTarget()) }

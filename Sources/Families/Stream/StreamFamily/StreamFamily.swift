@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import KafkaWire
 import RemoteClient
@@ -9,3 +10,4 @@ public let streamFamily: Family =
   streamEngineFamily
   .adding { kafkaWire }
   .adding { StreamSample() as any SampleWriter }
+  .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }

@@ -1,4 +1,5 @@
 import CQLWire
+import ChangeCapture
 import Core
 import RemoteClient
 import Samples
@@ -9,3 +10,4 @@ public let wideColumnFamily: Family =
   wideColumnEngineFamily
   .adding { cqlWire }
   .adding { WideColumnSample() as any SampleWriter }
+  .adding { ChangeCaptureSupport(target: WideColumnTarget()) }

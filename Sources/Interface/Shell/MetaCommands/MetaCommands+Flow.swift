@@ -50,7 +50,9 @@ extension MetaCommand {
         families.removeLast()
       }
       let names = ([words[0]] + families).map { workbench.families.canonicalName(of: $0) ?? $0 }
-      try workbench.begin(ChangeFlow(from: names[0], words[1], to: Array(names[1...]), by: capture))
+      try workbench.begin(
+        ChangeFlow(
+          from: names[0], words[1], to: Array(names[1...]), by: capture, among: workbench.families))
     }
     guard !workbench.flows.isEmpty else {
       throw .usage("nothing flows", hint: "`\\flow sql TABLE to kv search` begins it.")

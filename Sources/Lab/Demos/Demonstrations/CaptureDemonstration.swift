@@ -57,7 +57,8 @@ private struct CaptureExperiment {
       _ = try databases.run("CHECKPOINT", in: "sql")
       return outcome
     }
-    var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], by: capture)
+    var flow = try ChangeFlow(
+      from: "sql", "products", to: ["kv"], by: capture, among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)
     outcome.writtenBytes = try change(count, databases)

@@ -88,7 +88,7 @@ struct OutboxExperiment {
     while id <= Self.productCount {
       databases.statementsUntilPowerCut = 20 + random.below(300)
       do throws(EngineError) {
-        var flow = try ChangeFlow(from: "sql", "products", to: ["kv"])
+        var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], among: databases.families)
         try flow.begin(databases)
         while id <= Self.productCount {
           _ = try databases.run("UPDATE products SET price = \(id) WHERE id = \(id)", in: "sql")
@@ -103,7 +103,7 @@ struct OutboxExperiment {
       if databases.statementsUntilPowerCut == 0 { try databases.restart() }
     }
     databases.statementsUntilPowerCut = nil
-    var flow = try ChangeFlow(from: "sql", "products", to: ["kv"])
+    var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)
     outcome.differentCount = try differentCount(databases)

@@ -1,6 +1,7 @@
+import ChangeCapture
 import Core
 
-/// A table of sql as its sources see it.
+/// The catalog queries and quoting that both kinds of change source need.
 struct SQLTable {
   /// As it was typed.
   let name: String

@@ -1,8 +1,8 @@
+import ChangeCapture
 import Core
 
-/// A table of sql, whose changes are in the log already: a replication slot reads them, in the
-/// order in which their transactions have committed. Who writes to the table
-/// has nothing to do with it.
+/// Log-based change capture: a replication slot reads a table's changes from the WAL, in commit
+/// order. Transactions that write to the table do no extra work.
 ///
 ///     UPDATE customers …; COMMIT ─► log ─► slot `flow_1` ─► stream
 ///
@@ -18,6 +18,7 @@ struct LogSource: ChangeSource {
   static let positions = "flow_positions"
 
   let family = "sql"
+  let method: ChangeFlow.Capture? = .log
   let way = "its log"
   let table: String
 

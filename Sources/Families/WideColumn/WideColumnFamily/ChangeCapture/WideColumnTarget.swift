@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// A row for each row, written with the change's number as its time, so an older one is hidden.

@@ -1,6 +1,7 @@
+import ChangeCapture
 import Core
 
-/// A table of sql with a trigger that writes each change into an outbox, in the same transaction:
+/// Trigger-based change capture: a trigger writes each change to an outbox in the same transaction.
 ///
 ///     UPDATE customers …  ─┬─► customers
 ///                          └─► flow_outbox     both or none
@@ -11,6 +12,7 @@ struct TriggerSource: ChangeSource {
   static let outbox = "flow_outbox"
 
   let family = "sql"
+  let method: ChangeFlow.Capture? = .trigger
   let way = "a trigger"
   let table: String
 

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// A hash for each row: `customers:7`. Changes of a row come in their order, so the last one stays,

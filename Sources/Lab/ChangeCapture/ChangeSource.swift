@@ -1,9 +1,12 @@
 import Core
 
-/// Where changes come from. It keeps its place itself, so that it is not lost with the process.
-protocol ChangeSource: Sendable {
+/// Captures the changes of one table. It stores its position in its own database, so a crash does
+/// not lose it.
+package protocol ChangeSource: Sendable {
   var family: String { get }
-  /// What tells of changes: `its log`.
+  /// The word after `by` that selects it; nil if the family has only one method.
+  var method: ChangeFlow.Capture? { get }
+  /// The method in words, for views: `its log`.
   var way: String { get }
   /// Whether it has begun, perhaps in another process.
   func isNoting(_ databases: any Databases) throws(EngineError) -> Bool

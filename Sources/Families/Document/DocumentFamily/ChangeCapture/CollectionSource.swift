@@ -1,7 +1,8 @@
+import ChangeCapture
 import Core
 
-/// A collection of doc, whose changes are in the log of operations already: a change stream reads
-/// them, from the token that stands in `flow_positions`.
+/// Captures a collection's changes from the oplog with a change stream. The resume token is stored
+/// in `flow_positions`.
 ///
 ///     emptying:   {_id: "users", token: …, isEmptying}   a truncation, before a second snapshot
 ///     reading:    {_id: "users", token: …, last: …}      all documents, in the order of their _id
@@ -10,6 +11,7 @@ import Core
 /// A document that changes while all are read comes twice, the newer one last.
 struct CollectionSource: ChangeSource {
   let family = "doc"
+  let method: ChangeFlow.Capture? = nil
   let way = "a change stream"
   let table: String
 

@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// A document for each row, its key as `_id`.

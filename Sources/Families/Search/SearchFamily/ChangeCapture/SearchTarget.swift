@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 
 /// A document for each row. The change's number is its version, so an older one is refused.
@@ -12,6 +13,18 @@ struct SearchTarget: ChangeTarget {
     "double precision": "double", "boolean": "boolean", "date": "date",
     "timestamp without time zone": "date", "timestamp with time zone": "date",
   ]
+
+  /// Elasticsearch reports a failure as a status.
+  func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError) {
+    guard case .response(let response) = try databases.run(statement, in: family),
+      // 409: a newer version is stored. 404: there is nothing to delete.
+      response.status >= 400, response.status != 409, response.status != 404
+    else { return }
+    let error = (try? JSON(parsing: response.body))?["error"]
+    let type = error?["type"]?.stringValue ?? "\(response.status)"
+    if type == "resource_already_exists_exception" { return }
+    throw EngineError(type, .constraint, error?["reason"]?.stringValue ?? type)
+  }
 
   func destination(_ shape: FlowShape) -> String { "the index \(index(shape))" }
 

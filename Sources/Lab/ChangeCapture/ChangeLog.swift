@@ -1,0 +1,51 @@
+import Core
+
+/// A record of a ``ChangeLog``. Its change is nil if another producer wrote it.
+package typealias ChangeRecord = (offset: Int, change: Change?)
+
+/// The durable, ordered log that carries one table's changes from the source to the targets.
+package protocol ChangeLog: Sendable {
+  var family: String { get }
+  var name: String { get }
+  /// The family and the table that the changes come from, separated by a space.
+  var source: String { get }
+  /// Creates the log, or takes over one that carries the same table.
+  /// - Returns: the newest change; nil if the log is empty.
+  /// - Throws: `conflict` if the name is in use for something else.
+  func open(_ databases: any Databases) throws(EngineError) -> Change?
+  func append(_ change: Change, _ databases: any Databases) throws(EngineError)
+  /// Up to ``batchCount`` records. An offset of -1 stands for the last record.
+  func records(from offset: Int, _ databases: any Databases) throws(EngineError) -> [ChangeRecord]
+}
+
+extension ChangeLog {
+  /// A record; its change is nil if another producer wrote it.
+  package typealias Record = (offset: Int, change: Change?)
+
+  /// How many records are read at once.
+  package static var batchCount: Int { 100 }
+
+  package func newest(_ databases: any Databases) throws(EngineError) -> ChangeRecord? {
+    try records(from: -1, databases).last
+  }
+
+  /// What a truncation comes to: one deletion for each row that the topic has delivered and not
+  /// deleted since the truncation before. Data that others wrote to a target is not among them.
+  func deletions(for truncation: Change, at offset: Int, _ databases: any Databases)
+    throws(EngineError) -> [Change]
+  {
+    var (deletions, seen, end) = ([Change](), Set<[UInt8]>(), offset)
+    while end > 0 {
+      let start = max(0, end - Self.batchCount)
+      for record in try records(from: start, databases).reversed() where record.offset < end {
+        guard var change = record.change else { continue }
+        if change.operation == .truncate { return deletions }
+        guard seen.insert(Array(change.name.utf8)).inserted, change.row != nil else { continue }
+        (change.number, change.operation, change.row) = (truncation.number, .delete, nil)
+        deletions.append(change)
+      }
+      end = start
+    }
+    return deletions
+  }
+}
