@@ -1,7 +1,7 @@
 /// The parts that a family can play in a ``ChangeFlow``.
 package struct ChangeCaptureSupport: Sendable {
   /// The ways to capture a table's changes, beginning with the default.
-  let sources: (@Sendable (_ table: String) -> [any ChangeSource])?
+  package let sources: (@Sendable (_ table: String) -> [any ChangeSource])?
   let log: (@Sendable (_ name: String, _ source: String) -> any ChangeLog)?
   let target: (any ChangeTarget)?
 

@@ -5,6 +5,9 @@ package typealias ChangeRecord = (offset: Int, change: Change?)
 
 /// The durable, ordered log that carries one table's changes from the source to the targets.
 package protocol ChangeLog: Sendable {
+  /// A record; its change is nil if another producer wrote it.
+  typealias Record = (offset: Int, change: Change?)
+
   var family: String { get }
   var name: String { get }
   /// The family and the table that the changes come from, separated by a space.
@@ -19,9 +22,6 @@ package protocol ChangeLog: Sendable {
 }
 
 extension ChangeLog {
-  /// A record; its change is nil if another producer wrote it.
-  package typealias Record = (offset: Int, change: Change?)
-
   /// How many records are read at once.
   package static var batchCount: Int { 100 }
 

@@ -1,22 +1,15 @@
 import Core
 import Shell
+import Workbench
 
 /// What stands above the first prompt: what is here, what to type first, and where data goes.
 struct Greeting {
-  /// A first statement for each family, which works in an empty one.
-  private static let examples = [
-    "kv": "SET greeting hello", "cql": "DESCRIBE KEYSPACES;", "sql": "SELECT 1 + 1;",
-    "doc": "db.pets.insertOne({name: 'Rex'})", "cypher": "CREATE (:Person {name: 'Ann'});",
-    "search": "PUT /pets/_doc/1 {\"name\": \"Rex\"}",
-    "stream": "produce events hello", "queue": "queue.declare jobs",
-  ]
-
   let families: [Family]
   /// Where data is kept; nil for memory.
   let folder: String?
 
   var lines: [String] {
-    let statements = families.map { "\($0.name) \(Self.examples[$0.name] ?? "")" }
+    let statements = families.map { "\($0.name) \($0.shellSupport.example)" }
     let width = statements.map(\.count).max() ?? 0
     let examples = zip(families, statements).map { family, statement in
       let gap = String(repeating: " ", count: width - statement.count + 3)

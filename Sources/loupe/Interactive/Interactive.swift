@@ -24,7 +24,7 @@ struct Interactive {
     historyPath = keepsHistory ? Self.historyPath : nil
     history = StatementHistory(path: historyPath)
     typing = InputRewriter(console)
-    console.knowsHabits = true
+    console.suggestsEquivalents = true
     let history = history
     console.history = { Array(history.entries.suffix($0)) }
     console.keyBindings = KeyBinding.all.map { ($0.keys, $0.summary) }

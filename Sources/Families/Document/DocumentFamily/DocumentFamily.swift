@@ -4,6 +4,7 @@ import DocumentEngine
 import MongoWire
 import RemoteClient
 import Samples
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let documentFamily: Family =
@@ -13,3 +14,27 @@ public let documentFamily: Family =
   .adding {
     ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
   }
+  .adding { shellSupport }
+  .adding { faultSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "db.pets.insertOne({name: 'Rex'})"
+  shell.clientPrograms = ["mongosh**", "mongo"]
+  shell.typicalStatements = ["db.**", "show dbs", "show collections", "const * = **"]
+  shell.equivalents = [
+    .listTables: "show collections", .listDatabases: "show dbs", .showSchema: "\\view doc.schema",
+    .describeTable: "db.*.findOne()", .showColumns: "db.*.findOne()",
+    .listIndexes: "\\view doc.index", .otherMongoCall: .native, .countRows: "db.%.countDocuments()",
+    .groupRows: "db.NAME.aggregate([{$group: {…}}])", .filterRows: "db.NAME.find({FIELD: VALUE})",
+    .selectRows: "db.%.find()", .insertRows: "db.*.insertOne({…})",
+    .updateRows: "db.*.updateMany({…}, {$set: {…}})", .deleteRows: "db.*.deleteMany({…})",
+    .createTable: "`db.NAME.insertOne({…})` makes the collection.",
+  ]
+  return shell
+}()
+
+private let faultSupport = FaultSupport(messages: [
+  "112": "WriteConflict", "189": "node is not in primary or recovering state",
+  "11600": "interrupted at shutdown",
+])

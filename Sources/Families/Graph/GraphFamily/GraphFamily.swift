@@ -3,9 +3,32 @@ import Core
 import GraphEngine
 import RemoteClient
 import Samples
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let graphFamily: Family =
   graphEngineFamily
   .adding { boltWire }
   .adding { GraphSample() as any SampleWriter }
+  .adding { shellSupport }
+  .adding { faultSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "CREATE (:Person {name: 'Ann'});"
+  shell.clientPrograms = ["cypher-shell**"]
+  shell.typicalStatements = ["match (**", "create (**", "merge (**"]
+  shell.hasFullGrammar = true
+  shell.equivalents = [
+    .listTables: "CALL db.labels();", .showSchema: ":schema",
+    .describeTable: "MATCH (n:*) RETURN n LIMIT 1;",
+    .filterRows: "MATCH (n:LABEL {NAME: VALUE}) RETURN n;", .selectRows: "MATCH (n:%) RETURN n;",
+    .insertRows: "CREATE (:* {NAME: VALUE});",
+  ]
+  return shell
+}()
+
+private let faultSupport = FaultSupport(messages: [
+  "Neo.TransientError.Transaction.DeadlockDetected":
+    "ForsetiClient can't acquire the lock because another transaction holds it"
+])

@@ -4,6 +4,7 @@ import KeyValueEngine
 import RESPWire
 import RemoteClient
 import Samples
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let keyValueFamily: Family =
@@ -11,3 +12,26 @@ public let keyValueFamily: Family =
   .adding { respWire }
   .adding { KeyValueSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
+  .adding { shellSupport }
+  .adding { faultSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "SET greeting hello"
+  shell.clientPrograms = ["redis-cli**", "valkey-cli**"]
+  shell.equivalents = [
+    .listTables: "KEYS *", .listDatabases: "INFO keyspace", .showSchema: "KEYS *",
+    .describeTable: "TYPE *", .showColumns: "TYPE *", .useDatabase: "SELECT 1",
+    .findDocuments: "GET *", .insertDocuments: "SET * VALUE", .otherSelect: .inNativeFamily,
+    .setKey: .native,
+  ]
+  return shell
+}()
+
+private let faultSupport = FaultSupport(messages: [
+  "LOADING": "LOADING Redis is loading the dataset in memory",
+  "BUSY":
+    "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
+  "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
+  "READONLY": "READONLY You can't write against a read only replica.",
+])

@@ -3,9 +3,21 @@ import Core
 import QueueEngine
 import RemoteClient
 import Samples
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let queueFamily: Family =
   queueEngineFamily
   .adding { amqpWire }
   .adding { QueueSample() as any SampleWriter }
+  .adding { shellSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "queue.declare jobs"
+  shell.equivalents = [
+    .listTables: "queues", .listDatabases: "rabbitmqctl list_vhosts", .showSchema: "bindings",
+    .selectRows: "peek %", .deleteRows: "purge *",
+  ]
+  return shell
+}()

@@ -4,6 +4,7 @@ import PostgresWire
 import RemoteClient
 import SQLEngine
 import Samples
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let sqlFamily: Family =
@@ -11,3 +12,41 @@ public let sqlFamily: Family =
   .adding { postgresWire }
   .adding { SQLSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
+  .adding { shellSupport }
+  .adding { faultSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "SELECT 1 + 1;"
+  shell.clientPrograms = ["psql**", "mysql**", "sqlite3**"]
+  shell.typicalStatements = [
+    "select ** from **", "select **;", "set * = **;", "set * to **;", "--**",
+  ]
+  shell.hasFullGrammar = true
+  shell.ownsSharedKeywords = true
+  shell.checksEncoding = true
+  shell.connectsToDatabases = true
+  shell.equivalents = [
+    .listTables: "\\dt", .listDatabases: "\\l", .showSchema: "\\d", .describeTable: "\\d *",
+    .showColumns: "\\d *", .listIndexes: "\\di", .listUsers: "\\du",
+    .useDatabase: "SET search_path TO *;", .findDocuments: "SELECT * FROM *;",
+    .insertDocuments: "INSERT INTO * VALUES (…);", .setSessionOption: .native,
+    .setKey: .inNativeFamily, .otherSelect: .native,
+  ]
+  return shell
+}()
+
+private let faultSupport = FaultSupport(messages: [
+  "40001": "could not serialize access due to concurrent update", "40P01": "deadlock detected",
+  "23505": "duplicate key value violates unique constraint",
+  "53300": "sorry, too many clients already",
+  "57014": "canceling statement due to statement timeout",
+  "57P01": "terminating connection due to administrator command",
+]) { error, request in
+  let message = QuotedText.quoted(error.message, with: UInt8(ascii: "'"))
+  let code = QuotedText.quoted(error.code, with: UInt8(ascii: "'"))
+  let block = "BEGIN RAISE SQLSTATE \(code) USING MESSAGE = \(message); END"
+  // A failed COMMIT ends the transaction.
+  let isCommit = request.lowercased().hasPrefix("commit")
+  return ("DO " + QuotedText.quoted(block, with: UInt8(ascii: "'")), isCommit ? "ROLLBACK" : nil)
+}

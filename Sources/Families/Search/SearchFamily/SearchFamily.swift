@@ -4,6 +4,7 @@ import HTTPWire
 import RemoteClient
 import Samples
 import SearchEngine
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let searchFamily: Family =
@@ -11,3 +12,15 @@ public let searchFamily: Family =
   .adding { httpWire }
   .adding { SearchSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: SearchTarget()) }
+  .adding { shellSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "PUT /pets/_doc/1 {\"name\": \"Rex\"}"
+  shell.typicalStatements = ["get /**", "put /**", "post /**", "delete /**"]
+  shell.equivalents = [
+    .listTables: "GET /_cat/indices?v", .showSchema: "GET /_mapping",
+    .describeTable: "GET /*/_mapping", .selectRows: "GET /%/_search", .insertRows: "POST /*/_doc",
+  ]
+  return shell
+}()

@@ -4,6 +4,7 @@ import KafkaWire
 import RemoteClient
 import Samples
 import StreamEngine
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let streamFamily: Family =
@@ -11,3 +12,13 @@ public let streamFamily: Family =
   .adding { kafkaWire }
   .adding { StreamSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
+  .adding { shellSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "produce events hello"
+  shell.equivalents = [
+    .listTables: "topic list", .showSchema: "topic describe", .describeTable: "topic describe *",
+  ]
+  return shell
+}()

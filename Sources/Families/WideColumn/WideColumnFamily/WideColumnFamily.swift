@@ -4,6 +4,7 @@ import Core
 import RemoteClient
 import Samples
 import WideColumnEngine
+import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let wideColumnFamily: Family =
@@ -11,3 +12,26 @@ public let wideColumnFamily: Family =
   .adding { cqlWire }
   .adding { WideColumnSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
+  .adding { shellSupport }
+  .adding { faultSupport }
+
+private let shellSupport: ShellSupport = {
+  var shell = ShellSupport()
+  shell.example = "DESCRIBE KEYSPACES;"
+  shell.clientPrograms = ["cqlsh**"]
+  shell.typicalStatements = ["create keyspace **"]
+  shell.hasFullGrammar = true
+  shell.equivalents = [
+    .listTables: "DESCRIBE TABLES;", .listDatabases: "DESCRIBE KEYSPACES;",
+    .showSchema: "DESCRIBE SCHEMA;", .showColumns: "DESCRIBE TABLE *;",
+    .findDocuments: "SELECT * FROM *;", .insertDocuments: "INSERT INTO * (…) VALUES (…);",
+  ]
+  return shell
+}()
+
+private let faultSupport = FaultSupport(messages: [
+  "Unavailable": "Cannot achieve consistency level QUORUM",
+  "WriteTimeout": "Operation timed out - received only 0 responses.",
+  "ReadTimeout": "Operation timed out - received only 0 responses.",
+  "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
+])

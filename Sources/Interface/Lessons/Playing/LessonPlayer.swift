@@ -167,10 +167,10 @@ final class LessonPlayer {
       say(answer.reply)
       return try proceed()
     }
-    stage.console.knowsHabits = true
+    stage.console.suggestsEquivalents = true
     _ = stage.takeWrittenFile()
     page.show(stage.run(text).lines)
-    stage.console.knowsHabits = false
+    stage.console.suggestsEquivalents = false
     if let name = stage.takeWrittenFile() {
       page.show(["\(name) is in the lesson's scratch folder in memory, not on your disk."])
     }

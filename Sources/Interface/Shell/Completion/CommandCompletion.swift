@@ -1,3 +1,4 @@
+import ChangeCapture
 import Core
 import EngineHost
 import ImportExport
@@ -83,6 +84,11 @@ struct CommandCompletion {
       return names.map { .init($0) } + [.init("drop")]
     case .onOff: return [.init("on"), .init("off")]
     case .words(let words): return words.map { .init($0) }
+    case .changeSource(let words):
+      let sources = workbench.families.filter {
+        $0.support(ChangeCaptureSupport.self)?.sources != nil
+      }
+      return (sources.map(\.name) + words).map { .init($0) }
     }
   }
 

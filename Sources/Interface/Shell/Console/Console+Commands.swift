@@ -27,7 +27,7 @@ extension Console {
       return failureOfFile.take() ?? .ok
     } catch {
       recording?.note(success: false)
-      let shown = habits?.improving(error, of: line, in: workbench.currentFamily) ?? error
+      let shown = aliases?.improving(error, of: line, in: workbench.currentFamily) ?? error
       return report(shown, in: "", at: place)
     }
   }

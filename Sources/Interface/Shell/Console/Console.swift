@@ -55,7 +55,7 @@ public final class Console {
   /// What `\history` shows, oldest first.
   public var history: (_ countMax: Int) -> [String] = { _ in [] }
   /// Set where a person types: errors say what does the same here.
-  var habits: CommandAliases?
+  var aliases: CommandAliases?
   /// Set for scripts: an error says so if its statement looks like another family's.
   public var familyHints: FamilyHints?
   /// Whether a script's file extension selects its family; `--family` turns that off.
@@ -281,7 +281,7 @@ public final class Console {
       let line = place.line + before.count { $0 == 0x0A }
       errors.write("\(place.file):\(line): ")
     }
-    var shown = habits?.improving(error, of: statement, in: workbench.lastHost?.family) ?? error
+    var shown = aliases?.improving(error, of: statement, in: workbench.lastHost?.family) ?? error
     if let hint = familyHints?.hint(for: shown, of: statement, workbench) { shown.hint = hint }
     if let hint = PastedText.hint(for: shown, in: statement) { shown.hint = hint }
     errorRenderer.render(shown, in: statement, to: errors)
@@ -299,11 +299,9 @@ public final class Console {
   {
     guard !hasToldOfEncoding else { return }
     let isWrong = text.withUnsafeBufferPointer { bytes in
-      // sql has `client_encoding`, and says itself what does not fit.
-      bytes.reduce(0, |) >= 0x80 && conversation.host.family.name != "sql"
-        && String(validating: bytes, as: UTF8.self) == nil
+      bytes.reduce(0, |) >= 0x80 && String(validating: bytes, as: UTF8.self) == nil
     }
-    guard isWrong else { return }
+    guard isWrong, !conversation.host.family.shellSupport.checksEncoding else { return }
     hasToldOfEncoding = true
     output.flush()
     errors.write(

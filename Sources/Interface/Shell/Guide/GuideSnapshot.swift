@@ -1,4 +1,5 @@
 import Core
+import Demos
 import Workbench
 
 /// A table of the guide as it is drawn. Only families that are there lead anywhere.

@@ -1,4 +1,5 @@
 import Core
+import Demos
 import EngineHost
 import Rendering
 import Workbench

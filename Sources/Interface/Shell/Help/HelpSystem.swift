@@ -63,7 +63,7 @@ struct HelpSystem {
       let names = MetaCommand.all.filter { $0.group == group }.map { "\\\($0.name)" }
       return (group.rawValue, names.joined(separator: " "))
     }
-    let other = workbench.families.dropFirst().first?.name ?? "sql"
+    let other = workbench.families.prefix(2).last?.name ?? ""
     let own = workbench.currentFamily?.name ?? other
     let first = "Type a statement. `\(other)` switches to \(other); "
     return [first + "`\(other) …` runs one statement there."] + familyLines

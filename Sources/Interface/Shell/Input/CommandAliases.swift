@@ -2,9 +2,9 @@ import Core
 import EngineHost
 import Workbench
 
-/// Finds the line to type for somebody who typed what another shell, or another family, knows.
+/// Suggests the line to type when a user enters a command of another shell or another family.
 ///
-/// It has a say only when a statement has failed: what a family understands stays what it is.
+/// It only adds hints to failed statements, so it never changes what a valid statement does.
 struct CommandAliases {
   /// A longer text is not repeated in a hint.
   private static let shownSizeBytesMax = 60
@@ -46,15 +46,27 @@ struct CommandAliases {
     return line(for: text, in: family) != nil || home(of: text, from: family) != nil
   }
 
-  /// From the table of habits.
   private func line(for text: String, in family: Family) -> String? {
-    for habit in CommandAlias.all {
-      guard let line = habit.line(in: family.name) else { continue }
-      for typed in habit.typed {
-        guard let words = Glob(typed).captures(of: text) else { continue }
-        let due = line.replacingLast("*", with: words.first ?? "")
-          .replacingLast("%", with: words.last ?? "").replacingLast("&", with: text)
-        return due.isEmpty || due == text ? nil : due
+    let programs = { (family: Family) in family.shellSupport.clientPrograms.map { Glob($0) } }
+    let home = workbench.families.first { programs($0).contains { $0.match(text) != nil } }
+    if let home { return home.name == family.name ? "You are there: type a statement." : home.name }
+    let equivalents = family.shellSupport.equivalents
+    for alias in CommandAlias.all {
+      let own = alias.intent.flatMap { equivalents[$0] }
+      guard let equivalent = own ?? alias.otherwise.map(CommandEquivalent.line),
+        let words = alias.typed.lazy.compactMap({ Glob($0).captures(of: text) }).first
+      else { continue }
+      switch equivalent {
+      case .native: return nil
+      case .inNativeFamily:
+        let native = workbench.families.first { other in
+          alias.intent.flatMap { other.shellSupport.equivalents[$0] } == .native
+        }
+        return native.map { "\($0.name) \(text)\(end(of: text, in: $0))" }
+      case .line(let line):
+        let filled = line.replacingLast("*", with: words.first ?? "")
+          .replacingLast("%", with: words.last ?? "")
+        return filled.isEmpty || filled == text ? nil : filled
       }
     }
     return nil
@@ -65,11 +77,10 @@ struct CommandAliases {
     guard let word = text.split(separator: " ").first?.lowercased(),
       !family.hasStatement(startingWith: word)
     else { return nil }
-    // `CREATE` begins statements of cql and `SELECT` one of kv: mostly they are meant for sql.
     let found = workbench.families.filter {
       $0.name != family.name && $0.hasStatement(startingWith: word)
     }
-    return found.first { $0.name == "sql" } ?? found.first
+    return found.first { $0.shellSupport.ownsSharedKeywords } ?? found.first
   }
 
   /// `;` where the family waits for one.
@@ -100,8 +111,8 @@ extension String {
 
 extension Console {
   /// Whether errors say what does the same here: for statements that a person has typed.
-  public var knowsHabits: Bool {
-    get { habits != nil }
-    set { habits = newValue ? CommandAliases(workbench) : nil }
+  public var suggestsEquivalents: Bool {
+    get { aliases != nil }
+    set { aliases = newValue ? CommandAliases(workbench) : nil }
   }
 }

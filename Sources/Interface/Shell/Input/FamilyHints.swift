@@ -7,16 +7,6 @@ import Workbench
 public struct FamilyHints {
   /// How much of a statement is looked at.
   private static let lengthMax = 200
-  /// Languages with a full grammar: a statement that parses is their own.
-  private static let parsedFamilies = ["sql", "cql", "cypher"]
-  /// Statements whose first word does not identify their family.
-  private static let patterns: [(glob: String, family: String)] = [
-    ("db.**", "doc"), ("show dbs", "doc"), ("show collections", "doc"), ("const * = **", "doc"),
-    ("select ** from **", "sql"), ("select **;", "sql"), ("set * = **;", "sql"),
-    ("set * to **;", "sql"), ("--**", "sql"), ("match (**", "cypher"), ("create (**", "cypher"),
-    ("merge (**", "cypher"), ("create keyspace **", "cql"), ("get /**", "search"),
-    ("put /**", "search"), ("post /**", "search"), ("delete /**", "search"),
-  ]
 
   /// Searching the manuals is too slow for every error of a long run with `--keep-going`.
   private var remainingCount = 20
@@ -27,7 +17,7 @@ public struct FamilyHints {
     -> String?
   {
     guard remainingCount > 0, !statement.isEmpty, let family = workbench.lastHost?.family,
-      error.category == .syntax || !Self.parsedFamilies.contains(family.name),
+      error.category == .syntax || !family.shellSupport.hasFullGrammar,
       workbench.servers.isEmpty
     else { return nil }
     remainingCount -= 1
@@ -42,10 +32,15 @@ public struct FamilyHints {
   private func home(of statement: String, from family: Family, _ workbench: Workbench) -> String? {
     let text = CommandAliases.normalized(String(statement.prefix(Self.lengthMax)))
     let whole = statement.hasSuffix(";") ? text + ";" : text
-    let match = Self.patterns.first { Glob($0.glob).match(whole) != nil }
-    // cql and stream have SELECT, SET and comments of their own.
-    if let match, match.family != "sql" || !family.sharedFileExtensions.contains("sql") {
-      return workbench.families.canonicalName(of: match.family)
+    let match = workbench.families.first { other in
+      other.shellSupport.typicalStatements.contains { Glob($0).match(whole) != nil }
+    }
+    // A family whose scripts share a language's file extension also has its keywords and comments.
+    if let match,
+      !match.shellSupport.ownsSharedKeywords
+        || !family.sharedFileExtensions.contains(where: match.fileExtensions.contains)
+    {
+      return match.name
     }
     return CommandAliases(workbench).home(of: text, from: family)?.name
   }

@@ -13,7 +13,7 @@ import Workbench
 public final class InputRewriter {
   private let console: Console
   private let assistant: PromptAssistant
-  private let habits: CommandAliases
+  private let aliases: CommandAliases
   private var begun = (text: "", listener: "")
 
   /// The beginning of a statement in the middle of which something else was typed. It is gone
@@ -31,7 +31,7 @@ public final class InputRewriter {
   public init(_ console: Console) {
     self.console = console
     assistant = PromptAssistant(console)
-    habits = CommandAliases(console.workbench)
+    aliases = CommandAliases(console.workbench)
   }
 
   /// Stands before the first line that is typed next.
@@ -109,7 +109,7 @@ extension InputRewriter {
   public func isComplete(_ text: String) -> Bool {
     let whole = draft + text
     return plainWord(whole) != nil || aside(in: whole) != nil || endsInCommand(whole)
-      || assistant.isComplete(whole) || habits.isForeign(whole)
+      || assistant.isComplete(whole) || aliases.isForeign(whole)
   }
 
   /// In order and without overlap.

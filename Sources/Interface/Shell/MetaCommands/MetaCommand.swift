@@ -39,6 +39,8 @@ struct MetaCommand: Sendable {
   enum ArgumentKind: Sendable {
     case none, family, session, topic, format, file, help, variable, fork, onOff
     case words([String])
+    /// A family in which `\flow` can capture changes, or one of the words.
+    case changeSource(or: [String])
     /// A file, and options behind it.
     case importedFile
     /// A name that could follow these words of a statement.

@@ -105,8 +105,8 @@ private enum FaultList {
       action = .delay(milliseconds: Int(min(milliseconds, 1 << 40)))
     default:
       let text = words.joined(separator: " ")
-      action = .error(
-        code: code, message: text.isEmpty ? ClientFault.knownMessages[code] ?? code : text)
+      let known = call.workbench.families[family].support(FaultSupport.self)?.messages[code]
+      action = .error(code: code, message: text.isEmpty ? known ?? code : text)
     }
     return ClientFault(
       familyIndex: family, event: call.arguments[1].lowercased(), number: number, action: action)

@@ -27,7 +27,7 @@ extension MetaCommand {
     examples: [
       .init(
         "\\flow sql customers to kv search", "then update a row and run HGETALL customers:1 in kv")
-    ], argument: .words(["sql", "doc", "pause", "resume", "off"])
+    ], argument: .changeSource(or: ["pause", "resume", "off"])
   ) { (call) throws(EngineError) in
     let (workbench, words) = (call.workbench, call.arguments)
     switch (words.first, words.count) {

@@ -54,7 +54,9 @@ extension MetaCommand {
         try workbench.choose(server: word == "there")
         return try connectionInfo(workbench)
       }
-      if workbench.currentFamily?.name != "sql" { throw call.wrongUsage() }
+      if workbench.currentFamily?.shellSupport.connectsToDatabases != true {
+        throw call.wrongUsage()
+      }
       let words = call.arguments.compactMap(databaseWord)
       let text = Array("\\connect \(words.joined(separator: " "))".utf8)
       return try workbench.execute(text.span, in: try workbench.currentConversation())

@@ -44,27 +44,6 @@ package struct ClientFault: Equatable {
     }
     .prefix(wordCountMax).map { String(decoding: $0, as: UTF8.self).lowercased() }
   }
-
-  /// What systems say with their codes, where somebody gives a code alone.
-  package static let knownMessages = [
-    "40001": "could not serialize access due to concurrent update", "40P01": "deadlock detected",
-    "23505": "duplicate key value violates unique constraint",
-    "53300": "sorry, too many clients already",
-    "57014": "canceling statement due to statement timeout",
-    "57P01": "terminating connection due to administrator command",
-    "LOADING": "LOADING Redis is loading the dataset in memory",
-    "BUSY":
-      "BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
-    "OOM": "OOM command not allowed when used memory > 'maxmemory'.",
-    "READONLY": "READONLY You can't write against a read only replica.", "112": "WriteConflict",
-    "Unavailable": "Cannot achieve consistency level QUORUM",
-    "WriteTimeout": "Operation timed out - received only 0 responses.",
-    "ReadTimeout": "Operation timed out - received only 0 responses.",
-    "Overloaded": "Server is in overloaded state. Cannot accept more requests at this point",
-    "189": "node is not in primary or recovering state", "11600": "interrupted at shutdown",
-    "Neo.TransientError.Transaction.DeadlockDetected":
-      "ForsetiClient can't acquire the lock because another transaction holds it",
-  ]
 }
 
 extension Workbench {

@@ -147,22 +147,17 @@ public final class ClientSession {
   private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
-    if host.family.name == "sql" {
-      let text = message.split(separator: "'", omittingEmptySubsequences: false)
-        .joined(separator: "''")
-      let statement =
-        "DO $loupe$ BEGIN RAISE SQLSTATE '\(code)' USING MESSAGE = '\(text)'; END $loupe$"
+    let injected = EngineError(code, .conflict, message)
+    let support = host.family.support(FaultSupport.self)
+    if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
       do throws(EngineError) {
-        _ = try host.execute(Array(statement.utf8).span, in: conversation)
+        _ = try host.execute(Array(failing.utf8).span, in: conversation)
       } catch {
-        // A COMMIT that fails has ended the transaction.
-        if client.lastStatementText.lowercased().hasPrefix("commit") {
-          _ = try host.execute(Array("ROLLBACK".utf8).span, in: conversation)
-        }
+        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: conversation) }
         throw error
       }
     }
-    throw EngineError(code, .conflict, message)
+    throw injected
   }
 
   /// The session as it is now: going back in time has put another one in its place.

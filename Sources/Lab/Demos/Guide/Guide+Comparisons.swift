@@ -1,23 +1,23 @@
 /// Tables about more than one system: what tells them apart, and how applications share the work
 /// among them.
 extension Guide {
-  struct Comparison {
+  package struct Comparison {
     /// `\guide` takes it.
-    var name: String
-    var summary: String
+    package var name: String
+    package var summary: String
     /// Above each column but the last, which says where to see it.
-    var titles: [String]
-    var rows: [Row]
+    package var titles: [String]
+    package var rows: [Row]
 
-    struct Row {
-      var cells: [String]
-      var sight: Sight
+    package struct Row {
+      package var cells: [String]
+      package var sight: Sight
 
       init(_ cells: String..., see sight: Sight) { (self.cells, self.sight) = (cells, sight) }
     }
   }
 
-  static let comparisons = [messages, shop, social]
+  package static let comparisons = [messages, shop, social]
 
   private static let messages = Comparison(
     name: "messages", summary: "queue next to stream",

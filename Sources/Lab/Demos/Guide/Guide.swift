@@ -1,8 +1,7 @@
-/// What the tables of the guide say. Each statement leads to the place where it can be seen; of
-/// what can't be seen yet, the guide says so.
-struct Guide {
+/// The course material of `\guide`. Each entry links to the lesson, view or demo that shows it.
+package struct Guide {
   /// Where a statement can be seen.
-  enum Sight: Equatable {
+  package enum Sight: Equatable {
     /// By its name.
     case lesson(String)
     /// With its family: `kv.wal`.
@@ -10,7 +9,7 @@ struct Guide {
     case demonstration(String)
 
     /// What to type.
-    var text: String {
+    package var text: String {
       switch self {
       case .lesson(let name): "\\learn \(name)"
       case .view(let name): "\\view \(name)"
@@ -19,9 +18,9 @@ struct Guide {
     }
   }
 
-  struct Cell {
-    var text: String
-    var sight: Sight?
+  package struct Cell {
+    package var text: String
+    package var sight: Sight?
 
     init(_ text: String, _ sight: Sight? = nil) {
       self.text = text
@@ -30,23 +29,23 @@ struct Guide {
   }
 
   /// A use, the family that fits it best, and why.
-  struct Use {
-    var need: String
-    var family: String
-    var reason: Cell
+  package struct Use {
+    package var need: String
+    package var family: String
+    package var reason: Cell
   }
 
   /// A system in the words that systems are compared by.
-  struct System {
-    var family: String
-    var name: String
+  package struct System {
+    package var family: String
+    package var name: String
     /// In the order of ``Guide/aspects``.
-    var cells: [Cell]
+    package var cells: [Cell]
   }
 
-  static let aspects = ["data", "CAP", "consistency", "scaling", "queries"]
+  package static let aspects = ["data", "CAP", "consistency", "scaling", "queries"]
 
-  static let uses = [
+  package static let uses = [
     Use(
       need: "money, orders", family: "sql",
       reason: Cell("all or nothing", .lesson("orders-and-transfers"))),
@@ -76,7 +75,7 @@ struct Guide {
       reason: Cell("keys that expire", .lesson("cache-with-a-bound"))),
   ]
 
-  static let systems = [
+  package static let systems = [
     System(
       family: "sql", name: "PostgreSQL",
       cells: [
@@ -152,10 +151,10 @@ struct Guide {
   ]
 
   /// An idea, a question or a design that people ask about, and where it can be tried.
-  struct Idea {
-    var name: String
-    var answer: String
-    var sight: Sight
+  package struct Idea {
+    package var name: String
+    package var answer: String
+    package var sight: Sight
 
     init(_ name: String, _ answer: String, _ sight: Sight) {
       (self.name, self.answer, self.sight) = (name, answer, sight)
@@ -163,7 +162,7 @@ struct Guide {
   }
 
   /// From one machine to many, and on to several databases.
-  static let ideas = [
+  package static let ideas = [
     Idea("ACID", "all or nothing, checked, alone, kept", .lesson("orders-and-transfers")),
     Idea("isolation levels", "what others may see of you", .lesson("isolation-levels")),
     Idea("write-ahead log", "first say it, then do it", .lesson("inside-the-log")),
@@ -200,7 +199,7 @@ struct Guide {
   ]
 
   /// Every place that the guide leads to.
-  static var sights: [Sight] {
+  package static var sights: [Sight] {
     uses.compactMap(\.reason.sight) + systems.flatMap(\.cells).compactMap(\.sight)
       + ideas.map(\.sight) + comparisons.flatMap(\.rows).map(\.sight)
   }

@@ -1,24 +1,24 @@
-/// Something that people want of a database, in the words of each family that can do it.
-struct Intention: Sendable {
+/// A query for `\vs`, written in the language of each family that supports it.
+package struct Intention: Sendable {
   /// How a family does it.
-  struct Way: Sendable {
-    var family: String
+  package struct Way: Sendable {
+    package var family: String
     /// Typed first, such as an index that it needs.
-    var preparation: [String] = []
-    var statement: String
+    package var preparation: [String] = []
+    package var statement: String
     /// What can be relied on.
-    var promise: String
+    package var promise: String
   }
 
   /// `\vs` takes it: `orders`.
-  var name: String
-  var wish: String
+  package var name: String
+  package var wish: String
   /// The sample that it is tried on.
-  var sample: String
-  var ways: [Way]
+  package var sample: String
+  package var ways: [Way]
 
   /// The one of a name, or the one whose wish has most of the words.
-  static func named(_ text: String) -> Intention? {
+  package static func named(_ text: String) -> Intention? {
     if let found = all.first(where: { $0.name == text.lowercased() }) { return found }
     let words = Set(text.lowercased().split { !$0.isLetter }.filter { $0.count > 3 })
     let ranked = all.map { intention in
@@ -28,7 +28,7 @@ struct Intention: Sendable {
     return best.0
   }
 
-  static let all = [orders, top, friends, words, latest, job]
+  package static let all = [orders, top, friends, words, latest, job]
 
   private static let orders = Intention(
     name: "orders", wish: "the last three orders of a customer", sample: "shop",

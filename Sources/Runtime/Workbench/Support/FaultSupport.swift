@@ -1,0 +1,17 @@
+import Core
+
+/// What `\fault` needs to make an injected error look like the real system's.
+package struct FaultSupport: Sendable {
+  package typealias Failing =
+    @Sendable (_ error: EngineError, _ request: String) -> (failing: String, cleanup: String?)
+
+  /// The real system's message for each common error code.
+  package let messages: [String: String]
+  /// A statement that fails with the error inside the engine, so that an open transaction is aborted
+  /// too, and a statement to run after it. `request` is the beginning of the client's request.
+  let statements: Failing?
+
+  package init(messages: [String: String], statements: Failing? = nil) {
+    (self.messages, self.statements) = (messages, statements)
+  }
+}

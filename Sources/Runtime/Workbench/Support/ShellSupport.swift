@@ -1,0 +1,48 @@
+import Core
+
+/// What the shell needs to know about a family to greet users and to give them hints.
+package struct ShellSupport: Sendable {
+  /// A first statement for the greeting. It works in an empty database.
+  package var example = ""
+  /// What to type in this family for commands that users know from other shells.
+  package var equivalents: [CommandIntent: CommandEquivalent] = [:]
+  /// Glob patterns of the command lines that start a client for this kind of database.
+  package var clientPrograms: [String] = []
+  /// Glob patterns of statements that belong to this family, although their first word is ambiguous.
+  package var typicalStatements: [String] = []
+  /// The family has a full grammar, so a statement that parses is not meant for another family.
+  package var hasFullGrammar = false
+  /// Other families borrow this one's keywords, so an ambiguous statement is taken to be its own.
+  package var ownsSharedKeywords = false
+  /// The family reports text in the wrong encoding itself.
+  package var checksEncoding = false
+  /// The family runs `\connect DATABASE` as a statement.
+  package var connectsToDatabases = false
+
+  package init() {}
+}
+
+/// The purpose of a command from another shell, such as MySQL's `SHOW TABLES`.
+package enum CommandIntent: Sendable {
+  case listTables, listDatabases, listIndexes, listUsers, showSchema, describeTable, showColumns
+  case useDatabase, setSessionOption, setKey, findDocuments, insertDocuments, otherMongoCall
+  case countRows, groupRows, filterRows, selectRows, otherSelect
+  case insertRows, updateRows, deleteRows, createTable
+}
+
+/// How a family achieves a ``CommandIntent``.
+package enum CommandEquivalent: Equatable, Sendable, ExpressibleByStringLiteral {
+  /// The line to type, or a sentence if it ends in a period. Its last `*` is replaced by the first
+  /// wildcard's match, and its last `%` by the last wildcard's.
+  case line(String)
+  /// The command is in this family's own language, so it needs no hint.
+  case native
+  /// The command should be run in the family to which it is ``native``.
+  case inNativeFamily
+
+  package init(stringLiteral line: String) { self = .line(line) }
+}
+
+extension Family {
+  package var shellSupport: ShellSupport { support(ShellSupport.self) ?? ShellSupport() }
+}
