@@ -159,7 +159,7 @@ let families: [Target] = [
   module("Families/SQL/SQLSyntax", uses: ["Core"]),
   module("Families/SQL/SQLEngine", uses: engineLibraries + ["CPrefetch", "SQLSyntax"]),
   wire("Families/SQL/PostgresWire", of: "SQLEngine"),
-  family("Families/SQL/SQLFamily", uses: ["SQLEngine", "PostgresWire"]),
+  family("Families/SQL/SQLFamily", uses: ["SQLEngine", "SQLSyntax", "PostgresWire"]),
   module("Families/Document/DocumentEngine", uses: engineLibraries + ["JavaScript"]),
   wire("Families/Document/MongoWire", of: "DocumentEngine"),
   family("Families/Document/DocumentFamily", uses: ["DocumentEngine", "MongoWire"]),
@@ -192,7 +192,7 @@ let runtime: [Target] = [
 
 let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
-  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests", "SQLSyntax"]),
+  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
 ]

@@ -9,7 +9,7 @@ extension Workbench {
   /// Runs a family on several nodes, beginning with what it holds now. That is a copy in memory:
   /// the family itself stays as it is, in the fork where it is.
   package func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) {
-    let family = try topology.replicating(families[familyIndex])
+    let family = try topology.replicating(families[familyIndex], among: families)
     let current = try host(familyIndex)
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
     if let conversation = source.unsettledConversation { throw .unsettled(conversation) }

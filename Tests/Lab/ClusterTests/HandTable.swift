@@ -94,7 +94,7 @@ struct HandTable<Node: NodeLogic> {
   mutating func ask(_ node: Int, _ command: Command) -> Int {
     requestCount += 1
     askedNodes[requestCount] = node
-    let request = Request(number: requestCount, command: command)
+    let request = ClientRequest(number: requestCount, command: command)
     act(node) { $0.take(request, &$1) }
     return requestCount
   }

@@ -257,7 +257,7 @@ import Testing
       .init(term: 4, content: .appendRejected(index: 9, hintIndex: 4, hintTerm: 2)),
       .init(term: 4, content: .heartbeat(commit: 9, round: 3)),
       .init(term: 4, content: .heartbeatResponse(round: 3)),
-      .init(term: 4, content: .forward(Request(number: 8, command: .statement("[2]")))),
+      .init(term: 4, content: .forward(ClientRequest(number: 8, command: .statement("[2]")))),
       .init(term: 4, content: .answer(8, .refused("there is no leader"))),
     ]
     for message in messages {

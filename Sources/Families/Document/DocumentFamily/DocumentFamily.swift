@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import DocumentEngine
 import MongoWire
@@ -7,3 +8,4 @@ import RemoteClient
 public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
+  .adding { ShardingSupport { DocumentRouter(by: $0) } }

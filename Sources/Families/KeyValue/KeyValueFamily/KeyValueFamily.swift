@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import KeyValueEngine
 import RESPWire
@@ -7,3 +8,4 @@ import RemoteClient
 public let keyValueFamily: Family =
   keyValueEngineFamily
   .adding { respWire }
+  .adding { ShardingSupport { _ in KeyValueRouter() } }

@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import PostgresWire
 import RemoteClient
@@ -7,3 +8,4 @@ import SQLEngine
 public let sqlFamily: Family =
   sqlEngineFamily
   .adding { postgresWire }
+  .adding { ShardingSupport { SQLRouter(by: $0) } }

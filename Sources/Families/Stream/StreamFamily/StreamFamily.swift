@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import KafkaWire
 import RemoteClient
@@ -7,3 +8,4 @@ import StreamEngine
 public let streamFamily: Family =
   streamEngineFamily
   .adding { kafkaWire }
+  .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }

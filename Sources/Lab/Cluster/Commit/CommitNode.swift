@@ -19,7 +19,7 @@ import Core
 /// **Source:** J. Gray, "Notes on Data Base Operating Systems", 1978; C. Mohan, B. Lindsay,
 /// "Efficient Commit Protocols for the Tree of Processes Model", 1983 (presumed abort). "§" refers
 /// to J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006.
-struct CommitNode: NodeLogic {
+package struct CommitNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
   /// What an in-doubt participant does when no decision arrives.
@@ -32,7 +32,7 @@ struct CommitNode: NodeLogic {
     case heuristicAbort
   }
 
-  enum Outcome: Equatable, Sendable { case committed, aborted }
+  package enum Outcome: Equatable, Sendable { case committed, aborted }
 
   /// A transaction is identified by its request number.
   enum Message: Equatable, Sendable {
@@ -121,7 +121,7 @@ struct CommitNode: NodeLogic {
   // The coordinator.
 
   /// A write to all participants; its value is the participant that refuses it, from 1.
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command, let rowHolders else {
       return effects.reply(.refused("only writes need all to agree"), to: request.number)
     }

@@ -75,7 +75,7 @@ struct PaxosCommitNode: NodeLogic {
     if isPrepared { effects.setTimer(0, after: 1) }
   }
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     for node in 0..<participantCount { effects.send(.prepare, to: node) }
   }
 

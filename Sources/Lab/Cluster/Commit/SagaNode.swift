@@ -38,7 +38,7 @@ struct SagaNode: NodeLogic {
     }
   }
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     effects.send(.book(request.number), to: 1)
   }
 

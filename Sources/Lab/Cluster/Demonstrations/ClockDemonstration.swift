@@ -130,7 +130,7 @@ private struct CounterNode: NodeLogic {
 
   mutating func start(from records: [Never], _ effects: inout Changes) {}
   mutating func wake(_ timer: Int, _ effects: inout Changes) {}
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     effects.send(.ask(request.number), to: 0)
   }
 

@@ -72,7 +72,7 @@ struct FleetNode: NodeLogic {
     effects.send(.lead, to: Self.successor)
   }
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {}
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {}
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     switch message {

@@ -40,7 +40,7 @@ struct HeartbeatNode: NodeLogic {
     effects.setTimer(0, after: options.interval)
   }
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     effects.reply(
       .refused("these nodes hold nothing but each other's heartbeats"), to: request.number)
   }

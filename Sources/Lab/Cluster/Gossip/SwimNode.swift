@@ -63,7 +63,7 @@ struct SwimNode: NodeLogic {
     effects.setTimer(Self.gossipTimer, after: options.gossipInterval)
   }
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     effects.reply(.refused("these nodes hold nothing but each other's names"), to: request.number)
   }
 

@@ -136,7 +136,7 @@ public struct MaelstromServer {
 
   private mutating func merge(_ question: Question, _ type: String, _ now: Int) {
     guard let command = command(for: question, type) else { return }
-    let request = Request(number: remember(question), command: command)
+    let request = ClientRequest(number: remember(question), command: command)
     if let result = ring?.act(at: now, { $0.take(request, &$1) }) { finish(result) }
   }
 
@@ -144,7 +144,7 @@ public struct MaelstromServer {
     guard store.knows(type) else { return refuse(question, .unknownType(type)) }
     let number = remember(question)
     let statement: JSON = [.int(number), question.body]
-    let request = Request(number: number, command: .statement(statement.serialized()))
+    let request = ClientRequest(number: number, command: .statement(statement.serialized()))
     if let result = raft?.act(at: now, { $0.take(request, &$1) }) { finish(result) }
   }
 

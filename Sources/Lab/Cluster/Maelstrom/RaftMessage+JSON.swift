@@ -62,7 +62,7 @@ extension RaftMessage {
     case ("heartbeat-answer", 1): return .heartbeatResponse(round: numbers[0])
     case ("forward", 2):
       return parts[1].stringValue.map {
-        .forward(Request(number: numbers[0], command: .statement($0)))
+        .forward(ClientRequest(number: numbers[0], command: .statement($0)))
       }
     case ("refused", 2): return parts[1].stringValue.map { .answer(numbers[0], .refused($0)) }
     default: return nil

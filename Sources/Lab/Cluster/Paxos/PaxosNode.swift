@@ -83,7 +83,7 @@ struct PaxosNode: NodeLogic {
 
   // The proposer.
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command else {
       return effects.reply(.refused("only values are proposed"), to: request.number)
     }

@@ -23,7 +23,7 @@ struct RaftMessage: Equatable, Sendable {
     /// TimeoutNow: the receiver starts an election immediately (thesis §3.10).
     case timeoutNow
     /// A client request forwarded to the leader, and its response (thesis §6.2).
-    case forward(Request)
+    case forward(ClientRequest)
     case answer(Int, Answer)
   }
 

@@ -1,5 +1,5 @@
 extension RaftNode {
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     let before = monotonicState
     defer { assertInvariants(since: before) }
     take(request, from: nil, &effects)
@@ -7,7 +7,7 @@ extension RaftNode {
 
   /// Handles a client request (§8).
   /// - Parameter origin: the node that forwarded the request, or nil if this node received it.
-  mutating func take(_ request: Request, from origin: Int?, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, from origin: Int?, _ effects: inout Changes) {
     if case .read(let key) = request.command, options.reads == .local {
       return answer(request.number, of: origin, .value(newestValue(of: key)), &effects)
     }
@@ -36,7 +36,9 @@ extension RaftNode {
 
   /// Forwards a request to the leader (thesis §6.2). A request that was already forwarded is
   /// dropped and not refused, because it may be a duplicate whose first copy still commits.
-  private func forwardToLeader(_ request: Request, from origin: Int?, _ effects: inout Changes) {
+  private func forwardToLeader(
+    _ request: ClientRequest, from origin: Int?, _ effects: inout Changes
+  ) {
     guard origin == nil else { return }
     if let leader {
       send(.forward(request), to: leader, &effects)
@@ -110,7 +112,8 @@ extension RaftNode {
   }
 
   /// Serves a read under a lease (thesis §6.4.1), or after a heartbeat round (thesis §6.4).
-  private mutating func read(_ request: Request, from origin: Int?, _ effects: inout Changes) {
+  private mutating func read(_ request: ClientRequest, from origin: Int?, _ effects: inout Changes)
+  {
     let isCertain =
       options.defect == .readsUnconfirmed
       || (hasLease && effects.now < leaseEnd && hasCommittedInCurrentTerm)

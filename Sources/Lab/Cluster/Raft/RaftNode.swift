@@ -36,7 +36,7 @@ struct RaftNode: NodeLogic {
 
   /// A read that waits until a majority confirms the leadership (thesis §6.4).
   struct PendingRead: Equatable, Sendable {
-    var request: Request
+    var request: ClientRequest
     var origin: Int?
     /// The round of heartbeats that has to be answered.
     var round: Int

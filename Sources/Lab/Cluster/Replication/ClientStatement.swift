@@ -1,57 +1,75 @@
 import Core
 
-/// A statement as a client gave it: what replicas may have to run again, and people read.
-struct ClientStatement: Sendable {
+/// A statement as a client sent it: text, words, or a request that a wire protocol has decoded.
+package struct ClientStatement: Sendable {
   private enum Content: Sendable {
     case text([UInt8], Parameters)
     case words([[UInt8]])
+    case request(any Request)
   }
 
   private static let labelLengthMax = 40
 
   private let content: Content
   /// Its beginning, on one line.
-  let label: String
+  package let label: String
 
-  init(_ text: [UInt8], _ parameters: Parameters = .none) {
+  package init(_ text: [UInt8], _ parameters: Parameters = .none) {
     content = .text(text, parameters)
     label = Excerpt.line(of: text[...], lengthMax: Self.labelLengthMax)
   }
 
-  init(words: [[UInt8]]) {
+  package init(words: [[UInt8]]) {
     content = .words(words)
     label = Excerpt.line(of: Excerpt.text(ofWords: words)[...], lengthMax: Self.labelLengthMax)
   }
 
-  /// The text as typed; nil for one that came in words.
-  var text: [UInt8]? { if case .text(let text, _) = content { text } else { nil } }
+  package init(request: any Request) {
+    content = .request(request)
+    label = Excerpt.line(of: Array(request.summary.line.utf8)[...], lengthMax: Self.labelLengthMax)
+  }
+
+  /// The decoded request; nil for text and words, including a request that was read from disk.
+  package var request: (any Request)? {
+    if case .request(let request) = content { request } else { nil }
+  }
+
+  /// The text as typed; nil for words and requests.
+  package var text: [UInt8]? { if case .text(let text, _) = content { text } else { nil } }
 
   /// The text of a statement of cql: what a driver sends begins with it.
   var leadingText: [UInt8]? { text ?? allWords.first }
 
   /// The same with another text.
-  func replacingText(with new: [UInt8]) -> ClientStatement {
+  package func replacingText(with new: [UInt8]) -> ClientStatement {
     guard case .text(_, let parameters) = content else { return self }
     return ClientStatement(new, parameters)
   }
 
-  func run(in session: any Session) throws(EngineError) -> Outcome {
+  package func run(in session: any Session) throws(EngineError) -> Outcome {
     switch content {
     case .text(let text, let parameters): try session.execute(text.span, parameters: parameters)
     case .words(let words): try session.execute(words: words)
+    case .request(let request): try session.execute(request: request)
     }
   }
 
-  /// All its words, if it came in words.
-  var allWords: [[UInt8]] { if case .words(let words) = content { words } else { [] } }
+  /// All its words, or a request's stored words; empty for text.
+  package var allWords: [[UInt8]] {
+    switch content {
+    case .text: []
+    case .words(let words): words
+    case .request(let request): request.storedWords
+    }
+  }
 
   /// Its words, as far as they are short; those of a text are what blanks part.
-  var words: [String] {
+  package var words: [String] {
     switch content {
     case .text(let text, _):
       text.prefix(200).split(whereSeparator: ASCII.isSpace)
         .map { String(decoding: $0, as: UTF8.self) }
-    case .words(let words): words.prefix(8).map { String(decoding: $0.prefix(40), as: UTF8.self) }
+    case .words, .request: allWords.prefix(8).map { String(decoding: $0.prefix(40), as: UTF8.self) }
     }
   }
 }
@@ -61,7 +79,7 @@ extension ClientStatement {
   /// What ``init(json:)`` reads.
   var json: JSON {
     switch content {
-    case .words(let words): return .array(words.map { .string(Base64.text(of: $0)) })
+    case .words, .request: return .array(allWords.map { .string(Base64.text(of: $0)) })
     case .text(let text, let parameters):
       var members = [JSON.Member("text", .string(Base64.text(of: text)))]
       switch parameters {

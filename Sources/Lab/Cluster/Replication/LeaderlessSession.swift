@@ -33,6 +33,10 @@ final class LeaderlessSession: Session {
     try run(ClientStatement(words: words))
   }
 
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    try run(ClientStatement(request: request))
+  }
+
   private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     if engine.family.name == "kv", let word = statement.words.first?.uppercased(),
       Self.refusedWords.contains(word)

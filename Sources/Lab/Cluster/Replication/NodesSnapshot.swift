@@ -31,7 +31,7 @@ struct NodesSnapshot: Snapshot {
 
   init(_ engine: ReplicatedEngine) {
     let (world, present) = (engine.world, engine.present.nodes)
-    (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family.name))
+    (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family))
     time = Ticks.text(world.now)
     hasLeader = world.leader != nil
     func reach(_ one: Int, _ other: Int) -> Bool {

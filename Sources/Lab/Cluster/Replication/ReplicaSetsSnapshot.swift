@@ -22,7 +22,7 @@ struct ReplicaSetsSnapshot: Snapshot {
   var missingCount: Int
 
   init(_ engine: LeaderlessEngine) {
-    (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family.name))
+    (family, topology) = (engine.family.name, engine.topology.summary(for: engine.family))
     let members = engine.world.members
     nodes = members.indices.map { World<RingNode>.name($0) }
     centres =

@@ -115,7 +115,7 @@ final class ReplicatedEngine: ClusterEngine {
   /// - Returns: the number under which it is answered.
   func ask(_ node: Int, for command: Command) -> Int {
     requestNumber -= 1
-    let request = Request(number: requestNumber, command: command)
+    let request = ClientRequest(number: requestNumber, command: command)
     world.step(node) { node, effects in node.take(request, &effects) }
     committed.note(world.members[node].node)
     return request.number

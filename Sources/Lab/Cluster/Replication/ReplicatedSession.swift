@@ -29,6 +29,10 @@ final class ReplicatedSession: Session {
     try run(ClientStatement(words: words))
   }
 
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    try run(ClientStatement(request: request))
+  }
+
   private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     try engine.execute(statement, at: node, as: name) { last = $0 }
   }

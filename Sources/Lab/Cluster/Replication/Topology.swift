@@ -109,10 +109,11 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// In a few words: `replicas, sync`.
-  func summary(for family: String) -> String {
+  func summary(for whole: Family) -> String {
+    let family = whole.name
     switch kind {
     case .raft: return "raft"
-    case .sharded: return sharding.summary(for: family)
+    case .sharded: return sharding.summary(for: whole)
     case .replicas:
       return "replicas, " + (family == "stream" ? "acks decide" : mode(for: family).rawValue)
     case .quorum:
@@ -139,14 +140,22 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// The same family on several nodes.
-  /// - Throws: `unsupported` for a family that can't run so.
-  public func replicating(_ family: Family) throws(EngineError) -> Family {
+  /// - Parameter families: all available families, for the hint in the error.
+  /// - Throws: `unsupported` if the family does not support this topology.
+  public func replicating(_ family: Family, among families: [Family] = []) throws(EngineError)
+    -> Family
+  {
     var replicated = family
     let topology = self
     if kind == .sharded {
-      _ = try sharding.router(for: family.name)
+      guard let support = family.support(ShardingSupport.self) else {
+        let names = families.filter { $0.support(ShardingSupport.self) != nil }.map(\.name).sorted()
+        throw EngineError(
+          "unsupported", .unsupported, "the rows of \(family.name) can't be spread over shards",
+          hint: "Those of \(names.joined(separator: ", ")) can.")
+      }
       replicated.open = { (environment) throws(EngineError) in
-        try ShardedEngine(family, on: topology, environment)
+        try ShardedEngine(family, support, on: topology, environment)
       }
       return replicated
     }

@@ -3,7 +3,7 @@ import Core
 extension RingNode {
   /// Coordinates a get or put: contacts the first N nodes of the key's preference list (§4.3) and
   /// waits for R or W responses (§4.5).
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     let key = request.command.key ?? 0
     let preferenceList = ring.preferenceList(at: HashRing.position(ofKey: key))
     assert(NodeSet(preferenceList).count == preferenceList.count, "replicas are distinct (§4.3)")

@@ -36,7 +36,7 @@ struct RingNode: NodeLogic {
 
   /// A request that this node coordinates.
   struct PendingRequest: Equatable, Sendable {
-    var request: Request
+    var request: ClientRequest
     var key: Int
     var start: Tick
     /// The number of responses needed: R for a read, W for a write (§4.5).

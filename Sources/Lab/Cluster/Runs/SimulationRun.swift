@@ -50,7 +50,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   /// Has a node begin what it is there for, as no client does: nobody waits for an answer.
   mutating func begin(at node: Int) {
     world.step(node) { node, effects in
-      node.take(Request(number: 0, command: .nothing), &effects)
+      node.take(ClientRequest(number: 0, command: .nothing), &effects)
     }
   }
 

@@ -42,7 +42,7 @@ enum Answer: Equatable, Sendable {
 }
 
 /// A command on its way, with the number under which it is answered.
-struct Request: Equatable, Sendable {
+struct ClientRequest: Equatable, Sendable {
   var number: Int
   var command: Command
 }

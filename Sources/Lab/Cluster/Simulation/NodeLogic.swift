@@ -16,7 +16,7 @@ protocol NodeLogic: Sendable {
   /// A timer that it set has run out.
   mutating func wake(_ timer: Int, _ effects: inout Effects<Message, Record>)
   /// A client asks for something.
-  mutating func take(_ request: Request, _ effects: inout Effects<Message, Record>)
+  mutating func take(_ request: ClientRequest, _ effects: inout Effects<Message, Record>)
 
   /// A message in a few words.
   static func words(for message: Message) -> String

@@ -1,24 +1,24 @@
 /// Some of at most 64 nodes.
-struct NodeSet: Hashable, Sendable {
+package struct NodeSet: Hashable, Sendable {
   static let nodeCountMax = 64
 
   private(set) var bits: UInt64 = 0
 
-  init() {}
+  package init() {}
 
-  init(_ nodes: some Sequence<Int>) {
+  package init(_ nodes: some Sequence<Int>) {
     for node in nodes { insert(node) }
   }
 
   /// The nodes from 0 up to a count.
-  init(count: Int) { self.init(0..<count) }
+  package init(count: Int) { self.init(0..<count) }
 
-  var isEmpty: Bool { bits == 0 }
-  var count: Int { bits.nonzeroBitCount }
+  package var isEmpty: Bool { bits == 0 }
+  package var count: Int { bits.nonzeroBitCount }
 
-  func contains(_ node: Int) -> Bool { bits & (1 << UInt64(node)) != 0 }
+  package func contains(_ node: Int) -> Bool { bits & (1 << UInt64(node)) != 0 }
 
-  mutating func insert(_ node: Int) { bits |= 1 << UInt64(node) }
+  package mutating func insert(_ node: Int) { bits |= 1 << UInt64(node) }
 
   mutating func remove(_ node: Int) { bits &= ~(1 << UInt64(node)) }
 
@@ -32,7 +32,7 @@ struct NodeSet: Hashable, Sendable {
   }
 
   /// In ascending order.
-  var nodes: [Int] {
+  package var nodes: [Int] {
     var nodes: [Int] = []
     var left = bits
     while left != 0 {

@@ -17,7 +17,7 @@ struct RelayNode: NodeLogic {
 
   mutating func wake(_ timer: Int, _ effects: inout Effects<Int, Never>) {}
 
-  mutating func take(_ request: Request, _ effects: inout Effects<Int, Never>) {}
+  mutating func take(_ request: ClientRequest, _ effects: inout Effects<Int, Never>) {}
 
   static func words(for hop: Int) -> String { "hop \(hop)" }
 }

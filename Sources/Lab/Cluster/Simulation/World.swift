@@ -17,7 +17,7 @@ struct World<Node: NodeLogic>: Sendable {
   struct Envelope: Sendable {
     enum Content: Sendable {
       case message(Node.Message)
-      case request(Request)
+      case request(ClientRequest)
       case reply(Int, Answer)
     }
 
@@ -118,7 +118,7 @@ struct World<Node: NodeLogic>: Sendable {
   /// - Returns: the number under which it is answered, if it is.
   mutating func ask(_ node: Int, for command: Command) -> Int {
     requestCount += 1
-    let request = Request(number: requestCount, command: command)
+    let request = ClientRequest(number: requestCount, command: command)
     post(
       Envelope(
         content: .request(request), sender: nil, receiver: node, departure: now, senderLife: 0),

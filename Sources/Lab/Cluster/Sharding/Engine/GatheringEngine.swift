@@ -2,8 +2,8 @@ import Core
 
 /// An engine over a copy of a shard's disk, in which rows of several shards are put together to run
 /// a statement over them.
-final class GatheringEngine {
-  let engine: any Engine
+package final class GatheringEngine {
+  package let engine: any Engine
   private let disk: RecordingDisk
   fileprivate let clock: StatementClock
   private var changeCount: Int?
@@ -13,7 +13,7 @@ final class GatheringEngine {
   }
 
   /// Whether something was changed since it was asked last.
-  func takeChange() throws(EngineError) -> Bool {
+  package func takeChange() throws(EngineError) -> Bool {
     try engine.settle()
     let (before, operations) = (changeCount, disk.takeOperations())
     changeCount = engine.changeCount
@@ -23,7 +23,7 @@ final class GatheringEngine {
 
 extension ShardedEngine {
   /// An engine that holds what the home shard has, for its own use.
-  func gatheringEngine() throws(EngineError) -> GatheringEngine {
+  package func gatheringEngine() throws(EngineError) -> GatheringEngine {
     let home = try home()
     try settle(home)
     let image: DiskImage
@@ -40,7 +40,7 @@ extension ShardedEngine {
 
   /// A client's session there: it has set what the client has set, and its transaction began when
   /// the client's did.
-  func session(of client: ShardClient, in gathering: GatheringEngine) throws(EngineError)
+  package func session(of client: ShardClient, in gathering: GatheringEngine) throws(EngineError)
     -> any Session
   {
     let session = try gathering.engine.openSession(named: client.name)

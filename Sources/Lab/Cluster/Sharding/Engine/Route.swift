@@ -1,7 +1,7 @@
 import Core
 
 /// The way of a statement: which shards had a part in it, and what came from them.
-struct Route: Equatable, Sendable {
+package struct Route: Equatable, Sendable {
   /// A shard that was asked.
   struct Visit: Equatable, Sendable {
     var node: Int
@@ -13,22 +13,22 @@ struct Route: Equatable, Sendable {
 
   var statement = ""
   /// Why these shards.
-  var reason = ""
+  package var reason = ""
   var visits: [Visit] = []
   var duration: Tick = 0
   /// How many there are.
-  var shardCount = 0
+  package var shardCount = 0
 
   var nodes: [Int] { NodeSet(visits.map(\.node)).nodes }
-  var movedCount: Int { visits.reduce(0) { $0 + ($1.movedCount ?? 0) } }
+  package var movedCount: Int { visits.reduce(0) { $0 + ($1.movedCount ?? 0) } }
 
-  mutating func noteMoved(_ count: Int, from node: Int) {
+  package mutating func noteMoved(_ count: Int, from node: Int) {
     guard let place = visits.lastIndex(where: { $0.node == node }) else { return }
     visits[place].movedCount = (visits[place].movedCount ?? 0) + count
   }
 
   /// What it cost, where more than one shard had a part in it; nil for the others.
-  var notice: String? {
+  package var notice: String? {
     let nodes = nodes
     guard nodes.count > 1 else { return nil }
     let names = nodes.map { "n\($0 + 1)" }.joined(separator: " ")

@@ -1,11 +1,11 @@
 import Core
 
 /// One of several databases that together hold all rows: a disk, and an engine while its node runs.
-final class Shard {
+package final class Shard {
   /// An open engine with its clients.
-  final class Running {
-    let engine: any Engine
-    let clock: StatementClock
+  package final class Running {
+    package let engine: any Engine
+    package let clock: StatementClock
     /// By client.
     var sessions: [String: any Session] = [:]
     /// Clients by the names of their sessions: one that has left a session behind in a transaction
@@ -68,7 +68,7 @@ final class Shard {
 
   let folder: FolderDisk
   let disk: RecordingDisk
-  var running: Running?
+  package var running: Running?
   var parts: [Part] = []
   var standing: Standing
 

@@ -1,9 +1,9 @@
 import Core
 
 /// A client of a family that is spread over shards: what it has set, and where its transaction is.
-final class ShardClient {
+package final class ShardClient {
   /// A statement with all that decides what it does, so that it can be done again.
-  struct Deed: Sendable {
+  package struct Deed: Sendable {
     enum End: Sendable { case done, waits, failed }
 
     var statement: ClientStatement
@@ -14,38 +14,46 @@ final class ShardClient {
   }
 
   /// What holds for a client until it is set anew.
-  struct Setting: Sendable {
+  package struct Setting: Sendable {
     var statement: ClientStatement
     /// Of what is set: what was said of that before is forgotten. Nil where a statement may build
     /// on the ones before it.
-    var name: String?
+    package var name: String?
+
+    package init(statement: ClientStatement, name: String? = nil) {
+      (self.statement, self.name) = (statement, name)
+    }
   }
 
   /// An open transaction. A shard has a part in it from the first statement on that it is asked.
-  struct Transaction {
-    struct Savepoint {
-      var name: String
-      var settingCount: Int
+  package struct Transaction {
+    package struct Savepoint {
+      package var name: String
+      package var settingCount: Int
+
+      package init(name: String, settingCount: Int) {
+        (self.name, self.settingCount) = (name, settingCount)
+      }
     }
 
     /// What each shard does first: BEGIN, savepoints, and what was set since.
-    var opening: [Deed]
+    package var opening: [Deed]
     var deeds: [Int: [Deed]] = [:]
     /// Shards that may have written something.
-    var writers = NodeSet()
+    package var writers = NodeSet()
     /// A statement has failed: only its end is taken now.
-    var hasFailed = false
+    package var hasFailed = false
     /// It has made or changed tables, which nobody else sees yet.
-    var hasDefined = false
+    package var hasDefined = false
     /// They hold from its end on, if it is committed.
-    var settings: [Setting] = []
-    var savepoints: [Savepoint] = []
+    package var settings: [Setting] = []
+    package var savepoints: [Savepoint] = []
 
-    init(opening: [Deed], hasFailed: Bool = false) {
+    package init(opening: [Deed], hasFailed: Bool = false) {
       (self.opening, self.hasFailed) = (opening, hasFailed)
     }
 
-    var nodes: [Int] { deeds.keys.sorted() }
+    package var nodes: [Int] { deeds.keys.sorted() }
 
     /// The last statement of a shard has come to an end, or waits.
     mutating func note(_ end: Deed.End, at node: Int) {
@@ -62,38 +70,42 @@ final class ShardClient {
   }
 
   /// Commands between MULTI and EXEC: they are one shard's.
-  struct Queue {
+  package struct Queue {
     /// Nil until a key has said which.
-    var node: Int?
+    package var node: Int?
     /// MULTI has been typed, and not only WATCH.
-    var isOpen: Bool
-    var hasFailed = false
+    package var isOpen: Bool
+    package var hasFailed: Bool
+
+    package init(node: Int? = nil, isOpen: Bool, hasFailed: Bool = false) {
+      (self.node, self.isOpen, self.hasFailed) = (node, isOpen, hasFailed)
+    }
   }
 
-  let name: String
+  package let name: String
   /// The shard that it talks to past the router; nil for all.
-  let node: Int?
+  package let node: Int?
   /// In their order, for shards that it has not asked yet.
-  private(set) var settings: [Setting] = []
-  var transaction: Transaction?
+  package private(set) var settings: [Setting] = []
+  package var transaction: Transaction?
   /// Of kv: the shard that has what it watches, and its queue of commands.
-  var queue: Queue?
+  package var queue: Queue?
   /// Its transaction went down with a shard, and it has not been told.
   var hasLostTransaction = false
   /// Of the last statement: for `\why`.
-  var route = Route()
+  package var route = Route()
 
   private static let settingCountMax = 1000
 
-  init(name: String, node: Int?) { (self.name, self.node) = (name, node) }
+  package init(name: String, node: Int?) { (self.name, self.node) = (name, node) }
 
-  func note(_ setting: Setting) {
+  package func note(_ setting: Setting) {
     if let name = setting.name { settings.removeAll { $0.name == name } }
     settings.append(setting)
     if settings.count > Self.settingCountMax { settings.removeFirst() }
   }
 
-  func note(setting statement: ClientStatement, of name: String? = nil) {
+  package func note(setting statement: ClientStatement, of name: String? = nil) {
     note(Setting(statement: statement, name: name))
   }
 }

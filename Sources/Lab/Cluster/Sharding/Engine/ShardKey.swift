@@ -1,14 +1,14 @@
 import Core
 
 /// What a row is spread by: the value of its sharding key, as its database writes it.
-struct ShardKey: Hashable, Sendable {
+package struct ShardKey: Hashable, Sendable {
   /// Nil for NULL.
-  var text: String?
+  package var text: String?
 
-  init(_ text: String?) { self.text = text }
+  package init(_ text: String?) { self.text = text }
 
   /// What it is ordered by among others: numbers as numbers, and before texts.
-  var point: ShardPoint {
+  package var point: ShardPoint {
     guard let text else { return .least }
     if let number = Double(text), number.isFinite { return .number(number) }
     return .text(text)
@@ -18,7 +18,7 @@ struct ShardKey: Hashable, Sendable {
   /// `{ann}:orders`.
   ///
   /// **Source:** Redis Cluster's specification: CRC16 (XMODEM) modulo 16384.
-  var slot: Int {
+  package var slot: Int {
     let all = Array((text ?? "").utf8)
     var hashed = all[...]
     if let open = all.firstIndex(of: UInt8(ascii: "{")),
@@ -37,18 +37,18 @@ struct ShardKey: Hashable, Sendable {
   }
 
   /// For people.
-  var words: String { text ?? "NULL" }
+  package var words: String { text ?? "NULL" }
 }
 
 /// A place in the order by which rows are spread over shards.
-enum ShardPoint: Comparable, Hashable, Sendable {
+package enum ShardPoint: Comparable, Hashable, Sendable {
   /// Where everything begins. NULL is here.
   case least
   case slot(Int)
   case number(Double)
   case text(String)
 
-  var words: String {
+  package var words: String {
     switch self {
     case .least: "the first"
     case .slot(let slot): "slot \(slot)"

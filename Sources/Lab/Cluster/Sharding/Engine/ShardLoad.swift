@@ -1,5 +1,5 @@
 /// What shards are asked for, since the map last changed: where it is hot, and where to cut.
-struct ShardLoad: Sendable {
+package struct ShardLoad: Sendable {
   private static let counterCount = 32
   private static let sampleCountMax = 256
   /// Fewer requests say nothing yet.
@@ -31,7 +31,7 @@ struct ShardLoad: Sendable {
     counts[node] += 1
   }
 
-  mutating func note(_ key: ShardKey, at point: ShardPoint, on node: Int) {
+  package mutating func note(_ key: ShardKey, at point: ShardPoint, on node: Int) {
     grow(to: node + 1)
     hitters[node].note(key.words)
     if samples[node].count == Self.sampleCountMax { samples[node].removeFirst(16) }

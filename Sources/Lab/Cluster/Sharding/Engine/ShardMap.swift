@@ -10,12 +10,12 @@ import Core
 /// 1. Every key has one shard.
 /// 2. The parts are in the order of their starts, and the first begins with the least key.
 /// 3. ``epoch`` grows with every change: who has seen an older map asks in vain.
-struct ShardMap: Equatable, Sendable {
+package struct ShardMap: Equatable, Sendable {
   /// As in Redis Cluster.
-  static let slotCount = 16_384
+  package static let slotCount = 16_384
 
   /// How keys are told apart.
-  enum Spread: String, Equatable, Sendable { case hash, range, list }
+  package enum Spread: String, Equatable, Sendable { case hash, range, list }
 
   /// Everything from a point up to the next part.
   struct Part: Equatable, Sendable {
@@ -23,13 +23,13 @@ struct ShardMap: Equatable, Sendable {
     var shard: Int
   }
 
-  let spread: Spread
+  package let spread: Spread
   private(set) var parts: [Part] = []
   /// Of a list: the shard of each value that is named.
-  private(set) var places: [String: Int] = [:]
+  package private(set) var places: [String: Int] = [:]
   /// Of a list: who has all values that are not named; nil where each gets a place of its own.
   private(set) var restShard: Int?
-  private(set) var epoch = 1
+  package private(set) var epoch = 1
 
   /// Slots in equal parts.
   init(shardCount: Int) {
@@ -60,15 +60,17 @@ struct ShardMap: Equatable, Sendable {
   }
 
   /// Where a key stands among the parts.
-  func point(of key: ShardKey) -> ShardPoint { spread == .hash ? .slot(key.slot) : key.point }
+  package func point(of key: ShardKey) -> ShardPoint {
+    spread == .hash ? .slot(key.slot) : key.point
+  }
 
-  func shard(of key: ShardKey) -> Int {
+  package func shard(of key: ShardKey) -> Int {
     if spread == .list { return places[key.text ?? ""] ?? restShard ?? 0 }
     return shard(at: point(of: key))
   }
 
   /// - Complexity: O(log n).
-  func shard(at point: ShardPoint) -> Int {
+  package func shard(at point: ShardPoint) -> Int {
     var (low, high) = (0, parts.count - 1)
     while low < high {
       let middle = (low + high + 1) / 2
@@ -78,7 +80,7 @@ struct ShardMap: Equatable, Sendable {
   }
 
   /// The shards that keys between two bounds may be on; nil where the map has another order.
-  func shards(from low: ShardPoint?, through high: ShardPoint?) -> [Int]? {
+  package func shards(from low: ShardPoint?, through high: ShardPoint?) -> [Int]? {
     guard spread == .range else { return nil }
     var found = NodeSet()
     for (place, part) in parts.enumerated() {
@@ -136,7 +138,7 @@ struct ShardMap: Equatable, Sendable {
   }
 
   /// Gives a value to a shard that nobody has asked for yet.
-  mutating func assign(_ value: String, to shard: Int) { places[value] = shard }
+  package mutating func assign(_ value: String, to shard: Int) { places[value] = shard }
 
   /// What a shard has, in a few words.
   func words(for shard: Int) -> String {

@@ -1,8 +1,22 @@
 import Core
 
-/// What a family's statements ask of shards: the one part of sharding that each family has for
-/// itself.
-protocol ShardRouter: AnyObject {
+/// A family's support for `\topology FAMILY sharded`.
+package struct ShardingSupport: Sendable {
+  /// The router assigns each partition to a shard, so there is no shard key to configure.
+  let assignsPartitions: Bool
+  let makeRouter: @Sendable ([Sharding.Column]) -> any ShardRouter
+
+  /// - Parameter makeRouter: receives the shard keys from `by=`.
+  package init(
+    assignsPartitions: Bool = false,
+    makeRouter: @escaping @Sendable ([Sharding.Column]) -> any ShardRouter
+  ) {
+    (self.assignsPartitions, self.makeRouter) = (assignsPartitions, makeRouter)
+  }
+}
+
+/// Sends a family's statements to the right shards and merges the results.
+package protocol ShardRouter: AnyObject {
   /// Shards draw the same: what all of them do alike comes out alike.
   var hasEqualSeeds: Bool { get }
   /// A client may have a transaction over several shards.
@@ -13,6 +27,10 @@ protocol ShardRouter: AnyObject {
   func prepare(_ cluster: ShardedEngine) throws(EngineError)
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
+  /// Answers a request that changes nothing, as ``Session/peek(request:)`` does.
+  /// - Returns: nil if the request must be executed.
+  func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
+    throws(EngineError) -> Outcome?
   /// Whether a statement may be typed to one shard, past the router.
   /// - Throws: what the family's system says if not.
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
@@ -44,27 +62,30 @@ protocol ShardRouter: AnyObject {
 }
 
 extension ShardRouter {
-  var hasEqualSeeds: Bool { false }
-  var hasTransactions: Bool { false }
-  func prepare(_ cluster: ShardedEngine) throws(EngineError) {}
-  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+  package var hasEqualSeeds: Bool { false }
+  package var hasTransactions: Bool { false }
+  package func prepare(_ cluster: ShardedEngine) throws(EngineError) {}
+  package func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
+    throws(EngineError) -> Outcome?
+  { nil }
+  package func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
     try keys(at: node, of: cluster).count
   }
-  func checkMerge() throws(EngineError) {}
-  func words(for outcome: CommitNode.Outcome) -> String {
+  package func checkMerge() throws(EngineError) {}
+  package func words(for outcome: CommitNode.Outcome) -> String {
     outcome == .committed ? "COMMIT;" : "ROLLBACK;"
   }
-  func seed(_ session: any Session, with seed: UInt64) {}
-  func prepareCommit(in session: any Session) throws(EngineError) {}
-  func forgetTables() {}
-  func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {}
+  package func seed(_ session: any Session, with seed: UInt64) {}
+  package func prepareCommit(in session: any Session) throws(EngineError) {}
+  package func forgetTables() {}
+  package func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {}
 }
 
 extension ShardedEngine {
   private static let keeperName = "(router)"
 
   /// The session that looks after a shard's rows.
-  func keeper(at node: Int) throws(EngineError) -> any Session {
+  package func keeper(at node: Int) throws(EngineError) -> any Session {
     try session(of: ShardClient(name: Self.keeperName, node: node), at: node)
   }
 }

@@ -2,12 +2,12 @@ import Core
 
 /// What an engine has to have.
 extension ShardedEngine {
-  func openSession(named name: String) throws(EngineError) -> any Session {
+  package func openSession(named name: String) throws(EngineError) -> any Session {
     if name == ClusterCommand.sessionName { return ClusterSession(self) }
     return try ShardedSession(name, of: self)
   }
 
-  var events: EventQueue {
+  package var events: EventQueue {
     get {
       gatherEvents()
       return gatheredEvents
@@ -15,37 +15,37 @@ extension ShardedEngine {
     set { gatheredEvents = newValue }
   }
 
-  func advance() throws(EngineError) {
+  package func advance() throws(EngineError) {
     for node in serving where shards[node].running != nil {
       try running(at: node).engine.advance()
     }
   }
 
-  var nextDeadlineMilliseconds: Int64? {
+  package var nextDeadlineMilliseconds: Int64? {
     serving.compactMap { shards[$0].running?.engine.nextDeadlineMilliseconds }.min()
       .map { $0.subtractingReportingOverflow(leadMilliseconds).partialValue }
   }
 
-  func settle() throws(EngineError) { for node in serving { try settle(node) } }
+  package func settle() throws(EngineError) { for node in serving { try settle(node) } }
 
-  var exposure: Exposure {
+  package var exposure: Exposure {
     serving.compactMap { shards[$0].running?.engine.exposure }.reduce(into: Exposure.none) {
       $0.recordCount += $1.recordCount
       $0.sizeBytes += $1.sizeBytes
     }
   }
 
-  func close() throws(EngineError) {
+  package func close() throws(EngineError) {
     for node in serving { try shards[node].running?.engine.close() }
   }
 
-  var recovery: any Snapshot { nodes }
+  package var recovery: any Snapshot { nodes }
   /// No list of statements tells who is cut off from whom: the journal begins where the cluster
   /// does.
-  var preamble: [String]? { nil }
-  var changeCount: Int? { changes }
+  package var preamble: [String]? { nil }
+  package var changeCount: Int? { changes }
 
-  func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
+  package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     var outcome: Outcome?
     for node in serving where shards[node].running != nil {
       outcome = try running(at: node).engine.perform(task)
@@ -59,7 +59,7 @@ extension ShardedEngine {
 
   var nodes: any Snapshot { ShardsSnapshot(self) }
 
-  var topics: [Topic] {
+  package var topics: [Topic] {
     let name = family.name
     let own = [
       Topic("\(name).nodes", "the shards: what each of them has, and how much it is asked for"),
@@ -73,13 +73,13 @@ extension ShardedEngine {
     return own + commits + (first?.engine.topics ?? [])
   }
 
-  func arguments(of topic: String, after words: [String]) -> [String] {
+  package func arguments(of topic: String, after words: [String]) -> [String] {
     serving.lazy.compactMap { self.shards[$0].running }.first?.engine
       .arguments(of: topic, after: words) ?? []
   }
 
   /// What engines show is shown of the first shard, or of the one that stands behind it: `@n2`.
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  package func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     let name = family.name
     switch topic {
     case "\(name).nodes": return nodes

@@ -102,7 +102,7 @@ extension ShardedEngine {
 
   /// Clients that wait for each other in a circle, each at another shard: no shard sees that.
   /// - Returns: who waits for whom, from one client on; nil if there is none.
-  func deadlock(of client: String) -> [String]? {
+  package func deadlock(of client: String) -> [String]? {
     var (steps, next) = ([String](), client)
     while let wait = waits[next], steps.count <= waits.count {
       steps.append("\(next) waits for \(wait.holder) on n\(wait.node + 1)")
@@ -112,12 +112,12 @@ extension ShardedEngine {
     return nil
   }
 
-  func isWaiting(_ client: ShardClient) -> Bool {
+  package func isWaiting(_ client: ShardClient) -> Bool {
     shards.contains { $0.running?.waiting.contains(client.name) == true }
   }
 
   /// Gives up what a client waits for. Its transaction fails with that.
-  func stopWaits(of client: String) {
+  package func stopWaits(of client: String) {
     waits[client] = nil
     for (node, shard) in shards.enumerated()
     where shard.running?.waiting.remove(client) != nil {

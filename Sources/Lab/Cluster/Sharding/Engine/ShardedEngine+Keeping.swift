@@ -39,7 +39,7 @@ extension ShardedEngine {
     return KeptState(map: map, serving: serving, debts: debts.compactMap(Self.debt))
   }
 
-  func keepState() throws(EngineError) {
+  package func keepState() throws(EngineError) {
     let debts = shards.indices.flatMap { node in
       shards[node].parts.filter { part in
         world.members.contains { $0.node.outcomes[part.transaction] == .committed }

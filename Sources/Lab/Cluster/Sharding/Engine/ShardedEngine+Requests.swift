@@ -3,7 +3,7 @@ import Core
 /// From clients to shards and back.
 extension ShardedEngine {
   /// What came of a request to several shards.
-  typealias Answers<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
+  package typealias Answers<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
 
   /// Lets things happen until a moment has come, or something is so.
   /// - Returns: whether it is.
@@ -26,7 +26,7 @@ extension ShardedEngine {
 
   /// Has shards do something, all at the same time.
   /// - Parameter words: what they are asked for.
-  func ask<Result>(
+  package func ask<Result>(
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Result
   ) -> Answers<Result> {
@@ -54,7 +54,7 @@ extension ShardedEngine {
 
   /// The answers of all shards.
   /// - Throws: what the first of those said that failed.
-  func results<Result>(_ answers: Answers<Result>) throws(EngineError) -> [Result] {
+  package func results<Result>(_ answers: Answers<Result>) throws(EngineError) -> [Result] {
     var results: [Result] = []
     for answer in answers { results.append(try answer.result.get()) }
     return results
@@ -73,7 +73,7 @@ extension ShardedEngine {
   /// Runs a client's statement at a shard, in its transaction if one is open.
   /// - Parameter moment: when it is, and what is drawn, where several shards have to do the same;
   ///   nil for the shard's own.
-  func run(
+  package func run(
     _ statement: ClientStatement, at node: Int, for client: ShardClient,
     at moment: (milliseconds: Int64, seed: UInt64)? = nil
   ) throws(EngineError) -> Outcome {
@@ -105,7 +105,7 @@ extension ShardedEngine {
     return .blocked(waitsFor: holder)
   }
 
-  func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
+  package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
     let running = try running(at: node)
     if let session = running.sessions[client.name] { return session }
     let name = running.name(for: client.name)
@@ -117,7 +117,7 @@ extension ShardedEngine {
   }
 
   /// Hands what an engine has done to its disk, and to a copy that is being made of it.
-  func settle(_ node: Int) throws(EngineError) {
+  package func settle(_ node: Int) throws(EngineError) {
     guard let running = shards[node].running else { return }
     try running.engine.settle()
     let operations = shards[node].disk.takeOperations()

@@ -9,7 +9,7 @@ extension ShardedEngine {
   // Its beginning.
 
   /// A statement as all shards are to do it, those too that are asked later.
-  func deed(_ statement: ClientStatement) throws(EngineError) -> ShardClient.Deed {
+  package func deed(_ statement: ClientStatement) throws(EngineError) -> ShardClient.Deed {
     ShardClient.Deed(
       statement: statement, milliseconds: try running(at: try home()).clock.nowMilliseconds,
       seed: nextSeed())
@@ -17,7 +17,9 @@ extension ShardedEngine {
 
   /// Opens a transaction. A shard begins when it is first asked for something.
   /// - Parameter statement: nil if the client has typed none.
-  func begin(_ client: ShardClient, by statement: ClientStatement? = nil) throws(EngineError) {
+  package func begin(_ client: ShardClient, by statement: ClientStatement? = nil)
+    throws(EngineError)
+  {
     let beginning = statement ?? ClientStatement(Array("BEGIN;".utf8))
     client.transaction = ShardClient.Transaction(opening: [try deed(beginning)])
   }
@@ -47,7 +49,7 @@ extension ShardedEngine {
   /// Ends a client's transaction at all shards that have a part in it.
   /// - Returns: remarks.
   /// - Throws: if it was aborted, or if nobody can tell yet.
-  func commit(_ client: ShardClient) throws(EngineError) -> [String] {
+  package func commit(_ client: ShardClient) throws(EngineError) -> [String] {
     guard let transaction = client.transaction else { return [] }
     client.transaction = nil
     let writers = transaction.writers.nodes
@@ -83,7 +85,7 @@ extension ShardedEngine {
     } catch {}
   }
 
-  func rollBack(_ client: ShardClient) {
+  package func rollBack(_ client: ShardClient) {
     guard let transaction = client.transaction else { return }
     client.transaction = nil
     rollBack(client, at: transaction.nodes)

@@ -14,19 +14,19 @@ import Core
 /// 2. All files are on the environment's disk, each shard's under a prefix of its own: that is left
 ///    when all lose power.
 /// 3. The session of a transaction that waits for other shards keeps its locks.
-final class ShardedEngine: ClusterEngine {
+package final class ShardedEngine: ClusterEngine {
   /// How long a client waits, in simulated time.
   static let patience = 5 * Ticks.second
-  static let placeCount = 16
+  package static let placeCount = 16
 
   let family: Family
   let topology: Topology
   let environment: Environment
   /// It has a place for every shard that may yet come.
   var world: World<CommitNode>
-  private(set) var shards: [Shard] = []
-  var map: ShardMap
-  var load = ShardLoad()
+  package private(set) var shards: [Shard] = []
+  package var map: ShardMap
+  package var load = ShardLoad()
   private(set) var router: any ShardRouter
   var clients: [String: ShardClient] = [:]
   /// Transactions over several shards so far, and the last of them.
@@ -40,7 +40,7 @@ final class ShardedEngine: ClusterEngine {
   /// Splits that are over, the last one at the end.
   var pastSplits: [ShardSplit] = []
   /// Faults, writes and splits.
-  var changes = 0
+  package var changes = 0
   /// Of the last statement: for `\view messages`.
   var talk = MessageTrace()
   var gatheredEvents = EventQueue()
@@ -54,14 +54,16 @@ final class ShardedEngine: ClusterEngine {
     var node: Int
   }
 
-  init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
+  init(
+    _ family: Family, _ support: ShardingSupport, on topology: Topology, _ environment: Environment
+  ) throws(EngineError) {
     (self.family, self.topology, self.environment) = (family, topology, environment)
-    map = topology.sharding.map(shardCount: topology.nodeCount, for: family.name)
+    map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
     world = World(
       (0..<Self.placeCount).map { CommitNode(shard: $0) },
       latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
     world.trace.isTold = true
-    router = try topology.sharding.router(for: family.name)
+    router = support.makeRouter(topology.sharding.columns)
     if let kept = try keptState() {
       map = kept.map
       try open(kept.serving)
@@ -134,10 +136,10 @@ final class ShardedEngine: ClusterEngine {
   var nodeCount: Int { shards.count }
 
   /// The shards that serve clients, whether they run or not.
-  var serving: [Int] { shards.indices.filter { shards[$0].standing == .serving } }
+  package var serving: [Int] { shards.indices.filter { shards[$0].standing == .serving } }
 
   /// The first shard that runs: it answers what needs no rows.
-  func home() throws(EngineError) -> Int {
+  package func home() throws(EngineError) -> Int {
     let home = serving.first {
       shards[$0].running != nil && world.members[$0].state == .running
     }
@@ -145,7 +147,7 @@ final class ShardedEngine: ClusterEngine {
     return home
   }
 
-  func running(at node: Int) throws(EngineError) -> Shard.Running {
+  package func running(at node: Int) throws(EngineError) -> Shard.Running {
     if shards[node].standing == .gone {
       throw .cluster("n\(node + 1) is gone: another shard has its rows")
     }
@@ -165,7 +167,7 @@ final class ShardedEngine: ClusterEngine {
       environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
   }
 
-  func nextSeed() -> UInt64 {
+  package func nextSeed() -> UInt64 {
     statementCount += 1
     return StableHash.hash(statementCount, seed: environment.seed)
   }

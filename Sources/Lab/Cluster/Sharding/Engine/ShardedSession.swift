@@ -31,6 +31,14 @@ final class ShardedSession: Session {
     try run(ClientStatement(words: words))
   }
 
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    try run(ClientStatement(request: request))
+  }
+
+  func peek(request: any Request) throws(EngineError) -> Outcome? {
+    try cluster.router.peek(request, for: client, on: cluster)
+  }
+
   private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     defer { renewReader() }
     return try cluster.execute(statement, for: client)

@@ -6,15 +6,12 @@ import Core
 ///     by=users.id,orders.customer        another column for each table
 ///     range=100,200   range=g,p          bounds instead of a hash
 ///     list=de+fr,us   list=eu,asia       values by name; all others are the last shard's
-struct Sharding: Equatable, Sendable {
+package struct Sharding: Equatable, Sendable {
   /// A column, of one table or of all that have it.
-  struct Column: Equatable, Sendable {
-    var table: String?
-    var name: String
+  package struct Column: Equatable, Sendable {
+    package var table: String?
+    package var name: String
   }
-
-  /// Families whose rows can be spread.
-  static let families = ["doc", "kv", "sql", "stream"]
 
   var columns: [Column] = []
   private var bounds: [ShardPoint] = []
@@ -51,32 +48,19 @@ struct Sharding: Equatable, Sendable {
     return true
   }
 
-  func map(shardCount: Int, for family: String) -> ShardMap {
-    // Partitions are given out one by one.
-    if family == "stream" { return ShardMap() }
+  func map(shardCount: Int, for support: ShardingSupport) -> ShardMap {
+    if support.assignsPartitions { return ShardMap() }
     if !bounds.isEmpty { return ShardMap(bounds: bounds) }
     return lists.isEmpty ? ShardMap(shardCount: shardCount) : ShardMap(lists: lists)
   }
 
   /// `sharded by customer, hash`.
-  func summary(for family: String) -> String {
-    if family == "stream" { return "sharded by partition" }
+  func summary(for family: Family) -> String {
+    if family.support(ShardingSupport.self)?.assignsPartitions == true {
+      return "sharded by partition"
+    }
     let names = columns.map { ($0.table.map { "\($0)." } ?? "") + $0.name }.joined(separator: ", ")
     let spread = !bounds.isEmpty ? "range" : lists.isEmpty ? "hash" : "list"
     return (names.isEmpty ? "sharded" : "sharded by \(names)") + ", \(spread)"
-  }
-
-  /// - Throws: `unsupported` for a family that can't be spread.
-  func router(for family: String) throws(EngineError) -> any ShardRouter {
-    switch family {
-    case "kv": return KeyValueRouter()
-    case "doc": return DocumentRouter(by: columns)
-    case "stream": return StreamRouter()
-    case "sql": return SQLRouter(by: columns)
-    default:
-      throw EngineError(
-        "unsupported", .unsupported, "the rows of \(family) can't be spread over shards",
-        hint: "Those of \(Self.families.joined(separator: ", ")) can.")
-    }
   }
 }

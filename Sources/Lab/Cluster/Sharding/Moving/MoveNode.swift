@@ -76,7 +76,7 @@ struct MoveNode: NodeLogic {
   private var waiting: [Waiting] = []
 
   private struct Waiting: Equatable, Sendable {
-    var request: Request
+    var request: ClientRequest
     /// The shard has said that it has not done it: somebody else may.
     var isRefused = false
   }
@@ -114,7 +114,7 @@ struct MoveNode: NodeLogic {
 
   // Fronts.
 
-  mutating func take(_ request: Request, _ effects: inout Changes) {
+  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     if id == Self.directory { return set(.copying, &effects) }
     waiting.append(Waiting(request: request))
     effects.send(.ask(request.number, request.command, epoch: known.epoch), to: known.node)

@@ -23,7 +23,7 @@ struct ShardsSnapshot: Snapshot {
   var hot: ShardLoad.Hot?
 
   init(_ cluster: ShardedEngine) {
-    (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family.name))
+    (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
     (time, epoch) = (Ticks.text(cluster.world.now), cluster.map.epoch)
     let load = cluster.load
     rows = cluster.shards.indices.filter { cluster.shards[$0].standing != .gone }.map { node in

@@ -1,0 +1,136 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Looks after the rows and the sequences of one shard, in a session of the router's or within a
+/// client's transaction.
+struct SQLHousekeeper {
+  struct Sequence: Equatable {
+    var name: String
+    var increment: Int
+    var start: Int
+    /// What it gives next, or has given last.
+    var value = 0
+    var isCalled = false
+
+    /// What it has given last, or would have.
+    var last: Int { isCalled ? value : value - increment }
+  }
+
+  private static let countPerDeletion = 100_000
+  private static let sequenceQuestion = """
+    SELECT quote_ident(schemaname) || '.' || quote_ident(sequencename), increment_by, start_value
+    FROM pg_sequences ORDER BY 1;
+    """
+
+  /// Runs a statement, and gives its rows.
+  let ask: (String) throws(EngineError) -> [[String?]]
+
+  init(_ session: any Session) {
+    ask = { (question) throws(EngineError) in try session.rows(question) }
+  }
+
+  init(_ ask: @escaping (String) throws(EngineError) -> [[String?]]) { self.ask = ask }
+
+  // Rows.
+
+  /// The keys of a table whose rows are another shard's.
+  func foreignKeys(of table: SQLTables.Table, at node: Int, _ map: ShardMap) throws(EngineError)
+    -> [String?]
+  {
+    guard let column = table.keyColumn else { return [] }
+    let text = column.keyText(Deparser.quoted(column.name))
+    return try ask("SELECT DISTINCT \(text) FROM \(table.text);").compactMap(\.first)
+      .filter { map.shard(of: column.shardKey($0)) != node }
+  }
+
+  /// Deletes what another shard has by the map.
+  /// - Returns: whether there was something.
+  func removeForeignRows(of tables: [SQLTables.Table], at node: Int, _ map: ShardMap)
+    throws(EngineError) -> Bool
+  {
+    let role = try ask("SHOW session_replication_role;").first?.first ?? nil
+    // What refers to these rows goes with them, and triggers have nothing to say.
+    _ = try ask("SET session_replication_role = replica;")
+    let result: Result<Bool, EngineError>
+    do throws(EngineError) {
+      var hasFound = false
+      for table in tables {
+        if try removeForeignRows(of: table, at: node, map) { hasFound = true }
+      }
+      result = .success(hasFound)
+    } catch { result = .failure(error) }
+    _ = try ask("SET session_replication_role = \(role ?? "origin");")
+    return try result.get()
+  }
+
+  private func removeForeignRows(of table: SQLTables.Table, at node: Int, _ map: ShardMap)
+    throws(EngineError) -> Bool
+  {
+    guard let column = table.keyColumn else { return false }
+    let foreign = try foreignKeys(of: table, at: node, map)
+    let name = Deparser.quoted(column.name)
+    if foreign.contains(nil) { _ = try ask("DELETE FROM \(table.text) WHERE \(name) IS NULL;") }
+    let texts = foreign.compactMap { $0 }.map { Deparser.literal($0) }
+    for start in stride(from: 0, to: texts.count, by: Self.countPerDeletion) {
+      let some = texts[start..<min(texts.count, start + Self.countPerDeletion)]
+        .joined(separator: ", ")
+      _ = try ask("DELETE FROM \(table.text) WHERE \(column.keyText(name)) IN (\(some));")
+    }
+    return !foreign.isEmpty
+  }
+
+  // Sequences.
+
+  func sequences() throws(EngineError) -> [Sequence] {
+    var found = try ask(Self.sequenceQuestion).map { row in
+      Sequence(
+        name: row[0] ?? "", increment: row[1].flatMap { Int($0) } ?? 1,
+        start: row[2].flatMap { Int($0) } ?? 1)
+    }
+    guard !found.isEmpty else { return [] }
+    let parts = found.enumerated().map { place, sequence in
+      "SELECT \(place) AS place, last_value, is_called FROM \(sequence.name)"
+    }
+    for row in try ask(parts.joined(separator: " UNION ALL ") + " ORDER BY place;") {
+      guard let place = row[0].flatMap({ Int($0) }) else { continue }
+      (found[place].value, found[place].isCalled) = (row[1].flatMap { Int($0) } ?? 0, row[2] == "t")
+    }
+    return found
+  }
+
+  /// Lets sequences draw numbers that those of no other shard do.
+  ///
+  ///     n1: 1 17 33 …    n2: 2 18 34 …
+  ///
+  /// - Parameter others: where they stand on other shards.
+  func space(_ names: [String], at node: Int, after others: [Sequence] = [])
+    throws(EngineError)
+  {
+    let step = ShardedEngine.placeCount
+    for sequence in try sequences() where names.contains(sequence.name) {
+      let isSpaced = sequence.increment == step
+      let before = (isSpaced ? sequence.start - 1 : sequence.start + step - 2) / step * step
+      let same = [sequence] + others.filter { $0.name == sequence.name }
+      let last = same.map(\.last).max() ?? 0
+      let next = max(0, last + step - 1) / step * step + node + 1
+      _ = try ask(
+        "ALTER SEQUENCE \(sequence.name) INCREMENT BY \(step) START WITH \(before + node + 1) "
+          + "RESTART WITH \(next);")
+    }
+  }
+
+  /// Lets sequences stand where those of another database do.
+  func align(with due: [Sequence]) throws(EngineError) {
+    guard !due.isEmpty else { return }
+    let own = try sequences()
+    for sequence in due {
+      guard let present = own.first(where: { $0.name == sequence.name }),
+        (present.value, present.isCalled) != (sequence.value, sequence.isCalled)
+      else { continue }
+      _ = try ask(
+        "SELECT setval(\(Deparser.literal(sequence.name)), \(sequence.value), "
+          + "\(sequence.isCalled));")
+    }
+  }
+}

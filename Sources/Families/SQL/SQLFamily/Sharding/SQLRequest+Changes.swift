@@ -1,0 +1,69 @@
+import Cluster
+import Core
+import SQLSyntax
+
+extension SQLRequest {
+  func run(_ update: UpdateStatement) throws(EngineError) -> Outcome {
+    guard let table = tables.table(update.table.name) else { return try runAtHome() }
+    try requireKey(of: table, in: update.assignments)
+    return try change(
+      table, update.table, .update(update), joining: update.from, where: update.filter,
+      hasWith: update.with != nil)
+  }
+
+  /// A row stays on its shard.
+  func requireKey(of table: SQLTables.Table, in assignments: [Assignment]) throws(EngineError) {
+    let changed = assignments.flatMap { assignment in
+      switch assignment {
+      case .single(let target, _): [target.column.text]
+      case .multiple(let targets, _): targets.map(\.column.text)
+      }
+    }
+    guard let key = table.keyName, changed.contains(key) else { return }
+    throw refused(
+      "modifying the sharding key of rows is not allowed",
+      hint: "The row would belong to another shard: DELETE it, and INSERT it anew.")
+  }
+
+  func run(_ delete: DeleteStatement) throws(EngineError) -> Outcome {
+    guard let table = tables.table(delete.table.name) else { return try runAtHome() }
+    return try change(
+      table, delete.table, .delete(delete), joining: delete.using, where: delete.filter,
+      hasWith: delete.with != nil)
+  }
+
+  /// Has each shard change its own rows.
+  private func change(
+    _ table: SQLTables.Table, _ target: TableReference, _ parsed: Statement,
+    joining others: [TableExpression], where filter: Expression?, hasWith: Bool
+  ) throws(EngineError) -> Outcome {
+    try requireTable(table)
+    let references = SQLReferences(parsed, in: tables)
+    if !table.isSpread, !references.needsShards { return try runEverywhere() }
+    let scope = SQLScope([.table(target)] + others, where: filter, in: tables)
+    let isSeen = scope.isSimple && scope.items.count == references.spread.count + 1
+    guard table.isSpread, isSeen, !references.isOpaque, !hasWith else {
+      return try runWithConstants(parsed, or: elsewhere(table))
+    }
+    let nodes = try nodes(of: scope) ?? cluster.serving
+    guard nodes.count == 1 || scope.isOneGroup else { throw elsewhere(table) }
+    if client.route.reason.isEmpty { client.route.reason = "nothing says which shard has the rows" }
+    let outcome = try run(at: nodes, isWrite: true)
+    return nodes.count > 1 ? outcome.noting(client.route.notice.map { [$0] } ?? []) : outcome
+  }
+
+  /// Nothing says on which shards the rows of a view are.
+  func requireTable(_ table: SQLTables.Table) throws(EngineError) {
+    guard table.isView else { return }
+    throw refused(
+      "changes by way of the view \"\(table.name)\" are not there yet over shards",
+      hint: "Change the table that it shows.")
+  }
+
+  func elsewhere(_ table: SQLTables.Table) -> EngineError {
+    refused(
+      "a change of \"\(table.name)\" that needs rows of other shards is not there yet",
+      hint: "Tables that are joined by their sharding keys are together. Else read first, and then "
+        + "change by the key.")
+  }
+}

@@ -1,0 +1,80 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Queries within a statement that no shard can answer alone: they are run first, and what comes of
+/// them is written into the statement.
+extension SQLRequest {
+  /// The same client's request with another statement.
+  private func request(_ text: String) -> SQLRequest {
+    SQLRequest(
+      statement: statement.replacingText(with: Array((text + ";").utf8)), client: client,
+      cluster: cluster, router: router, tables: tables)
+  }
+
+  /// The rows of a query as constants.
+  /// - Parameter columns: those that they are for; nil for one that is not known.
+  func values(of query: Query, for columns: [SQLTables.Column?]) throws(EngineError)
+    -> [[Expression]]
+  {
+    guard case .rows(let source) = try request(Deparser.text(query)).run(query) else { return [] }
+    // A number of another type is converted as an assignment does it, and not as a text is read.
+    var casts: [TypeName?] = []
+    for (place, column) in source.columns.enumerated() {
+      let isRead =
+        column.type == "text" || place < columns.count && columns[place]?.type == column.type
+      casts.append(isRead ? nil : try SQLParser.parseTypeName(column.type))
+    }
+    return try source.texts().map { row in
+      zip(row, casts).map { text, type in
+        let literal = Expression(.literal(text.map { .string($0) } ?? .null))
+        return type.map { Expression(.cast(literal, $0)) } ?? literal
+      }
+    }
+  }
+
+  /// The value of an expression that needs no row of the statement.
+  func constant(for expression: Expression, in column: SQLTables.Column? = nil)
+    throws(EngineError) -> Expression
+  {
+    var core = SelectCore()
+    core.items = [SelectItem(expression)]
+    let found = try values(of: Query(.select(core)), for: [column])
+    return found.first?.first ?? Expression(.literal(.null))
+  }
+
+  /// Runs a statement with constants for the queries in it.
+  /// - Parameter refusal: if one of them hangs on a row of the statement.
+  func runWithConstants(_ parsed: Statement, or refusal: EngineError) throws(EngineError)
+    -> Outcome
+  {
+    var failure: EngineError?
+    var mapping = SyntaxMapping()
+    mapping.expression = { expression in
+      guard failure == nil, SQLReferences([expression], in: tables).needsShards else { return nil }
+      do throws(EngineError) { return try answered(expression) } catch {
+        failure = error
+        return nil
+      }
+    }
+    let settled = mapping.map(parsed)
+    if let failure {
+      // Alone it knows no columns of the statement around it.
+      throw [.reference, .syntax].contains(failure.category) ? refusal : failure
+    }
+    guard settled != parsed, let text = Deparser.text(settled) else { throw refusal }
+    return try request(text).run(settled)
+  }
+
+  /// - Returns: nil for an expression that is no query itself.
+  private func answered(_ expression: Expression) throws(EngineError) -> Expression? {
+    switch expression.kind {
+    case .subquery, .exists, .arrayQuery: return try constant(for: expression)
+    case .inQuery(let operand, let query, let isNegated):
+      let list = try values(of: query, for: []).compactMap(\.first)
+      if list.isEmpty { return Expression(.literal(.boolean(isNegated))) }
+      return Expression(.inList(operand, list, isNegated: isNegated))
+    default: return nil
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Tables, indexes, types: every shard has them.
+extension SQLRequest {
+  /// A definition and what follows from it for rows and sequences is one transaction.
+  func define(_ parsed: Statement) throws(EngineError) -> Outcome {
+    client.route.reason = "every shard has the same tables"
+    let isAlone = client.transaction == nil
+    if isAlone { try cluster.begin(client) }
+    do throws(EngineError) {
+      let session = try cluster.session(of: client, at: try cluster.home())
+      let before = try router.check(session)
+      let outcome = try run(at: cluster.serving, isWrite: true, isSame: true)
+      client.transaction?.hasDefined = true
+      let after = try router.check(session)
+      try after.checkKeys(since: before)
+      let fresh = after.spread.filter { before.table(like: $0)?.isSpread != true }
+      var remarks = fresh.map { "\"\($0.name)\" is spread by \($0.keyName ?? "")" }
+      if case .createTable(let create) = parsed {
+        if let table = after.table(create.name), !table.isSpread {
+          remarks.append("every shard has all of \"\(table.name)\"")
+        }
+        // It has no rows yet.
+        try settle(after, since: before, [])
+      } else {
+        try settle(after, since: before, fresh)
+      }
+      if isAlone { remarks += try cluster.commit(client) }
+      return outcome.noting(remarks)
+    } catch {
+      if isAlone { cluster.rollBack(client) }
+      throw error
+    }
+  }
+
+  /// Rows stay on one shard each, and new sequences draw other numbers on each.
+  /// - Parameter whole: tables of which each shard has all rows, and shall have its own.
+  private func settle(_ after: SQLTables, since before: SQLTables, _ whole: [SQLTables.Table])
+    throws(EngineError)
+  {
+    let turned = after.spread.filter { table in
+      before.table(like: table).map { $0.isSpread && $0.keyColumn != table.keyColumn } ?? false
+    }
+    let known = Set(before.spacedSequences)
+    let sequences = after.spacedSequences.filter { !known.contains($0) }
+    guard !whole.isEmpty || !turned.isEmpty || !sequences.isEmpty else { return }
+    let answers = cluster.ask(cluster.serving, "what is yours by the new key?", for: client) {
+      (node) throws(EngineError) in
+      let keeper = housekeeper(at: node)
+      for table in turned {
+        guard try keeper.foreignKeys(of: table, at: node, cluster.map).isEmpty else {
+          throw SQLTables.changedKey(of: table)
+        }
+      }
+      _ = try keeper.removeForeignRows(of: whole, at: node, cluster.map)
+      guard !sequences.isEmpty else { return }
+      try keeper.space(sequences, at: node)
+      for table in after.spread where before.table(like: table)?.isSpread == true {
+        // Each shard has numbered its rows from the same number on.
+        for column in table.columns where column.sequence.map(sequences.contains) ?? false {
+          _ = try keeper.ask("UPDATE \(table.text) SET \(Deparser.quoted(column.name)) = DEFAULT;")
+        }
+      }
+    }
+    _ = try cluster.results(answers)
+  }
+
+  /// Within the client's transaction, of which it becomes a part.
+  private func housekeeper(at node: Int) -> SQLHousekeeper {
+    SQLHousekeeper { (question) throws(EngineError) in
+      switch try cluster.run(ClientStatement(Array(question.utf8)), at: node, for: client) {
+      case .rows(let source): return try source.texts()
+      case .blocked:
+        cluster.stopWaits(of: client.name)
+        throw EngineError("55P03", .conflict, "could not obtain lock on rows of n\(node + 1)")
+      default: return []
+      }
+    }
+  }
+
+  func run(_ create: CreateTableAsStatement) throws(EngineError) -> Outcome {
+    try requireWholeSource(create.source)
+    return try define(.createTableAs(create))
+  }
+
+  /// A table is made by every shard of rows that all have.
+  func requireWholeSource(_ source: Statement) throws(EngineError) {
+    guard SQLReferences(source, in: tables).needsShards else { return }
+    throw refused(
+      "a table can't be made of rows that are spread over shards yet",
+      hint: "CREATE TABLE and then INSERT … SELECT does it.")
+  }
+}
+
+extension Statement {
+  /// It makes something that one session sees.
+  var isTemporary: Bool {
+    switch self {
+    case .createTable(let create): create.persistence == .temporary
+    case .createTableAs(let create): create.persistence == .temporary
+    case .createView(let create): create.persistence == .temporary
+    case .createSequence(let create): create.persistence == .temporary
+    case .query(let query): query.into?.persistence == .temporary
+    default: false
+    }
+  }
+}
+
+extension Query {
+  /// SELECT … INTO makes a table.
+  var into: IntoClause? { if case .select(let core) = body { core.into } else { nil } }
+}

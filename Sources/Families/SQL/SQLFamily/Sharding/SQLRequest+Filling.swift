@@ -1,0 +1,46 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// COPY … FROM STDIN over shards.
+extension SQLRequest {
+  /// The rows are read into an empty table like that of the shards, which fills in defaults and
+  /// finds what is wrong with them; then each goes to its shard.
+  func fill(_ copy: CopyStatement) throws(EngineError) -> Outcome {
+    guard case .table(let name, _) = copy.source, let table = tables.table(name) else {
+      return try runAtHome()
+    }
+    guard let column = table.keyColumn else { return try runEverywhere() }
+    let gathering = try gathered([(table, [])])
+    let session = try cluster.session(of: client, in: gathering)
+    // What rows refer to is on their shards, which look when they get them.
+    _ = try session.execute("SET session_replication_role = replica;")
+    let outcome = try statement.run(in: session)
+    let text = column.keyText(Deparser.quoted(column.name))
+    var (parts, nullNode) = ([Int: [String]](), -1)
+    for row in try session.rows("SELECT DISTINCT \(text) FROM \(table.text);") {
+      let node = cluster.map.shard(of: column.shardKey(row[0]))
+      parts[node, default: []].append(row[0].map { Deparser.literal($0) } ?? "NULL")
+      if row[0] == nil { nullNode = node }
+    }
+    client.route.reason = "its rows belong to \(counted(parts.count, "shard"))"
+    var statements: [(node: Int, statement: ClientStatement)] = []
+    for node in parts.keys.sorted() {
+      let own = (parts[node] ?? []).joined(separator: ", ")
+      let condition = "\(text) IN (\(own))" + (node == nullNode ? " OR \(text) IS NULL" : "")
+      let question =
+        "COPY (SELECT \(table.written) FROM \(table.text) WHERE \(condition)) TO STDOUT;"
+      let lines = try session.execute(question).lines().text
+      statements.append((node, ClientStatement(table.filling(with: lines))))
+    }
+    guard !statements.isEmpty else { return outcome }
+    // What was drawn for these rows is not drawn again.
+    let home = try cluster.home()
+    try router.housekeeper(at: home, cluster)
+      .align(with: try SQLHousekeeper(session).sequences())
+    try cluster.settle(home)
+    try gathering.engine.close()
+    _ = try run(statements, isWrite: true)
+    return outcome
+  }
+}

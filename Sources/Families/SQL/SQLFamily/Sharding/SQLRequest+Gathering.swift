@@ -1,0 +1,117 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Bringing rows of several shards together.
+extension SQLRequest {
+  /// More rows are not.
+  private static let movedCountMax = 1_000_000
+
+  /// Runs the statement over the rows of all shards, brought together for it.
+  func gather(
+    _ references: SQLReferences, _ filter: (item: SQLScope.Item, condition: Expression)?
+  ) throws(EngineError) -> Outcome {
+    if client.transaction?.hasDefined == true {
+      throw refused(
+        "rows of several shards can't be brought together in a transaction that has changed tables",
+        hint: "COMMIT first.")
+    }
+    var wanted: [SQLTables.Table] = []
+    for table in references.isOpaque ? tables.tables : references.tables
+    where !table.isView && !wanted.contains(table) {
+      // Of others the home shard has all rows, and a transaction its own view of them.
+      if table.isSpread || client.transaction != nil && table.kind == "r" { wanted.append(table) }
+    }
+    let home = try cluster.home()
+    let names = wanted.filter(\.isSpread).map(\.name).joined(separator: ", ")
+    let answers = cluster.ask(cluster.serving, "rows of \(names)", for: client) {
+      (node) throws(EngineError) -> [[UInt8]] in
+      var (texts, count) = ([[UInt8]](), 0)
+      for table in wanted {
+        guard table.isSpread || node == home else {
+          texts.append([])
+          continue
+        }
+        let question = ClientStatement(Array(Self.question(for: table, filter).utf8))
+        let (lines, lineCount) = try cluster.run(question, at: node, for: client).lines()
+        texts.append(lines)
+        if table.isSpread { count += lineCount }
+      }
+      client.route.noteMoved(count, from: node)
+      return texts
+    }
+    let texts = try cluster.results(answers)
+    guard client.route.movedCount <= Self.movedCountMax else {
+      throw EngineError(
+        "54000", .limit, "more than \(Self.movedCountMax) rows would have to be brought together",
+        hint: "A condition on the sharding key asks one shard.")
+    }
+    let outcome = try run(
+      over: wanted.enumerated().map { place, table in
+        (table, texts.flatMap { $0[place] })
+      })
+    return outcome.noting(client.route.notice.map { [$0] } ?? [])
+  }
+
+  /// What a shard is asked for a table's rows.
+  private static func question(
+    for table: SQLTables.Table, _ filter: (item: SQLScope.Item, condition: Expression)?
+  ) -> String {
+    guard let filter, table == filter.item.table else {
+      return "COPY \(table.text) (\(table.written)) TO STDOUT;"
+    }
+    return
+      "COPY (SELECT \(table.written) FROM \(table.text) AS \(Deparser.quoted(filter.item.alias))"
+      + " WHERE \(Deparser.text(filter.condition))) TO STDOUT;"
+  }
+
+  /// Runs the statement in a database that has the tables of a shard with other rows.
+  private func run(over rows: [(table: SQLTables.Table, lines: [UInt8])]) throws(EngineError)
+    -> Outcome
+  {
+    let gathering = try gathered(rows)
+    let session = try cluster.session(of: client, in: gathering)
+    _ = try gathering.takeChange()
+    let outcome = try statement.run(in: session).whole()
+    // What it has drawn is known at the end.
+    if client.transaction != nil { _ = try session.execute(router.words(for: .committed)) }
+    guard try gathering.takeChange() else { return outcome }
+    throw refused(
+      "a query that changes something is not there yet over shards",
+      hint: "A condition on the sharding key has one shard run it.")
+  }
+
+  /// A database that has the tables of a shard with other rows.
+  func gathered(_ rows: [(table: SQLTables.Table, lines: [UInt8])]) throws(EngineError)
+    -> GatheringEngine
+  {
+    let gathering = try cluster.gatheringEngine()
+    // What the client has set is for its own statement.
+    let loader = try gathering.engine.openSession(named: "(router)")
+    _ = try loader.execute("SET session_replication_role = replica;")
+    for (table, lines) in rows {
+      _ = try loader.execute("DELETE FROM \(table.text);")
+      if !lines.isEmpty {
+        _ = try loader.execute(table.filling(with: lines).span, parameters: .none)
+      }
+    }
+    loader.close()
+    return gathering
+  }
+}
+
+extension Outcome {
+  /// The lines of COPY TO STDOUT as COPY FROM reads them.
+  func lines() throws(EngineError) -> (text: [UInt8], count: Int) {
+    guard case .rows(let source) = self else { return ([], 0) }
+    var (text, count) = ([UInt8](), 0)
+    while let batch = try source.nextBatch() {
+      for row in 0..<batch.rowCount {
+        text += batch.cell(row: row, column: 0) ?? []
+        text.append(UInt8(ascii: "\n"))
+      }
+      count += batch.rowCount
+    }
+    return (text, count)
+  }
+}

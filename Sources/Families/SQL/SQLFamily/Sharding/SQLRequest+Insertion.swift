@@ -1,0 +1,113 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// New rows: each goes to its shard, or to all.
+extension SQLRequest {
+  func run(_ insert: InsertStatement) throws(EngineError) -> Outcome {
+    guard let table = tables.table(insert.table) else { return try runAtHome() }
+    try requireTable(table)
+    guard insert.with == nil else {
+      throw refused(
+        "WITH before INSERT is not there yet over shards", hint: "INSERT … SELECT is, without it.")
+    }
+    guard !SQLReferences(insert.laterExpressions, in: tables).needsShards else {
+      throw elsewhere(table)
+    }
+    if case .update(let assignments, _)? = insert.onConflict?.action {
+      try requireKey(of: table, in: assignments)
+    }
+    var insertion = SQLInsertion(insert, into: table)
+    if case .query(let query) = insert.source {
+      if case .values(let rows) = query.body, query.orderBy.isEmpty, query.limit == nil {
+        // An engine has the words for rows of different lengths.
+        guard Set(rows.map(\.count)).count < 2 else { return try runAtHome() }
+        insertion.rows = rows
+        try settle(&insertion)
+      } else {
+        // A query is run first: its rows become values.
+        insertion.rows = try values(of: query, for: insertion.columns)
+        insertion.isChanged = true
+      }
+    }
+    guard !insertion.rows.isEmpty else { return .tag("INSERT 0 0", notices: []) }
+    insertion.overrideValues()
+    guard let key = table.keyColumn else {
+      guard insertion.isChanged else { return try runEverywhere() }
+      client.route.reason = "every shard has all of it"
+      try router.alignSequences(of: cluster)
+      let all = try written(insertion, insertion.rows)
+      return try run(cluster.serving.map { ($0, all) }, isWrite: true, isSame: true)
+    }
+    return try spread(&insertion, table, key)
+  }
+
+  private func written(_ insertion: SQLInsertion, _ rows: [[Expression]]) throws(EngineError)
+    -> ClientStatement
+  {
+    guard let text = Deparser.text(try insertion.statement(with: rows)) else {
+      throw refused(
+        "this INSERT can't be parted yet", hint: "One row at a time goes to one shard.")
+    }
+    return statement.replacingText(with: Array((text + ";").utf8))
+  }
+
+  /// What looks at rows of other shards, or draws a number, is worked out before the rows leave.
+  private func settle(_ insertion: inout SQLInsertion) throws(EngineError) {
+    for row in insertion.rows.indices {
+      for place in insertion.rows[row].indices {
+        let expression = insertion.rows[row][place]
+        if expression.isConstant || expression.kind == .defaultValue { continue }
+        let references = SQLReferences([expression], in: tables)
+        guard references.needsShards || references.drawsNumbers else { continue }
+        let column = place < insertion.columns.count ? insertion.columns[place] : nil
+        insertion.rows[row][place] = try constant(for: expression, in: column)
+        insertion.isChanged = true
+      }
+    }
+  }
+
+  // Rows.
+
+  /// Sends each row to its shard.
+  private func spread(
+    _ insertion: inout SQLInsertion, _ table: SQLTables.Table, _ key: SQLTables.Column
+  ) throws(EngineError) -> Outcome {
+    for column in table.columns where column.isDrawnAtHome && column != key {
+      for row in insertion.rows.indices where insertion.given(column, in: row) == nil {
+        try draw(column, nil, for: row, &insertion)
+      }
+    }
+    var parts: [Int: [[Expression]]] = [:]
+    for row in insertion.rows.indices {
+      let given = insertion.given(key, in: row)
+      // What is drawn must come out once, and not again on the shard.
+      if given?.isConstant != true { try draw(key, given, for: row, &insertion) }
+      let value = insertion.given(key, in: row) ?? Expression(.literal(.null))
+      let found = try shardKey(value, key)
+      let node = cluster.map.shard(of: found)
+      cluster.load.note(found, at: cluster.map.point(of: found), on: node)
+      client.route.reason = "\(key.name) = \(found.words) belongs to n\(node + 1)"
+      parts[node, default: []].append(insertion.rows[row])
+    }
+    let nodes = parts.keys.sorted()
+    if nodes.count == 1, !insertion.isChanged { return try run(at: nodes, isWrite: true) }
+    if nodes.count > 1 { client.route.reason = "its rows belong to \(nodes.count) shards" }
+    var statements: [(node: Int, statement: ClientStatement)] = []
+    for node in nodes { statements.append((node, try written(insertion, parts[node] ?? []))) }
+    return try run(statements, isWrite: true)
+  }
+
+  /// Gives a row a value that is worked out now.
+  /// - Parameter expression: nil for the column's default.
+  private func draw(
+    _ column: SQLTables.Column, _ expression: Expression?, for row: Int,
+    _ insertion: inout SQLInsertion
+  ) throws(EngineError) {
+    var value: String?
+    if let text = expression.map({ Deparser.text($0) }) ?? column.drawText {
+      value = try self.value(of: "CAST((\(text)) AS \(column.type))::text")
+    }
+    insertion.set(column, to: Expression(.literal(value.map { .string($0) } ?? .null)), in: row)
+  }
+}

@@ -1,0 +1,216 @@
+import Cluster
+import Core
+import SQLSyntax
+
+extension SQLRequest {
+  func run(_ query: Query) throws(EngineError) -> Outcome {
+    for item in query.with?.items ?? [] {
+      if case .query = item.statement { continue }
+      throw refused(
+        "a change within WITH is not there yet over shards",
+        hint: "As a statement of its own it is, and BEGIN and COMMIT keep the two together.")
+    }
+    if query.into != nil {
+      try requireWholeSource(.query(query))
+      return try define(.query(query))
+    }
+    let references = SQLReferences(.query(query), in: tables)
+    if references.setsNumbers { return try set(query, references) }
+    guard references.needsShards else { return try runAtHome() }
+    var filter: (item: SQLScope.Item, condition: Expression)?
+    // A name that WITH has made may be that of a table.
+    if case .select(let core) = query.body, query.with == nil, !references.isOpaque {
+      let scope = SQLScope(core.from, where: core.filter, in: tables)
+      if scope.isSimple, scope.items.count == references.spread.count {
+        if let nodes = try nodes(of: scope), nodes.count == 1 {
+          return try run(at: nodes, isWrite: !query.locking.isEmpty)
+        }
+        if let item = scope.items.first, scope.items.count == 1, core.from.count == 1 {
+          if case .table = core.from[0], let condition = core.filter, condition.canBeSent {
+            filter = (item, condition)
+          }
+          // A row without a partner would be counted on every shard.
+          if !item.isOptional, core.filter.map(\.canBeSent) ?? true, let functions = core.sums,
+            query.isPlain
+          {
+            return try add(functions)
+          }
+        }
+      }
+    }
+    guard query.locking.isEmpty else {
+      throw refused(
+        "FOR UPDATE of rows on several shards is not there yet",
+        hint: "A condition on the sharding key says which shard has them.")
+    }
+    if client.route.reason.isEmpty { client.route.reason = "nothing says which shard has its rows" }
+    return try gather(references, filter)
+  }
+
+  /// A query that sets a sequence: all shards go on behind that number.
+  private func set(_ query: Query, _ references: SQLReferences) throws(EngineError) -> Outcome {
+    if references.needsShards {
+      return try runWithConstants(
+        .query(query),
+        or: refused(
+          "a query over several shards can't set a sequence",
+          hint: "What it is set to can be a query: setval('s', (SELECT max(id) FROM t))."))
+    }
+    let outcome = try runAtHome().whole()
+    try router.spaceSequences(of: cluster)
+    return outcome
+  }
+
+  func run(_ copy: CopyStatement) throws(EngineError) -> Outcome {
+    guard copy.direction == .to else { return try fill(copy) }
+    switch copy.source {
+    case .table(let name, _):
+      guard let table = tables.table(name), table.isSpread else { return try runAtHome() }
+      var reference = SelectCore()
+      reference.from = [.table(TableReference(name))]
+      return try gather(
+        SQLReferences(.query(Query(.select(reference))), in: tables), nil)
+    case .statement(let inner):
+      guard case .query = inner else {
+        throw refused(
+          "COPY of a change is not there yet over shards", hint: "RETURNING gives the same rows.")
+      }
+      let references = SQLReferences(inner, in: tables)
+      guard references.needsShards else { return try runAtHome() }
+      return try gather(references, nil)
+    }
+  }
+
+  /// The plan of a shard, and above it what is brought together for it.
+  func run(_ explain: ExplainStatement) throws(EngineError) -> Outcome {
+    let references = SQLReferences(explain.statement, in: tables)
+    if explain.runsStatement {
+      guard case .query = explain.statement else {
+        throw refused(
+          "EXPLAIN ANALYZE of a change is not there yet over shards",
+          hint: "Without ANALYZE it shows the plan, and changes nothing.")
+      }
+    }
+    guard case .query(let query) = explain.statement, case .select(let core) = query.body,
+      !references.spread.isEmpty
+    else { return try runAtHome() }
+    let scope = SQLScope(core.from, where: core.filter, in: tables)
+    var nodes = cluster.serving
+    if scope.isSimple, scope.items.count == references.spread.count,
+      let some = try self.nodes(of: scope)
+    {
+      nodes = some
+    }
+    let outcome = try run(at: [nodes[0]], isWrite: false)
+    guard nodes.count > 1, case .rows(let source) = outcome else { return outcome }
+    let names = Set(references.spread.map(\.name)).sorted().joined(separator: ", ")
+    var batch = RowBatch(columnCount: 1)
+    batch.append("Gather from \(nodes.map { "n\($0 + 1)" }.joined(separator: " ")): \(names)")
+    for row in try source.texts() { batch.append("  " + (row.first.flatMap { $0 } ?? "")) }
+    return .rows(RowList(columns: source.columns, batch: batch, tag: source.tag))
+  }
+
+  // Which shards.
+
+  /// The shards that have all rows which some conditions allow; nil for all shards.
+  func nodes(of scope: SQLScope) throws(EngineError) -> [Int]? {
+    var found = NodeSet()
+    for group in NodeSet(scope.items.map(\.group)).nodes {
+      var allowed: [Int]?
+      for (place, item) in scope.items.enumerated() where item.group == group {
+        guard let bound = scope.bounds[place],
+          let nodes = try nodes(within: bound, of: item.table)
+        else { continue }
+        allowed = allowed.map { $0.filter(nodes.contains) } ?? nodes
+      }
+      guard let allowed else { return nil }
+      for node in allowed { found.insert(node) }
+    }
+    // Conditions that exclude each other leave no shard, and any will say so.
+    return found.isEmpty ? [try cluster.home()] : found.nodes
+  }
+
+  private func nodes(within bound: SQLScope.Bound, of table: SQLTables.Table)
+    throws(EngineError) -> [Int]?
+  {
+    guard let key = table.key else { return nil }
+    let column = table.columns[key]
+    if let values = bound.values {
+      var found = NodeSet()
+      for value in values {
+        let key = try shardKey(value, column)
+        let node = cluster.map.shard(of: key)
+        cluster.load.note(key, at: cluster.map.point(of: key), on: node)
+        found.insert(node)
+        client.route.reason = "\(column.name) = \(key.words) is on n\(node + 1)"
+      }
+      if found.count > 1 { client.route.reason = "these values of \(column.name) are on several" }
+      return found.nodes
+    }
+    var points: [ShardPoint?] = []
+    for edge in [bound.low, bound.high] {
+      if let edge { points.append(try shardKey(edge, column).point) } else { points.append(nil) }
+    }
+    guard column.isOrderedLikeKeys,
+      let nodes = cluster.map.shards(from: points[0], through: points[1])
+    else { return nil }
+    client.route.reason = "this range of \(column.name) is on \(nodes.count) of the shards"
+    return nodes
+  }
+
+  /// The value of an expression that needs no row, as rows are spread by it.
+  func shardKey(_ value: Expression, _ column: SQLTables.Column) throws(EngineError) -> ShardKey {
+    switch value.kind {
+    case .literal(.null): return ShardKey(nil)
+    case .literal(.integer(let number)) where column.isWhole: return ShardKey("\(number)")
+    case .literal(.string(let text)) where column.type == "text": return ShardKey(text)
+    case .literal(.string(let text)) where column.isWhole && Int64(text) != nil:
+      return ShardKey(Int64(text).map { "\($0)" })
+    default:
+      let cast = "CAST(\(Deparser.text(value)) AS \(column.type))"
+      return column.shardKey(try self.value(of: column.keyText(cast)))
+    }
+  }
+
+  /// Has a shard work out an expression for a text.
+  func value(of text: String) throws(EngineError) -> String? {
+    let question = statement.replacingText(
+      with: Array("SELECT \(text);".utf8))
+    let session = try cluster.session(of: client, at: try cluster.home())
+    guard case .rows(let rows) = try question.run(in: session) else { return nil }
+    return try rows.texts().first?.first.flatMap { $0 }
+  }
+}
+
+extension Expression {
+  /// Each shard may judge its own rows by it: it asks for no others, and comes out alike wherever
+  /// it is worked out.
+  var canBeSent: Bool {
+    var isFit = true
+    var mapping = SyntaxMapping()
+    mapping.expression = { expression in
+      switch expression.kind {
+      case .exists, .subquery, .arrayQuery, .inQuery, .quantifiedQuery, .parameter, .call, .value:
+        isFit = false
+      default: break
+      }
+      return nil
+    }
+    _ = mapping.map(self)
+    return isFit
+  }
+}
+
+extension ExplainStatement {
+  /// ANALYZE: it is not only planned.
+  fileprivate var runsStatement: Bool {
+    options.contains { option in
+      guard option.name.text == "analyze" else { return false }
+      switch option.value {
+      case .word(let word)?, .string(let word)?: return !["false", "off"].contains(word)
+      case .number(let digits)?: return digits != "0"
+      default: return true
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Counts and sums: each shard adds up its own rows, and only the results move.
+extension SQLRequest {
+  /// - Parameter functions: what puts the results of each column together.
+  func add(_ functions: [String]) throws(EngineError) -> Outcome {
+    client.route.reason = "each shard adds up its own rows"
+    let answers = cluster.ask(cluster.serving, statement.label, for: client) {
+      (node) throws(EngineError) -> Outcome in
+      let outcome = try cluster.run(statement, at: node, for: client).whole()
+      client.route.noteMoved(1, from: node)
+      return outcome
+    }
+    var (rows, columns) = ([String](), [Column]())
+    for case .rows(let source) in try cluster.results(answers) {
+      columns = source.columns
+      for row in try source.texts() {
+        let cells = zip(row, columns).map { text, column in
+          "CAST(\(text.map { Deparser.literal($0) } ?? "NULL") AS \(column.type))"
+        }
+        rows.append("(\(cells.joined(separator: ", ")))")
+      }
+    }
+    let names = columns.indices.map { "c\($0)" }
+    let items = zip(zip(functions, names), columns).map { part, column in
+      "CAST(\(part.0)(\(part.1)) AS \(column.type)) AS \(Deparser.quoted(column.name))"
+    }
+    let text =
+      "SELECT \(items.joined(separator: ", ")) FROM (VALUES \(rows.joined(separator: ", "))) "
+      + "AS parts (\(names.joined(separator: ", ")));"
+    let sum = ClientStatement(Array(text.utf8))
+    let session = try cluster.session(of: client, at: try cluster.home())
+    return try sum.run(in: session).whole().noting(client.route.notice.map { [$0] } ?? [])
+  }
+}
+
+extension SelectCore {
+  private static let functions = ["count": "sum", "sum": "sum", "min": "min", "max": "max"]
+
+  /// How results of parts are put together, by column; nil if that is not enough.
+  fileprivate var parts: [String]? {
+    var found: [String] = []
+    for item in items {
+      guard case .call(let call) = item.expression.kind, call.name.schema == nil,
+        let function = Self.functions[call.name.name.text], !call.isDistinct, call.over == nil,
+        call.orderBy.isEmpty, call.filter == nil
+      else { return nil }
+      found.append(function)
+    }
+    return found.isEmpty ? nil : found
+  }
+
+  var sums: [String]? {
+    guard case .all = distinct, groupBy == nil, having == nil, into == nil, windows.isEmpty else {
+      return nil
+    }
+    return parts
+  }
+}
+
+extension Query {
+  /// Nothing stands around it.
+  var isPlain: Bool {
+    with == nil && orderBy.isEmpty && limit == nil && offset == nil && locking.isEmpty
+  }
+}

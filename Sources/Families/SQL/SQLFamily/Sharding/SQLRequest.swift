@@ -1,0 +1,226 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// A statement of sql on its way to the shards.
+struct SQLRequest {
+  let statement: ClientStatement
+  let client: ShardClient
+  let cluster: ShardedEngine
+  let router: SQLRouter
+  let tables: SQLTables
+
+  /// - Returns: nil for what is none, so that an engine finds the words for it.
+  /// - Throws: `0A000` for several.
+  func parse() throws(EngineError) -> Statement? {
+    guard let text = statement.text else { return nil }
+    let parsed: [ParsedStatement]
+    do throws(EngineError) {
+      // Behind COPY … FROM STDIN stand its rows.
+      if case .statement(let end) = SQLStatementScanner.extent(of: text.span, isAtEnd: true),
+        end < text.count,
+        case .copy(let copy)? = try SQLParser.parse(text.span.extracting(0..<end)).first?.statement
+      {
+        return .copy(copy)
+      }
+      parsed = try SQLParser.parse(text.span)
+    } catch {
+      // An engine refuses it, too, and shows the place. What is too deep here it may take.
+      if error.category == .syntax { return nil }
+      throw error
+    }
+    guard parsed.count < 2 else {
+      throw refused("several statements at once are not there yet over shards", hint: "One by one.")
+    }
+    return parsed.first?.statement
+  }
+
+  func refused(_ message: String, hint: String) -> EngineError {
+    EngineError("0A000", .unsupported, message, hint: hint)
+  }
+
+  func run(_ parsed: Statement) throws(EngineError) -> Outcome {
+    if parsed.isTemporary {
+      throw refused(
+        "temporary tables are not there yet over shards",
+        hint: "CREATE UNLOGGED TABLE makes one that all clients see.")
+    }
+    switch parsed {
+    case .query(let query): return try run(query)
+    case .insert(let insert): return try run(insert)
+    case .update(let update): return try run(update)
+    case .delete(let delete): return try run(delete)
+    case .copy(let copy): return try run(copy)
+    case .explain(let explain): return try run(explain)
+    case .set(let set):
+      if set.scope == .local { return try runWhereBegun("SET") }
+      if case .transaction = set.target { return try runWhereBegun("SET") }
+      if case .variable(let name, _) = set.target { return try runSetting(name.text) }
+      return try runSetting(nil)
+    case .reset, .discard: return try runSetting(nil)
+    case .setConstraints: return try runWhereBegun("SET CONSTRAINTS")
+    case .show, .listen, .notify, .unlisten: return try runAtHome()
+    case .vacuum, .analyze, .reindex, .cluster, .checkpoint, .createDatabase:
+      return try runPlainly()
+    case .createIndex(let index) where index.isConcurrent: return try runPlainly()
+    case .truncate, .lock: return try runEverywhere()
+    case .merge, .prepare, .execute, .deallocate, .declareCursor, .fetch, .closeCursor, .call,
+      .doBlock, .refresh:
+      return try runIfNothingIsSpread()
+    case .createTableAs(let create): return try run(create)
+    default: return try define(parsed)
+    }
+  }
+
+  // Where.
+
+  /// One shard answers what needs no rows, or rows that all have.
+  func runAtHome() throws(EngineError) -> Outcome {
+    if client.route.reason.isEmpty { client.route.reason = "it needs no rows that are spread" }
+    return try run(at: [try cluster.home()], isWrite: false)
+  }
+
+  /// What a router can't look into is left to a database that is whole.
+  private func runIfNothingIsSpread() throws(EngineError) -> Outcome {
+    guard tables.spread.isEmpty else {
+      let words = statement.words.prefix(1).joined().uppercased()
+      throw refused(
+        "\(words) is not there yet over shards",
+        hint: "`\\topology sql standalone` has all rows in one database, as they were before.")
+    }
+    return try runEverywhere()
+  }
+
+  /// What a client sets holds at all shards, those too that it asks later.
+  /// - Parameter name: what was said of that before is forgotten.
+  private func runSetting(_ name: String?) throws(EngineError) -> Outcome {
+    client.route.reason = "all shards have to know it"
+    let deed = try cluster.deed(statement)
+    let nodes = cluster.serving.filter { cluster.shards[$0].running != nil }
+    let answers = cluster.ask(nodes, statement.label, for: client) {
+      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+    }
+    let outcome = try cluster.results(answers)[0]
+    let setting = ShardClient.Setting(statement: statement, name: name)
+    if client.transaction == nil { client.note(setting) }
+    client.transaction?.opening.append(deed)
+    client.transaction?.settings.append(setting)
+    return outcome
+  }
+
+  /// `\connect "shop" "reader"`: what the workbench says for its command.
+  func connect() throws(EngineError) -> Outcome {
+    let text = String(decoding: statement.text ?? [], as: UTF8.self)
+    let name = text.split(separator: "\"", omittingEmptySubsequences: false).dropFirst().first ?? ""
+    let present = try value(of: "current_database()") ?? ""
+    guard name.isEmpty || name == present else {
+      throw refused(
+        "the shards have one database together, and \"\(name)\" is another one",
+        hint: "`\\topology sql standalone` has all of them.")
+    }
+    return try runSetting("\\connect")
+  }
+
+  /// What concerns a transaction: the shards that have a part in it, and those that get one later.
+  /// - Parameter tag: the answer where no shard has a part in it yet.
+  func runWhereBegun(_ tag: String) throws(EngineError) -> Outcome {
+    guard let transaction = client.transaction else { return try runAtHome() }
+    client.route.reason = "it concerns the shards that have a part in the transaction"
+    let deed = try cluster.deed(statement)
+    let answers = cluster.ask(transaction.nodes, statement.label, for: client) {
+      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+    }
+    let results = try cluster.results(answers)
+    client.transaction?.opening.append(deed)
+    return results.first ?? .tag(tag, notices: [])
+  }
+
+  /// Housekeeping, which no transaction may hold.
+  private func runPlainly() throws(EngineError) -> Outcome {
+    client.route.reason = "every shard does it for itself"
+    let answers = cluster.ask(cluster.serving, statement.label, for: client) {
+      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+    }
+    return try cluster.results(answers)[0]
+  }
+
+  /// Every shard does the same, and comes to the same.
+  func runEverywhere() throws(EngineError) -> Outcome {
+    client.route.reason = "every shard has it, so all of them do it"
+    try router.alignSequences(of: cluster)
+    return try run(at: cluster.serving, isWrite: true, isSame: true)
+  }
+
+  func run(at nodes: [Int], isWrite: Bool, isSame: Bool = false) throws(EngineError) -> Outcome {
+    try run(nodes.map { ($0, statement) }, isWrite: isWrite, isSame: isSame)
+  }
+
+  /// Runs statements at shards; if they are several, and write, then on all or on none.
+  /// - Parameter isSame: they do the same, and one speaks for all.
+  func run(_ parts: [(node: Int, statement: ClientStatement)], isWrite: Bool, isSame: Bool = false)
+    throws(EngineError) -> Outcome
+  {
+    guard parts.count > 1 else { return try run(parts[0].statement, at: parts[0].node, isWrite) }
+    let isAlone = client.transaction == nil
+    if isAlone { try cluster.begin(client) }
+    let home = try cluster.running(at: try cluster.home())
+    let moment = isSame ? (home.clock.nowMilliseconds, cluster.nextSeed()) : nil
+    let statements = Dictionary(uniqueKeysWithValues: parts.map { ($0.node, $0.statement) })
+    do throws(EngineError) {
+      let answers = cluster.ask(parts.map(\.node), statement.label, for: client) {
+        (node) throws(EngineError) -> Outcome in
+        if isWrite { client.transaction?.writers.insert(node) }
+        let own = statements[node] ?? statement
+        let outcome = try cluster.run(own, at: node, for: client, at: moment)
+        guard case .blocked(let holder) = outcome else { return try outcome.whole() }
+        throw EngineError(
+          "55P03", .conflict, "could not obtain lock on rows of n\(node + 1)",
+          hint:
+            "\(holder ?? "Somebody") has them. A statement over several shards waits for nobody.")
+      }
+      let results = try cluster.results(answers)
+      let outcome = isSame ? results[0] : Outcome.joined(results)
+      return outcome.noting(isAlone ? try cluster.commit(client) : [])
+    } catch {
+      cluster.stopWaits(of: client.name)
+      if isAlone { cluster.rollBack(client) }
+      throw error
+    }
+  }
+
+  private func run(_ statement: ClientStatement, at node: Int, _ isWrite: Bool)
+    throws(EngineError) -> Outcome
+  {
+    if isWrite { client.transaction?.writers.insert(node) }
+    let answers = cluster.ask([node], statement.label, for: client) {
+      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+    }
+    let outcome = try cluster.results(answers)[0]
+    guard case .blocked = outcome else {
+      // A row that can't be made while it is read would fail the transaction unseen.
+      return client.transaction == nil ? outcome : try outcome.whole()
+    }
+    guard let circle = cluster.deadlock(of: client.name) else { return outcome }
+    giveWay()
+    throw EngineError(
+      "40P01", .conflict, "deadlock detected",
+      hint: "No shard sees more than one of these waits: the router does.",
+      detail: circle.joined(separator: "; ") + ".")
+  }
+
+  /// Gives back the locks that others wait for: all since the last savepoint.
+  private func giveWay() {
+    cluster.stopWaits(of: client.name)
+    if let transaction = client.transaction, let savepoint = transaction.savepoints.last {
+      let back = ClientStatement(
+        Array("ROLLBACK TO SAVEPOINT \(Deparser.quoted(savepoint.name));".utf8))
+      _ = cluster.ask(transaction.nodes, back.label, for: client) {
+        (node) throws(EngineError) in try cluster.run(back, at: node, for: client)
+      }
+    } else {
+      cluster.rollBack(client)
+      client.transaction = ShardClient.Transaction(opening: [])
+    }
+    client.transaction?.hasFailed = true
+  }
+}

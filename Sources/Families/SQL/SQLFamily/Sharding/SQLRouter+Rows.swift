@@ -1,0 +1,124 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// The rows and sequences of shards, as the router looks after them.
+extension SQLRouter {
+  func housekeeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> SQLHousekeeper {
+    SQLHousekeeper(try cluster.keeper(at: node))
+  }
+
+  func prepare(_ cluster: ShardedEngine) throws(EngineError) { try spaceSequences(of: cluster) }
+
+  /// Has all shards draw other numbers, behind those that any of them has drawn.
+  func spaceSequences(of cluster: ShardedEngine) throws(EngineError) {
+    for node in cluster.serving where cluster.shards[node].running != nil {
+      try spaceSequences(at: node, cluster)
+      try cluster.settle(node)
+    }
+  }
+
+  func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {
+    try spaceSequences(at: node, cluster)
+  }
+
+  /// Has a shard draw numbers that none has drawn before.
+  private func spaceSequences(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
+    let names = try tables(of: cluster).spacedSequences
+    guard !names.isEmpty else { return }
+    var others: [SQLHousekeeper.Sequence] = []
+    for other in cluster.serving where other != node && cluster.shards[other].running != nil {
+      others += try housekeeper(at: other, cluster).sequences()
+    }
+    try housekeeper(at: node, cluster).space(names, at: node, after: others)
+  }
+
+  /// Lets all other sequences stand where those of the home shard do: it draws alone for queries,
+  /// and what all shards do next has to come out alike.
+  func alignSequences(of cluster: ShardedEngine) throws(EngineError) {
+    let (home, spaced) = (try cluster.home(), try tables(of: cluster).spacedSequences)
+    let due = try housekeeper(at: home, cluster).sequences().filter { !spaced.contains($0.name) }
+    guard !due.isEmpty else { return }
+    for node in cluster.serving where node != home && cluster.shards[node].running != nil {
+      try housekeeper(at: node, cluster).align(with: due)
+      try cluster.settle(node)
+    }
+  }
+
+  func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
+    let keeper = try cluster.keeper(at: node)
+    var keys: [ShardKey] = []
+    for table in try tables(of: cluster).spread {
+      guard let column = table.keyColumn else { continue }
+      let text = column.keyText(Deparser.quoted(column.name))
+      keys += try keeper.rows("SELECT \(text) FROM \(table.text);").map { column.shardKey($0[0]) }
+    }
+    return keys
+  }
+
+  func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
+    let keeper = try cluster.keeper(at: node)
+    var count = 0
+    for table in try tables(of: cluster).spread {
+      let found = try keeper.rows("SELECT count(*) FROM \(table.text);").first?.first ?? nil
+      count += found.flatMap { Int($0) } ?? 0
+    }
+    return count
+  }
+
+  func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+    try housekeeper(at: node, cluster)
+      .removeForeignRows(of: try tables(of: cluster).spread, at: node, cluster.map)
+  }
+
+  func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
+    let (old, new) = (try cluster.keeper(at: source), try cluster.keeper(at: target))
+    _ = try new.execute("BEGIN;")
+    do throws(EngineError) {
+      _ = try new.execute("SET LOCAL session_replication_role = replica;")
+      for table in try tables(of: cluster).spread {
+        let (lines, count) = try old.execute("COPY \(table.text) (\(table.written)) TO STDOUT;")
+          .lines()
+        if count > 0 { _ = try new.execute(table.filling(with: lines).span, parameters: .none) }
+      }
+      _ = try new.execute("COMMIT;")
+    } catch {
+      _ = try new.execute("ROLLBACK;")
+      throw error
+    }
+    try spaceSequences(at: target, cluster)
+  }
+}
+
+extension SQLTables {
+  /// Sequences whose numbers are shared out among the shards.
+  var spacedSequences: [String] { spread.flatMap(\.columns).compactMap(\.sequence) }
+}
+
+extension SQLTables.Column {
+  /// An expression for the text that a value is spread by: the same in every session, whatever it
+  /// has set for dates.
+  func keyText(_ value: String) -> String {
+    let pattern = "'YYYY-MM-DD HH24:MI:SS.US'"
+    if type.hasPrefix("timestamp"), type.hasSuffix("with time zone") {
+      return "to_char(\(value) AT TIME ZONE 'UTC', \(pattern))"
+    }
+    if type.hasPrefix("timestamp") { return "to_char(\(value), \(pattern))" }
+    return type == "date" ? "to_char(\(value), 'YYYY-MM-DD')" : "(\(value))::text"
+  }
+
+  /// A value as it is spread by. Numbers that are equal have one text.
+  func shardKey(_ text: String?) -> ShardKey {
+    let isInexact = ["numeric", "real", "double"].contains { type.hasPrefix($0) }
+    guard isInexact, let number = text.flatMap({ Double($0) }) else { return ShardKey(text) }
+    return ShardKey("\(number)")
+  }
+
+  var isWhole: Bool { ["integer", "bigint", "smallint"].contains(type) }
+
+  /// Its values are in the order of their keys: ranges of one are ranges of the other.
+  var isOrderedLikeKeys: Bool {
+    isWhole || type == "date"
+      || ["numeric", "real", "double", "timestamp"].contains { type.hasPrefix($0) }
+  }
+}

@@ -1,0 +1,165 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// What a statement says of the tables that it joins: which of them meet by their sharding keys,
+/// and which values these have.
+///
+///     FROM orders o JOIN items i ON i.customer = o.customer WHERE o.customer = 7
+///          └────────── one group ──────────┘                       └─ its value
+///
+/// What stands to the right of LEFT JOIN may be missing in a row. So a condition there says nothing
+/// of the rows on the left, but where it ties the one side to the other.
+struct SQLScope {
+  struct Item {
+    var alias: String
+    var table: SQLTables.Table
+    /// Items of a group have the same key in every row, or are missing in it.
+    var group: Int
+    /// It stands to the right of LEFT JOIN.
+    var isOptional: Bool
+  }
+
+  /// What is said of the key of a group.
+  struct Bound {
+    /// It is one of these; nil if nothing says so.
+    var values: [Expression]?
+    var low: Expression?
+    var high: Expression?
+  }
+
+  private let tables: SQLTables
+  private(set) var items: [Item] = []
+  private(set) var bounds: [Int: Bound] = [:]
+  /// There is more than joins of tables by conditions.
+  private(set) var isSimple = true
+
+  init(_ from: [TableExpression], where filter: Expression?, in tables: SQLTables) {
+    self.tables = tables
+    for element in from { add(element, isOptional: false) }
+    if Set(items.map(\.alias)).count < items.count { isSimple = false }
+    if let filter { note(filter, isBinding: true, from: 0) }
+  }
+
+  /// All tables have the same key in every row that comes of it.
+  var isOneGroup: Bool { Set(items.map(\.group)).count == 1 }
+
+  private mutating func add(_ element: TableExpression, isOptional: Bool) {
+    switch element {
+    case .table(let reference): add(reference, isOptional: isOptional)
+    // Tables in these are seen to be missing here: ``SQLReferences`` has them.
+    case .query, .function: break
+    case .join(let join):
+      let start = items.count
+      add(join.left, isOptional: isOptional)
+      let middle = items.count
+      let isOuter = join.kind == .left
+      add(join.right, isOptional: isOptional || isOuter)
+      switch join.kind {
+      case .inner, .cross, .left: break
+      case .right, .full: isSimple = false
+      }
+      switch join.condition {
+      case .on(let condition):
+        note(condition, isBinding: !isOptional && !isOuter, from: isOuter ? middle : 0)
+      case .using(let names, _): tie(items.indices[start...], by: names.map(\.text))
+      case .none, .natural: break
+      }
+    }
+  }
+
+  private mutating func add(_ reference: TableReference, isOptional: Bool) {
+    guard let table = tables.table(reference.name), table.isSpread else { return }
+    // Its columns may be called otherwise.
+    if reference.alias?.columns.isEmpty == false { isSimple = false }
+    items.append(
+      Item(
+        alias: reference.alias?.name?.text ?? reference.name.name.text, table: table,
+        group: items.count, isOptional: isOptional))
+  }
+
+  /// USING ties the two sides of its join, and nothing besides.
+  private mutating func tie(_ places: Range<Int>, by names: [String]) {
+    let tied = places.filter { names.contains(items[$0].table.keyName ?? "") }
+    for place in tied.dropFirst() { join(tied[0], place) }
+  }
+
+  private mutating func join(_ one: Int, _ other: Int) {
+    let (kept, gone) = (items[one].group, items[other].group)
+    for place in items.indices where items[place].group == gone { items[place].group = kept }
+  }
+
+  // Conditions.
+
+  /// - Parameters:
+  ///   - isBinding: all rows meet it, so it says which single values there are.
+  ///   - first: an item from there on is missing in rows that do not meet it.
+  private mutating func note(_ condition: Expression, isBinding: Bool, from first: Int) {
+    switch condition.kind {
+    case .and(let parts): for part in parts { note(part, isBinding: isBinding, from: first) }
+    case .binary(let name, let left, let right) where name.schema == nil:
+      if name.symbol == "=", let one = item(left), let other = item(right) {
+        if !(isKept(one, before: first) && isKept(other, before: first)) { join(one, other) }
+      } else if isBinding, let place = item(left), right.isConstant {
+        bind(place, name.symbol, right)
+      } else if isBinding, let place = item(right), left.isConstant {
+        let turned = ["<": ">", ">": "<", "<=": ">=", ">=": "<="]
+        bind(place, turned[name.symbol] ?? name.symbol, left)
+      }
+    case .inList(let operand, let list, false) where isBinding:
+      if let place = item(operand), list.allSatisfy(\.isConstant) { allow(list, at: place) }
+    case .between(let between) where isBinding && !between.isNegated && !between.isSymmetric:
+      guard let place = item(between.operand) else { return }
+      if between.low.isConstant { bind(place, ">=", between.low) }
+      if between.high.isConstant { bind(place, "<=", between.high) }
+    default: break
+    }
+  }
+
+  /// An item of its group is in all rows, met or not.
+  private func isKept(_ place: Int, before first: Int) -> Bool {
+    items[..<first].contains { $0.group == items[place].group }
+  }
+
+  private mutating func bind(_ place: Int, _ symbol: String, _ value: Expression) {
+    switch symbol {
+    case "=": allow([value], at: place)
+    case "<", "<=": bounds[place, default: Bound()].high = value
+    case ">", ">=": bounds[place, default: Bound()].low = value
+    default: break
+    }
+  }
+
+  private mutating func allow(_ values: [Expression], at place: Int) {
+    // Of two such conditions either is right.
+    if bounds[place]?.values == nil { bounds[place, default: Bound()].values = values }
+  }
+
+  /// The item whose key a column is; nil for any other expression.
+  private func item(_ expression: Expression) -> Int? {
+    guard case .column(let reference) = expression.kind else { return nil }
+    let name = reference.column.text
+    if let alias = reference.table?.name.text {
+      return items.firstIndex { $0.alias == alias && $0.table.keyName == name }
+    }
+    let found = items.indices.filter { place in
+      items[place].table.columns.contains { $0.name == name }
+    }
+    // USING makes one column of several.
+    let isOne = found.allSatisfy {
+      items[$0].table.keyName == name && items[$0].group == items[found[0]].group
+    }
+    return isOne ? found.first : nil
+  }
+}
+
+extension Expression {
+  /// It has a value without any row.
+  var isConstant: Bool {
+    switch kind {
+    case .literal, .parameter: true
+    case .cast(let operand, _): operand.isConstant
+    default: false
+    }
+  }
+}

@@ -1,0 +1,132 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// What can't be spread over shards.
+extension SQLTables {
+  struct UniqueIndex {
+    private static let question = """
+      SELECT i.indrelid, i.indkey, i.indisprimary, x.relname
+      FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid
+        JOIN pg_namespace n ON n.oid = x.relnamespace
+      WHERE i.indisunique AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'pg_toast')
+      ORDER BY n.nspname, x.relname;
+      """
+
+    var name: String
+    var table: String
+    /// By their numbers.
+    var columns: [String]
+    var isPrimary: Bool
+
+    static func all(in session: any Session) throws(EngineError) -> [UniqueIndex] {
+      try session.rows(question).map { row in
+        UniqueIndex(
+          name: row[3] ?? "", table: row[0] ?? "", columns: SQLTables.numbers(in: row[1]),
+          isPrimary: row[2] == "t")
+      }
+    }
+  }
+
+  /// `{2,1}`, `2 1`.
+  private static func numbers(in text: String?) -> [String] {
+    (text ?? "").split { !$0.isNumber }.map(String.init)
+  }
+
+  private static let referenceQuestion = """
+    SELECT conrelid, conkey, confrelid, confkey, conname FROM pg_constraint
+    WHERE contype = 'f' ORDER BY conname, conrelid;
+    """
+  private static let triggerQuestion = """
+    SELECT t.tgname, c.relname, p.prosrc
+    FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid JOIN pg_proc p ON p.oid = t.tgfoid
+    WHERE NOT t.tgisinternal ORDER BY 1, 2;
+    """
+
+  private static func refused(_ message: String, hint: String? = nil) -> EngineError {
+    EngineError("0A000", .unsupported, message, hint: hint)
+  }
+
+  /// A row refers to one that is on the same shard, or on all.
+  func checkReferences(in session: any Session) throws(EngineError) {
+    for row in try session.rows(Self.referenceQuestion) {
+      guard let from = tables.first(where: { $0.identifier == row[0] }),
+        let to = tables.first(where: { $0.identifier == row[2] }), let target = to.keyColumn
+      else { continue }
+      let pairs = zip(Self.numbers(in: row[1]), Self.numbers(in: row[3]))
+      if let key = from.keyColumn,
+        pairs.contains(where: { $0 == key.number && $1 == target.number })
+      {
+        continue
+      }
+      throw Self.refused(
+        "the foreign key \"\(row[4] ?? "")\" would lead from \"\(from.name)\" to rows of "
+          + "\"\(to.name)\" on other shards",
+        hint: "Spread both by what joins them: by=\(to.name).\(target.name),\(from.name).COLUMN.")
+    }
+  }
+
+  /// A trigger runs where its row is, and sees what is there.
+  func checkTriggers(in session: any Session) throws(EngineError) {
+    guard !spread.isEmpty else { return }
+    for row in try session.rows(Self.triggerQuestion) where Self.looksAtRows(row[2] ?? "") {
+      throw Self.refused(
+        "the trigger \"\(row[0] ?? "")\" on \"\(row[1] ?? "")\" looks at other rows, which may "
+          + "be on other shards", hint: "One that works with NEW and OLD alone can be there.")
+    }
+  }
+
+  private static func looksAtRows(_ source: String) -> Bool {
+    let words: Set = [
+      "select", "insert", "update", "delete", "merge", "truncate", "perform", "execute", "call",
+    ]
+    let bytes = Array(source.utf8)
+    return SQLHighlighter.tokens(in: source).contains { token in
+      (token.kind == .keyword || token.kind == .identifier)
+        && words.contains(String(decoding: bytes[token.range], as: UTF8.self).lowercased())
+    }
+  }
+
+  /// What the rows of tables go by stays as it is.
+  /// - Parameter before: the same tables before a statement has changed them.
+  func checkKeys(since before: SQLTables) throws(EngineError) {
+    for table in before.spread {
+      guard let now = self.table(like: table), now.keyColumn?.number != table.keyColumn?.number
+      else { continue }
+      throw Self.changedKey(of: table)
+    }
+  }
+
+  static func changedKey(of table: Table) -> EngineError {
+    refused(
+      "cannot execute a command that changes the sharding key of \"\(table.name)\"",
+      hint: "Its rows are where \(table.keyName ?? "it") says. A new table can have another key: "
+        + "INSERT … SELECT fills it.")
+  }
+}
+
+extension SQLTables.Table {
+  func checkKey(_ indexes: [SQLTables.UniqueIndex]) throws(EngineError) {
+    guard let key = keyColumn else { return }
+    func refused(_ message: String, hint: String? = nil) -> EngineError {
+      EngineError("0A000", .unsupported, message, hint: hint)
+    }
+    if kind == "p" {
+      throw refused("the partitioned table \"\(name)\" can't be spread over shards yet")
+    }
+    if isInherited {
+      throw refused("\"\(name)\" can't be spread over shards: it shares rows with other tables")
+    }
+    if key.isComputed {
+      throw refused(
+        "\"\(name)\" can't be spread by \(key.name), which is computed of other columns")
+    }
+    for index in indexes where !index.columns.contains(key.number) {
+      throw refused(
+        "\"\(name)\" is spread by \(key.name), and its unique index \"\(index.name)\" does not "
+          + "contain that",
+        hint: "No shard sees the rows of the others: the key has to be one of the index's columns, "
+          + "or by=\(name).COLUMN names another key.")
+    }
+  }
+}

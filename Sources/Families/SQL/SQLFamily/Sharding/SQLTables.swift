@@ -1,0 +1,169 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// The tables of a database, as a router has to know them.
+struct SQLTables: Sendable {
+  struct Column: Equatable, Sendable {
+    var name: String
+    /// It stays, whatever the column is called.
+    var number: String
+    var type: String
+    /// As an expression; nil for none.
+    var defaultText: String?
+    /// What draws its values, and belongs to it.
+    var sequence: String?
+    /// Of GENERATED AS IDENTITY: `a` for always, `d` by default. Empty for others.
+    var identity: String
+    var isComputed: Bool
+
+    var isIdentity: Bool { !identity.isEmpty }
+    var isAlwaysDrawn: Bool { identity == "a" }
+
+    /// What it gets where nothing is said; nil for NULL.
+    var drawText: String? {
+      defaultText ?? sequence.map { "nextval(\(Deparser.literal($0)))" }
+    }
+    /// A sequence gives it values that belongs to no column of a spread table: those of shards
+    /// would draw the same.
+    var isDrawnAtHome: Bool { sequence == nil && defaultText?.contains("nextval(") == true }
+  }
+
+  struct Table: Equatable, Sendable {
+    /// It stays, whatever the table is called.
+    var identifier: String
+    var schema: String
+    var name: String
+    /// `r`, `v`, `m`, `p`: as in `pg_class`.
+    var kind: String
+    /// Others inherit from it, or it does from them.
+    var isInherited: Bool
+    var columns: [Column] = []
+    /// The column that its rows are spread by; nil for a table that every shard has.
+    var key: Int?
+
+    var isSpread: Bool { key != nil }
+    var isView: Bool { kind == "v" }
+    var keyColumn: Column? { key.map { columns[$0] } }
+    var keyName: String? { keyColumn?.name }
+    /// In quotes where it needs them.
+    var text: String { "\(Deparser.quoted(schema)).\(Deparser.quoted(name))" }
+    /// Columns that have values of their own.
+    var written: String {
+      columns.filter { !$0.isComputed }.map { Deparser.quoted($0.name) }.joined(separator: ", ")
+    }
+
+    /// A statement that adds rows as COPY gives them.
+    func filling(with lines: [UInt8]) -> [UInt8] {
+      Array("COPY \(text) (\(written)) FROM STDIN;\n".utf8) + lines
+    }
+  }
+
+  private(set) var tables: [Table] = []
+  /// What users wrote, and a router can't look into.
+  private(set) var functions: Set<String> = []
+  /// Schemas in which names are looked for.
+  var path = ["public"]
+
+  var spread: [Table] { tables.filter(\.isSpread) }
+  /// A name alone does not say which table is meant.
+  var hasEqualNames: Bool { Set(tables.map(\.name)).count < tables.count }
+
+  /// The table, or view, of a name; nil for those of the system.
+  func table(_ name: QualifiedName) -> Table? {
+    let found = tables.filter { $0.name == name.name.text }
+    if let schema = name.schema { return found.first { $0.schema == schema.text } }
+    return path.lazy.compactMap { schema in found.first { $0.schema == schema } }.first
+      ?? found.first
+  }
+
+  /// A table by what stays of it.
+  func table(like other: Table) -> Table? { tables.first { $0.identifier == other.identifier } }
+
+  // Reading it.
+
+  private static let columnQuestion = """
+    SELECT n.nspname, c.relname, c.relkind, a.attname, format_type(a.atttypid, a.atttypmod),
+      pg_get_expr(d.adbin, d.adrelid), a.attgenerated, a.attnum,
+      pg_get_serial_sequence(quote_ident(n.nspname) || '.' || quote_ident(c.relname), a.attname),
+      a.attidentity, c.oid, c.oid IN (SELECT inhrelid FROM pg_inherits)
+        OR c.oid IN (SELECT inhparent FROM pg_inherits)
+    FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+      JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+      LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
+    WHERE c.relkind IN ('r', 'p', 'v', 'm')
+      AND n.nspname NOT IN ('pg_catalog', 'information_schema') AND n.nspname !~ '^pg_temp'
+    ORDER BY 1, 2, a.attnum;
+    """
+  private static let functionQuestion = """
+    SELECT p.proname FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace
+    WHERE n.nspname NOT IN ('pg_catalog', 'information_schema') ORDER BY 1;
+    """
+
+  /// Asks an engine.
+  /// - Throws: `0A000` for what can't be spread as it is wanted.
+  init(_ session: any Session, by keys: [Sharding.Column]) throws(EngineError) {
+    for row in try session.rows(Self.columnQuestion) {
+      if tables.last?.identifier != row[10] {
+        tables.append(
+          Table(
+            identifier: row[10] ?? "", schema: row[0] ?? "", name: row[1] ?? "", kind: row[2] ?? "",
+            isInherited: row[11] == "t"))
+      }
+      tables[tables.count - 1].columns.append(
+        Column(
+          name: row[3] ?? "", number: row[7] ?? "", type: row[4] ?? "", defaultText: row[5],
+          sequence: row[8], identity: row[9] ?? "", isComputed: row[6]?.isEmpty == false))
+    }
+    functions = Set(try session.rows(Self.functionQuestion).compactMap { $0[0] })
+    let indexes = try UniqueIndex.all(in: session)
+    for place in tables.indices where ["r", "p"].contains(tables[place].kind) {
+      let own = indexes.filter { $0.table == tables[place].identifier }
+      tables[place].key = Self.key(
+        of: tables[place], by: keys, primary: own.first(where: \.isPrimary)?.columns.first)
+      try tables[place].checkKey(own)
+    }
+    try checkReferences(in: session)
+    try checkTriggers(in: session)
+  }
+
+  /// The column that rows are spread by: as it was said, else the first of the primary key.
+  private static func key(of table: Table, by keys: [Sharding.Column], primary: String?) -> Int? {
+    guard !keys.isEmpty else {
+      return primary.flatMap { number in table.columns.firstIndex { $0.number == number } }
+    }
+    let own = keys.first { $0.table == table.name } ?? keys.first { $0.table == nil }
+    return own.flatMap { key in table.columns.firstIndex { $0.name == key.name } }
+  }
+}
+
+extension Session {
+  /// All rows that a query gives, as text.
+  /// - Throws: `55P03` if it would have to wait.
+  func rows(_ query: String) throws(EngineError) -> [[String?]] {
+    switch try execute(query) {
+    case .rows(let source): return try source.texts()
+    case .blocked(let holder):
+      cancelWait()
+      throw EngineError(
+        "55P03", .conflict, "could not obtain lock on what the router has to look at",
+        hint: "\(holder ?? "Somebody") has it: \\view sql.transactions.")
+    default: return []
+    }
+  }
+}
+
+extension RowSource {
+  func texts() throws(EngineError) -> [[String?]] {
+    var rows: [[String?]] = []
+    while let batch = try nextBatch() {
+      for row in 0..<batch.rowCount {
+        rows.append(
+          (0..<batch.columnCount).map { column in
+            batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
+          })
+      }
+    }
+    return rows
+  }
+}
