@@ -1,4 +1,5 @@
 import ChangeCapture
+import Cluster
 import Core
 import DocumentEngine
 import MongoWire
@@ -10,6 +11,7 @@ import Workbench
 public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
+  .adding { ShardingSupport { DocumentRouter(by: $0) } }
   .adding { DocumentSample() as any SampleWriter }
   .adding {
     ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())

@@ -1,4 +1,5 @@
 import ChangeCapture
+import Cluster
 import Core
 import KeyValueEngine
 import RESPWire
@@ -10,6 +11,7 @@ import Workbench
 public let keyValueFamily: Family =
   keyValueEngineFamily
   .adding { respWire }
+  .adding { ShardingSupport { _ in KeyValueRouter() } }
   .adding { KeyValueSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
   .adding { shellSupport }

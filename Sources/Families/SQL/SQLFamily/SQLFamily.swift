@@ -1,4 +1,5 @@
 import ChangeCapture
+import Cluster
 import Core
 import PostgresWire
 import RemoteClient
@@ -10,6 +11,7 @@ import Workbench
 public let sqlFamily: Family =
   sqlEngineFamily
   .adding { postgresWire }
+  .adding { ShardingSupport { SQLRouter(by: $0) } }
   .adding { SQLSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
   .adding { shellSupport }

@@ -1,4 +1,5 @@
 import ChangeCapture
+import Cluster
 import Core
 import KafkaWire
 import RemoteClient
@@ -10,6 +11,7 @@ import Workbench
 public let streamFamily: Family =
   streamEngineFamily
   .adding { kafkaWire }
+  .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
   .adding { StreamSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
   .adding { shellSupport }
