@@ -28,7 +28,7 @@ struct Program {
     }
     switch options.command {
     case .help: return say(Usage.text)
-    case .version: return say("loupe \(Usage.version)\n")
+    case .version: return say("loupe \(Usage.version)\n" + Usage.missingLibraries)
     case .later(let name): return refuse("loupe \(name) is not there yet", hint: nil)
     case .histories:
       Signals.install()

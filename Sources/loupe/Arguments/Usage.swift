@@ -2,6 +2,19 @@
 enum Usage {
   static let version = "0.1.0"
 
+  #if WITHOUT_LUA
+    private static let luaNotice = "built without Lua 5.1: Lua scripts are refused\n"
+  #else
+    private static let luaNotice = ""
+  #endif
+  #if WITHOUT_OPENSSL
+    private static let openSSLNotice = "built without OpenSSL: TLS is refused\n"
+  #else
+    private static let openSSLNotice = ""
+  #endif
+  /// A line for each optional library that this build lacks.
+  static let missingLibraries = luaNotice + openSSLNotice
+
   /// Commands of the design whose part is not built yet.
   static let laterCommands = ["bench"]
 
