@@ -12,7 +12,7 @@ struct BannedWord: Sendable {
     !file.isTest && !["loupe", "TestKit"].contains(file.module)
   }
   private static let outsideBytes: @Sendable (SourceFile) -> Bool = { file in
-    !file.path.hasPrefix("Sources/Base/Core/Bytes/")
+    !file.path.hasPrefix("Sources/Base/Core/Bytes/") && file.module != "Containers"
   }
 
   static let inCode: [BannedWord] = [
@@ -33,7 +33,7 @@ struct BannedWord: Sendable {
     BannedWord(".random(in:", "a SeededRandom from the environment", library),
     BannedWord("@unchecked Sendable", "a value that is Sendable by its parts", sources),
     BannedWord("nonisolated(unsafe)", "a let, or state that is handed in", library),
-    BannedWord("@inlinable", "nothing: only Core/Bytes crosses modules inlined", outsideBytes),
+    BannedWord("@inlinable", "nothing: only Core/Bytes and Containers are inlined", outsideBytes),
     BannedWord("open class", "a final class and an enum", sources),
   ]
 

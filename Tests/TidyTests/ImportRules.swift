@@ -1,60 +1,47 @@
-/// Who may import whom. A new module gets a line here, or its files are refused.
+/// The import rules of ARCHITECTURE.md. They follow from the folder that a module is in, so a new
+/// module or family needs no entry here.
 enum ImportRules {
-  private static let engines = [
-    "SQLEngine", "DocumentEngine", "KeyValueEngine", "WideColumnEngine", "GraphEngine",
-    "SearchEngine", "StreamEngine", "QueueEngine",
+  /// The folder of each Swift module: `Base`, `Families/SQL`.
+  private static let groups = Dictionary(
+    SourceTree.shared.swiftFiles.filter { !$0.isTest }.map { ($0.module, $0.group) }
+  ) { first, _ in first }
+
+  private static let system = ["Glibc", "Darwin"]
+
+  /// The system modules and C wrappers that a module may import.
+  private static let outside: [String: [String]] = [
+    "Core": ["Synchronization"], "DateTime": ["Synchronization"], "Compression": ["CCompression"],
+    "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
+    "KeyValueEngine": ["CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
+    "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],
+    // Signal handlers count in atomics.
+    "LineEditor": system + ["CEdit", "Synchronization"],
+    // Another thread than the engines' may ask to stop a statement.
+    "Server": ["Synchronization"], "Sockets": system + ["CSockets", "Synchronization"],
+    "loupe": system + ["CAllocator"], "TestKit": ["Foundation", "Testing"],
   ]
 
-  private static let wires = [
-    "PostgresWire", "MongoWire", "RESPWire", "CQLWire", "BoltWire", "HTTPWire", "KafkaWire",
-    "AMQPWire",
-  ]
-
-  private static let allowed: [String: [String]] = {
-    var table: [String: [String]] = [
-      "Core": ["Synchronization"], "Storage": ["Core"],
-      "SQLSyntax": ["Core"], "RegularExpressions": ["Core"],
-      "ConsistencyCheckers": ["Core"], "ChangeCapture": ["Core"], "Rendering": ["Core"],
-      "Demos": ["ChangeCapture", "Cluster", "Core"],
-      "Cluster": ["Core", "ConsistencyCheckers", "SQLSyntax"], "EngineHost": ["Core"],
-      "ImportExport": ["Core"], "Samples": ["Core"], "BundledLessons": [],
-      "Shell": [
-        "Cluster", "Core", "EngineHost", "ImportExport", "ChangeCapture", "Demos", "Rendering",
-        "Samples", "Workbench",
-      ],
-      "Workbench": ["Cluster", "Core", "EngineHost", "ChangeCapture"],
-      // Signal handlers count in atomics.
-      "LineEditor": ["CEdit", "Core", "Glibc", "Darwin", "Synchronization"],
-      "Lessons": ["Core", "EngineHost", "Rendering", "Shell", "Workbench"],
-      // Another thread than the engines' may ask to stop a statement.
-      "Server": ["Core", "EngineHost", "TLS", "Workbench", "Synchronization"],
-      "RemoteClient": ["Core", "Server", "TLS", "Workbench"],
-      "Sockets": ["Core", "CSockets", "TLS", "Glibc", "Darwin", "Synchronization"],
-      "TLS": ["Core", "COpenSSL"],
-      "TestKit": ["Core", "EngineHost", "Rendering", "Foundation", "Testing"],
-    ]
-    for engine in engines { table[engine] = ["Core", "RegularExpressions", "Storage"] }
-    for wire in wires { table[wire] = ["Core", "RemoteClient", "Server", "TLS", "Workbench"] }
-    table["KeyValueEngine"]? += ["CLua", "CPrefetch"]
-    table["JavaScript"] = ["Core", "RegularExpressions"]
-    table["TextAnalysis"] = ["Core", "CStemmer"]
-    for engine in ["DocumentEngine", "GraphEngine", "SearchEngine"] {
-      table[engine]?.append("TextAnalysis")
+  /// Whether a file may import a Swift module of the project, which is in the folder `group`.
+  private static func isAllowed(_ imported: String, of group: String, in file: SourceFile) -> Bool {
+    if group == "Base" { return true }
+    if group == "Libraries" { return file.group != "Base" }
+    let isServerSide = group == "Runtime" || imported == "TLS"
+    switch (file.group, file.module) {
+    case (_, "loupe"): return !group.hasPrefix("Families/")
+    case (_, "TestKit"): return ["EngineHost", "Rendering"].contains(imported)
+    case ("Interface", "Shell"), ("Interface", "Lessons"):
+      return ["Runtime", "Lab", "Interface"].contains(group) && imported != "LineEditor"
+    case ("Runtime", "Workbench"): return imported == "EngineHost" || group == "Lab"
+    case ("Runtime", _): return isServerSide
+    case ("Lab", _), ("Platform", _): return group == file.group
+    case (let own, let module) where own.hasPrefix("Families/"):
+      if module.hasSuffix("Family") {
+        return group == own || group == "Lab" || isServerSide || imported == "Samples"
+      }
+      return group == own || module.hasSuffix("Wire") && isServerSide
+    default: return false
     }
-    table["DocumentEngine"]?.append("JavaScript")
-    table["SearchEngine"]?.append("CPrefetch")
-    table["SQLEngine"] = [
-      "CPrefetch", "Core", "RegularExpressions", "SQLSyntax", "Storage", "TextAnalysis",
-    ]
-    table["loupe"] =
-      engines + wires + [
-        "Core", "Storage", "Cluster", "ConsistencyCheckers", "EngineHost", "Lessons", "Demos",
-        "Rendering",
-        "TLS", "Server", "Shell", "Sockets", "LineEditor", "Glibc", "Darwin", "CAllocator",
-        "BundledLessons", "RemoteClient", "Workbench",
-      ]
-    return table
-  }()
+  }
 
   /// Single files that may import more than their module.
   private static let exceptions: [String: [String]] = [
@@ -72,32 +59,20 @@ enum ImportRules {
     "Tests/TestKit/Terminal/": ["Glibc", "Darwin"]
   ]
 
-  /// No module in these folders may import Shell, even if its entry in `allowed` lists it.
-  private static let foldersBelowShell = ["Sources/Families/", "Sources/Runtime/", "Sources/Lab/"]
-
   /// What is wrong with an import; nil if nothing is.
   static func complaint(about imported: String, in file: SourceFile) -> String? {
-    if file.isTest { return complaintInTest(about: imported, in: file) }
-    if imported == "Shell", foldersBelowShell.contains(where: file.path.hasPrefix) {
-      return "\(file.module) must not import Shell: it has to work without a console"
+    let group = groups[imported]
+    if file.isTest {
+      guard let group, group.hasPrefix("Families/"), file.group.hasPrefix("Families/"),
+        group != file.group
+      else { return nil }
+      return "\(file.module) must not import \(imported): a family knows of no other"
     }
-    guard let names = allowed[file.module] else {
-      return "module \(file.module) is unknown: say in ImportRules.swift what it may import"
-    }
-    let extra = exceptions[file.path] ?? []
+    if let group, isAllowed(imported, of: group, in: file) { return nil }
     let folder = folderExceptions.filter { file.path.hasPrefix($0.key) }.flatMap(\.value)
-    if names.contains(imported) || extra.contains(imported) || folder.contains(imported) {
-      return nil
-    }
-    return "\(file.module) must not import \(imported): \(advice(imported))"
-  }
-
-  private static func complaintInTest(about imported: String, in file: SourceFile) -> String? {
-    let tested = file.module.hasSuffix("Tests") ? String(file.module.dropLast(5)) : file.module
-    guard engines.contains(imported), engines.contains(tested), imported != tested else {
-      return nil
-    }
-    return "tests of \(tested) must not import \(imported): an engine knows of no other"
+    let extra = (outside[file.module] ?? []) + (exceptions[file.path] ?? []) + folder
+    return extra.contains(imported)
+      ? nil : "\(file.module) must not import \(imported): \(advice(imported))"
   }
 
   private static func advice(_ imported: String) -> String {

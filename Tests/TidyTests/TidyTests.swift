@@ -53,6 +53,49 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    ("Runtime/Server", "Shell"), ("Lab/Demos", "Shell"), ("Lab/Demos", "SQLSyntax"),
+    ("Interface/Shell", "SQLEngine"), ("Interface/Rendering", "Workbench"), ("loupe", "SQLEngine"),
+    ("Families/SQL/SQLEngine", "KeyValueEngine"), ("Families/SQL/SQLEngine", "Workbench"),
+    ("Families/SQL/PostgresWire", "Demos"), ("Families/SQL/SQLFamily", "Shell"),
+    ("Libraries/Storage", "EngineHost"), ("Base/Core", "Storage"), ("Lab/Demos", "Foundation"),
+  ])
+  func `the import rules refuse a dependency that points up or sideways`(
+    folder: String, imported: String
+  ) {
+    let file = SourceFile(path: "Sources/\(folder)/File.swift", bytes: [])
+    #expect(ImportRules.complaint(about: imported, in: file) != nil)
+  }
+
+  /// The same words with another meaning.
+  private static let homonyms = [
+    "KeyBinding.swift": "search", "StringLibrary+Patterns.swift": "search",
+    "MetaCommands+Export.swift": "sql", "ObjectModel.swift": "kv",
+  ]
+
+  @Test func `a family's name is quoted only in its own folder and in demos`() {
+    let names = tree.swiftFiles.filter {
+      $0.path.hasPrefix("Sources/Families/") && $0.path.hasSuffix("Names.swift")
+    }.compactMap { file -> (name: String, group: String)? in
+      let text = file.lines.indices.map(file.text).joined()
+      return text.firstMatch(of: /FamilyNames\(\s*"(\w+)"/).map { (String($0.1), file.group) }
+    }
+    #expect(names.count >= 8)
+    for file in tree.swiftFiles where file.path.hasPrefix("Sources/") && file.module != "Demos" {
+      let homonym = file.path.split(separator: "/").last.flatMap { Self.homonyms[String($0)] }
+      // Inside a family these are ordinary words, such as Redis's type "stream".
+      if file.group.hasPrefix("Families/") && !file.module.hasSuffix("Family") { continue }
+      for (index, line) in file.lines.enumerated() where line.contains(UInt8(ascii: "\"")) {
+        let text = file.text(index)
+        for (name, group) in names where group != file.group && name != homonym {
+          expect(
+            !text.contains("\"\(name)\"") || text.drop { $0 == " " }.hasPrefix("//"), file,
+            index + 1, "names the family \(name): let the family supply this as a support")
+        }
+      }
+    }
+  }
+
   @Test func `tests are at the same path as their module`() {
     let modules = Set(tree.swiftFiles.filter { !$0.isTest }.map { "\($0.group)/\($0.module)Tests" })
     for file in tree.swiftFiles where file.module.hasSuffix("Tests") && file.module != "TidyTests" {
