@@ -7,6 +7,34 @@ import PackageDescription
   import Darwin
 #endif
 
+/// The list of families, in the order in which ports are listed. Scripts/run reads these lines.
+let families = [
+  Family("sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"], uses: ["CPrefetch"]),
+  Family("doc", "Document", ["DocumentEngine", "MongoWire"], uses: ["JavaScript"]),
+  Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
+  Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"]),
+  Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
+  Family("search", "Search", ["SearchEngine", "HTTPWire"], uses: ["CPrefetch"]),
+  Family("stream", "Stream", ["StreamEngine", "KafkaWire"]),
+  Family("queue", "Queue", ["QueueEngine", "AMQPWire"]),
+]
+
+/// A folder in `Sources/Families`. Each of its modules depends on the ones before it, and the last
+/// one, `<folder>Family`, exports the family.
+struct Family {
+  let name: String
+  let folder: String
+  let modules: [String]
+  /// What the engine needs besides the libraries that every engine may import.
+  let uses: [String]
+
+  init(_ name: String, _ folder: String, _ modules: [String], uses: [String] = []) {
+    (self.name, self.folder, self.modules, self.uses) = (name, folder, modules, uses)
+  }
+
+  var export: String { folder + "Family" }
+}
+
 let rules: [SwiftSetting] = [
   .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"), .treatAllWarnings(as: .error),
@@ -24,11 +52,14 @@ let linking: [LinkerSetting] = [
     .when(platforms: [.linux], configuration: .release))
 ]
 
-/// Whether libedit, what it uses, Snowball's stemmers, Lua, OpenSSL and the C library are there as
-/// archives: on Debian they come with the packages that Scripts/needs installs.
+/// Whether all system libraries are available as static archives. On Debian they come with the
+/// packages that Scripts/needs installs.
 var hasArchives: Bool {
   areLibraries(
-    ["edit", "tinfo", "bsd", "md", "stemmer", "c"] + (hasLua ? ["lua5.1"] : [])
+    [
+      "edit", "tinfo", "bsd", "md", "stemmer", "pcre2-8", "utf8proc", "z", "zstd", "lz4", "snappy",
+      "c",
+    ] + (hasLua ? ["lua5.1"] : [])
       + (hasOpenSSL ? ["ssl", "crypto"] : []), ending: "a")
 }
 
@@ -60,47 +91,6 @@ func module(_ path: String, uses: [String] = [], library: String? = nil) -> Targ
     linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
 }
 
-/// A family's wire protocol, both the server side and the client.
-func wire(_ path: String, of engine: String) -> Target {
-  module(path, uses: [engine, "Core", "RemoteClient", "Server", "TLS", "Workbench"])
-}
-
-/// The module that exports a family with its support for the shared modules.
-func family(_ path: String, uses: [String]) -> Target {
-  module(path, uses: uses + ["ChangeCapture", "Cluster", "Core", "Samples", "Workbench"])
-}
-
-/// The modules of each family, by the family's name. Scripts/run reads the names from these lines.
-let familyModules: KeyValuePairs<String, [String]> = [
-  "kv": ["KeyValueFamily", "RESPWire"],
-  "sql": ["SQLFamily", "PostgresWire"],
-  "doc": ["DocumentFamily", "MongoWire"],
-  "cql": ["WideColumnFamily", "CQLWire"],
-  "cypher": ["GraphFamily", "BoltWire"],
-  "search": ["SearchFamily", "HTTPWire"],
-  "stream": ["StreamFamily", "KafkaWire"],
-  "queue": ["QueueFamily", "AMQPWire"],
-]
-
-/// The families that `LOUPE_FAMILIES` (comma-separated) does not name; none if it is unset or empty.
-let omittedFamilies: [String] = {
-  let known = familyModules.map(\.key)
-  let chosen = (Context.environment["LOUPE_FAMILIES"] ?? "").split(separator: ",").map(String.init)
-  if let unknown = chosen.first(where: { !known.contains($0) }) {
-    let message = "unknown family '\(unknown)' (valid: \(known.joined(separator: ", ")))\n"
-    write(STDERR_FILENO, message, message.utf8.count)
-    exit(2)
-  }
-  return chosen.isEmpty ? [] : known.filter { !chosen.contains($0) }
-}()
-
-/// The modules of the families that the program includes.
-let hostedModules: [Target.Dependency] = familyModules.filter { !omittedFamilies.contains($0.key) }
-  .flatMap(\.value).map { .byName(name: $0) }
-
-/// Only the `loupe` target gets these, so every other module is shared with the full build.
-let omissions: [SwiftSetting] = omittedFamilies.map { .define("WITHOUT_\($0.uppercased())") }
-
 /// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
 /// - Parameter uses: what the tests need besides the module, TestKit and their dependencies.
 func tests(of path: String, uses: [String] = []) -> Target {
@@ -112,27 +102,47 @@ func tests(of path: String, uses: [String] = []) -> Target {
     exclude: hasScripts ? ["Scripts"] : [], swiftSettings: rules)
 }
 
+func dependencies(of target: Target) -> [String] {
+  target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
+}
+
 /// Keeps only the test targets named in `LOUPE_TESTS` (comma-separated) and their dependencies.
 ///
 /// The package manager builds every target before it runs any test, whatever `--filter` says.
 /// `Scripts/test` sets the variable, so that testing one module does not build the others.
 /// If families are omitted, only the program is kept, because the tests need all of them.
 func narrow(_ package: Package) {
-  let names = omittedFamilies.isEmpty ? Context.environment["LOUPE_TESTS"] : "loupe"
+  // Tests of a family that was removed from the list go with it.
+  let defined = Set(package.targets.map(\.name))
+  package.targets.removeAll { $0.isTest && !dependencies(of: $0).allSatisfy(defined.contains) }
+  let isComplete = chosenFamilies.count == families.count
+  let names = isComplete ? Context.environment["LOUPE_TESTS"] : "loupe"
   guard let names, !names.isEmpty else { return }
   var kept: Set<String> = []
   var pending = names.split(separator: ",").map(String.init)
   while let name = pending.popLast() {
     guard kept.insert(name).inserted, let target = package.targets.first(where: { $0.name == name })
     else { continue }
-    for case .byNameItem(let dependency, _) in target.dependencies { pending.append(dependency) }
+    pending += dependencies(of: target)
     for case .plugin(let plugin, _) in target.plugins ?? [] { pending.append(plugin) }
   }
   package.targets.removeAll { !kept.contains($0.name) }
   package.products.removeAll { !kept.contains($0.name) }
 }
 
-let engines = familyModules.map { $0.value[0] }
+/// The families that `LOUPE_FAMILIES` (comma-separated) names; all if it is unset or empty.
+let chosenFamilies: [Family] = {
+  let known = families.map(\.name)
+  let chosen = (Context.environment["LOUPE_FAMILIES"] ?? "").split(separator: ",").map(String.init)
+  if let unknown = chosen.first(where: { !known.contains($0) }) {
+    let message = "unknown family '\(unknown)' (valid: \(known.joined(separator: ", ")))\n"
+    write(STDERR_FILENO, message, message.utf8.count)
+    exit(2)
+  }
+  return families.filter { chosen.isEmpty || chosen.contains($0.name) }
+}()
+
+let everyFamily = families.map(\.export)
 
 let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
@@ -155,33 +165,20 @@ let engineLibraries = [
   "RegularExpressions", "Storage", "TextAnalysis", "UnicodeText",
 ]
 
-let families: [Target] = [
-  module("Families/SQL/SQLSyntax", uses: ["Core"]),
-  module("Families/SQL/SQLEngine", uses: engineLibraries + ["CPrefetch", "SQLSyntax"]),
-  wire("Families/SQL/PostgresWire", of: "SQLEngine"),
-  family("Families/SQL/SQLFamily", uses: ["SQLEngine", "SQLSyntax", "PostgresWire"]),
-  module("Families/Document/DocumentEngine", uses: engineLibraries + ["JavaScript"]),
-  wire("Families/Document/MongoWire", of: "DocumentEngine"),
-  family("Families/Document/DocumentFamily", uses: ["DocumentEngine", "MongoWire"]),
-  module("Families/KeyValue/KeyValueEngine", uses: engineLibraries + ["CLua", "CPrefetch"]),
-  wire("Families/KeyValue/RESPWire", of: "KeyValueEngine"),
-  family("Families/KeyValue/KeyValueFamily", uses: ["KeyValueEngine", "RESPWire"]),
-  module("Families/WideColumn/WideColumnEngine", uses: engineLibraries),
-  wire("Families/WideColumn/CQLWire", of: "WideColumnEngine"),
-  family("Families/WideColumn/WideColumnFamily", uses: ["WideColumnEngine", "CQLWire"]),
-  module("Families/Graph/GraphEngine", uses: engineLibraries),
-  wire("Families/Graph/BoltWire", of: "GraphEngine"),
-  family("Families/Graph/GraphFamily", uses: ["GraphEngine", "BoltWire"]),
-  module("Families/Search/SearchEngine", uses: engineLibraries + ["CPrefetch"]),
-  wire("Families/Search/HTTPWire", of: "SearchEngine"),
-  family("Families/Search/SearchFamily", uses: ["SearchEngine", "HTTPWire"]),
-  module("Families/Stream/StreamEngine", uses: engineLibraries),
-  wire("Families/Stream/KafkaWire", of: "StreamEngine"),
-  family("Families/Stream/StreamFamily", uses: ["StreamEngine", "KafkaWire"]),
-  module("Families/Queue/QueueEngine", uses: engineLibraries),
-  wire("Families/Queue/AMQPWire", of: "QueueEngine"),
-  family("Families/Queue/QueueFamily", uses: ["QueueEngine", "AMQPWire"]),
-]
+func targets(of family: Family) -> [Target] {
+  let names = family.modules + [family.export]
+  return names.enumerated().map { index, name in
+    let server = ["RemoteClient", "Server", "TLS", "Workbench"]
+    let shared =
+      switch name {
+      case family.export: server + ["ChangeCapture", "Cluster", "Samples"]
+      case _ where name.hasSuffix("Wire"): server
+      default: family.uses
+      }
+    return module(
+      "Families/\(family.folder)/\(name)", uses: names[..<index] + engineLibraries + shared)
+  }
+}
 
 let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["Core"]),
@@ -198,7 +195,6 @@ let lab: [Target] = [
 ]
 
 let interface: [Target] = [
-  .plugin(name: "EmbedLessons", capability: .buildTool()),
   .target(
     name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
     plugins: ["EmbedLessons"]),
@@ -239,6 +235,11 @@ let platform: [Target] = [
   .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
 ]
 
+let plugins: [Target] = [
+  .plugin(name: "EmbedLessons", capability: .buildTool()),
+  .plugin(name: "ListFamilies", capability: .buildTool()),
+]
+
 let programModules = [
   "BundledLessons", "CAllocator", "Cluster", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
   "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Sockets", "Storage",
@@ -246,8 +247,11 @@ let programModules = [
 ]
 
 let program: Target = .executableTarget(
-  name: "loupe", dependencies: programModules.map { .byName(name: $0) } + hostedModules,
-  swiftSettings: rules + omissions, linkerSettings: linking)
+  name: "loupe",
+  dependencies: (programModules + chosenFamilies.map(\.export)).map { .byName(name: $0) },
+  swiftSettings: rules + (hasLua ? [] : [.define("WITHOUT_LUA")])
+    + (hasOpenSSL ? [] : [.define("WITHOUT_OPENSSL")]), linkerSettings: linking,
+  plugins: ["ListFamilies"])
 
 let testTargets: [Target] = [
   .target(
@@ -269,8 +273,8 @@ let testTargets: [Target] = [
   tests(of: "Families/Stream/StreamEngine"),
   tests(of: "Families/Queue/QueueEngine"),
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
-  tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + familyModules.flatMap(\.value)),
-  tests(of: "Lab/ChangeCapture", uses: ["Demos"] + engines),
+  tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + everyFamily),
+  tests(of: "Lab/ChangeCapture", uses: ["Demos"] + everyFamily),
   tests(
     of: "Lab/Cluster",
     uses: [
@@ -278,11 +282,11 @@ let testTargets: [Target] = [
       "WideColumnFamily",
     ]),
   tests(of: "Lab/ConsistencyCheckers"),
-  tests(of: "Lab/Demos", uses: engines),
+  tests(of: "Lab/Demos", uses: everyFamily),
   tests(
     of: "Interface/ImportExport",
     uses: ["KeyValueFamily", "SQLFamily", "Shell", "WideColumnFamily"]),
-  tests(of: "Interface/Lessons", uses: engines),
+  tests(of: "Interface/Lessons", uses: everyFamily),
   .executableTarget(
     name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],
     path: "Tests/Interface/LineEditorDemo", swiftSettings: rules),
@@ -302,6 +306,7 @@ let package = Package(
     .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
     .library(name: "Cluster", targets: ["Cluster"]),
   ],
-  targets: libraries + families + runtime + lab + interface + platform + [program] + testTargets
+  targets: libraries + families.flatMap { targets(of: $0) } + runtime + lab + interface + platform
+    + plugins + [program] + testTargets
 )
 narrow(package)

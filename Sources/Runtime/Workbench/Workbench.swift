@@ -97,7 +97,7 @@ public final class Workbench {
     self.options = options
     // With capitals (`SQL`), a family's own name counts as an alias.
     routing = RoutingTable(
-      familyNames: families.map(\.name), aliases: families.map { $0.aliases + [$0.name] })
+      familyNames: families.map(\.name), aliases: families.map { $0.names.aliases + [$0.name] })
     slots = families.map { _ in FamilySlot() }
     currentFamilyIndex = 0
   }

@@ -15,7 +15,7 @@ extension EngineError {
     let known = families.map(\.name)
     return EngineError(
       "reference", .reference, "there is no family '\(name)'",
-      hint: NearestName.hint(name, among: known + families.flatMap(\.aliases))
+      hint: NearestName.hint(name, among: known + families.flatMap(\.names.aliases))
         ?? "There are: \(known.joined(separator: ", "))")
   }
 

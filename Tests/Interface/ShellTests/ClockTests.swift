@@ -31,7 +31,7 @@ import Testing
 
   @Test func `an interrupt stops the clock at the next deadline`() throws {
     let family = Family(
-      name: "tick", system: "Ticker", summary: "", manual: { Manual(pages: []) },
+      FamilyNames("tick"), system: "Ticker", summary: "", manual: { Manual(pages: []) },
       open: { Ticker($0) })
     let workbench = Workbench(
       families: [family], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),

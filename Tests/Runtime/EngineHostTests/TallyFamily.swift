@@ -4,7 +4,7 @@ import Storage
 /// The smallest family: numbers by name, each change a record of the log, as it was typed.
 /// Sessions, `\undo`, `\crash`, views, help and completion come from the frame.
 let tallyFamily = Family(
-  name: "tally", system: "Tally 1", summary: "numbers by name", manual: { tallyManual },
+  FamilyNames("tally"), system: "Tally 1", summary: "numbers by name", manual: { tallyManual },
   open: { (environment) throws(EngineError) in try TallyEngine(environment) })
 
 private let tallyManual = Manual(pages: [

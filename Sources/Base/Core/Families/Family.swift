@@ -1,17 +1,8 @@
-/// A family of databases that the shell can host: data plus one factory. It holds no state.
+/// One kind of database that Loupe can host: its names, its manual and a factory for its engine.
+/// It holds no state.
 public struct Family: Sendable {
-  /// What routes to it: `kv`.
-  public var name: String
-  /// Product and client names that work in place of ``name``, in lower case: `redis`, `valkey`.
-  public var aliases: [String]
-  /// The aliases that are command-line clients, such as `psql`.
-  public var clientNames: [String]
-  /// File extensions that select this family for a script, in lower case and without the dot.
-  public var fileExtensions: [String]
-  /// Extensions of other families that are also common for this one: CQL is often kept in `.sql`
-  /// files. While this family is current, such a script stays in it.
-  public var sharedFileExtensions: [String]
-  /// What it speaks: `Redis 7.0`.
+  public var names: FamilyNames
+  /// The real system and version that it follows: `Redis 7.0`.
   public var system: String
   /// One line for `\help`.
   public var summary: String
@@ -22,21 +13,18 @@ public struct Family: Sendable {
   private var supports: [(type: ObjectIdentifier, make: @Sendable () -> Any)] = []
 
   public init(
-    name: String, aliases: [String] = [], clientNames: [String] = [], fileExtensions: [String] = [],
-    sharedFileExtensions: [String] = [], system: String, summary: String,
+    _ names: FamilyNames, system: String, summary: String,
     manual: @escaping @Sendable () -> Manual,
     open: @escaping @Sendable (Environment) throws(EngineError) -> any Engine
   ) {
-    self.name = name
-    self.aliases = aliases + clientNames
-    self.clientNames = clientNames
-    self.fileExtensions = fileExtensions
-    self.sharedFileExtensions = sharedFileExtensions
+    self.names = names
     self.system = system
     self.summary = summary
     self.manual = manual
     self.open = open
   }
+
+  public var name: String { names.name }
 
   /// The same family with support for a feature of a shared module, such as a wire protocol or a
   /// shard router. The shared module defines the type, and the family supplies the value.
@@ -64,7 +52,7 @@ extension [Family] {
   public func index(named name: String) -> Int? {
     if let exact = firstIndex(where: { $0.name == name }) { return exact }
     let folded = name.lowercased()
-    return firstIndex { $0.name == folded || $0.aliases.contains(folded) }
+    return firstIndex { $0.name == folded || $0.names.aliases.contains(folded) }
   }
 
   /// The family's own name for a name or alias.
@@ -73,6 +61,6 @@ extension [Family] {
   /// The family that a script's file extension selects.
   public func index(forScript path: String) -> Int? {
     let fileExtension = Family.fileExtension(of: path)
-    return firstIndex { $0.fileExtensions.contains(fileExtension) }
+    return firstIndex { $0.names.fileExtensions.contains(fileExtension) }
   }
 }

@@ -2,8 +2,7 @@ import Core
 
 /// MongoDB 7.0 in one process: the `doc` family.
 public let documentEngineFamily = Family(
-  name: "doc", aliases: ["mongo", "mongodb"], clientNames: ["mongosh"],
-  fileExtensions: ["js", "mongodb", "mongo", "mongosh"], system: "MongoDB 7.0",
+  documentNames, system: "MongoDB 7.0",
   summary: "documents with indexes and pipelines, typed as in mongosh",
   manual: { DocumentManual.manual },
   open: { (environment) throws(EngineError) in

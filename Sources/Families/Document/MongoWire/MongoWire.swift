@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 import RemoteClient
 import Server
 
@@ -12,7 +13,7 @@ public let mongoWire: WireProtocol = {
       return [("MONGODB_URI", address), ("MONGO_URL", address)]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["mongodb"], makeClient: MongoDBClient.init,
+    service: service, schemes: documentNames.schemes, makeClient: MongoDBClient.init,
     readOptions: MongoDBSettings.read)
   wire.optionSeparators = "&;"
   wire.harmlessOptions = MongoDBSettings.harmlessOptions

@@ -1,4 +1,5 @@
 import Core
+import GraphEngine
 import RemoteClient
 import Server
 
@@ -11,7 +12,7 @@ public let boltWire: WireProtocol = {
       return [("NEO4J_URI", address), ("NEO4J_URL", address)]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["bolt", "bolt+s", "bolt+ssc", "neo4j", "neo4j+s", "neo4j+ssc"],
+    service: service, schemes: graphNames.schemes,
     makeClient: BoltClient.init,
     readOptions: ConnectionSettings.read)
   wire.passwordVariable = "NEO4J_PASSWORD"

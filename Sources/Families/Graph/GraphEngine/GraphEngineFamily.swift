@@ -2,8 +2,7 @@ import Core
 
 /// Neo4j 5 in one process: the `cypher` family.
 public let graphEngineFamily = Family(
-  name: "cypher", aliases: ["neo4j"], clientNames: ["cypher-shell"],
-  fileExtensions: ["cypher", "cyp"], sharedFileExtensions: ["cql"], system: "Neo4j 5",
+  graphNames, system: "Neo4j 5",
   summary: "nodes and relationships, asked by patterns",
   manual: { GraphManual.manual },
   open: { (environment) throws(EngineError) in try GraphDatabase(environment) })

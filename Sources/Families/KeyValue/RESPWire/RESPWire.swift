@@ -1,4 +1,5 @@
 import Core
+import KeyValueEngine
 import RemoteClient
 import Server
 
@@ -10,7 +11,7 @@ public let respWire: WireProtocol = {
       [("REDIS_URL", "redis://\(host):\(port)/0"), ("REDIS_HOST", host), ("REDIS_PORT", "\(port)")]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["redis", "rediss"], makeClient: RESPClient.init,
+    service: service, schemes: keyValueNames.schemes, makeClient: RESPClient.init,
     readOptions: ConnectionSettings.read)
   wire.passwordVariable = "REDISCLI_AUTH"
   wire.harmlessOptions = [

@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 import RemoteClient
 import Server
 
@@ -14,7 +15,7 @@ public let amqpWire: WireProtocol = {
       ]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["amqp", "amqps"], makeClient: AMQPClient.init,
+    service: service, schemes: queueNames.schemes, makeClient: AMQPClient.init,
     readOptions: ConnectionSettings.read)
   wire.harmlessOptions = [
     "heartbeat", "connection_timeout", "channel_max", "frame_max", "locale", "retry_delay",

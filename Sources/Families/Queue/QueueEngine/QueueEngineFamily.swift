@@ -2,8 +2,7 @@ import Core
 
 /// RabbitMQ 3.10 in one process: the `queue` family.
 public let queueEngineFamily = Family(
-  name: "queue", aliases: ["rabbitmq", "rabbit", "amqp"],
-  fileExtensions: ["amqp", "rabbitmq"], system: "RabbitMQ 3.10",
+  queueNames, system: "RabbitMQ 3.10",
   summary: "exchanges and queues with acknowledgements",
   manual: { QueueManual.manual },
   open: { (environment) throws(EngineError) in try QueueEngine(environment) })

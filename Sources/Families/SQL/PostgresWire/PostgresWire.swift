@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import SQLEngine
 import Server
 
 /// PostgreSQL's frontend/backend protocol, for the sql family.
@@ -14,7 +15,7 @@ public let postgresWire: WireProtocol = {
       ]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["postgresql", "postgres"], makeClient: PostgreSQLClient.init,
+    service: service, schemes: sqlNames.schemes, makeClient: PostgreSQLClient.init,
     readOptions: PostgreSQLSettings.read)
   wire.passwordVariable = "PGPASSWORD"
   wire.harmlessOptions = PostgreSQLSettings.harmlessOptions

@@ -2,8 +2,7 @@ import Core
 
 /// PostgreSQL 15's dialect in one process: the `sql` family.
 public let sqlEngineFamily = Family(
-  name: "sql", aliases: ["postgres", "postgresql", "pg", "pgsql"], clientNames: ["psql"],
-  fileExtensions: ["sql", "psql", "pgsql"], system: "PostgreSQL 15",
+  sqlNames, system: "PostgreSQL 15",
   summary: "tables, queries and transactions over multi-version rows",
   manual: { SQLManual.manual },
   open: { environment throws(EngineError) in try SQLEngine(environment: environment) })

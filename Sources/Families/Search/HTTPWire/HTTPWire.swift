@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import SearchEngine
 import Server
 
 /// Elasticsearch's REST API over HTTP/1.1, for the search family.
@@ -10,7 +11,7 @@ public let httpWire: WireProtocol = {
       [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["http", "https"], makeClient: HTTPClient.init,
+    service: service, schemes: searchNames.schemes, makeClient: HTTPClient.init,
     readOptions: ConnectionSettings.read)
   wire.schemePorts = ["https": 443]
   wire.tlsSchemes = ["https"]

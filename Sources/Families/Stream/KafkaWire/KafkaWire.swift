@@ -1,6 +1,7 @@
 import Core
 import RemoteClient
 import Server
+import StreamEngine
 
 /// Kafka's binary protocol, for the stream family.
 public let kafkaWire: WireProtocol = {
@@ -14,7 +15,7 @@ public let kafkaWire: WireProtocol = {
       ]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["kafka"], makeClient: KafkaClient.init,
+    service: service, schemes: streamNames.schemes, makeClient: KafkaClient.init,
     readOptions: ConnectionSettings.read)
   wire.harmlessOptions = ["client.id", "client_id"]
   wire.isStateless = true

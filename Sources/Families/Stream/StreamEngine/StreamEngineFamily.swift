@@ -2,8 +2,7 @@ import Core
 
 /// Kafka 3.7 in one process: the `stream` family.
 public let streamEngineFamily = Family(
-  name: "stream", aliases: ["kafka", "ksql", "ksqldb"],
-  fileExtensions: ["kafka", "ksql"], sharedFileExtensions: ["sql"], system: "Kafka 3.7",
+  streamNames, system: "Kafka 3.7",
   summary: "partitioned logs with consumer groups and transactions",
   manual: { StreamManual.manual },
   open: { (environment) throws(EngineError) in try StreamEngine(environment) })

@@ -1,6 +1,7 @@
 import Core
 import RemoteClient
 import Server
+import WideColumnEngine
 
 /// Cassandra's native protocol, for the cql family.
 public let cqlWire: WireProtocol = {
@@ -13,7 +14,7 @@ public let cqlWire: WireProtocol = {
       ]
     })
   var wire = WireProtocol(
-    service: service, schemes: ["cassandra"], makeClient: CQLClient.init,
+    service: service, schemes: wideColumnNames.schemes, makeClient: CQLClient.init,
     readOptions: ConnectionSettings.read)
   wire.isStateless = true
   // Completion offers the tables of the current keyspace.

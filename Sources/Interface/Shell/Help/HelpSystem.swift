@@ -110,11 +110,11 @@ struct HelpSystem {
 
   private func page(of family: Family) -> [String] {
     var lines = ["\(family.name): \(family.system)", "", family.summary]
-    if !family.aliases.isEmpty {
-      lines.append("Other names: " + family.aliases.joined(separator: ", "))
+    if !family.names.aliases.isEmpty {
+      lines.append("Other names: " + family.names.aliases.joined(separator: ", "))
     }
-    if !family.fileExtensions.isEmpty {
-      lines.append("Script files: ." + family.fileExtensions.joined(separator: ", ."))
+    if !family.names.fileExtensions.isEmpty {
+      lines.append("Script files: ." + family.names.fileExtensions.joined(separator: ", ."))
     }
     for (group, pages) in groups(of: family.manual()) {
       lines += ["", group]
@@ -190,7 +190,7 @@ struct HelpSystem {
     let manual = family?.manual().pages ?? []
     let known =
       topics.map(\.name) + manual.map(\.name) + manual.map(\.group)
-      + workbench.families.flatMap(\.aliases)
+      + workbench.families.flatMap(\.names.aliases)
     let hint =
       NearestName.hint(name, among: NearestName.harmless(known))
       ?? "\\help lists the topics"

@@ -38,7 +38,7 @@ public struct FamilyHints {
     // A family whose scripts share a language's file extension also has its keywords and comments.
     if let match,
       !match.shellSupport.ownsSharedKeywords
-        || !family.sharedFileExtensions.contains(where: match.fileExtensions.contains)
+        || !family.names.sharedFileExtensions.contains(where: match.names.fileExtensions.contains)
     {
       return match.name
     }

@@ -20,7 +20,7 @@ struct ScriptFamily {
     guard let current = workbench.currentFamily,
       let index = workbench.families.index(forScript: path), index != workbench.currentFamilyIndex,
       workbench.chosenServer(of: workbench.currentFamilyIndex) == nil,
-      !current.sharedFileExtensions.contains(Family.fileExtension(of: path))
+      !current.names.sharedFileExtensions.contains(Family.fileExtension(of: path))
     else { return nil }
     return choosesForItself(head(), current: current, implied: workbench.families[index])
       ? nil : index

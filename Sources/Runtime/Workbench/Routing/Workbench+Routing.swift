@@ -22,7 +22,7 @@ extension Workbench {
     let isOneName =
       wordEnd == range.upperBound && !next.isEmpty
       && next.allSatisfy { $0.isLetter || $0.isNumber || "_.-".contains($0) }
-    if isOneName, family.clientNames.contains(word),
+    if isOneName, family.names.clientNames.contains(word),
       !family.hasStatement(startingWith: next.lowercased())
     {
       return nil

@@ -6,7 +6,7 @@ import TestKit
 /// The engine without its shell: a statement is a command of MongoDB as Extended JSON, run in the
 /// database `test`. So the whole harness can drive what drivers would.
 let commandFamily = Family(
-  name: "commands", system: "MongoDB's protocol", summary: "commands as JSON",
+  FamilyNames("commands"), system: "MongoDB's protocol", summary: "commands as JSON",
   manual: { Manual(pages: []) },
   open: { (environment) throws(EngineError) in CommandEngine(try DocumentEngine(environment)) })
 

@@ -11,7 +11,8 @@ let toyFamily = makeToyFamily("toy")
 
 func makeToyFamily(_ name: String) -> Family {
   Family(
-    name: name, system: "Toy 1.0", summary: "keys and values for tests", manual: { toyManual },
+    FamilyNames(name), system: "Toy 1.0", summary: "keys and values for tests",
+    manual: { toyManual },
     open: { (environment) throws(EngineError) in try ToyEngine(environment, family: name) })
 }
 

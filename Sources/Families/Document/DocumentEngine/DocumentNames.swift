@@ -1,0 +1,5 @@
+import Core
+
+package let documentNames = FamilyNames(
+  "doc", aliases: ["mongo", "mongodb"], clientNames: ["mongosh"],
+  fileExtensions: ["js", "mongodb", "mongo", "mongosh"], schemes: ["mongodb"])

@@ -1,0 +1,5 @@
+import Core
+
+package let keyValueNames = FamilyNames(
+  "kv", aliases: ["redis", "valkey"], clientNames: ["redis-cli", "valkey-cli"],
+  fileExtensions: ["redis", "valkey"], schemes: ["redis", "rediss"], isDefault: true)

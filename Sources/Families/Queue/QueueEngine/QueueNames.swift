@@ -1,0 +1,5 @@
+import Core
+
+package let queueNames = FamilyNames(
+  "queue", aliases: ["rabbitmq", "rabbit", "amqp"],
+  fileExtensions: ["amqp", "rabbitmq"], schemes: ["amqp", "amqps"])

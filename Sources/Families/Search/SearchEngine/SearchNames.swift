@@ -1,0 +1,5 @@
+import Core
+
+package let searchNames = FamilyNames(
+  "search", aliases: ["elasticsearch", "elastic", "es", "opensearch"],
+  fileExtensions: ["http", "es"], schemes: ["http", "https"])

@@ -1,0 +1,5 @@
+import Core
+
+package let streamNames = FamilyNames(
+  "stream", aliases: ["kafka", "ksql", "ksqldb"],
+  fileExtensions: ["kafka", "ksql"], sharedFileExtensions: ["sql"], schemes: ["kafka"])

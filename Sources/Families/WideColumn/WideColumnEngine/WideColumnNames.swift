@@ -1,0 +1,5 @@
+import Core
+
+package let wideColumnNames = FamilyNames(
+  "cql", aliases: ["cassandra"], clientNames: ["cqlsh"],
+  fileExtensions: ["cql"], sharedFileExtensions: ["sql"], schemes: ["cassandra"])
