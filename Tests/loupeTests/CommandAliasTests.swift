@@ -31,7 +31,8 @@ import Workbench
 
   private func hint(_ typed: String, in name: String, among families: [Family]) -> String {
     let workbench = Workbench(
-      families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()), budget: StatementBudget())
+      families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
+      budget: StatementBudget(interrupt: InterruptFlag()))
     let family = families.first { $0.name == name }
     let error = EngineError("x", .syntax, "no")
     return CommandAliases(workbench).improving(error, of: typed, in: family).hint ?? "-"
