@@ -2,7 +2,8 @@ import Foundation
 import PackagePlugin
 
 /// Generates the program's list of families from its `…Family` dependencies in Package.swift.
-/// Every other folder in `Sources/Families` is an omitted family, of which only the names are compiled.
+/// Every other folder in `Sources/Families` is an omitted family, of which only the names are
+/// compiled.
 @main struct ListFamilies: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let root = context.package.directoryURL

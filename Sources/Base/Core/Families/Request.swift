@@ -1,8 +1,8 @@
 /// A client's request in its family's own type.
 ///
-/// A wire protocol decodes a driver's message into a request once. The engine and the family's shard
-/// router use the concrete type. Shared code, such as the undo journal and `\fault`, uses only the
-/// members of this protocol.
+/// A wire protocol decodes a driver's message into a request once. The engine and the family's
+/// shard router use the concrete type. Shared code, such as the undo journal and `\fault`, uses
+/// only the members of this protocol.
 public protocol Request: Sendable {
   var summary: RequestSummary { get }
   /// The form that undo journals and replication logs store. Passing it to

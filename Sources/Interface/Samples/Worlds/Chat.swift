@@ -4,7 +4,9 @@ import Core
 package struct Chat {
   package struct Room { package var name: String, members: [String] }
 
-  package struct Message { package var id: Int, room: String, author: String, at: Moment, text: String }
+  package struct Message {
+    package var id: Int, room: String, author: String, at: Moment, text: String
+  }
 
   package let rooms: [Room]
   /// By time.

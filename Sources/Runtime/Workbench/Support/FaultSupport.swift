@@ -7,8 +7,9 @@ package struct FaultSupport: Sendable {
 
   /// The real system's message for each common error code.
   package let messages: [String: String]
-  /// A statement that fails with the error inside the engine, so that an open transaction is aborted
-  /// too, and a statement to run after it. `request` is the beginning of the client's request.
+  /// A statement that fails with the error inside the engine, so that an open transaction is
+  /// aborted too, and a statement to run after it. `request` is the beginning of the client's
+  /// request.
   let statements: Failing?
 
   package init(messages: [String: String], statements: Failing? = nil) {

@@ -8,7 +8,8 @@ package struct ShellSupport: Sendable {
   package var equivalents: [CommandIntent: CommandEquivalent] = [:]
   /// Glob patterns of the command lines that start a client for this kind of database.
   package var clientPrograms: [String] = []
-  /// Glob patterns of statements that belong to this family, although their first word is ambiguous.
+  /// Glob patterns of statements that belong to this family, although their first word is
+  /// ambiguous.
   package var typicalStatements: [String] = []
   /// The family has a full grammar, so a statement that parses is not meant for another family.
   package var hasFullGrammar = false

@@ -16,7 +16,8 @@ import Testing
     let budget = StatementBudget(interrupt: InterruptFlag(), memory: gauge, intervalBytes: 0)
     let host = try EngineHost(
       .init(
-        family: graphEngineFamily, clock: WorkbenchClock(virtual: VirtualClock()), budget: budget, seed: 1
+        family: graphEngineFamily, clock: WorkbenchClock(virtual: VirtualClock()), budget: budget,
+        seed: 1
       ), disk: MemoryDisk())
     func run(_ text: String) throws -> Outcome {
       try host.execute(Array(text.utf8).span, in: try host.conversation(named: "main"))

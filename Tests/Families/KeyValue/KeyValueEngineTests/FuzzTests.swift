@@ -133,7 +133,8 @@ import Workbench
       MetaCommand.all.map { "\\" + $0.name }.filter { $0 != "\\quit" } + ["kv", "kv/B", "cql"]
     try Self.fuzz("prompt lines") { (random) throws in
       let workbench = Workbench(
-        families: [keyValueEngineFamily], disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
+        families: [keyValueEngineFamily], disks: .memory,
+        clock: WorkbenchClock(virtual: VirtualClock()),
         interrupt: InterruptFlag(), options: Workbench.Options(seed: random.next()))
       let output = TextBuffer()
       let console = Console(
