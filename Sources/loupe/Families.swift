@@ -9,4 +9,7 @@ let builtFamilies = listedFamilies.sorted { $0.names.isDefault && !$1.names.isDe
 let families = builtFamilies + omittedFamilies.map(\.placeholder)
 /// Only `serve` and `\connect` need these. Building them would slow startup by a tenth.
 let wireProtocols = listedFamilies.compactMap { $0.support(WireProtocol.self) }
-let services = wireProtocols.map(\.service)
+/// A family that has no client for `\connect` adds only a `Service`.
+let services = listedFamilies.compactMap {
+  $0.support(WireProtocol.self)?.service ?? $0.support(Service.self)
+}
