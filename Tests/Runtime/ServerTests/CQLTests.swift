@@ -207,9 +207,9 @@ import WideColumnFamily
     ("INSERT INTO \"T\" VALUES ('me@home')", nil, nil), ("SELECT \"a@", nil, nil),
   ])
   func `a copy is found in names alone`(text: String, left: String?, copy: String?) {
-    let statement = CQLStatementText(Array(text.utf8))
-    #expect(String(decoding: statement.text, as: UTF8.self) == left ?? text)
-    #expect(statement.copy == copy)
+    let parsed = DriverStatement(Array(text.utf8))
+    #expect(String(decoding: parsed.statement.text, as: UTF8.self) == left ?? text)
+    #expect(parsed.copies.first == copy)
   }
 
   @Test func `traced statements and warnings have their marks`() throws {

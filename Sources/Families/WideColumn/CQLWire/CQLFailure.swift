@@ -1,30 +1,11 @@
 import Core
 import RemoteClient
+import WideColumnEngine
 
 /// Errors as Cassandra's drivers tell them apart, with what each has besides its message.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 8.
 enum CQLFailure {
-  /// What failed, as far as errors tell of it.
-  struct Request {
-    var version: UInt8 = 4
-    var consistency: UInt16 = 1
-    var text: [UInt8] = []
-
-    init(_ text: [UInt8] = [], _ consistency: UInt16 = 1) {
-      (self.text, self.consistency) = (text, consistency)
-    }
-
-    /// `SIMPLE`, `CAS`, …
-    fileprivate var writeType: String {
-      if CQLStatementText.hasWord("IF", in: text) { return "CAS" }
-      guard CQLStatementText.firstWord(of: text) == "BEGIN" else { return "SIMPLE" }
-      let words = text.prefix(14)
-      if CQLStatementText.hasWord("COUNTER", in: Array(words)) { return "COUNTER" }
-      return CQLStatementText.hasWord("UNLOGGED", in: Array(words)) ? "UNLOGGED_BATCH" : "BATCH"
-    }
-  }
-
   private enum Code: UInt32 {
     case server = 0x0000
     case `protocol` = 0x000A
@@ -73,7 +54,9 @@ enum CQLFailure {
   }
 
   /// The body of an ERROR.
-  static func body(_ error: EngineError, _ request: Request) -> [UInt8] {
+  /// - Parameter request: nil if the message could not be decoded.
+  static func body(_ error: EngineError, of request: CQLRequest?) -> [UInt8] {
+    let request = request ?? CQLRequest(.statement, version: 4)
     let code = code(of: error)
     var body: [UInt8] = []
     body.append(bigEndian: code.rawValue)
@@ -81,13 +64,13 @@ enum CQLFailure {
     body.append(message.utf8.prefix(Int(UInt16.max)), sizedBy: UInt16.self)
     let answered = error.responses ?? .init(received: 0, required: 1)
     func appendAnswered() {
-      body.append(bigEndian: request.consistency)
+      body.append(bigEndian: request.consistency.code)
       body.append(bigEndian: UInt32(answered.received))
       body.append(bigEndian: UInt32(answered.required))
     }
     switch code {
     case .unavailable:
-      body.append(bigEndian: request.consistency)
+      body.append(bigEndian: request.consistency.code)
       body.append(bigEndian: UInt32(answered.required))
       body.append(bigEndian: UInt32(answered.received))
     case .writeTimeout:

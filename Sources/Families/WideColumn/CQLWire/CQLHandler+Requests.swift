@@ -1,29 +1,19 @@
 import Core
 import RemoteClient
 import Server
+import WideColumnEngine
 import Workbench
 
 /// Statements, alone, prepared and in batches.
 extension CQLHandler {
-  /// Kinds of requests as the engine tells them apart.
-  private enum Kind: UInt8 {
-    case statement, preparation, batch, registration
-  }
-
   // Requests.
 
   func query(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
-    let statement = CQLStatementText(try reader.sized(by: Int32.self))
-    let options = reader.rest()
-    let asked = try CQLOptions(options, version)
-    guard isOneCopy(statement.copies, exchange) else { return }
-    let keyspace = keyspace(asked.keyspace, statement)
-    var request = head(.statement, keyspace, exchange)
-    request.append([], sizedBy: UInt16.self)
-    run(
-      [statement.text, request + options], keyspace,
-      CQLFailure.Request(statement.text, asked.consistency),
-      recordedAs: asked.hasValues ? .words : .text(statement.text), exchange)
+    let parsed = statements.statement(try reader.sized(by: Int32.self))
+    var request = makeRequest(.statement, parsed.statement, exchange)
+    try request.readOptions(&reader)
+    guard isOneCopy(parsed.copies, exchange) else { return }
+    run(request, in: keyspace(request.namedKeyspace, parsed), exchange)
   }
 
   func prepare(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
@@ -32,17 +22,14 @@ extension CQLHandler {
     if version >= 5, try reader.bigEndian(UInt32.self) & 1 != 0 {
       named = try reader.text(sizedBy: UInt16.self)
     }
-    let statement = CQLStatementText(text)
-    guard isOneCopy(statement.copies, exchange) else { return }
-    let keyspace = keyspace(named, statement)
-    var request = head(.preparation, keyspace, exchange)
-    request.append(statement.text, sizedBy: Int32.self)
-    let words = [Array("PREPARE ".utf8) + statement.text, request]
-    ask(words, keyspace, CQLFailure.Request(), .nothing, exchange) {
+    let parsed = statements.statement(text)
+    guard isOneCopy(parsed.copies, exchange) else { return }
+    let keyspace = keyspace(named, parsed)
+    ask(makeRequest(.preparation, parsed.statement, exchange), in: keyspace, exchange) {
       [unowned self] outcome in
       guard case .reply(.array(let parts)) = outcome, parts.count == 2,
         case .bulk(let columnsID) = parts[0], case .bulk(let outline) = parts[1]
-      else { return fail(Self.unanswerable, CQLFailure.Request(), exchange) }
+      else { return fail(Self.unanswerable, of: nil, exchange) }
       let prepared = CQLPrepared(text: text, keyspace: keyspace, columnsID: columnsID)
       connection.notes[prepared.id] = prepared.note
       var body: [UInt8] = []
@@ -55,65 +42,41 @@ extension CQLHandler {
   func execute(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
     let id = try reader.sized(by: UInt16.self)
     let known = version >= 5 ? try reader.sized(by: UInt16.self) : nil
-    let options = reader.rest()
-    guard let prepared = connection.notes[id].flatMap({ CQLPrepared(note: $0) }) else {
-      return write(.error, CQLFailure.unprepared(id), to: exchange.stream)
-    }
-    let asked = try CQLOptions(options, version)
-    let statement = CQLStatementText(prepared.text)
-    var request = head(.statement, prepared.keyspace, exchange)
-    request.append(known ?? prepared.columnsID, sizedBy: UInt16.self)
-    run(
-      [statement.text, request + options], prepared.keyspace,
-      CQLFailure.Request(statement.text, asked.consistency),
-      recordedAs: asked.hasValues ? .words : .text(statement.text), exchange)
+    guard let prepared = prepared(id, exchange) else { return }
+    var request = makeRequest(.statement, statements.statement(prepared.text).statement, exchange)
+    request.knownColumnsID = known?.isEmpty == true ? nil : known ?? prepared.columnsID
+    try request.readOptions(&reader)
+    run(request, in: prepared.keyspace, exchange)
   }
 
   func batch(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
-    let type = try reader.byte()
-    let count = try reader.bigEndian(UInt16.self)
-    var parts: [UInt8] = [type]
-    parts.append(bigEndian: count)
-    var texts: [[UInt8]] = []
+    var request = makeRequest(.batch, nil, exchange)
     var copies: [String] = []
-    for _ in 0..<count {
-      let statement: CQLStatementText
-      var name = ""
+    for _ in 0..<(try request.readBatchHeader(&reader)) {
+      let (text, keyspace): ([UInt8], DatabaseName)
       if try reader.byte() == 0 {
-        statement = CQLStatementText(try reader.sized(by: Int32.self))
+        (text, keyspace) = (try reader.sized(by: Int32.self), DatabaseName(""))
       } else {
-        let id = try reader.sized(by: UInt16.self)
-        guard let prepared = connection.notes[id].flatMap({ CQLPrepared(note: $0) }) else {
-          return write(.error, CQLFailure.unprepared(id), to: exchange.stream)
-        }
-        statement = CQLStatementText(prepared.text)
-        name = prepared.keyspace.name
-        if let copy = prepared.keyspace.copy { copies.append(copy) }
+        guard let prepared = prepared(try reader.sized(by: UInt16.self), exchange) else { return }
+        (text, keyspace) = (prepared.text, prepared.keyspace)
       }
-      copies += statement.copies
-      texts.append(statement.text)
-      parts.append(name.utf8, sizedBy: UInt16.self)
-      parts.append(statement.text, sizedBy: Int32.self)
-      let start = reader.offset
-      for _ in 0..<(try reader.bigEndian(UInt16.self)) { try reader.skipValue() }
-      parts += reader.bytes[start..<reader.offset]
+      let parsed = statements.statement(text)
+      if let copy = keyspace.copy { copies.append(copy) }
+      copies += parsed.copies
+      try request.readValues(&reader, of: parsed.statement, in: keyspace.name)
     }
-    let options = reader.rest()
-    let asked = try CQLOptions(options, version, isBatch: true)
+    try request.readOptions(&reader)
     guard isOneCopy(copies, exchange) else { return }
-    var keyspace = asked.keyspace.map { DatabaseName($0) } ?? keyspace
+    var keyspace = request.namedKeyspace.map { DatabaseName($0) } ?? keyspace
     keyspace.copy = copies.first ?? keyspace.copy
-    let text = Self.text(ofBatch: type, texts)
-    run(
-      [text, head(.batch, keyspace, exchange) + parts + options], keyspace,
-      CQLFailure.Request(text, asked.consistency), recordedAs: .words, exchange)
+    run(request, in: keyspace, exchange)
   }
 
-  /// The batch as a person would type it.
-  private static func text(ofBatch type: UInt8, _ texts: [[UInt8]]) -> [UInt8] {
-    let kind = type == 1 ? "UNLOGGED " : type == 2 ? "COUNTER " : ""
-    return Array("BEGIN \(kind)BATCH ".utf8)
-      + Array(texts.joined(separator: Array("; ".utf8))) + Array("; APPLY BATCH".utf8)
+  /// - Returns: nil for an unknown id, after asking the driver to prepare the statement again.
+  private func prepared(_ id: [UInt8], _ exchange: Exchange) -> CQLPrepared? {
+    let prepared = connection.notes[id].flatMap { CQLPrepared(note: $0) }
+    if prepared == nil { write(.error, CQLFailure.unprepared(id), to: exchange.stream) }
+    return prepared
   }
 
   func register(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
@@ -127,8 +90,7 @@ extension CQLHandler {
       }
     }
     guard wantsSchema else { return write(.ready, [], to: exchange.stream) }
-    let words = [Array("REGISTER".utf8), head(.registration, keyspace, exchange)]
-    ask(words, keyspace, CQLFailure.Request(), .nothing, exchange) {
+    ask(makeRequest(.registration, nil, exchange), in: keyspace, exchange) {
       [unowned self] _ in write(.ready, [], to: exchange.stream)
     }
   }
@@ -137,11 +99,11 @@ extension CQLHandler {
 
   /// The keyspace that a request is about: its own one, else that of the connection; a name in the
   /// text may choose another copy.
-  private func keyspace(_ named: String?, _ statement: CQLStatementText) -> DatabaseName {
+  private func keyspace(_ named: String?, _ parsed: DriverStatement) -> DatabaseName {
     var keyspace = named.map { DatabaseName($0) } ?? keyspace
-    if let copy = statement.copy {
+    if let copy = parsed.copies.first {
       keyspace.copy = copy
-    } else if keyspace.copy != nil, statement.isUse {
+    } else if keyspace.copy != nil, parsed.statement.isUse {
       // `USE shop` leaves a copy.
       keyspace.copy = nil
     }
@@ -152,20 +114,17 @@ extension CQLHandler {
   private func isOneCopy(_ copies: [String], _ exchange: Exchange) -> Bool {
     guard let other = copies.first(where: { $0 != copies[0] }) else { return true }
     let message = "A request can use only one copy, but this one names \(copies[0]) and \(other)"
-    fail(EngineError("InvalidRequest", .usage, message), CQLFailure.Request(), exchange)
+    fail(EngineError("InvalidRequest", .usage, message), of: nil, exchange)
     return false
   }
 
-  /// What the engine is told of every request.
-  private func head(_ kind: Kind, _ keyspace: DatabaseName, _ exchange: Exchange) -> [UInt8] {
-    var head = [version, kind.rawValue]
-    head.append(keyspace.name.utf8, sizedBy: UInt16.self)
-    head.append(connection.serverAddress.utf8, sizedBy: UInt16.self)
-    head.append(exchange.traceID ?? [], sizedBy: UInt16.self)
-    if exchange.traceID != nil {
-      head.append(connection.client.address.utf8, sizedBy: UInt16.self)
-    }
-    return head
+  private func makeRequest(
+    _ kind: CQLRequest.Kind, _ statement: CQLStatement?, _ exchange: Exchange
+  ) -> CQLRequest {
+    var request = CQLRequest(kind, statement, version: version)
+    request.serverAddress = connection.serverAddress
+    request.trace = exchange.traceID.map { ($0, connection.client.address) }
+    return request
   }
 
   private func openSession(_ copy: String?) throws(EngineError) -> ClientSession {
@@ -176,34 +135,31 @@ extension CQLHandler {
     return opened
   }
 
-  /// Asks the engine.
-  /// - Parameter finish: gets what came of it, unless it was an error.
+  /// Passes a request to the engine.
+  /// - Parameter finish: receives the outcome unless it is an error.
   private func ask(
-    _ words: [[UInt8]], _ keyspace: DatabaseName, _ request: CQLFailure.Request,
-    _ form: ClientSession.RecordedForm, _ exchange: Exchange,
+    _ unresolved: CQLRequest, in keyspace: DatabaseName, _ exchange: Exchange,
     _ finish: @escaping (Outcome) -> Void
   ) {
+    var request = unresolved
+    request.keyspace = keyspace.name
     do throws(EngineError) {
-      try openSession(keyspace.copy).run(words: words, recordedAs: form) { [unowned self] answer in
+      try openSession(keyspace.copy).run(request: request, recordedAs: request.recordedForm) {
+        [unowned self, request] answer in
         switch answer {
         case .success(let outcome): finish(outcome)
-        case .failure(let error): fail(error, request, exchange)
+        case .failure(let error): fail(error, of: request, exchange)
         }
       }
-    } catch { fail(error, request, exchange) }
+    } catch { fail(error, of: request, exchange) }
   }
 
-  private func fail(_ error: EngineError, _ request: CQLFailure.Request, _ exchange: Exchange) {
-    var request = request
-    request.version = version
-    write(.error, CQLFailure.body(error, request), to: exchange.stream)
+  private func fail(_ error: EngineError, of request: CQLRequest?, _ exchange: Exchange) {
+    write(.error, CQLFailure.body(error, of: request), to: exchange.stream)
   }
 
-  private func run(
-    _ words: [[UInt8]], _ keyspace: DatabaseName, _ request: CQLFailure.Request,
-    recordedAs form: ClientSession.RecordedForm, _ exchange: Exchange
-  ) {
-    ask(words, keyspace, request, form, exchange) { [unowned self] outcome in
+  private func run(_ request: CQLRequest, in keyspace: DatabaseName, _ exchange: Exchange) {
+    ask(request, in: keyspace, exchange) { [unowned self] outcome in
       switch outcome {
       case .reply(.array(let parts)):
         let texts: [[UInt8]] = parts.map { if case .bulk(let bytes) = $0 { bytes } else { [] } }
@@ -211,7 +167,7 @@ extension CQLHandler {
           .rows, texts.first ?? [], exchange,
           warnings: texts.dropFirst().map { String(decoding: $0, as: UTF8.self) })
       case .tag(let text, let warnings): finish(text, warnings, keyspace, exchange)
-      default: fail(Self.unanswerable, request, exchange)
+      default: fail(Self.unanswerable, of: request, exchange)
       }
     }
   }
@@ -274,5 +230,15 @@ extension CQLHandler {
     body.append("SCHEMA_CHANGE".utf8, sizedBy: UInt16.self)
     body += Self.body(ofChange: String(decoding: text, as: UTF8.self))
     write(.event, body, to: .max)
+  }
+}
+
+extension CQLRequest {
+  fileprivate var recordedForm: ClientSession.RecordedForm {
+    switch kind {
+    case .preparation, .registration: .nothing
+    case .batch: .words
+    case .statement, .prompt: hasValues ? .words : .text(text)
+    }
   }
 }

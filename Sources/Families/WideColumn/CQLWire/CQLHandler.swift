@@ -23,6 +23,7 @@ final class CQLHandler: ProtocolHandler {
   /// The one that is meant where none is named.
   var keyspace = DatabaseName("")
   var session: ClientSession?
+  var statements = StatementCache()
   private var traceCount: UInt64 = 0
 
   init(_ connection: Connection) { self.connection = connection }
@@ -73,7 +74,7 @@ final class CQLHandler: ProtocolHandler {
   private func refuse(_ fault: CQLFault) {
     version = fault.version ?? version
     let error = EngineError("ProtocolException", .usage, fault.reason)
-    write(.error, CQLFailure.body(error, CQLFailure.Request()), to: fault.stream)
+    write(.error, CQLFailure.body(error, of: nil), to: fault.stream)
     if fault.endsConnection { connection.end() }
   }
 
@@ -206,13 +207,9 @@ extension RecordReader {
   fileprivate mutating func skipPayload() throws(RecordFault) {
     for _ in 0..<(try bigEndian(UInt16.self)) {
       _ = try sized(by: UInt16.self)
-      try skipValue()
+      // A negative size has no bytes after it.
+      _ = try take(max(0, Int(try bigEndian(Int32.self))))
     }
-  }
-
-  /// A \[value\]: a negative size has no bytes behind it.
-  mutating func skipValue() throws(RecordFault) {
-    _ = try take(max(0, Int(try bigEndian(Int32.self))))
   }
 }
 

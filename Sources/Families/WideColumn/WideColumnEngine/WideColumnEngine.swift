@@ -33,8 +33,6 @@ final class WideColumnEngine: Engine {
   var place = ServerPlace()
   /// What drivers have had traced.
   var traces = EventLog<QueryTrace>(countMax: QueryTrace.countMax)
-  /// Statements that drivers have sent, parsed.
-  var parsed = ParsedStatements()
   var plans = PlanCache()
   /// Nil until somebody asks for it.
   private var knownSchemaVersion: [UInt8]?

@@ -214,7 +214,12 @@ extension CQLParser {
     }
     position += 1
     let toleratesAbsence = try ifExists()
-    let name = kind == .type ? try userTypeName() : try qualifiedName()
+    let name =
+      switch kind {
+      case .type: try userTypeName()
+      case .keyspace: try keyspaceOrQualifiedName()
+      default: try qualifiedName()
+      }
     var argumentTypes: [TypeName]?
     if kind == .function || kind == .aggregate, accept(sign: "(") {
       argumentTypes =

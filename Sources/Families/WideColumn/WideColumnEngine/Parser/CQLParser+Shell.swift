@@ -98,13 +98,13 @@ extension CQLParser {
     case "MATERIALIZED" where isAt("VIEW", ahead: 1):
       position += 2
       return .view(try qualifiedName())
-    default: return isAlone ? .anything(try qualifiedName()) : try namedDescription()
+    default: return isAlone ? .anything(try keyspaceOrQualifiedName()) : try namedDescription()
     }
   }
 
   private mutating func keyspaceDescription(isOnly: Bool) -> ShellCommand.Description {
     let isNamed = isAtIdentifier() && !isAt("WITH")
-    return .keyspace(isNamed ? takeIdentifier().text : nil, isOnly: isOnly)
+    return .keyspace(isNamed ? asKeyspace(takeIdentifier()).text : nil, isOnly: isOnly)
   }
 
   private mutating func namedDescription() throws(EngineError) -> ShellCommand.Description {

@@ -227,6 +227,7 @@ extension CQLParser {
     }
     let second = takeIdentifier()
     return QualifiedName(
-      keyspace: first.text, name: second.text, span: SourceSpan(first.span.start..<second.span.end))
+      keyspace: asKeyspace(first).text, name: second.text,
+      span: SourceSpan(first.span.start..<second.span.end))
   }
 }

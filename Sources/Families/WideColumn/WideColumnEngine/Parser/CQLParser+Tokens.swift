@@ -86,7 +86,24 @@ extension CQLParser {
     return Identifier(text: name, span: span(of: token))
   }
 
-  mutating func keyspaceName() throws(EngineError) -> Identifier { try identifier() }
+  mutating func keyspaceName() throws(EngineError) -> Identifier { asKeyspace(try identifier()) }
+
+  /// Records that a name is a keyspace's. The parser may read a name again after backtracking.
+  mutating func asKeyspace(_ name: Identifier) -> Identifier {
+    if text[name.span.start] == UInt8(ascii: "\""),
+      name.span.start > quotedKeyspaces.last?.span.start ?? -1
+    {
+      quotedKeyspaces.append(name)
+    }
+    return name
+  }
+
+  /// `name` or `keyspace.name`, where a single name may be a keyspace's.
+  mutating func keyspaceOrQualifiedName() throws(EngineError) -> QualifiedName {
+    let name = try qualifiedName()
+    if name.keyspace == nil { _ = asKeyspace(Identifier(text: name.name, span: name.span)) }
+    return name
+  }
 
   /// `name` or `keyspace.name`
   mutating func qualifiedName() throws(EngineError) -> QualifiedName {
@@ -96,7 +113,8 @@ extension CQLParser {
     }
     let second = try identifier()
     return QualifiedName(
-      keyspace: first.text, name: second.text, span: SourceSpan(first.span.start..<second.span.end))
+      keyspace: asKeyspace(first).text, name: second.text,
+      span: SourceSpan(first.span.start..<second.span.end))
   }
 
   /// `a, b, c`

@@ -20,6 +20,8 @@ struct CQLParser {
   /// Of the token to be read next.
   var position = 0
   var markers: [String?] = []
+  /// The quoted names read so far that name a keyspace.
+  var quotedKeyspaces: [Identifier] = []
   private var nesting = 0
   private var operatorCount = 0
 
@@ -50,7 +52,8 @@ struct CQLParser {
     let statement = try parser.statement()
     while parser.accept(sign: ";") {}
     if parser.token.kind != .end { throw parser.mismatch(expecting: "EOF") }
-    return ParsedStatement(statement: statement, markers: parser.markers)
+    return ParsedStatement(
+      statement: statement, markers: parser.markers, quotedKeyspaces: parser.quotedKeyspaces)
   }
 
   /// Goes one level down, bounded.

@@ -24,6 +24,14 @@ enum ReplicationReader {
     if let isDurable = try values.boolean("durable_writes") { schema.hasDurableWrites = isDurable }
   }
 
+  /// The number of replicas over all data centers; nil if the properties set none.
+  static func factor(in properties: [Property]) -> Int? {
+    guard let entries = try? PropertyValues(properties: properties).map("replication"),
+      let options = try? replication(entries, keyspace: "").options
+    else { return nil }
+    return options.isEmpty ? nil : options.reduce(0) { $0 &+ (Int($1.value) ?? 0) }
+  }
+
   private static func replication(
     _ entries: [Property.Entry], keyspace: String
   ) throws(EngineError) -> Replication {

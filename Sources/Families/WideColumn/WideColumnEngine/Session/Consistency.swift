@@ -1,5 +1,5 @@
 /// How many replicas must answer.
-enum Consistency: String, CaseIterable, Sendable {
+package enum Consistency: String, CaseIterable, Sendable {
   case any = "ANY"
   case one = "ONE"
   case two = "TWO"
@@ -12,5 +12,8 @@ enum Consistency: String, CaseIterable, Sendable {
   case localSerial = "LOCAL_SERIAL"
   case localOne = "LOCAL_ONE"
 
-  var isSerial: Bool { self == .serial || self == .localSerial }
+  /// The protocol's number for it.
+  package var code: UInt16 { UInt16(Self.allCases.firstIndex(of: self) ?? 0) }
+
+  package var isSerial: Bool { self == .serial || self == .localSerial }
 }

@@ -44,6 +44,19 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     }
   }
 
+  /// Runs a statement from the prompt that a cluster has already parsed.
+  func execute(prompt statement: CQLStatement, _ request: CQLRequest) throws(EngineError) -> Outcome
+  {
+    let text = statement.text
+    // COPY has its own grammar, and its data follows the statement.
+    guard let tree = statement.tree, !statement.parser.isAt("COPY") else {
+      return try execute(text.span, parameters: request.parameters)
+    }
+    var context = engine.context(for: self, text: text, .parameters(request.parameters))
+    context.isDecided = request.isDecided
+    return try execute(tree, statement.parser, context)
+  }
+
   private func execute(
     _ statement: Statement, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> Outcome {

@@ -34,4 +34,6 @@ struct ParsedStatement: Equatable, Sendable {
   var statement: Statement
   /// The names of its markers in order; nil for `?`.
   var markers: [String?]
+  /// The quoted names in it that name a keyspace, in text order.
+  var quotedKeyspaces: [Identifier]
 }

@@ -26,17 +26,14 @@ struct RelayedQuery {
   }
 
   func page(after state: [UInt8]?) throws(EngineError) -> Answer {
-    func code(_ level: Consistency) -> UInt16 {
-      UInt16(Consistency.allCases.firstIndex(of: level) ?? 0)
-    }
     let (hasPageSize, hasState, hasSerial): (UInt8, UInt8, UInt8) = (0x04, 0x08, 0x10)
     var body: [UInt8] = []
     body.append(text, sizedBy: Int32.self)
-    body.append(bigEndian: code(consistency))
+    body.append(bigEndian: consistency.code)
     body.append(hasPageSize | hasSerial | (state == nil ? 0 : hasState))
     body.append(bigEndian: Self.pageRowCount)
     if let state { body.append(state, sizedBy: Int32.self) }
-    body.append(bigEndian: code(serialConsistency))
+    body.append(bigEndian: serialConsistency.code)
     let result = try server.askForBytes([body])
     do throws(RecordFault) {
       return try RecordReader.read(result) { (reader) throws(RecordFault) in

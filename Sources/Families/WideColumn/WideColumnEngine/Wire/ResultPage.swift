@@ -53,7 +53,7 @@ struct ResultPage {
   /// - Parameter isFixed: these columns come with this answer alone, whatever its statement was
   ///   prepared for: those of a lightweight transaction.
   func body(
-    _ columns: ColumnSpecifications, for request: DriverRequest, isFixed: Bool = false
+    _ columns: ColumnSpecifications, for request: CQLRequest, isFixed: Bool = false
   ) -> [UInt8] {
     let known = request.knownColumnsID
     let isKnown = known == nil || known == columns.id

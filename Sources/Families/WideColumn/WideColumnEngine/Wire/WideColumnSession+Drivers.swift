@@ -12,51 +12,55 @@ import Core
 ///
 /// The notices of a tag are warnings.
 extension WideColumnSession {
-  /// Runs a statement, or prepares it.
-  /// - Parameter words: its text, or one that tells people of it; a ``DriverRequest``; and one more
-  ///   word if its conditions are known to hold: other nodes of a cluster have seen to that.
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
     last = nil
-    guard words.count >= 2 else {
-      throw EngineError("usage", .usage, "this family takes statements as text")
+    return try execute(request: try CQLRequest(storedWords: words))
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? CQLRequest else {
+      return try execute(words: request.storedWords)
     }
-    let request = try DriverRequest(words[1])
-    let text = request.kind == .preparation ? request.preparedText : words[0]
+    last = nil
     if request.kind == .registration {
       isListening = true
       return .tag("", notices: [])
     }
-    engine.place = request.place
-    keyspace = request.keyspace
+    if request.kind == .prompt, let statement = request.statement {
+      return try execute(prompt: statement, request)
+    }
+    engine.place = ServerPlace(request.serverAddress)
+    keyspace = request.keyspace.isEmpty ? nil : request.keyspace
     (consistency, serialConsistency) = (request.consistency, request.serialConsistency)
     hasChosenConsistency = true
     let started = engine.environment.time.monotonicNanoseconds
-    var context = engine.context(for: self, text: text, .bound(request.values))
-    context.isDecided = words.count > 2
-    context.timestamp = request.timestamp
+    var context = engine.context(for: self, text: request.text, .bound(request.values))
+    context.isDecided = request.isDecided
+    // A lightweight transaction ignores the client's timestamp, on every replica.
+    context.timestamp = request.isDecided ? nil : request.timestamp
     if let seconds = request.nowSeconds {
       context.evaluation.nowMilliseconds = Int64(seconds) * 1000
     }
     let outcome =
-      switch request.kind {
-      case .preparation: try prepare(text, context, request)
-      case .batch: try execute(batch: request, context)
-      default: try execute(text, context, request)
+      switch (request.kind, request.statement) {
+      case (.preparation, let statement?): try prepare(statement, context, request)
+      case (_, let statement?): try execute(statement, context, request)
+      case (_, nil): try execute(batch: request, context)
       }
-    trace(request, text, startedNanoseconds: started)
+    trace(request, context.text, startedNanoseconds: started)
     return outcome
   }
 
   private func execute(
-    _ text: [UInt8], _ context: StatementContext, _ request: DriverRequest
+    _ statement: CQLStatement, _ context: StatementContext, _ request: CQLRequest
   ) throws(EngineError) -> Outcome {
-    let parsed = try engine.parsed.statement(text)
+    let (parser, parsed) = (statement.parser, try statement.parsed.get())
     guard request.values.values.count == parsed.markers.count else { throw .missingValue() }
     switch parsed.statement {
-    case .select(let select): return try read(select, context, request)
-    case .insert(let insert): return try write(.insert(insert), context, request)
-    case .update(let update): return try write(.update(update), context, request)
-    case .delete(let delete): return try write(.delete(delete), context, request)
+    case .select(let select): return try read(select, parser, context, request)
+    case .insert(let insert): return try write(.insert(insert), parser, context, request)
+    case .update(let update): return try write(.update(update), parser, context, request)
+    case .delete(let delete): return try write(.delete(delete), parser, context, request)
     case .batch(let batch):
       try checkWriting()
       return answer(
@@ -72,7 +76,7 @@ extension WideColumnSession {
       let rows = try engine.rows(of: description, hasInternals: hasInternals, context)
       return answer(rows, of: WideColumnEngine.describedTable, request, isFixed: false)
     // Those are for the shell that a person types into.
-    case .shell: throw CQLParser(text).noViableAlternative(among: [])
+    case .shell: throw parser.noViableAlternative(among: [])
     case .authorization(let what):
       last = .other(context.summary)
       return .tag(
@@ -88,12 +92,12 @@ extension WideColumnSession {
   // MARK: - Reading
 
   private func read(
-    _ statement: SelectStatement, _ context: StatementContext, _ request: DriverRequest
+    _ statement: SelectStatement, _ parser: CQLParser, _ context: StatementContext,
+    _ request: CQLRequest
   ) throws(EngineError) -> Outcome {
     guard consistency != .any else {
       throw .invalidRequest("ANY ConsistencyLevel is only supported for writes")
     }
-    let parser = CQLParser(context.text)
     let plan =
       if case .select(let kept) = try engine.keptPlan(parser, context) { kept } else {
         try engine.plan(statement, parser, context)
@@ -129,10 +133,10 @@ extension WideColumnSession {
   }
 
   private func write(
-    _ modification: Modification, _ context: StatementContext, _ request: DriverRequest
+    _ modification: Modification, _ parser: CQLParser, _ context: StatementContext,
+    _ request: CQLRequest
   ) throws(EngineError) -> Outcome {
     try checkWriting()
-    let parser = CQLParser(context.text)
     let plan =
       if case .modification(let kept) = try engine.keptPlan(parser, context) { kept } else {
         try engine.plan(modification, parser, context)
@@ -142,14 +146,14 @@ extension WideColumnSession {
   }
 
   private func execute(
-    batch request: DriverRequest, _ context: StatementContext
+    batch request: CQLRequest, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
     try checkWriting()
     var batch = BatchStatement(
       kind: request.batchKind, attributes: Attributes(), modifications: [])
     var contexts: [StatementContext] = []
     for part in request.parts {
-      let parsed = try engine.parsed.statement(part.text)
+      let parsed = try part.statement.parsed.get()
       guard let modification = parsed.statement.modification else {
         throw .invalidRequest(
           "Invalid statement in batch: only UPDATE, INSERT and DELETE statements are allowed.")
@@ -157,7 +161,7 @@ extension WideColumnSession {
       guard part.values.values.count == parsed.markers.count else { throw .missingValue() }
       batch.modifications.append(modification)
       var own = context
-      own.text = part.text
+      own.text = part.statement.text
       own.evaluation.keyspace = part.keyspace ?? context.evaluation.keyspace
       own.evaluation.markers = .bound(part.values)
       contexts.append(own)
@@ -171,7 +175,7 @@ extension WideColumnSession {
   /// - Parameter rows: what a lightweight transaction says of itself.
   private func answer(
     _ rows: TypedRows?, _ modification: Modification?, _ context: StatementContext,
-    _ request: DriverRequest
+    _ request: CQLRequest
   ) -> Outcome {
     guard let rows, let modification,
       let table = try? engine.table(modification.table, context)
@@ -180,7 +184,7 @@ extension WideColumnSession {
   }
 
   private func answer(
-    _ rows: TypedRows, of table: TableSchema, _ request: DriverRequest, isFixed: Bool
+    _ rows: TypedRows, of table: TableSchema, _ request: CQLRequest, isFixed: Bool
   ) -> Outcome {
     let columns = ColumnSpecifications(rows.columns, of: table, version: request.version)
     return Self.answer(ResultPage(rows).body(columns, for: request, isFixed: isFixed))
@@ -193,9 +197,9 @@ extension WideColumnSession {
   // MARK: - Tracing
 
   private func trace(
-    _ request: DriverRequest, _ text: [UInt8], startedNanoseconds: UInt64
+    _ request: CQLRequest, _ text: [UInt8], startedNanoseconds: UInt64
   ) {
-    guard let id = request.traceID else { return }
+    guard let (id, clientAddress) = request.trace else { return }
     let steps =
       switch last {
       case .read(let trace)?: engine.steps(of: trace)
@@ -207,7 +211,7 @@ extension WideColumnSession {
     engine.traces.append(
       QueryTrace(
         id: id, request: String(decoding: text, as: UTF8.self),
-        consistency: consistency.rawValue, client: request.client, place: request.place,
+        consistency: consistency.rawValue, client: ServerPlace(clientAddress), place: engine.place,
         startedMilliseconds: time.nowMilliseconds, durationMicroseconds: Int32(clamping: duration),
         steps: steps))
   }

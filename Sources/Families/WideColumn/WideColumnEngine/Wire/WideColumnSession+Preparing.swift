@@ -4,9 +4,9 @@ import Core
 extension WideColumnSession {
   /// - Returns: an id of the columns, and what a RESULT of the kind *prepared* has behind the ids.
   func prepare(
-    _ text: [UInt8], _ context: StatementContext, _ request: DriverRequest
+    _ statement: CQLStatement, _ context: StatementContext, _ request: CQLRequest
   ) throws(EngineError) -> Outcome {
-    let parsed = try engine.parsed.statement(text)
+    let parsed = try statement.parsed.get()
     last = .other(context.summary)
     var outline = StatementOutline()
     switch parsed.statement {
