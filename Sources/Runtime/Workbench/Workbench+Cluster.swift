@@ -44,7 +44,7 @@ extension Workbench {
     let replicated = families.indices.filter(isReplicated)
     let index = replicated.contains(currentFamilyIndex) ? currentFamilyIndex : replicated.first
     guard let index, index == currentFamilyIndex || replicated.count == 1 else {
-      throw .noCluster(families.isEmpty ? "kv" : families[currentFamilyIndex].name)
+      throw .noCluster(families.isEmpty ? "FAMILY" : families[currentFamilyIndex].name)
     }
     return try host(index)
   }

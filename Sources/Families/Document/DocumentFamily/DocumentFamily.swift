@@ -8,4 +8,5 @@ import RemoteClient
 public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
+  .adding { ReplicationSupport.mongoDB }
   .adding { ShardingSupport { DocumentRouter(by: $0) } }

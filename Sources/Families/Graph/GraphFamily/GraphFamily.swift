@@ -1,4 +1,5 @@
 import BoltWire
+import Cluster
 import Core
 import GraphEngine
 import RemoteClient
@@ -7,3 +8,4 @@ import RemoteClient
 public let graphFamily: Family =
   graphEngineFamily
   .adding { boltWire }
+  .adding { ReplicationSupport.neo4j }

@@ -8,4 +8,6 @@ import RemoteClient
 public let keyValueFamily: Family =
   keyValueEngineFamily
   .adding { respWire }
+  .adding { ReplicationSupport.redis }
+  .adding { LeaderlessSupport.redis }
   .adding { ShardingSupport { _ in KeyValueRouter() } }

@@ -1,4 +1,5 @@
 import AMQPWire
+import Cluster
 import Core
 import QueueEngine
 import RemoteClient
@@ -7,3 +8,4 @@ import RemoteClient
 public let queueFamily: Family =
   queueEngineFamily
   .adding { amqpWire }
+  .adding { ReplicationSupport.rabbitMQ }

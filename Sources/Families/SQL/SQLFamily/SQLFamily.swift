@@ -8,4 +8,5 @@ import SQLEngine
 public let sqlFamily: Family =
   sqlEngineFamily
   .adding { postgresWire }
+  .adding { ReplicationSupport.postgres }
   .adding { ShardingSupport { SQLRouter(by: $0) } }

@@ -8,4 +8,5 @@ import StreamEngine
 public let streamFamily: Family =
   streamEngineFamily
   .adding { kafkaWire }
+  .adding { ReplicationSupport.kafka }
   .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }

@@ -1,4 +1,5 @@
 import CQLWire
+import Cluster
 import Core
 import RemoteClient
 import WideColumnEngine
@@ -7,3 +8,5 @@ import WideColumnEngine
 public let wideColumnFamily: Family =
   wideColumnEngineFamily
   .adding { cqlWire }
+  .adding { ReplicationSupport.cassandra }
+  .adding { LeaderlessSupport.cassandra }

@@ -1,12 +1,12 @@
 /// Majority quorums. Any two majorities of the same nodes overlap.
 ///
 /// An empty set agrees to everything, so an absent outgoing configuration blocks no decision.
-enum Quorum {
+package enum Quorum {
   enum Result: Equatable, Sendable {
     case pending, won, lost
   }
 
-  static func size(of nodeCount: Int) -> Int { nodeCount / 2 + 1 }
+  package static func size(of nodeCount: Int) -> Int { nodeCount / 2 + 1 }
 
   /// The highest number that a majority has reached.
   /// - Parameter reached: by node; 0 where nothing is known.

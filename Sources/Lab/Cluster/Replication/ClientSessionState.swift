@@ -14,24 +14,18 @@ struct ClientSessionState {
   var recipes: [String: Recipe] = [:]
   /// What a client's sessions at certain nodes have begun with.
   var beginnings: [String: [String]] = [:]
-  /// The statements `SET …` of a client, where no preamble tells them.
-  private var settings: [String: [String]] = [:]
+  /// The statements that changed a client's settings, where its preamble omits them.
+  private var settings: [String: [(name: String, text: String)]] = [:]
 
   private static let settingCountMax = 64
 
   /// Takes note of a statement that has set something.
-  mutating func noteSetting(_ text: String, of client: String) {
-    func name(_ text: String) -> Substring {
-      let words = text.split { $0.isWhitespace || $0 == "=" }.map { $0.lowercased() }
-      return (words.dropFirst().first { $0 != "session" && $0 != "local" } ?? "")[...]
-    }
-    var known = settings[client] ?? []
-    known.removeAll { name($0) == name(text) }
-    known.append(text)
-    settings[client] = known.suffix(Self.settingCountMax)
+  mutating func noteSetting(_ name: String, _ text: String, of client: String) {
+    let others = (settings[client] ?? []).filter { $0.name != name }
+    settings[client] = (others + [(name, text)]).suffix(Self.settingCountMax)
   }
 
-  func settings(of client: String) -> [String] { settings[client] ?? [] }
+  func settings(of client: String) -> [String] { (settings[client] ?? []).map(\.text) }
 
   mutating func forget(_ name: String) {
     (recipes[name], beginnings[name], settings[name]) = (nil, nil, nil)
@@ -54,7 +48,7 @@ extension ReplicatedEngine {
     if var recipe, recipe.hasLostTransaction {
       recipe.hasLostTransaction = false
       clients.recipes[name] = recipe
-      throw ReplicationErrors.lostTransaction(family.name)
+      throw replication.errors.lostTransaction()
     }
     let session = try running.engine.openSession(named: name)
     do throws(EngineError) {
@@ -107,7 +101,7 @@ extension ReplicatedEngine {
       return ClientSessionState.Recipe(preamble: preamble, savedState: session.savedState)
     }
     // What was set before the transaction holds behind it.
-    for statement in ReplicationErrors.endings(of: family.name) {
+    for statement in replication.rollbackStatements {
       _ = try? session.execute(statement)
     }
     let preamble = session.preamble

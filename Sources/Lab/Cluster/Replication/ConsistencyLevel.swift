@@ -1,29 +1,15 @@
 import Core
 
-/// Which replicas have to answer: Cassandra's consistency levels, or a number.
+/// The replicas that must answer a request in a leaderless cluster.
 ///
 /// Every node is a replica of everything. With several data centres the first nodes are in the
 /// first of them, and so on.
-enum ConsistencyLevel: Equatable, Sendable {
+package enum ConsistencyLevel: Equatable, Sendable {
   case count(Int)
   /// More than half of the replicas in the data centre of the node that was asked.
   case localQuorum
   /// The same in each data centre.
   case eachQuorum
-
-  /// - Returns: nil for a name that is none.
-  init?(_ name: some StringProtocol, nodeCount: Int) {
-    switch name {
-    case "ANY", "ONE", "LOCAL_ONE": self = .count(1)
-    case "TWO": self = .count(2)
-    case "THREE": self = .count(3)
-    case "QUORUM", "SERIAL": self = .count(Quorum.size(of: nodeCount))
-    case "ALL": self = .count(nodeCount)
-    case "LOCAL_QUORUM", "LOCAL_SERIAL": self = .localQuorum
-    case "EACH_QUORUM": self = .eachQuorum
-    default: return nil
-    }
-  }
 
   /// Whether enough have answered.
   /// - Parameter node: the one that was asked.

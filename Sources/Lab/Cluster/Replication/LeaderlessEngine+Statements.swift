@@ -21,7 +21,7 @@ extension LeaderlessEngine {
     return Place(session: session, replica: replica)
   }
 
-  private func settings(of name: String) -> [String] {
+  func settings(of name: String) -> [String] {
     preambles[name] ?? preambles[ClusterCommand.client(of: name)] ?? []
   }
 
@@ -40,20 +40,24 @@ extension LeaderlessEngine {
 
   /// Runs a statement at a node. What it does to a copy tells whether it writes.
   func execute(
-    _ statement: ClientStatement, at node: Int, as name: String, _ use: (Place) -> Void
+    _ sent: ClientStatement, at node: Int, as name: String, _ use: (Place) -> Void
   ) throws(EngineError) -> Outcome {
+    let statement = try support.analyze(sent, settings(of: name), topology)
     world.trace.forgetLines()
     talk = MessageTrace(start: world.now)
     defer { talk.lines = lines }
     guard world.members[node].state == .running else { throw ReplicationErrors.down(node) }
-    if family.name == "cql", let conditional = ConditionalStatement(statement) {
-      return traced(try execute(conditional, at: node, as: name, use), for: name)
-    }
-    return traced(try executeFreely(statement, at: node, as: name, use), for: name)
+    let outcome =
+      if let decided = statement.decided {
+        try execute(conditional: statement, decided, at: node, as: name, use)
+      } else {
+        try executeFreely(statement, at: node, as: name, use)
+      }
+    return statement.isTraced ? traced(outcome) : outcome
   }
 
   private func executeFreely(
-    _ statement: ClientStatement, at node: Int, as name: String, _ use: (Place) -> Void
+    _ statement: LeaderlessStatement, at node: Int, as name: String, _ use: (Place) -> Void
   ) throws(EngineError) -> Outcome {
     let (before, seed) = (settings(of: name), nextSeed())
     var replica = try replica(of: node)
@@ -66,8 +70,8 @@ extension LeaderlessEngine {
     }
     if !isWrite || outcome.tellsOfState {
       do throws(EngineError) {
-        try finishBallot(for: name, at: node)
-        let numbers = try ask(.read(key: 0), at: node, level(for: name, isRead: true))
+        if statement.isSerialRead { try finishBallot(at: node) }
+        let numbers = try ask(.read(key: 0), at: node, level(of: statement, isRead: true))
         if numbers != replica.done.sorted() {
           // What it has done since then is not to be seen by anybody else.
           if isWrite { replicas[node] = nil }
@@ -80,39 +84,33 @@ extension LeaderlessEngine {
       }
     }
     guard isWrite else { return outcome }
-    try tell(
-      Write(
-        statement: statement, preamble: before, milliseconds: milliseconds, seed: seed, node: node),
-      doneBy: replica, as: name)
-    guard case .tag(let text, let notices) = outcome,
-      let copyCount = KeyspaceStatement(statement)?.copyCount, copyCount != nodeCount
-    else { return outcome }
-    return .tag(
-      text,
-      notices: notices + [
-        "Every node has every row here: all \(nodeCount), not \(copyCount), keep this keyspace."
-      ])
+    let write = Write(
+      statement: statement.statement, isRandom: statement.isRandom, preamble: before,
+      milliseconds: milliseconds, seed: seed, node: node)
+    try tell(write, doneBy: replica, level(of: statement, isRead: false))
+    return outcome.noting(statement.notices)
   }
 
   /// Tells the other nodes of a write that its own node has done.
-  func tell(_ write: Write, doneBy replica: Replica, as name: String) throws(EngineError) {
+  func tell(_ write: Write, doneBy replica: Replica, _ level: ConsistencyLevel) throws(EngineError)
+  {
     let number = append(write)
     replica.done.append(number)
     changes += 1
     try keepAll()
-    _ = try ask(.step(number), at: write.node, level(for: name, isRead: false))
+    _ = try ask(.step(number), at: write.node, level)
   }
 
   func run(
-    _ statement: ClientStatement, as name: String, in replica: Replica, _ seed: UInt64,
+    _ statement: LeaderlessStatement, as name: String, in replica: Replica, _ seed: UInt64,
     _ use: (Place) -> Void
   ) throws(EngineError) -> (Outcome, isWrite: Bool) {
     let place = try place(of: name, in: replica)
     use(place)
     _ = replica.disk.takeOperations()
-    reseed(replica, for: statement, seed)
+    if statement.isRandom { replica.engine.reseed(seed) }
     let outcome: Outcome
-    do throws(EngineError) { outcome = try statement.run(in: place.session) } catch {
+    do throws(EngineError) { outcome = try statement.statement.run(in: place.session) } catch {
       // What a script did before it broke off is on no other node.
       try replica.engine.settle()
       if replica.disk.hasChanged, let node = replicas.firstIndex(where: { $0 === replica }) {
@@ -145,8 +143,7 @@ extension LeaderlessEngine {
   }
 
   /// Whoever traces is told which nodes had a part in it.
-  private func traced(_ outcome: Outcome, for name: String) -> Outcome {
-    guard preambles[name]?.contains("TRACING ON;") == true else { return outcome }
+  private func traced(_ outcome: Outcome) -> Outcome {
     let start = talk.start
     let notices = lines.prefix(Self.tracedLineCountMax).map { line in
       "Tracing: +\(Ticks.text(line.time - start)) \(line.place): \(line.words)"
@@ -162,12 +159,9 @@ extension LeaderlessEngine {
 
   // Other nodes.
 
-  /// How many have to answer: as the session says, else as the topology does.
-  func level(for name: String, isRead: Bool) -> ConsistencyLevel {
-    let word = (preambles[name] ?? []).last { $0.hasPrefix("CONSISTENCY ") }?
-      .dropFirst(12).prefix { $0 != ";" }
-    if let word, let level = ConsistencyLevel(word, nodeCount: nodeCount) { return level }
-    return .count(topology.neededCount(for: family.name, isRead: isRead))
+  /// The statement's own consistency level, or else the topology's.
+  func level(of statement: LeaderlessStatement, isRead: Bool) -> ConsistencyLevel {
+    statement.consistency ?? .count(topology.neededCount(for: support, isRead: isRead))
   }
 
   /// Has a node ask the others.
@@ -199,8 +193,8 @@ extension LeaderlessEngine {
     case .siblings(let numbers)?: return Array(numbers.dropFirst(baseCount))
     case .done?, .value?: return []
     case .unreachable?:
-      throw ReplicationErrors.unanswered(
-        family.name, isRead: command.isRead, answered.count,
+      throw replication.errors.unanswered(
+        isRead: command.isRead, answered.count,
         of: level.neededCount(at: node, in: topology))
     default: throw ReplicationErrors.down(node)
     }

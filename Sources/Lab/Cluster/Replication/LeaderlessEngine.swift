@@ -18,6 +18,8 @@ final class LeaderlessEngine: ClusterEngine {
   /// A write, with all that decides what it does.
   struct Write: Sendable {
     var statement: ClientStatement
+    /// The engine is reseeded before it runs.
+    var isRandom: Bool
     /// What brings a session to where it was typed.
     var preamble: [String]
     /// By the clock of the node that took it.
@@ -56,6 +58,8 @@ final class LeaderlessEngine: ClusterEngine {
   static let nameCount = 32
 
   let family: Family
+  let replication: ReplicationSupport
+  let support: LeaderlessSupport
   let topology: Topology
   let environment: Environment
   /// What the first writes have come to, which all nodes know.
@@ -77,8 +81,12 @@ final class LeaderlessEngine: ClusterEngine {
   /// Statements that bring a client's session back at another engine.
   var preambles: [String: [String]] = [:]
 
-  init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
+  init(
+    _ family: Family, _ support: LeaderlessSupport, on topology: Topology,
+    _ environment: Environment
+  ) throws(EngineError) {
     (self.family, self.topology, self.environment) = (family, topology, environment)
+    (replication, self.support) = (family.replication, support)
     do throws(DiskError) { base = try environment.disk.image() } catch { throw .device(error) }
     let count = topology.nodeCount
     replicas = [Replica?](repeating: nil, count: count)
@@ -253,18 +261,11 @@ final class LeaderlessEngine: ClusterEngine {
         replica.replaying = (session, write.preamble)
         for statement in write.preamble { _ = try session.execute(statement) }
       }
-      reseed(replica, for: write.statement, write.seed)
+      if write.isRandom { replica.engine.reseed(write.seed) }
       if let session = replica.replaying?.session { _ = try write.statement.run(in: session) }
     } catch {}
     do throws(EngineError) { try replica.engine.settle() } catch {}
     _ = replica.disk.takeOperations()
-  }
-
-  /// Lets a statement draw the same wherever it runs. Redis reads its whole disk for that, so there
-  /// it is done for what writes what it has drawn.
-  func reseed(_ replica: Replica, for statement: ClientStatement, _ seed: UInt64) {
-    guard family.name != "kv" || statement.words.first?.uppercased() == "SPOP" else { return }
-    replica.engine.reseed(seed)
   }
 
   // What an engine has to have.

@@ -2,13 +2,6 @@ import Core
 
 /// A client of a cluster without a leader. It asks one node, which asks the others.
 final class LeaderlessSession: Session {
-  /// What needs all nodes to agree on an order, or one of them to wait.
-  private static let refusedWords: Set<String> = [
-    "MULTI", "EXEC", "WATCH", "EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SCRIPT", "FCALL",
-    "FCALL_RO", "FUNCTION", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE",
-    "BLPOP", "BRPOP", "BLMOVE", "BLMPOP", "BZPOPMIN", "BZPOPMAX", "BZMPOP", "BRPOPLPUSH", "WAIT",
-  ]
-
   let name: String
   private let engine: LeaderlessEngine
   private let node: Int
@@ -38,14 +31,7 @@ final class LeaderlessSession: Session {
   }
 
   private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
-    if engine.family.name == "kv", let word = statement.words.first?.uppercased(),
-      Self.refusedWords.contains(word)
-    {
-      throw EngineError(
-        "unsupported", .unsupported, "\(word) needs one order for all, and nobody leads",
-        hint: "`\\topology kv raft` has a leader.")
-    }
-    return try engine.execute(statement, at: node, as: name) { last = $0 }
+    try engine.execute(statement, at: node, as: name) { last = $0 }
   }
 
   func close() { engine.forget(name) }

@@ -98,10 +98,10 @@ extension LeaderlessEngine {
   /// Runs a lightweight transaction: reads what is newest, sees whether the condition holds, and
   /// has the nodes agree that nothing comes between.
   func execute(
-    _ conditional: ConditionalStatement, at node: Int, as name: String, _ use: (Place) -> Void
+    conditional: LeaderlessStatement, _ decided: ClientStatement, at node: Int, as name: String,
+    _ use: (Place) -> Void
   ) throws(EngineError) -> Outcome {
-    try refuseLocalOrder(for: name)
-    let before = preambles[name] ?? preambles[ClusterCommand.client(of: name)] ?? []
+    let before = settings(of: name)
     for _ in 0..<Self.attemptCountMax {
       let seed = nextSeed()
       let numbers: [Int]
@@ -109,26 +109,26 @@ extension LeaderlessEngine {
         numbers = try ask(.read(key: 0), at: node, .count(Quorum.size(of: nodeCount)))
       } catch {
         // Its client has written, whatever that needs.
-        throw ReplicationErrors.unanswered(
-          family.name, isRead: false, 1, of: Quorum.size(of: nodeCount))
+        throw replication.errors.unanswered(isRead: false, 1, of: Quorum.size(of: nodeCount))
       }
       let replica = try replica(of: node, having: numbers)
       // Within the order a later place is a later time.
       let milliseconds = max(replica.clock.nowMilliseconds, serialOrder.lastMilliseconds + 1)
       replica.clock.nowMilliseconds = milliseconds
-      let (outcome, isWrite) = try run(conditional.statement, as: name, in: replica, seed, use)
+      let (outcome, isWrite) = try run(conditional, as: name, in: replica, seed, use)
       let write = Write(
-        statement: conditional.unconditional, preamble: before, milliseconds: milliseconds,
+        statement: decided, isRandom: conditional.isRandom, preamble: before,
+        milliseconds: milliseconds,
         seed: seed, node: node)
       // What the engine has done is nobody's until it is decided on.
       if isWrite { replicas[node] = nil }
       guard try decide(on: isWrite ? write : nil, at: node) else { continue }
       guard isWrite else { return outcome }
       replicas[node] = replica
-      try tell(write, doneBy: replica, as: name)
+      try tell(write, doneBy: replica, level(of: conditional, isRead: false))
       return outcome
     }
-    throw ReplicationErrors.unanswered(family.name, isRead: false, 0, of: 1)
+    throw replication.errors.unanswered(isRead: false, 0, of: 1)
   }
 
   /// Has the nodes vote on a place in the order.
@@ -144,8 +144,7 @@ extension LeaderlessEngine {
     switch decision {
     case .own: return true
     case .undecided:
-      throw ReplicationErrors.unanswered(
-        family.name, isRead: false, 1, of: Quorum.size(of: nodeCount))
+      throw replication.errors.unanswered(isRead: false, 1, of: Quorum.size(of: nodeCount))
     case .earlier(let earlier):
       guard let earlier else { return false }
       let number = append(earlier)
@@ -156,20 +155,8 @@ extension LeaderlessEngine {
     }
   }
 
-  /// A read at `SERIAL` sees every transaction that was chosen, whether anybody knows or not.
-  func finishBallot(for name: String, at node: Int) throws(EngineError) {
-    guard preambles[name]?.contains(where: { $0.hasPrefix("CONSISTENCY SERIAL") }) == true else {
-      return
-    }
+  /// Completes any unfinished transaction, so that a serial read sees every chosen write.
+  func finishBallot(at node: Int) throws(EngineError) {
     for _ in 0..<Self.attemptCountMax where try decide(on: nil, at: node) { return }
-  }
-
-  private func refuseLocalOrder(for name: String) throws(EngineError) {
-    guard topology.dataCentreCount > 1,
-      preambles[name]?.contains(where: { $0.hasPrefix("SERIAL CONSISTENCY LOCAL") }) == true
-    else { return }
-    throw EngineError(
-      "unsupported", .unsupported, "LOCAL_SERIAL in several data centres is not there yet",
-      hint: "SERIAL CONSISTENCY SERIAL has all of them agree.")
   }
 }

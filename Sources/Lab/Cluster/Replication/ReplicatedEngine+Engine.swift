@@ -33,7 +33,7 @@ extension ReplicatedEngine {
     let (leader, running) = try leadingEngine()
     let outcome = try running.engine.perform(task)
     guard try replicate("\(task)", from: leader) else {
-      throw ReplicationErrors.unread(family.name)
+      throw replication.errors.uncertainRead()
     }
     return outcome
   }

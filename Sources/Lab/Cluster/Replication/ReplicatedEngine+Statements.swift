@@ -9,7 +9,6 @@ struct MessageTrace: Equatable, Sendable {
 extension ReplicatedEngine {
   /// A client that asks whoever leads turns to so many leaders before it gives up.
   private static let leaderCountMax = 3
-  private static let idleTags = ["BEGIN", "START TRANSACTION", "ROLLBACK"]
 
   /// Where a new client is first served.
   func firstNode(for node: Int?) throws(EngineError) -> Int {
@@ -28,9 +27,9 @@ extension ReplicatedEngine {
     world.trace.forgetLines()
     talk = MessageTrace(start: world.now)
     defer { talk.lines = world.trace.lines }
-    if let count = try followerCount(in: statement) {
+    if let wait = replication.followerWait(statement) {
       return .reply(
-        .integer(Int64(try waitForFollowers(count.nodes, milliseconds: count.milliseconds))))
+        .integer(Int64(try waitForFollowers(wait.followerCount, milliseconds: wait.milliseconds))))
     }
     guard let node else { return try executeAtLeader(statement, as: name, use) }
     guard present.contains(node), world.members[node].state == .running else {
@@ -45,21 +44,9 @@ extension ReplicatedEngine {
       leader = try self.leader(knownTo: node)
     }
     guard let outcome = try execute(statement, leader: leader, as: name, use) else {
-      throw ReplicationErrors.unread(family.name)
+      throw replication.errors.uncertainRead()
     }
     return outcome
-  }
-
-  /// Reads `WAIT 1 100`, which concerns the nodes and not what they hold.
-  private func followerCount(in statement: ClientStatement) throws(EngineError) -> (
-    nodes: Int, milliseconds: Int
-  )? {
-    guard family.name == "kv" else { return nil }
-    let words = statement.words
-    guard words.count == 3, words[0].uppercased() == "WAIT", let count = Int(words[1]),
-      let milliseconds = Int(words[2]), count >= 0, (0...3_600_000).contains(milliseconds)
-    else { return nil }
-    return (count, milliseconds)
   }
 
   private func executeAtLeader(
@@ -72,10 +59,10 @@ extension ReplicatedEngine {
       // Was it deposed, and is another one there? A read does no harm twice, unless it has ended a
       // transaction.
       guard let next = world.leader, next != leader || world.members[next].node.currentTerm != term,
-        statement.words.first?.uppercased() != "EXEC"
+        replication.isRetryable(statement)
       else { break }
     }
-    throw ReplicationErrors.unread(family.name)
+    throw replication.errors.uncertainRead()
   }
 
   /// A node that doesn't lead asks the one that does, if it can.
@@ -119,24 +106,18 @@ extension ReplicatedEngine {
       throw error
     }
     if case .blocked = outcome { place.running.waiting.insert(name) }
-    noteSetting(statement, outcome, of: name)
+    if let setting = replication.changedSetting(statement, outcome), let text = statement.text {
+      clients.noteSetting(setting, String(decoding: text, as: UTF8.self), of: name)
+    }
     // That a transaction has begun or come to nothing is logged, and concerns nobody else. The next
     // write takes it along.
-    if case .tag(let text, _) = outcome, Self.idleTags.contains(text) { return outcome }
+    if case .tag(let text, _) = outcome, replication.localTags.contains(text) { return outcome }
     let isCertain = try replicate(
       statement.label, from: leader, demand(of: place.session),
-      isAboutData: !outcome.isAboutSession)
+      isAboutData: !outcome.isAboutSession(replication))
     guard isCertain else { return nil }
     guard case .rows(let rows) = outcome, rows.isMadeWhileRead else { return outcome }
     return .rows(ReplicatedRows(rows, statement.label, of: self, at: leader, place.running))
-  }
-
-  /// `SET` in sql is told by no preamble.
-  private func noteSetting(_ statement: ClientStatement, _ outcome: Outcome, of name: String) {
-    guard family.name == "sql", case .tag("SET", _) = outcome, let text = statement.text else {
-      return
-    }
-    clients.noteSetting(String(decoding: text, as: UTF8.self), of: name)
   }
 
   private func demand(of session: any Session) -> ReplicationDemand? {
@@ -185,8 +166,8 @@ extension ReplicatedEngine {
       isPossible && wait(for: place, at: leader, as: confirmations, atMost: patience)
     catchUp()
     guard isConfirmed else {
-      throw ReplicationErrors.unconfirmed(
-        family.name, demand, nodeCount: nodeCount,
+      throw replication.errors.unconfirmed(
+        demand, nodeCount: nodeCount,
         inSyncCount: replicaPlaces(with: leader).inSync.count)
     }
     if !self.isConfirmed(place, at: leader, as: .majority) {
@@ -235,17 +216,17 @@ extension ReplicatedEngine {
     guard place.running.disk.hasChanged else { return outcome }
     drop(node)
     clients.recipes[name]?.hasLostTransaction = false
-    throw ReplicationErrors.readOnly(family.name, leader: world.leader)
+    throw replication.errors.readOnly(leader: world.leader)
   }
 }
 
 extension Outcome {
   /// It answers a word to the session itself, as BEGIN and SELECT 3 are, and tells of no data.
-  fileprivate var isAboutSession: Bool {
+  fileprivate func isAboutSession(_ replication: ReplicationSupport) -> Bool {
     switch self {
     // `UPDATE 0` has looked for rows.
     case .tag(let text, _): !text.contains(where: \.isNumber)
-    case .reply(.status(let text)): ["OK", "QUEUED"].contains(text)
+    case .reply(.status(let text)): replication.sessionStatuses.contains(text)
     // Whoever waits is told more when there is more to tell.
     case .blocked: true
     default: false
@@ -296,7 +277,7 @@ private final class ReplicatedRows: RowSource {
     try running.engine.settle()
     guard running.disk.hasChanged else { return nil }
     guard engine.machines[leader].running === running else {
-      throw ReplicationErrors.lostTransaction(engine.family.name)
+      throw engine.replication.errors.lostTransaction()
     }
     _ = try engine.replicate(label, from: leader)
     return nil

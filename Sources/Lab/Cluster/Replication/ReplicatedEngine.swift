@@ -22,6 +22,7 @@ final class ReplicatedEngine: ClusterEngine {
   private static let placeCount = 16
 
   let family: Family
+  let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
   /// It has a place for every node that may yet join.
@@ -44,12 +45,13 @@ final class ReplicatedEngine: ClusterEngine {
 
   init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
     (self.family, self.topology, self.environment) = (family, topology, environment)
+    replication = family.replication
     let image: DiskImage
     do throws(DiskError) { image = try environment.disk.image() } catch { throw .device(error) }
     machines = (0..<Self.placeCount).map { _ in ReplicaMachine(image) }
     let voters = NodeSet(count: topology.nodeCount)
     present = voters
-    let options = topology.options(for: family.name)
+    let options = topology.options(for: replication)
     world = World(
       (0..<Self.placeCount).map { RaftNode(id: $0, voters: voters, options: options) },
       latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)

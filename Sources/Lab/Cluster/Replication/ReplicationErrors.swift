@@ -1,81 +1,43 @@
 import Core
 
-/// What clients of each system are told where replication stands in their way, in its words.
-struct ReplicationErrors {
-  typealias Text = (code: String, message: String)
+/// The errors of a cluster. A family replaces the codes and messages with its real system's.
+package struct ReplicationErrors: Sendable {
+  package typealias Text = (code: String, message: String)
 
-  /// A write that was sent to a follower.
-  let readOnly: Text
-  /// Not enough nodes have confirmed something. Whether a write happens yet is open.
-  let unconfirmed: Text
-  /// The same of a read, which no node may answer alone.
-  let unread: Text
+  /// A write was sent to a follower.
+  package var readOnly: Text = ("read-only", "this node is a follower and takes no writes")
+  /// Too few nodes acknowledged a write. It may still take effect.
+  package var unconfirmed: Text = ("timeout", "too few nodes have confirmed it in time")
+  /// Too few nodes confirmed that a read is current.
+  package var unread: Text = (
+    "timeout", "too few nodes confirm that this one knows the newest state"
+  )
+  /// A write asked for more nodes than the cluster has.
+  package var tooFewNodes: Text = ("unsatisfiable", "the cluster has too few nodes")
+  /// A write asked for more in-sync replicas than there are.
+  package var tooFewInSync: Text = ("unsatisfiable", "too few replicas are in sync")
+  /// The name of the setting for the minimum number of in-sync replicas.
+  package var inSyncSetting = "minimum"
+  /// The message of a leaderless timeout, given the number of responses.
+  package var timeoutMessage: (@Sendable (Int) -> String)?
+  /// The code for a transaction that was lost with its node.
+  package var lostTransactionCode = "connection"
+  /// The code for a two-phase commit that was rolled back.
+  package var abortedCode = "aborted"
+  /// The code for a two-phase commit that is in doubt.
+  package var inDoubtCode = "in-doubt"
 
-  private static let tables: [String: ReplicationErrors] = [
-    "sql": ReplicationErrors(
-      readOnly: ("25006", "cannot execute this statement in a read-only transaction"),
-      unconfirmed: ("40003", "result is ambiguous: too few nodes have confirmed it"),
-      unread: ("57P03", "too few nodes confirm that this one knows the newest state")),
-    "doc": ReplicationErrors(
-      readOnly: ("NotWritablePrimary", "not primary"),
-      unconfirmed: ("WriteConcernFailed", "waiting for replication timed out"),
-      unread: (
-        "ReadConcernMajorityNotAvailableYet",
-        "Read concern majority reads are currently not possible."
-      )),
-    "kv": ReplicationErrors(
-      readOnly: ("READONLY", "You can't write against a read only replica."),
-      unconfirmed: ("NOREPLICAS", "Not enough good replicas to write."),
-      unread: ("CLUSTERDOWN", "The cluster is down")),
-    "cql": ReplicationErrors(
-      readOnly: ("InvalidRequest", "this replica takes no writes"),
-      unconfirmed: ("WriteTimeout", "Operation timed out - received too few responses."),
-      unread: ("ReadTimeout", "Operation timed out - received too few responses.")),
-    "cypher": ReplicationErrors(
-      readOnly: (
-        "Neo.ClientError.Cluster.NotALeader",
-        "No write operations are allowed directly on this database. Writes must pass through the "
-          + "leader."
-      ),
-      unconfirmed: (
-        "Neo.TransientError.Cluster.ReplicationFailure", "Replication failure: no quorum"
-      ),
-      unread: (
-        "Neo.TransientError.General.DatabaseUnavailable", "The database is not currently available"
-      )),
-    "queue": ReplicationErrors(
-      readOnly: ("NOT_LEADER", "this node is a follower and takes no commands"),
-      unconfirmed: ("NACK", "not confirmed: too few replicas of the queue have it"),
-      unread: ("TIMEOUT", "too few replicas confirm that this one knows the newest state")),
-    "stream": ReplicationErrors(
-      readOnly: ("NotLeaderOrFollowerException", "This server is not the leader."),
-      unconfirmed: (
-        "TimeoutException", "The request timed out before the in-sync replicas had the records."
-      ),
-      unread: ("LeaderNotAvailableException", "There is no leader for this topic-partition.")),
-  ]
-
-  /// For systems that have no such words of their own.
-  private static let common = ReplicationErrors(
-    readOnly: ("read-only", "this node is a follower and takes no writes"),
-    unconfirmed: ("timeout", "too few nodes have confirmed it in time"),
-    unread: ("timeout", "too few nodes confirm that this one knows the newest state"))
-
-  private static func of(_ family: String) -> ReplicationErrors { tables[family] ?? common }
-
-  private static func error(_ text: Text, hint: String) -> EngineError {
+  private func error(_ text: Text, hint: String) -> EngineError {
     EngineError(text.code, .conflict, text.message, hint: hint)
   }
 
-  static func readOnly(_ family: String, leader: Int?) -> EngineError {
-    error(
-      of(family).readOnly,
-      hint: leader.map { "The leader is n\($0 + 1)." } ?? "There is no leader now.")
+  func readOnly(leader: Int?) -> EngineError {
+    error(readOnly, hint: leader.map { "The leader is n\($0 + 1)." } ?? "There is no leader now.")
   }
 
-  static func unread(_ family: String) -> EngineError {
+  func uncertainRead() -> EngineError {
     error(
-      of(family).unread,
+      unread,
       hint: "Only a leader that reaches more than half of the nodes knows what is true: \\nodes.")
   }
 
@@ -83,36 +45,29 @@ struct ReplicationErrors {
   /// - Parameters:
   ///   - nodeCount: how many there are.
   ///   - inSyncCount: how many keep up with the leader, itself included.
-  static func unconfirmed(
-    _ family: String, _ demand: ReplicationDemand?, nodeCount: Int, inSyncCount: Int
-  ) -> EngineError {
+  func unconfirmed(_ demand: ReplicationDemand?, nodeCount: Int, inSyncCount: Int) -> EngineError {
     switch demand?.copies {
     case .nodes(let count)? where count > nodeCount:
-      return EngineError(
-        "UnsatisfiableWriteConcern", .conflict, "Not enough data-bearing nodes",
+      error(
+        tooFewNodes,
         hint: "The leader has it. The cluster has \(counted(nodeCount, "node")), fewer than "
           + "\(count).")
     case .inSync(let least)? where least > inSyncCount:
-      return EngineError(
-        "NotEnoughReplicasAfterAppendException", .conflict,
-        "Messages are written to the log, but to fewer in-sync replicas than required.",
-        hint: "min.insync.replicas=\(least), and \(counted(inSyncCount, "keeps", "keep")) up: "
+      error(
+        tooFewInSync,
+        hint: "\(inSyncSetting)=\(least), and \(counted(inSyncCount, "keeps", "keep")) up: "
           + "\\nodes.")
     default:
-      return error(
-        of(family).unconfirmed,
+      error(
+        unconfirmed,
         hint: "It may happen yet, when the nodes reach each other again: \\nodes, \\heal.")
     }
   }
 
   /// Without a leader: too few have answered.
-  static func unanswered(_ family: String, isRead: Bool, _ answered: Int, of needed: Int)
-    -> EngineError
-  {
-    var text = isRead ? of(family).unread : of(family).unconfirmed
-    if family == "cql" {
-      text.message = "Operation timed out - received only \(answered) responses."
-    }
+  func unanswered(isRead: Bool, _ answered: Int, of needed: Int) -> EngineError {
+    var text = isRead ? unread : unconfirmed
+    if let timeoutMessage { text.message = timeoutMessage(answered) }
     let responses = EngineError.Responses(received: answered, required: needed)
     return error(
       text,
@@ -142,10 +97,9 @@ struct ReplicationErrors {
   // Connections.
 
   /// The node of a client is gone, and a transaction with it.
-  static func lostTransaction(_ family: String) -> EngineError {
-    let code = ["sql": "08006", "doc": "NoSuchTransaction"][family] ?? "connection"
-    return EngineError(
-      code, .conflict, "the connection was lost, and with it the open transaction",
+  func lostTransaction() -> EngineError {
+    EngineError(
+      lostTransactionCode, .conflict, "the connection was lost, and with it the open transaction",
       hint: "Nothing of it was kept. The next statement goes to a node that is there.")
   }
 
@@ -159,23 +113,19 @@ struct ReplicationErrors {
   // Transactions over several shards.
 
   /// Not all shards have said yes.
-  static func aborted(missing: [Int]) -> EngineError {
+  func aborted(missing: [Int]) -> EngineError {
     let names = missing.map { "n\($0 + 1)" }.joined(separator: " and ")
     return EngineError(
-      "40001", .conflict, "the transaction was rolled back: not all of its shards have said yes",
+      abortedCode, .conflict,
+      "the transaction was rolled back: not all of its shards have said yes",
       hint: names.isEmpty ? "Type it again." : "\(names) can't be reached: \\nodes.")
   }
 
   /// The shard that sees a transaction through is gone.
-  static func undecided(_ family: String, coordinator: Int) -> EngineError {
+  func undecided(_ family: String, coordinator: Int) -> EngineError {
     EngineError(
-      "40003", .conflict, "it is open whether the transaction has happened",
+      inDoubtCode, .conflict, "it is open whether the transaction has happened",
       hint: "n\(coordinator + 1) sees it through, and is down. Its locks stay until it is back: "
         + "\\view \(family).transactions, \\start n\(coordinator + 1).")
-  }
-
-  /// Statements that end a transaction, whatever has come of it.
-  static func endings(of family: String) -> [String] {
-    ["sql": ["ROLLBACK;"], "kv": ["DISCARD", "UNWATCH"]][family] ?? []
   }
 }

@@ -7,7 +7,7 @@ public struct Topology: Equatable, Sendable {
   }
 
   /// When a write is acknowledged, among `replicas`.
-  enum Mode: String, CaseIterable, Sendable {
+  package enum Mode: String, CaseIterable, Sendable {
     case asynchronous = "async"
     case semiSynchronous = "semi"
     case synchronous = "sync"
@@ -25,9 +25,9 @@ public struct Topology: Equatable, Sendable {
   var kind: Kind
   /// Nil as the family's system does by itself.
   var mode: Mode?
-  var nodeCount = 3
+  package var nodeCount = 3
   /// Without a leader: how many data centres the nodes are in.
-  var dataCentreCount = 1
+  package var dataCentreCount = 1
   /// Without a leader: how many nodes answer a read, and how many have to have a write. Nil for
   /// more than half.
   var readCount: Int?
@@ -97,40 +97,38 @@ public struct Topology: Equatable, Sendable {
     (0..<nodeCount).count { dataCentre(of: $0) == centre }
   }
 
-  /// MongoDB waits for a majority unless it is told otherwise, the others for nobody.
-  func mode(for family: String) -> Mode { mode ?? (family == "doc" ? .majority : .asynchronous) }
+  func mode(for replication: ReplicationSupport) -> Mode { mode ?? replication.defaultMode }
 
-  /// How many nodes answer a request that does not say so itself. A client of Cassandra has ONE
-  /// then, unless the topology has a number.
-  func neededCount(for family: String, isRead: Bool) -> Int {
-    let isOpen = readCount == nil && writeCount == nil
-    return (isRead ? readCount : writeCount)
-      ?? (isOpen && family == "cql" ? 1 : Quorum.size(of: nodeCount))
+  /// How many nodes must answer a request that has no consistency level of its own.
+  func neededCount(for support: LeaderlessSupport?, isRead: Bool) -> Int {
+    let preset = readCount == nil && writeCount == nil ? support?.defaultCount : nil
+    return (isRead ? readCount : writeCount) ?? preset ?? Quorum.size(of: nodeCount)
   }
 
   /// In a few words: `replicas, sync`.
-  func summary(for whole: Family) -> String {
-    let family = whole.name
+  func summary(for family: Family) -> String {
     switch kind {
     case .raft: return "raft"
-    case .sharded: return sharding.summary(for: whole)
+    case .sharded: return sharding.summary(for: family)
     case .replicas:
-      return "replicas, " + (family == "stream" ? "acks decide" : mode(for: family).rawValue)
+      let replication = family.replication
+      return "replicas, " + (replication.modeSummary ?? mode(for: replication).rawValue)
     case .quorum:
+      let support = family.support(LeaderlessSupport.self)
       let counts =
-        "quorum, R=\(neededCount(for: family, isRead: true)) "
-        + "W=\(neededCount(for: family, isRead: false))"
+        "quorum, R=\(neededCount(for: support, isRead: true)) "
+        + "W=\(neededCount(for: support, isRead: false))"
       return dataCentreCount == 1 ? counts : "\(counts), \(dataCentreCount) data centres"
     }
   }
 
-  func options(for family: String) -> RaftOptions {
+  func options(for replication: ReplicationSupport) -> RaftOptions {
     var options = RaftOptions()
     options.announcesCommits = true
     guard kind == .replicas else { return options }
     options.reads = .local
     options.acknowledgement =
-      switch mode(for: family) {
+      switch mode(for: replication) {
       case .majority: .majority
       case .asynchronous: .leader
       case .semiSynchronous: .followers(min(1, nodeCount - 1))
@@ -145,34 +143,38 @@ public struct Topology: Equatable, Sendable {
   public func replicating(_ family: Family, among families: [Family] = []) throws(EngineError)
     -> Family
   {
+    func names<Support>(with type: Support.Type) -> [String] {
+      families.filter { $0.support(type) != nil }.map(\.name).sorted()
+    }
     var replicated = family
-    let topology = self
-    if kind == .sharded {
+    switch kind {
+    case .raft, .replicas:
+      replicated.open = { (environment) throws(EngineError) in
+        try ReplicatedEngine(family, on: self, environment)
+      }
+    case .sharded:
       guard let support = family.support(ShardingSupport.self) else {
-        let names = families.filter { $0.support(ShardingSupport.self) != nil }.map(\.name).sorted()
+        let others = names(with: ShardingSupport.self).joined(separator: ", ")
         throw EngineError(
           "unsupported", .unsupported, "the rows of \(family.name) can't be spread over shards",
-          hint: "Those of \(names.joined(separator: ", ")) can.")
+          hint: others.isEmpty ? nil : "Those of \(others) can.")
       }
       replicated.open = { (environment) throws(EngineError) in
-        try ShardedEngine(family, support, on: topology, environment)
+        try ShardedEngine(family, support, on: self, environment)
       }
-      return replicated
-    }
-    guard kind == .quorum else {
+    case .quorum:
+      guard let support = family.support(LeaderlessSupport.self) else {
+        let others = names(with: LeaderlessSupport.self).joined(separator: " and ")
+        throw EngineError(
+          "unsupported", .unsupported,
+          "\(family.name) can't do without a leader: writes that don't know of each other would "
+            + "have to be merged",
+          hint: (others.isEmpty ? "" : "\(others) can. ")
+            + "`\\topology \(family.name) raft` has a leader.")
+      }
       replicated.open = { (environment) throws(EngineError) in
-        try ReplicatedEngine(family, on: topology, environment)
+        try LeaderlessEngine(family, support, on: self, environment)
       }
-      return replicated
-    }
-    guard ["cql", "kv"].contains(family.name) else {
-      throw EngineError(
-        "unsupported", .unsupported,
-        "\(family.name) can't do without a leader: writes that don't know of each other would have "
-          + "to be merged", hint: "cql and kv can. `\\topology \(family.name) raft` has a leader.")
-    }
-    replicated.open = { (environment) throws(EngineError) in
-      try LeaderlessEngine(family, on: topology, environment)
     }
     return replicated
   }

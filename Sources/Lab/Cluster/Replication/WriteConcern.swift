@@ -28,7 +28,7 @@ extension ReplicatedEngine {
   /// What a write waits for that asks for nothing itself.
   var standardConfirmation: WriteConcern {
     guard topology.kind == .replicas else { return .majority }
-    return switch topology.mode(for: family.name) {
+    return switch topology.mode(for: replication) {
     case .asynchronous: .leader
     case .semiSynchronous: .followers(min(1, topology.nodeCount - 1))
     case .synchronous: .everybody
@@ -112,7 +112,7 @@ extension ReplicatedEngine {
     }
   }
 
-  /// Redis' `WAIT`: until so many followers have everything.
+  /// Waits until some number of followers have every write.
   /// - Returns: how many do.
   func waitForFollowers(_ count: Int, milliseconds: Int) throws(EngineError) -> Int {
     let leader = try waitForLeader()

@@ -41,7 +41,7 @@ package struct CQLRequest: Request {
   package var isDecided = false
 
   package internal(set) var consistency = Consistency.one
-  package internal(set) var serialConsistency = Consistency.serial
+  var serialConsistency = Consistency.serial
   /// The keyspace in the options of protocol version 5. It may name a copy.
   package internal(set) var namedKeyspace: String?
   var batchKind = BatchStatement.Kind.logged
@@ -95,6 +95,25 @@ package struct CQLRequest: Request {
   package var isConditional: Bool {
     kind != .preparation
       && (statement?.isConditional ?? parts.contains(where: \.statement.isConditional))
+  }
+
+  /// The options that apply to it: a driver's own, or for the prompt those that the session has set.
+  /// The consistency is nil if the session has not chosen one.
+  /// - Parameter preamble: the session's ``Session/preamble``.
+  package func options(after preamble: [String]) -> (
+    consistency: Consistency?, serialConsistency: Consistency, isTracing: Bool
+  ) {
+    guard kind == .prompt else { return (consistency, serialConsistency, false) }
+    var (chosen, serial, isTracing) = (Consistency?.none, Consistency.serial, false)
+    for text in preamble {
+      switch CQLStatement(Array(text.utf8)).tree {
+      case .shell(.consistency(let name?))?: chosen = Consistency(rawValue: name)
+      case .shell(.serialConsistency(let name?))?: serial = Consistency(rawValue: name) ?? serial
+      case .shell(.tracing(let isOn?))?: isTracing = isOn
+      default: break
+      }
+    }
+    return (chosen, serial, isTracing)
   }
 
   /// The `writeType` of a WriteTimeout or WriteFailure error.

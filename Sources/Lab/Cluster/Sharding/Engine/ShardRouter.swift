@@ -50,6 +50,9 @@ package protocol ShardRouter: AnyObject {
 
   // Of a family whose clients have transactions over several shards.
 
+  /// The statement that begins a transaction at a shard.
+  var beginStatement: String { get }
+  /// The statement that commits or rolls back a transaction at a shard.
   func words(for outcome: CommitNode.Outcome) -> String
   /// Has a session draw what any other would that gets the same seed.
   func seed(_ session: any Session, with seed: UInt64)
@@ -72,9 +75,8 @@ extension ShardRouter {
     try keys(at: node, of: cluster).count
   }
   package func checkMerge() throws(EngineError) {}
-  package func words(for outcome: CommitNode.Outcome) -> String {
-    outcome == .committed ? "COMMIT;" : "ROLLBACK;"
-  }
+  package var beginStatement: String { "" }
+  package func words(for outcome: CommitNode.Outcome) -> String { "" }
   package func seed(_ session: any Session, with seed: UInt64) {}
   package func prepareCommit(in session: any Session) throws(EngineError) {}
   package func forgetTables() {}

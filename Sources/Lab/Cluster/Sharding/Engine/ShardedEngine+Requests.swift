@@ -147,7 +147,7 @@ extension ShardedEngine {
     }
     if client.hasLostTransaction {
       client.hasLostTransaction = false
-      throw ReplicationErrors.lostTransaction(family.name)
+      throw replication.errors.lostTransaction()
     }
     guard let node = client.node else {
       return try router.execute(statement, for: client, on: self)

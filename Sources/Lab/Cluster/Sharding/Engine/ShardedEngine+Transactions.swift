@@ -20,7 +20,7 @@ extension ShardedEngine {
   package func begin(_ client: ShardClient, by statement: ClientStatement? = nil)
     throws(EngineError)
   {
-    let beginning = statement ?? ClientStatement(Array("BEGIN;".utf8))
+    let beginning = statement ?? ClientStatement(Array(router.beginStatement.utf8))
     client.transaction = ShardClient.Transaction(opening: [try deed(beginning)])
   }
 
@@ -152,9 +152,9 @@ extension ShardedEngine {
     _ = world.takeReplies()
     switch answer {
     case .done?: break
-    case nil: throw ReplicationErrors.undecided(family.name, coordinator: coordinator)
+    case nil: throw replication.errors.undecided(family.name, coordinator: coordinator)
     default:
-      throw ReplicationErrors.aborted(
+      throw replication.errors.aborted(
         missing: nodes.filter { world.members[$0].state != .running || isCut($0, coordinator) })
     }
     func waiting() -> [Int] {

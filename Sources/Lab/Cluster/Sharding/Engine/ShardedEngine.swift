@@ -20,6 +20,7 @@ package final class ShardedEngine: ClusterEngine {
   package static let placeCount = 16
 
   let family: Family
+  let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
   /// It has a place for every shard that may yet come.
@@ -58,6 +59,7 @@ package final class ShardedEngine: ClusterEngine {
     _ family: Family, _ support: ShardingSupport, on topology: Topology, _ environment: Environment
   ) throws(EngineError) {
     (self.family, self.topology, self.environment) = (family, topology, environment)
+    replication = family.replication
     map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
     world = World(
       (0..<Self.placeCount).map { CommitNode(shard: $0) },

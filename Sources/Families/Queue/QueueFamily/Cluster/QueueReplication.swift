@@ -1,0 +1,14 @@
+import Cluster
+
+extension ReplicationSupport {
+  /// The errors of a replicated queue.
+  static var rabbitMQ: ReplicationSupport {
+    var support = ReplicationSupport()
+    support.errors.readOnly = ("NOT_LEADER", "this node is a follower and takes no commands")
+    support.errors.unconfirmed = ("NACK", "not confirmed: too few replicas of the queue have it")
+    support.errors.unread = (
+      "TIMEOUT", "too few replicas confirm that this one knows the newest state"
+    )
+    return support
+  }
+}

@@ -1,0 +1,31 @@
+import Cluster
+import Core
+
+extension ReplicationSupport {
+  /// PostgreSQL's error codes and transaction statements.
+  static var postgres: ReplicationSupport {
+    var support = ReplicationSupport()
+    support.errors.readOnly = ("25006", "cannot execute this statement in a read-only transaction")
+    support.errors.unconfirmed = ("40003", "result is ambiguous: too few nodes have confirmed it")
+    support.errors.unread.code = "57P03"
+    support.errors.lostTransactionCode = "08006"
+    (support.errors.abortedCode, support.errors.inDoubtCode) = ("40001", "40003")
+    support.rollbackStatements = ["ROLLBACK;"]
+    support.localTags = ["BEGIN", "START TRANSACTION", "ROLLBACK"]
+    support.changedSetting = { statement, outcome in
+      guard case .tag("SET", _) = outcome, let text = statement.text else { return nil }
+      let words = String(decoding: text, as: UTF8.self).lowercased()
+        .split { $0.isWhitespace || $0 == "=" }
+      return String(words.dropFirst().first { $0 != "session" && $0 != "local" } ?? "")
+    }
+    return support
+  }
+}
+
+extension SQLRouter {
+  var beginStatement: String { "BEGIN;" }
+
+  func words(for outcome: CommitNode.Outcome) -> String {
+    outcome == .committed ? "COMMIT;" : "ROLLBACK;"
+  }
+}
