@@ -65,9 +65,12 @@ func wire(_ path: String, of engine: String) -> Target {
   module(path, uses: [engine, "Core", "RemoteClient", "Server", "TLS", "Workbench"])
 }
 
+/// The modules that define support types, and the modules that those types use.
+let sharedModules = ["ChangeCapture", "Core", "Samples", "Simulation", "Topologies", "Workbench"]
+
 /// The module that exports a family with its support for the shared modules.
 func family(_ path: String, uses: [String]) -> Target {
-  module(path, uses: uses + ["ChangeCapture", "Cluster", "Core", "Samples", "Workbench"])
+  module(path, uses: uses + sharedModules)
 }
 
 /// The modules of each family, by the family's name. Scripts/run reads the names from these lines.
@@ -187,14 +190,15 @@ let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["Core"]),
   module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
   module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
-  module("Runtime/Workbench", uses: ["ChangeCapture", "Cluster", "Core", "EngineHost"]),
+  module("Runtime/Workbench", uses: ["ChangeCapture", "Core", "EngineHost", "Topologies"]),
 ]
 
 let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
-  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
-  module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
+  module("Lab/Demos", uses: ["ChangeCapture", "Core", "Simulation", "Topologies"]),
+  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
+  module("Lab/Topologies", uses: ["Containers", "Core", "Digests", "Simulation"]),
 ]
 
 let interface: [Target] = [
@@ -210,8 +214,8 @@ let interface: [Target] = [
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Cluster", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
-      "RegularExpressions", "Samples", "Workbench",
+      "ChangeCapture", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
+      "RegularExpressions", "Samples", "Simulation", "Topologies", "Workbench",
     ]),
 ]
 
@@ -240,9 +244,10 @@ let platform: [Target] = [
 ]
 
 let programModules = [
-  "BundledLessons", "CAllocator", "Cluster", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
-  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Sockets", "Storage",
-  "TLS", "Workbench",
+  "BundledLessons", "CAllocator", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
+  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
+  "Storage",
+  "TLS", "Topologies", "Workbench",
 ]
 
 let program: Target = .executableTarget(
@@ -271,8 +276,9 @@ let testTargets: [Target] = [
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
   tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + familyModules.flatMap(\.value)),
   tests(of: "Lab/ChangeCapture", uses: ["Demos"] + engines),
+  tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
   tests(
-    of: "Lab/Cluster",
+    of: "Lab/Topologies",
     uses: [
       "DocumentFamily", "KeyValueFamily", "QueueFamily", "SQLFamily", "StreamFamily",
       "WideColumnFamily",
@@ -300,7 +306,7 @@ let package = Package(
     .executable(name: "loupe", targets: ["loupe"]),
     // For the package in Benchmarks.
     .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
-    .library(name: "Cluster", targets: ["Cluster"]),
+    .library(name: "Simulation", targets: ["Simulation"]),
   ],
   targets: libraries + families + runtime + lab + interface + platform + [program] + testTargets
 )

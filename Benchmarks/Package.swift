@@ -19,7 +19,7 @@ let package = Package(
     .executableTarget(
       name: "ClusterBench",
       dependencies: [
-        .product(name: "Cluster", package: "loupe"), .product(name: "Core", package: "loupe"),
+        .product(name: "Simulation", package: "loupe"), .product(name: "Core", package: "loupe"),
       ], swiftSettings: rules),
   ]
 )

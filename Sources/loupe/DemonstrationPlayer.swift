@@ -1,8 +1,8 @@
-import Cluster
 import Core
 import Demos
 import Rendering
 import Shell
+import Simulation
 
 /// `loupe demo [NAME…]`: plays demonstrations of the cluster lab; without a name lists them.
 struct DemonstrationPlayer {

@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Simulation
 #if canImport(Glibc)
   import Glibc
 #else

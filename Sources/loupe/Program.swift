@@ -1,16 +1,16 @@
-import Cluster
 import Core
 import EngineHost
 import Lessons
+import Simulation
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
-import Rendering
-import TLS
 import RemoteClient
+import Rendering
 import Shell
+import TLS
 import Workbench
 
 /// A run of loupe, from the command line to the exit status.

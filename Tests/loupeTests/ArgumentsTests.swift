@@ -1,4 +1,4 @@
-import Cluster
+import Simulation
 import Testing
 
 @testable import loupe

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import Glibc
+import Simulation
 
 /// Runs something, and prints how long that took by the processor's time, and how many events there
 /// were a second.

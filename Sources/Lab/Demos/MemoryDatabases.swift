@@ -1,6 +1,6 @@
 import ChangeCapture
-import Cluster
 import Core
+import Simulation
 
 /// In-memory databases that share one virtual clock, on which demos and `\decide` run.
 ///

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import EngineHost
+import Topologies
 
 extension Workbench {
   /// Clusters stand beside forks, under names that no fork can have.

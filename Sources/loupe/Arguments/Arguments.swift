@@ -1,7 +1,7 @@
-import Cluster
 import Core
 import Server
 import Shell
+import Simulation
 
 /// What was typed on the command line, read.
 ///

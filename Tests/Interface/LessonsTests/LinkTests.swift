@@ -1,7 +1,7 @@
-import Cluster
 import Core
 import Demos
 import Rendering
+import Simulation
 import Testing
 import Workbench
 

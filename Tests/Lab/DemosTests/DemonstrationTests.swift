@@ -1,5 +1,4 @@
 import ChangeCapture
-import Cluster
 import Core
 import DocumentFamily
 import Foundation
@@ -8,6 +7,7 @@ import KeyValueFamily
 import QueueFamily
 import SQLFamily
 import SearchFamily
+import Simulation
 import StreamFamily
 import Testing
 import WideColumnFamily

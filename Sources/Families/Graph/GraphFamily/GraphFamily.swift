@@ -1,8 +1,8 @@
 import BoltWire
-import Cluster
 import Core
 import GraphEngine
 import RemoteClient
+import Topologies
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let graphFamily: Family =

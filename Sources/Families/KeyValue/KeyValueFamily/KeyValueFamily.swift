@@ -1,8 +1,8 @@
-import Cluster
 import Core
 import KeyValueEngine
 import RESPWire
 import RemoteClient
+import Topologies
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let keyValueFamily: Family =

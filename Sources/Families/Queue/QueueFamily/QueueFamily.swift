@@ -1,8 +1,8 @@
 import AMQPWire
-import Cluster
 import Core
 import QueueEngine
 import RemoteClient
+import Topologies
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let queueFamily: Family =

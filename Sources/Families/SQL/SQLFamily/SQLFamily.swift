@@ -1,8 +1,8 @@
-import Cluster
 import Core
 import PostgresWire
 import RemoteClient
 import SQLEngine
+import Topologies
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let sqlFamily: Family =

@@ -1,8 +1,8 @@
-import Cluster
 import Core
 import KafkaWire
 import RemoteClient
 import StreamEngine
+import Topologies
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let streamFamily: Family =

@@ -1,7 +1,7 @@
 import CQLWire
-import Cluster
 import Core
 import RemoteClient
+import Topologies
 import WideColumnEngine
 
 /// The engine with its wire protocol and its support for the shared modules.

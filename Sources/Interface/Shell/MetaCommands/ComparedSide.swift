@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import Rendering
+import Simulation
+import Topologies
 import Workbench
 
 /// What a checker says of a side.

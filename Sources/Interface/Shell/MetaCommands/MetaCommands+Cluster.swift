@@ -1,7 +1,8 @@
-import Cluster
 import Core
-import Workbench
 import Demos
+import Simulation
+import Topologies
+import Workbench
 
 extension MetaCommand {
   static let clusterCommands =

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import Rendering
+import Simulation
 
 extension MetaCommand {
   static let compareCommand = MetaCommand(

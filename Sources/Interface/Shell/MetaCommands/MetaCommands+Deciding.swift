@@ -1,7 +1,7 @@
-import Cluster
 import Core
-import Workbench
 import Demos
+import Simulation
+import Workbench
 
 extension MetaCommand {
   /// `\decide`: which family fits, measured.

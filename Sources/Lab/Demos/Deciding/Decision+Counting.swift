@@ -1,6 +1,6 @@
 import ChangeCapture
-import Cluster
 import Core
+import Topologies
 
 /// How many records a family has, and how soon its other machines know of them.
 extension Decision {

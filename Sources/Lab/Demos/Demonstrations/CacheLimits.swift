@@ -1,6 +1,6 @@
 import ChangeCapture
-import Cluster
 import Core
+import Simulation
 
 /// Caches whose entries leave by themselves: what each limit costs in hits, and in wrong prices.
 struct CacheLimits {

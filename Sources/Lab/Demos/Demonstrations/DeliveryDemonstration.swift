@@ -1,6 +1,6 @@
 import ChangeCapture
-import Cluster
 import Core
+import Simulation
 
 extension Demonstration {
   static let deliveryDemonstration = Demonstration(

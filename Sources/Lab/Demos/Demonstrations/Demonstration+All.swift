@@ -1,4 +1,4 @@
-import Cluster
+import Simulation
 
 extension Demonstration {
   /// Those of several databases that work together.

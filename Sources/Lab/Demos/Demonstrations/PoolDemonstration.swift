@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Simulation
 
 extension Demonstration {
   static let poolDemonstration = Demonstration(

@@ -1,4 +1,4 @@
-import Cluster
+import Topologies
 
 extension ReplicationSupport {
   /// MongoDB's errors and its default write concern.

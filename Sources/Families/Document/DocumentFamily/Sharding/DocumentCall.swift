@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// A call on a collection, as it is typed into mongosh.
 ///

@@ -1,5 +1,6 @@
-import Cluster
 import Core
+import Simulation
+import Topologies
 
 /// A change of documents that are there: of one, or of all that a filter finds.
 struct DocumentChange {

@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// What canonical Extended JSON says of a sharding key.
 enum DocumentFilter {

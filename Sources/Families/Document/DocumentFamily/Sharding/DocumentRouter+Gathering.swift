@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// Queries that need documents of several shards, and answers of several shards as one.
 extension DocumentRouter {

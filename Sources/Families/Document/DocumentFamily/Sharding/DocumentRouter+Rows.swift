@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// Documents as the router sees them.
 extension DocumentRouter {

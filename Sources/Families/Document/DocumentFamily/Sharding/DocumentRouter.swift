@@ -1,5 +1,6 @@
-import Cluster
 import Core
+import Simulation
+import Topologies
 
 /// doc over several shards, as mongos does it: each collection is spread by a field, or by `_id`.
 ///

@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 extension DocumentCall {
   /// A collection as a script names it.

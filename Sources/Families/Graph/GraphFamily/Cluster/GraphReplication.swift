@@ -1,4 +1,4 @@
-import Cluster
+import Topologies
 
 extension ReplicationSupport {
   /// Neo4j's errors and transaction tags.

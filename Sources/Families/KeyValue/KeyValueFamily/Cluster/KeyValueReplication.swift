@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 extension ReplicationSupport {
   /// Redis's errors, transactions and `WAIT`.

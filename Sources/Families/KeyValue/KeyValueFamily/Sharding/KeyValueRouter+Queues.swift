@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 // Transactions, which are one shard's.
 extension KeyValueRouter {

@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// kv over several shards, as a client of Redis Cluster sees it: a command goes to the shard that
 /// has its keys, and all of them have to be in one slot.

@@ -1,4 +1,4 @@
-import Cluster
+import Topologies
 
 extension ReplicationSupport {
   /// The errors of a replicated queue.

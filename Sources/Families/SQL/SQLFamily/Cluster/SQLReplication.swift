@@ -1,5 +1,6 @@
-import Cluster
 import Core
+import Simulation
+import Topologies
 
 extension ReplicationSupport {
   /// PostgreSQL's error codes and transaction statements.

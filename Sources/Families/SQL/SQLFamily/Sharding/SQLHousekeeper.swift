@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// Looks after the rows and the sequences of one shard, in a session of the router's or within a
 /// client's transaction.

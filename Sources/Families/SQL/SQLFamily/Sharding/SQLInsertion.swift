@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// An INSERT whose rows are known one by one.
 struct SQLInsertion {

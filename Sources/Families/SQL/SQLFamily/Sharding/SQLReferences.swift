@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// The tables that a statement reads, wherever in it they stand.
 struct SQLReferences {

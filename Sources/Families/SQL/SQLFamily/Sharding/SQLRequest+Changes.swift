@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 extension SQLRequest {
   func run(_ update: UpdateStatement) throws(EngineError) -> Outcome {

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// Queries within a statement that no shard can answer alone: they are run first, and what comes of
 /// them is written into the statement.

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// Tables, indexes, types: every shard has them.
 extension SQLRequest {

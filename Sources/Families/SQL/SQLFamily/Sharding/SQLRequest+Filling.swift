@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// COPY … FROM STDIN over shards.
 extension SQLRequest {

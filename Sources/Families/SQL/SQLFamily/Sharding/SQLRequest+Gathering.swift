@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import SQLSyntax
+import Simulation
+import Topologies
 
 /// Bringing rows of several shards together.
 extension SQLRequest {

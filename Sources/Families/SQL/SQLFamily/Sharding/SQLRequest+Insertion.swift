@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// New rows: each goes to its shard, or to all.
 extension SQLRequest {

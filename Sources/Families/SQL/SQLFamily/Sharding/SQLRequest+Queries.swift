@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import SQLSyntax
+import Simulation
+import Topologies
 
 extension SQLRequest {
   func run(_ query: Query) throws(EngineError) -> Outcome {

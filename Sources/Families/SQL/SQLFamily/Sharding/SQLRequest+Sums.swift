@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// Counts and sums: each shard adds up its own rows, and only the results move.
 extension SQLRequest {

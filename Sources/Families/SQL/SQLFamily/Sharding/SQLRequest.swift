@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import SQLSyntax
+import Simulation
+import Topologies
 
 /// A statement of sql on its way to the shards.
 struct SQLRequest {

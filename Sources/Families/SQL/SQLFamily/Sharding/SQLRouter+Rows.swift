@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// The rows and sequences of shards, as the router looks after them.
 extension SQLRouter {

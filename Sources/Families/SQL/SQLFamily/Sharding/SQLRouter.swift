@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// sql over several shards. Tables that have the sharding key are spread by it; every shard has all
 /// of the others, and changes of them are done on all.

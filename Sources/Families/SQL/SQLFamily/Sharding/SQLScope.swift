@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// What a statement says of the tables that it joins: which of them meet by their sharding keys,
 /// and which values these have.

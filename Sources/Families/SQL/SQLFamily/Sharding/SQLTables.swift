@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import SQLSyntax
+import Topologies
 
 /// The tables of a database, as a router has to know them.
 struct SQLTables: Sendable {

@@ -1,4 +1,4 @@
-import Cluster
+import Topologies
 
 extension ReplicationSupport {
   /// Kafka's errors. Each producer chooses its acknowledgment with `acks`.

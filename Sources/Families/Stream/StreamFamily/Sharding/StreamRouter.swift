@@ -1,5 +1,5 @@
-import Cluster
 import Core
+import Topologies
 
 /// stream over several brokers: each partition of a topic is one broker's, which has its records.
 /// All brokers know all topics and groups, so a consumer is told of its partitions by any of them,

@@ -1,5 +1,6 @@
-import Cluster
 import Core
+import Simulation
+import Topologies
 import WideColumnEngine
 
 extension ReplicationSupport {

@@ -1,0 +1,213 @@
+import Core
+
+/// Something that is done to a cluster, as it is typed at the prompt and stands in schedules.
+package enum Fault: Equatable, Sendable {
+  /// Cuts all links between groups. Who is in none keeps all links.
+  case partition([[Int]])
+  /// Cuts one direction.
+  case cut(from: Int, to: Int)
+  /// Mends all links, and makes them fast and reliable again.
+  case heal
+  /// Cuts a node's power.
+  case stop(Int)
+  case start(Int)
+  /// Lets a node do nothing, without it noticing.
+  case pause(Int)
+  case slow(Int, by: Tick)
+  /// Sets a node's clock forward or back.
+  case skew(Int, by: Tick)
+  case drift(Int, partsPerMillion: Int)
+  /// Messages are lost, of each a hundred so many.
+  case lose(percent: Double)
+  /// Messages come twice.
+  case duplicate(percent: Double)
+}
+
+extension Fault {
+  /// The nodes that it happens to, as far as it names them.
+  package var nodes: [Int] {
+    switch self {
+    case .stop(let node), .start(let node), .pause(let node), .slow(let node, _),
+      .skew(let node, _), .drift(let node, _):
+      [node]
+    case .cut(let from, let to): [from, to]
+    case .partition, .heal, .lose, .duplicate: []
+    }
+  }
+}
+
+extension Fault: CustomStringConvertible {
+  package var description: String {
+    func name(_ node: Int) -> String { "n\(node + 1)" }
+    switch self {
+    case .partition(let groups):
+      let texts = groups.map { $0.map(name).joined(separator: " ") }
+      return "partition " + texts.joined(separator: " | ")
+    case .cut(let from, let to): return "partition \(name(from)) > \(name(to))"
+    case .heal: return "heal"
+    case .stop(let node): return "stop \(name(node))"
+    case .start(let node): return "start \(name(node))"
+    case .pause(let node): return "pause \(name(node))"
+    case .slow(let node, let delay): return "slow \(name(node)) \(Ticks.exactText(delay))"
+    case .skew(let node, let duration):
+      return "skew \(name(node)) \(duration < 0 ? "-" : "+")\(Ticks.exactText(abs(duration)))"
+    case .drift(let node, let parts): return "drift \(name(node)) \(parts)ppm"
+    case .lose(let percent): return "lose \(Self.text(percent))%"
+    case .duplicate(let percent): return "duplicate \(Self.text(percent))%"
+    }
+  }
+
+  private static func text(_ percent: Double) -> String {
+    percent == percent.rounded() ? "\(Int(percent))" : "\(percent)"
+  }
+}
+
+extension Fault {
+  /// What can be typed, with the syntax of each and what it does.
+  package static let commands: [(name: String, syntax: String, summary: String)] = [
+    ("partition", "n1 n2 | n3 …", "partition the network; `n1 > n2` cuts only one direction"),
+    ("heal", "", "restore all links and remove delays, message loss and duplication"),
+    (
+      "stop", "NODE",
+      "crash a node; add `when prepared` or `when decided` to crash a shard during two-phase commit"
+    ),
+    ("start", "NODE", "restart a stopped node or resume a paused one"),
+    ("pause", "NODE", "freeze a node, as in a long garbage collection pause"),
+    ("slow", "NODE DURATION", "delay the messages to and from a node"),
+    ("skew", "NODE +DURATION", "shift a node's clock forward or backward"),
+    ("drift", "NODE PPM", "make a node's clock run fast or slow, in parts per million"),
+    ("lose", "SHARE%", "drop a percentage of messages"),
+    ("duplicate", "SHARE%", "deliver a percentage of messages twice"),
+  ]
+
+  /// Reads a fault as it is typed.
+  /// - Throws: `usage`, with the syntax.
+  package init(parsing text: Substring, nodeCount: Int) throws(EngineError) {
+    let words = text.split(separator: " ").map(String.init)
+    let name = words.first ?? ""
+    guard let command = Self.commands.first(where: { $0.name == name }) else {
+      throw .cluster(
+        "there is no fault '\(name)'",
+        hint: NearestName.hint(name, among: Self.commands.map(\.name)))
+    }
+    let reader = FaultReader(words: Array(words.dropFirst()), nodeCount: nodeCount)
+    guard let fault = try reader.fault(name) else {
+      throw .cluster("usage: \\\(command.name) \(command.syntax)")
+    }
+    self = fault
+  }
+
+  /// Reads `n3`.
+  package static func node(_ name: some StringProtocol, nodeCount: Int) throws(EngineError) -> Int {
+    guard name.hasPrefix("n"), let number = Int(name.dropFirst()), (1...nodeCount).contains(number)
+    else { throw .cluster("there is no node '\(name)'", hint: "There are n1 to n\(nodeCount).") }
+    return number - 1
+  }
+}
+
+/// Reads what stands behind a fault's name.
+private struct FaultReader {
+  let words: [String]
+  let nodeCount: Int
+
+  /// - Returns: nil if the words don't fit.
+  func fault(_ name: String) throws(EngineError) -> Fault? {
+    switch (name, words.count) {
+    case ("partition", 1...): try partition()
+    case ("heal", 0): .heal
+    case ("stop", 1): .stop(try node())
+    case ("start", 1): .start(try node())
+    case ("pause", 1): .pause(try node())
+    case ("slow", 2): try slow()
+    case ("skew", 2): try skew()
+    case ("drift", 2): try drift()
+    case ("lose", 1): percent().map { .lose(percent: $0) }
+    case ("duplicate", 1): percent().map { .duplicate(percent: $0) }
+    default: nil
+    }
+  }
+
+  private func node() throws(EngineError) -> Int {
+    try Fault.node(words[0], nodeCount: nodeCount)
+  }
+
+  private func partition() throws(EngineError) -> Fault? {
+    if words.count == 3, words[1] == ">" {
+      return .cut(
+        from: try node(), to: try Fault.node(words[2], nodeCount: nodeCount))
+    }
+    var groups: [[Int]] = [[]]
+    var named = NodeSet()
+    for word in words {
+      guard word != "|" else {
+        groups.append([])
+        continue
+      }
+      let node = try Fault.node(word, nodeCount: nodeCount)
+      guard !named.contains(node) else { throw .cluster("\(word) stands there twice") }
+      named.insert(node)
+      groups[groups.count - 1].append(node)
+    }
+    // One group alone is cut off from all others.
+    if groups.count == 1 { groups.append((0..<nodeCount).filter { !named.contains($0) }) }
+    return groups.contains([]) ? nil : .partition(groups)
+  }
+
+  private func slow() throws(EngineError) -> Fault? {
+    guard let delay = Ticks.parse(words[1]) else { return nil }
+    return .slow(try node(), by: delay)
+  }
+
+  private func skew() throws(EngineError) -> Fault? {
+    let (sign, text) = (words[1].first, words[1].dropFirst())
+    guard sign == "+" || sign == "-", let duration = Ticks.parse(text) else { return nil }
+    return .skew(try node(), by: sign == "-" ? -duration : duration)
+  }
+
+  private func drift() throws(EngineError) -> Fault? {
+    let text = words[1].hasSuffix("ppm") ? words[1].dropLast(3) : words[1][...]
+    guard let parts = Int(text), abs(parts) < 1_000_000 else { return nil }
+    return .drift(try node(), partsPerMillion: parts)
+  }
+
+  private func percent() -> Double? {
+    guard let text = words.first, text.hasSuffix("%"), let share = Double(text.dropLast()),
+      (0...100).contains(share)
+    else { return nil }
+    return share
+  }
+}
+
+extension World {
+  /// Does something to the cluster.
+  package mutating func apply(_ fault: Fault) {
+    forgetLastStep()
+    trace.tell(.init(time: now, place: "", words: fault.description, kind: .fault))
+    switch fault {
+    case .partition(let groups): network.partition(groups)
+    case .cut(let from, let to): network.cut(from: from, to: to)
+    case .heal: network.heal()
+    case .stop(let node): stop(node)
+    case .start(let node): members[node].state == .paused ? resume(node) : start(node)
+    case .pause(let node):
+      if members[node].state == .running { members[node].state = .paused }
+    case .slow(let node, let delay): network.slow(node, by: delay)
+    case .skew(let node, let duration): members[node].clock.jump(by: duration)
+    case .drift(let node, let parts):
+      members[node].clock.drift(partsPerMillion: parts, at: now)
+    case .lose(let percent): network.lossShare = percent / 100
+    case .duplicate(let percent): network.duplicateShare = percent / 100
+    }
+  }
+
+  /// Cuts a node's power.
+  mutating func stop(_ node: Int) {
+    let lostCount = members[node].end(at: now, &random.disks)
+    guard lostCount > 0 else { return }
+    trace.tell(
+      .init(
+        time: now, place: Self.name(node),
+        words: "loses \(counted(lostCount, "record that was", "records that were")) not synced",
+        kind: .remark(node: node)))
+  }
+}

@@ -1,0 +1,44 @@
+/// Some of at most 64 nodes.
+package struct NodeSet: Hashable, Sendable {
+  static let nodeCountMax = 64
+
+  private(set) var bits: UInt64 = 0
+
+  package init() {}
+
+  package init(_ nodes: some Sequence<Int>) {
+    for node in nodes { insert(node) }
+  }
+
+  /// The nodes from 0 up to a count.
+  package init(count: Int) { self.init(0..<count) }
+
+  package var isEmpty: Bool { bits == 0 }
+  package var count: Int { bits.nonzeroBitCount }
+
+  package func contains(_ node: Int) -> Bool { bits & (1 << UInt64(node)) != 0 }
+
+  package mutating func insert(_ node: Int) { bits |= 1 << UInt64(node) }
+
+  package mutating func remove(_ node: Int) { bits &= ~(1 << UInt64(node)) }
+
+  /// How many nodes are in one of two sets only.
+  func distance(to other: NodeSet) -> Int { (bits ^ other.bits).nonzeroBitCount }
+
+  func union(_ other: NodeSet) -> NodeSet {
+    var all = self
+    all.bits |= other.bits
+    return all
+  }
+
+  /// In ascending order.
+  package var nodes: [Int] {
+    var nodes: [Int] = []
+    var left = bits
+    while left != 0 {
+      nodes.append(left.trailingZeroBitCount)
+      left &= left - 1
+    }
+    return nodes
+  }
+}

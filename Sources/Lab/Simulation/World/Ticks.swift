@@ -1,0 +1,52 @@
+import Core
+
+/// A moment of simulated time, counted from the beginning of the simulation, or a stretch of it, in
+/// nanoseconds.
+package typealias Tick = Int
+
+/// Units of simulated time, and how it is written.
+package enum Ticks {
+  static let microsecond = 1000
+  package static let millisecond = 1_000_000
+  package static let second = 1_000_000_000
+
+  package static func milliseconds(_ count: Double) -> Tick { Int(count * Double(millisecond)) }
+
+  package static func inMilliseconds(_ time: Tick) -> Double { Double(time) / Double(millisecond) }
+
+  private static let units: [(name: String, size: Tick)] = [
+    ("s", second), ("ms", millisecond), ("us", microsecond), ("ns", 1),
+  ]
+
+  /// For people: `2.4 ms`, `159 ms`, `10.25 s`.
+  package static func text(_ time: Tick) -> String {
+    let milliseconds = inMilliseconds(time)
+    if time >= second { return trimmed(milliseconds / 1000, decimals: 2) + " s" }
+    return trimmed(milliseconds, decimals: time < 100 * millisecond ? 1 : 0) + " ms"
+  }
+
+  /// For schedules, which must come back as they were: `1500us`.
+  static func exactText(_ time: Tick) -> String {
+    let unit = units.first { time % $0.size == 0 } ?? ("ns", 1)
+    return "\(time / unit.size)\(unit.name)"
+  }
+
+  /// Reads `200ms`, `1.5s`, `10us`; nil for anything else, and for more than a year.
+  package static func parse(_ text: some StringProtocol) -> Tick? {
+    let digits = text.prefix { $0.isNumber || $0 == "." }
+    let name = text.dropFirst(digits.count)
+    guard let number = Double(digits), number >= 0, number < 1e9,
+      let unit = units.first(where: { $0.name == name })
+    else { return nil }
+    let ticks = number * Double(unit.size)
+    return ticks < 3.2e16 ? Int(ticks.rounded()) : nil
+  }
+
+  private static func trimmed(_ number: Double, decimals: Int) -> String {
+    var text = Math.format(number, decimals: decimals)
+    guard text.contains(".") else { return text }
+    while text.last == "0" { text.removeLast() }
+    if text.last == "." { text.removeLast() }
+    return text
+  }
+}

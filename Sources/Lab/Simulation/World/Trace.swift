@@ -1,0 +1,50 @@
+import Core
+
+/// What happened in a world: a hash of everything, and, where somebody reads it, words.
+package struct Trace: Equatable, Sendable {
+  /// One thing that happened.
+  package struct Line: Equatable, Sendable {
+    package var time: Tick
+    /// `n1`, `n1 → n2`.
+    package var place: String
+    package var words: String
+    package var kind: Kind
+
+    package init(time: Tick, place: String, words: String, kind: Kind) {
+      (self.time, self.place, self.words, self.kind) = (time, place, words, kind)
+    }
+  }
+
+  package enum Kind: Equatable, Sendable {
+    /// A message arrived: how long it took.
+    case arrival(from: Int, to: Int, sent: Tick)
+    /// It did not.
+    case loss(from: Int, to: Int, sent: Tick)
+    /// A node said something of itself.
+    case remark(node: Int)
+    /// Somebody did this to the world.
+    case fault
+  }
+
+  static let lineCountMax = 10_000
+
+  /// The same for the same seed, in every process.
+  private(set) var hash: UInt64 = 0
+  package private(set) var lines: [Line] = []
+  package var isTold = false
+
+  mutating func mix(_ event: Event) {
+    let place = UInt64(UInt32(bitPattern: event.node)) << 8 | UInt64(event.kind.rawValue)
+    hash = StableHash.hash(UInt64(event.time) ^ place << 40, seed: hash)
+  }
+
+  mutating func mix(_ number: UInt64) { hash = StableHash.hash(number, seed: hash) }
+
+  package mutating func tell(_ line: Line) {
+    guard isTold else { return }
+    if lines.count == Self.lineCountMax { lines.removeFirst(Self.lineCountMax / 2) }
+    lines.append(line)
+  }
+
+  package mutating func forgetLines() { lines.removeAll() }
+}

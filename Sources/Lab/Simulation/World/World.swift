@@ -1,0 +1,317 @@
+import Core
+
+/// A simulated cluster: nodes with their disks and clocks, the network between them, and time.
+///
+///     events by time ─► next(until:) ─► node.step ─► effects ─► disk, timers, network ─► events
+///
+/// It is a value: a copy goes on from the same moment on its own, so stepping back, forking and
+/// trying something out need no mechanism. The same seed and the same faults give the same trace in
+/// every process.
+///
+/// Invariants:
+/// 1. Events are ordered by time and number, so there are no ties.
+/// 2. Nothing that a node says leaves it before what it wrote earlier is durable.
+/// 3. A node that is down gets nothing, and what it had not sent is gone.
+package struct World<Node: NodeLogic>: Sendable {
+  /// Something on its way to a node.
+  struct Envelope: Sendable {
+    enum Content: Sendable {
+      case message(Node.Message)
+      case request(ClientRequest)
+      case reply(Int, Answer)
+    }
+
+    var content: Content
+    /// Nil for a client.
+    var sender: Int?
+    var receiver: Int
+    /// Until then the sender's disk was busy: if it went down before, this never left.
+    var departure: Tick
+    var senderLife: Int
+  }
+
+  /// What came out of one event.
+  package enum StepResult: Equatable, Sendable {
+    /// A node has done something.
+    case step(node: Int)
+    /// A client has an answer that was held back until the disk was done.
+    case reply
+    /// The number that ``wake(at:with:)`` was given.
+    case wake(Int)
+    /// A message was lost, or a timer had been set anew.
+    case nothing
+  }
+
+  package private(set) var now: Tick = 0
+  private(set) var eventCount = 0
+  private var sequence = 0
+  private var events = EventHeap()
+  private var letters = SlotTable<Envelope>()
+  package var network: Network
+  package var members: [Member<Node>]
+  package var random: RandomStreams
+  package var trace = Trace()
+  /// What the last step of a node asked for.
+  private(set) var effects = Effects<Node.Message, Node.Record>()
+  /// Messages sent from node to node.
+  private(set) var messageCount = 0
+  /// Answers that no client has taken yet.
+  package private(set) var replies: [Effects<Node.Message, Node.Record>.Reply] = []
+  private var requestCount = 0
+
+  /// - Parameter nodes: not started yet.
+  package init(_ nodes: [Node], latency: Latency, seed: UInt64) {
+    network = Network(nodeCount: nodes.count, latency: latency)
+    random = RandomStreams(seed: seed)
+    members = nodes.enumerated().map { number, node in
+      Member(node: node, random: RandomStreams.node(number, seed))
+    }
+  }
+
+  var nodeCount: Int { members.count }
+
+  /// Starts all nodes.
+  package mutating func start() {
+    for node in members.indices { start(node) }
+  }
+
+  // Time.
+
+  /// Processes the next event.
+  ///
+  /// Swift specializes generic code only within its module. The attributes give `Topologies` a
+  /// specialized event loop for each node type that it uses.
+  /// - Returns: nil if nothing more happens until `end`; then that is the time.
+  @_specialize(where Node == RaftNode) @_specialize(where Node == RingNode)
+  @_specialize(where Node == PaxosNode) @_specialize(where Node == CommitNode)
+  package mutating func next(until end: Tick) -> StepResult? {
+    guard let first = events.first, first.time <= end, let event = events.removeFirst() else {
+      now = max(now, end)
+      return nil
+    }
+    now = event.time
+    eventCount += 1
+    if eventCount & 4095 == 0, Simulating.interrupt?.isSet == true { events = EventHeap() }
+    trace.mix(event)
+    switch event.kind {
+    case .wake: return .wake(Int(event.slot))
+    case .timer: return fire(event)
+    case .letter: return deliver(event.slot)
+    }
+  }
+
+  /// Lets everything happen up to a moment.
+  package mutating func run(until end: Tick) {
+    while next(until: end) != nil {}
+  }
+
+  /// Has ``next(until:)`` give back a number at a moment.
+  package mutating func wake(at time: Tick, with number: Int) {
+    insert(.wake, node: -1, slot: Int32(number), at: time)
+  }
+
+  private mutating func insert(_ kind: Event.Kind, node: Int, slot: Int32, at time: Tick) {
+    sequence += 1
+    events.insert(
+      Event(
+        time: max(time, now), sequence: sequence, slot: slot, node: Int32(node), kind: kind))
+  }
+
+  // Clients.
+
+  /// Hands a request to a node.
+  /// - Returns: the number under which it is answered, if it is.
+  package mutating func ask(_ node: Int, for command: Command) -> Int {
+    requestCount += 1
+    let request = ClientRequest(number: requestCount, command: command)
+    post(
+      Envelope(
+        content: .request(request), sender: nil, receiver: node, departure: now, senderLife: 0),
+      at: now)
+    return requestCount
+  }
+
+  package mutating func takeReplies() -> [Effects<Node.Message, Node.Record>.Reply] {
+    defer { if !replies.isEmpty { replies.removeAll(keepingCapacity: true) } }
+    return replies
+  }
+
+  private mutating func post(_ letter: Envelope, at time: Tick) {
+    insert(.letter, node: letter.receiver, slot: letters.insert(letter), at: time)
+  }
+
+  // Steps of nodes.
+
+  /// Lets a node do something, and carries out what it asks for.
+  package mutating func step(
+    _ node: Int, _ work: (inout Node, inout Effects<Node.Message, Node.Record>) -> Void
+  ) {
+    begin(node)
+    work(&members[node].node, &effects)
+    finish(node)
+  }
+
+  /// What the last step asked for is over.
+  mutating func forgetLastStep() { effects.clear() }
+
+  private mutating func begin(_ node: Int) {
+    effects.clear()
+    effects.now = members[node].clock.reading(at: now)
+    effects.random = members[node].random
+    effects.isTold = trace.isTold
+  }
+
+  private mutating func finish(_ node: Int) {
+    members[node].random = effects.random
+    if !effects.records.isEmpty || effects.replacesLog {
+      if effects.replacesLog {
+        members[node].disk.replace(with: effects.records, at: now, &random.disks)
+      } else {
+        members[node].disk.append(effects.records, at: now, &random.disks)
+      }
+    }
+    for change in effects.timers { set(change, of: node) }
+    let departure = max(now, members[node].disk.busyUntil)
+    for reply in effects.replies {
+      guard departure > now else {
+        replies.append(reply)
+        continue
+      }
+      let letter = Envelope(
+        content: .reply(reply.request, reply.answer), sender: node, receiver: node,
+        departure: departure, senderLife: members[node].life)
+      post(letter, at: departure)
+    }
+    for outgoing in effects.messages {
+      send(outgoing, from: node, at: departure + outgoing.delay)
+    }
+    for remark in effects.remarks {
+      trace.tell(
+        .init(time: now, place: Self.name(node), words: remark, kind: .remark(node: node)))
+    }
+  }
+
+  private mutating func send(
+    _ outgoing: Effects<Node.Message, Node.Record>.Outgoing, from node: Int, at departure: Tick
+  ) {
+    messageCount += 1
+    let arrivals = network.arrivals(
+      from: node, to: outgoing.receiver, departure: departure, &random.network)
+    let letter = Envelope(
+      content: .message(outgoing.message), sender: node, receiver: outgoing.receiver,
+      departure: departure, senderLife: members[node].life)
+    guard let first = arrivals.first else {
+      return tellLoss(of: letter)
+    }
+    post(letter, at: first)
+    if let second = arrivals.second { post(letter, at: second) }
+  }
+
+  // Letters and timers.
+
+  private mutating func deliver(_ slot: Int32) -> StepResult {
+    guard let letter = letters.take(slot) else { return .nothing }
+    let receiver = letter.receiver
+    if let sender = letter.sender {
+      let hasLeft = members[sender].hasSent(at: letter.departure, inLife: letter.senderLife)
+      guard hasLeft, sender == receiver || !network.isCut(from: sender, to: receiver) else {
+        if hasLeft { tellLoss(of: letter) }
+        return .nothing
+      }
+    }
+    switch members[receiver].state {
+    case .stopped:
+      tellLoss(of: letter)
+      return .nothing
+    case .paused:
+      members[receiver].held.append(letter)
+      return .nothing
+    case .running: break
+    }
+    if case .reply(let request, let answer) = letter.content {
+      replies.append(.init(request: request, answer: answer))
+      return .reply
+    }
+    tellArrival(of: letter)
+    begin(receiver)
+    switch letter.content {
+    case .message(let message):
+      members[receiver].node.receive(message, from: letter.sender ?? receiver, &effects)
+    case .request(let request): members[receiver].node.take(request, &effects)
+    case .reply: break
+    }
+    finish(receiver)
+    return .step(node: receiver)
+  }
+
+  private mutating func set(
+    _ change: Effects<Node.Message, Node.Record>.TimerChange, of node: Int
+  ) {
+    let deadline = change.delay.map { now + members[node].clock.trueDuration(of: $0) }
+    if let due = members[node].timers.set(change.timer, to: deadline) {
+      insert(.timer, node: node, slot: Int32(change.timer), at: due)
+    }
+  }
+
+  private mutating func fire(_ event: Event) -> StepResult {
+    let (node, timer) = (Int(event.node), Int(event.slot))
+    switch members[node].timers.fire(timer, at: event.time) {
+    case .stale: return .nothing
+    case .later(let deadline):
+      insert(.timer, node: node, slot: event.slot, at: deadline)
+      return .nothing
+    case .due: break
+    }
+    guard members[node].state == .running else {
+      members[node].missedTimers.append(timer)
+      return .nothing
+    }
+    begin(node)
+    members[node].node.wake(timer, &effects)
+    finish(node)
+    return .step(node: node)
+  }
+
+  // Going down and coming up.
+
+  /// Starts a node that has not been started, or went down.
+  package mutating func start(_ node: Int) {
+    guard members[node].state == .stopped else { return }
+    members[node].begin()
+    let records = members[node].disk.records
+    step(node) { node, effects in node.start(from: records, &effects) }
+  }
+
+  /// Lets a paused node go on: what it missed comes at once.
+  mutating func resume(_ node: Int) {
+    guard members[node].state == .paused else { return }
+    members[node].state = .running
+    let (held, timers) = members[node].takeMissed()
+    for timer in timers { set(.init(timer: timer, delay: 0), of: node) }
+    for letter in held { post(letter, at: now) }
+  }
+
+  // Words.
+
+  package static func name(_ node: Int) -> String { "n\(node + 1)" }
+
+  private mutating func tellArrival(of letter: Envelope) {
+    guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
+    else { return }
+    trace.tell(
+      .init(
+        time: now, place: "\(Self.name(sender)) → \(Self.name(letter.receiver))",
+        words: Node.words(for: message),
+        kind: .arrival(from: sender, to: letter.receiver, sent: letter.departure)))
+  }
+
+  private mutating func tellLoss(of letter: Envelope) {
+    guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
+    else { return }
+    trace.tell(
+      .init(
+        time: now, place: "\(Self.name(sender)) ⇥ \(Self.name(letter.receiver))",
+        words: Node.words(for: message) + ", lost",
+        kind: .loss(from: sender, to: letter.receiver, sent: letter.departure)))
+  }
+}

@@ -1,0 +1,171 @@
+import Core
+import Simulation
+
+/// What can be done to a cluster: faults, and steps of time.
+public enum ClusterCommand {
+  /// The session that takes them: like any other statements they are recorded, so they can be taken
+  /// back.
+  public static let sessionName = "cluster"
+
+  /// The session that a client has where it names no node: `main` for `@n2`, `B` for `B@n2`.
+  static func client(of session: String) -> String {
+    let name = session.prefix { $0 != "@" }
+    return name.isEmpty ? "main" : String(name)
+  }
+
+  /// Every command with its syntax.
+  public static let all: [(name: String, syntax: String, summary: String)] =
+    Fault.commands + [
+      ("join", "", "add a node and copy data to it"),
+      ("leave", "NODE", "remove a node from the cluster permanently"),
+      (
+        "split", "NODE [at KEY]",
+        "move half of a shard's rows to a new shard, without downtime"
+      ),
+      (
+        "merge", "NODE NODE",
+        "merge two shards into one, without downtime"
+      ),
+      ("step", "[COUNT]", "run and show the next cluster event, or COUNT events"),
+      ("advance", "DURATION", "advance cluster time and show what happened"),
+    ]
+}
+
+/// An engine on several nodes.
+protocol ClusterEngine: Engine {
+  var nodeCount: Int { get }
+  /// Faults and writes so far.
+  var changes: Int { get set }
+  func apply(_ fault: Fault) throws(EngineError)
+  /// Lets the cluster live for some time.
+  /// - Parameter countMax: stops when so many things have happened.
+  /// - Returns: what happened.
+  /// - Throws: `interrupted`; then nothing has happened.
+  func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line]
+  /// Takes in another node.
+  /// - Returns: its number, from 0.
+  func join() throws(EngineError) -> Int
+  /// Lets a node go for good.
+  func leave(_ node: Int) throws(EngineError)
+  var nodes: any Snapshot { get }
+}
+
+/// The session of whoever does something to the cluster.
+final class ClusterSession: Session {
+  static let stepCountMax = 1000
+
+  let name = ClusterCommand.sessionName
+  private let engine: any ClusterEngine
+
+  init(_ engine: any ClusterEngine) { self.engine = engine }
+
+  func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent { .line(of: text, isAtEnd) }
+
+  func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+    let bare = text.drop { $0 == "\\" }
+    let words = bare.split(whereSeparator: \.isWhitespace)
+    switch words.first {
+    case "step": return try step(words.dropFirst())
+    case "advance": return try advance(words.dropFirst())
+    case "join": return try join(words.dropFirst())
+    case "leave": return try leave(words.dropFirst())
+    case "split": return try split(words.dropFirst())
+    case "merge": return try merge(words.dropFirst())
+    case "stop" where words.count == 4 && words[2] == "when": return try set(words)
+    default:
+      let fault = try Fault(parsing: bare, nodeCount: engine.nodeCount)
+      try engine.apply(fault)
+      engine.changes += 1
+      return .view(name: "nodes", engine.nodes)
+    }
+  }
+
+  private func step(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard let count = words.first.map({ Int($0) }) ?? 1, (1...Self.stepCountMax).contains(count),
+      words.count < 2
+    else { throw .cluster("usage: \\step [COUNT], up to \(Self.stepCountMax)") }
+    let lines = try engine.lines(after: 60 * Ticks.second, countMax: count)
+    engine.changes += 1
+    return .tag(told(lines), notices: [])
+  }
+
+  private func join(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.isEmpty else { throw .cluster("usage: \\join") }
+    // Whatever comes of it, something has happened.
+    engine.changes += 1
+    _ = try engine.join()
+    return .view(name: "nodes", engine.nodes)
+  }
+
+  private func leave(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.count == 1, let name = words.first else { throw .cluster("usage: \\leave NODE") }
+    let node = try Fault.node(name, nodeCount: engine.nodeCount)
+    engine.changes += 1
+    try engine.leave(node)
+    return .view(name: "nodes", engine.nodes)
+  }
+
+  private func sharded() throws(EngineError) -> ShardedEngine {
+    guard let cluster = engine as? ShardedEngine else {
+      throw .cluster(
+        "only shards do that, and here every node has everything",
+        hint: "`\\topology FAMILY sharded` spreads rows over shards.")
+    }
+    return cluster
+  }
+
+  private func split(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    let words = Array(words)
+    guard words.count == 1 || words.count == 3 && words[1] == "at" else {
+      throw .cluster("usage: \\split NODE [at KEY]")
+    }
+    let cluster = try sharded()
+    let node = try Fault.node(words[0], nodeCount: engine.nodeCount)
+    try cluster.beginSplit(of: node, at: words.count == 3 ? String(words[2]) : nil)
+    return .view(name: "splits", SplitsSnapshot(cluster))
+  }
+
+  private func merge(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.count == 2, let heir = words.first, let source = words.last else {
+      throw .cluster("usage: \\merge NODE NODE, the first takes the rows of the second")
+    }
+    let cluster = try sharded()
+    try cluster.beginMerge(
+      of: try Fault.node(source, nodeCount: engine.nodeCount),
+      into: try Fault.node(heir, nodeCount: engine.nodeCount))
+    return .view(name: "splits", SplitsSnapshot(cluster))
+  }
+
+  /// `stop n1 when decided`.
+  private func set(_ words: [Substring]) throws(EngineError) -> Outcome {
+    let moments = CommitTrap.Moment.allCases.map(\.rawValue)
+    guard let moment = CommitTrap.Moment(rawValue: String(words[3])) else {
+      throw .cluster("usage: \\stop NODE when \(moments.joined(separator: " | "))")
+    }
+    let cluster = try sharded()
+    let node = try Fault.node(words[1], nodeCount: engine.nodeCount)
+    cluster.set(CommitTrap(node: node, moment: moment))
+    engine.changes += 1
+    return .tag(
+      "n\(node + 1) loses power when the next transaction that it sees through is \(moment)",
+      notices: [])
+  }
+
+  private func advance(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.count == 1, let duration = words.first.flatMap({ Ticks.parse($0) }),
+      duration <= 3600 * Ticks.second
+    else { throw .cluster("usage: \\advance DURATION, up to an hour: 200ms, 10s") }
+    let remarks = try engine.lines(after: duration, countMax: .max).filter { line in
+      if case .remark = line.kind { true } else { false }
+    }
+    engine.changes += 1
+    return .tag(told(remarks.suffix(20)), notices: [])
+  }
+
+  private func told(_ lines: some Collection<Trace.Line>) -> String {
+    lines.isEmpty
+      ? "nothing worth telling"
+      : lines.map { "\(Ticks.text($0.time))  \($0.place)  \($0.words)" }.joined(separator: "\n")
+  }
+}

@@ -1,0 +1,194 @@
+import Core
+import Simulation
+
+/// A family's engine on several nodes, which looks like one.
+///
+///     statement ─► leader's engine ─► what it did to the disk ─► log ─► majority ─► answer
+///                                                                 └──► followers' disks
+///
+/// The nodes talk over a simulated network: what happens between them takes simulated time only,
+/// and comes out the same whenever the same is typed. So going back, copying and proving work here
+/// as they do with one engine: faults are statements, too (``ClusterSession``).
+///
+/// Invariants:
+/// 1. A node's disk holds what was committed, in the order of the log.
+/// 2. The leader's engine stands at the end of its log. If it is deposed, the engine is dropped.
+/// 3. The environment's disk holds what the cluster has committed, and what clients were told
+///    besides. It is synced, as a Raft log is before a node answers, so it survives `\crash`.
+/// 4. A client's session is at one node at a time.
+final class ReplicatedEngine: ClusterEngine {
+  /// How long a client waits, in simulated time.
+  static let patience = 5 * Ticks.second
+  /// How many nodes there can ever be, with those that have left.
+  private static let placeCount = 16
+
+  let family: Family
+  let replication: ReplicationSupport
+  let topology: Topology
+  let environment: Environment
+  /// It has a place for every node that may yet join.
+  var world: World<RaftNode>
+  let machines: [ReplicaMachine]
+  /// The nodes that have joined and not left.
+  var present: NodeSet
+  var steps = StepStore()
+  var committed = CommittedLog()
+  var kept = KeptLog()
+  var clients = ClientSessionState()
+  /// Faults and writes.
+  var changes = 0
+  /// Of the last statement: for `\view messages`.
+  var talk = MessageTrace()
+  /// Requests of this engine's own count down, those of the world up.
+  private var requestNumber = 0
+  /// What engines have told that are gone, or that nobody has asked yet.
+  var gatheredEvents = EventQueue()
+
+  init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
+    (self.family, self.topology, self.environment) = (family, topology, environment)
+    replication = family.replication
+    let image: DiskImage
+    do throws(DiskError) { image = try environment.disk.image() } catch { throw .device(error) }
+    machines = (0..<Self.placeCount).map { _ in ReplicaMachine(image) }
+    let voters = NodeSet(count: topology.nodeCount)
+    present = voters
+    let options = topology.options(for: replication)
+    world = World(
+      (0..<Self.placeCount).map { RaftNode(id: $0, voters: voters, options: options) },
+      latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
+    world.trace.isTold = true
+    for node in voters.nodes { world.start(node) }
+    // Somebody has to begin, and people count from one.
+    world.step(0) { node, effects in node.startElection(isTransfer: true, &effects) }
+    drive(until: world.now + 100 * Ticks.millisecond)
+    catchUp()
+    _ = try leadingEngine()
+  }
+
+  // Time.
+
+  /// Lets things happen until a moment has come, or something is so.
+  /// - Returns: whether it is.
+  @discardableResult
+  func drive(until end: Tick, _ isSo: () -> Bool = { false }) -> Bool {
+    while !isSo() {
+      guard let happening = world.next(until: end) else { return isSo() }
+      if case .step(let node) = happening { committed.note(world.members[node].node) }
+    }
+    return true
+  }
+
+  func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
+    // What is interrupted has not begun: how far it came could not be repeated.
+    let before = (world, committed)
+    world.trace.forgetLines()
+    let end = world.now + duration
+    var eventCount = 0
+    while world.trace.lines.count < countMax, let happening = world.next(until: end) {
+      if case .step(let node) = happening { committed.note(world.members[node].node) }
+      eventCount += 1
+      if eventCount % 256 == 0, environment.budget.poll(taking: 0) != nil {
+        (world, committed) = before
+        throw .interrupted()
+      }
+    }
+    catchUp()
+    return world.trace.lines
+  }
+
+  /// Between the nodes time stands still until somebody moves it, or waits for them: so a person
+  /// sees what there is to see, however long that takes.
+  func advance() throws(EngineError) {
+    guard let leader = world.leader, let running = machines[leader].running else { return }
+    set(running.clock, of: leader)
+    try running.engine.advance()
+  }
+
+  /// How far the cluster is ahead of the environment: elections take time, and so does waiting.
+  var leadMilliseconds: Int64 { Int64(world.now / Ticks.millisecond) }
+
+  private func set(_ clock: StatementClock, of node: Int) {
+    let error = world.members[node].clock.error(at: world.now)
+    clock.nowMilliseconds =
+      environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
+  }
+
+  /// Has a node take a request at once: it leads, and nothing else may come between what its engine
+  /// has done and its log.
+  /// - Returns: the number under which it is answered.
+  func ask(_ node: Int, for command: Command) -> Int {
+    requestNumber -= 1
+    let request = ClientRequest(number: requestNumber, command: command)
+    world.step(node) { node, effects in node.take(request, &effects) }
+    committed.note(world.members[node].node)
+    return request.number
+  }
+
+  // Engines.
+
+  /// The engine of a node, opened if need be: that of a leader over all of its log, that of a
+  /// follower over what is committed.
+  func engine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
+    let machine = machines[node]
+    if let running = machine.running {
+      set(running.clock, of: node)
+      return running
+    }
+    let protocolNode = world.members[node].node
+    if protocolNode.isLeader { bringStepwise(node) }
+    let copy: MemoryDisk
+    do throws(DiskError) {
+      copy = MemoryDisk(try machine.disk.image())
+      if protocolNode.isLeader, machine.appliedIndex < protocolNode.log.lastIndex {
+        for index in machine.appliedIndex + 1...protocolNode.log.lastIndex {
+          guard let number = step(at: index, in: protocolNode.log) else { continue }
+          try steps[number]?.apply(to: copy)
+        }
+      }
+    } catch { throw .device(error) }
+    let running = try open(over: copy, at: node, protocolNode)
+    machine.running = running
+    if protocolNode.isLeader { takeUpListeners(at: node) }
+    return running
+  }
+
+  private func open(over copy: MemoryDisk, at node: Int, _ protocolNode: RaftNode)
+    throws(EngineError) -> ReplicaMachine.Running
+  {
+    let disk = RecordingDisk(copy)
+    let clock = StatementClock(stopwatch: environment.time)
+    set(clock, of: node)
+    // What one leader has drawn, the next must not draw again.
+    let place = UInt64(protocolNode.currentTerm) << 40 | UInt64(protocolNode.log.lastIndex) << 8
+    let engine = try family.open(
+      Environment(
+        time: clock, disk: disk, budget: environment.budget,
+        seed: StableHash.hash(place | UInt64(node), seed: environment.seed),
+        callDepthMax: environment.callDepthMax))
+    let running = ReplicaMachine.Running(
+      engine: engine, disk: disk, clock: clock, index: machines[node].appliedIndex,
+      term: protocolNode.isLeader ? protocolNode.currentTerm : nil)
+    running.openOperations = disk.takeOperations()
+    return running
+  }
+
+  /// The leader. Waits for an election, if there is one going on.
+  func waitForLeader() throws(EngineError) -> Int {
+    drive(until: world.now + Self.patience) { world.leader != nil }
+    catchUp()
+    guard let leader = world.leader else { throw ReplicationErrors.noLeader() }
+    return leader
+  }
+
+  /// The leader and its engine.
+  func leadingEngine() throws(EngineError) -> (node: Int, running: ReplicaMachine.Running) {
+    let leader = try waitForLeader()
+    return (leader, try engine(of: leader))
+  }
+
+  /// What serves where no statement runs: views, completion.
+  var presentEngine: (any Engine)? {
+    if let leader = world.leader, let running = machines[leader].running { return running.engine }
+    return machines.lazy.compactMap(\.running).first?.engine
+  }
+}

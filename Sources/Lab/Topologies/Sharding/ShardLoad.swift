@@ -1,0 +1,67 @@
+import Simulation
+
+/// What shards are asked for, since the map last changed: where it is hot, and where to cut.
+package struct ShardLoad: Sendable {
+  private static let counterCount = 32
+  private static let sampleCountMax = 256
+  /// Fewer requests say nothing yet.
+  private static let countMin = 20
+
+  /// A shard that gets far more than its share.
+  struct Hot: Equatable, Sendable {
+    var node: Int
+    var share: Double
+    /// A key that gets most of it alone; nil where no single one does.
+    var key: String?
+  }
+
+  private(set) var counts: [Int] = []
+  private var hitters: [HeavyHitters<String>] = []
+  /// Where the last keys lay, by shard.
+  private var samples: [[ShardPoint]] = []
+
+  private mutating func grow(to count: Int) {
+    while counts.count < count {
+      counts.append(0)
+      hitters.append(HeavyHitters(counterCount: Self.counterCount))
+      samples.append([])
+    }
+  }
+
+  mutating func noteRequest(to node: Int) {
+    grow(to: node + 1)
+    counts[node] += 1
+  }
+
+  package mutating func note(_ key: ShardKey, at point: ShardPoint, on node: Int) {
+    grow(to: node + 1)
+    hitters[node].note(key.words)
+    if samples[node].count == Self.sampleCountMax { samples[node].removeFirst(16) }
+    samples[node].append(point)
+  }
+
+  func count(of node: Int) -> Int { node < counts.count ? counts[node] : 0 }
+
+  /// Of all requests.
+  func share(of node: Int) -> Double {
+    Double(count(of: node)) / Double(max(1, counts.reduce(0, +)))
+  }
+
+  /// The shard that gets over half as much again as its fair share, if one does.
+  func hottest(of nodes: [Int]) -> Hot? {
+    let total = counts.reduce(0, +)
+    guard nodes.count > 1, total >= Self.countMin,
+      let node = nodes.max(by: { count(of: $0) < count(of: $1) }),
+      share(of: node) > 1.5 / Double(nodes.count)
+    else { return nil }
+    let first = hitters[node].first
+    let isOneKey = first.map { 2 * $0.count > counts[node] } ?? false
+    return Hot(node: node, share: share(of: node), key: isOneKey ? first?.key : nil)
+  }
+
+  /// The middle of what a shard was asked for; nil if that is too little to tell.
+  func middle(of node: Int) -> ShardPoint? {
+    guard node < samples.count, samples[node].count >= Self.countMin else { return nil }
+    return samples[node].sorted()[samples[node].count / 2]
+  }
+}

@@ -1,0 +1,163 @@
+import Core
+import Simulation
+
+/// From clients to shards and back.
+extension ShardedEngine {
+  /// What came of a request to several shards.
+  package typealias Answers<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
+
+  /// Lets things happen until a moment has come, or something is so.
+  /// - Returns: whether it is.
+  @discardableResult
+  func drive(until end: Tick, _ isSo: () -> Bool = { false }) -> Bool {
+    while !isSo() {
+      guard let happening = world.next(until: end) else { return isSo() }
+      switch happening {
+      case .step(let node): noteStep(of: node)
+      case .wake: continueSplit()
+      case .reply, .nothing: break
+      }
+    }
+    return true
+  }
+
+  private func way(to node: Int) -> Tick {
+    world.network.latency.draw(&world.random.network) + world.network.delays[node]
+  }
+
+  /// Has shards do something, all at the same time.
+  /// - Parameter words: what they are asked for.
+  package func ask<Result>(
+    _ nodes: [Int], _ words: String, for client: ShardClient,
+    _ work: (Int) throws(EngineError) -> Result
+  ) -> Answers<Result> {
+    let start = world.now
+    let arrivals = nodes.map { (time: start + way(to: $0), node: $0) }
+      .sorted { ($0.time, $0.node) < ($1.time, $1.node) }
+    var answers: Answers<Result> = []
+    var end = start
+    for (time, node) in arrivals {
+      drive(until: time)
+      waitForSplit(of: node)
+      load.noteRequest(to: node)
+      client.route.visits.append(.init(node: node, words: words))
+      tell("client → n\(node + 1)", words, from: node, sent: start)
+      do throws(EngineError) {
+        if world.members[node].state == .paused { drive(until: world.now + Self.patience) }
+        answers.append((node, .success(try work(node))))
+      } catch { answers.append((node, .failure(error))) }
+      let back = world.now + way(to: node)
+      end = max(end, back)
+    }
+    drive(until: end)
+    return answers.sorted { $0.node < $1.node }
+  }
+
+  /// The answers of all shards.
+  /// - Throws: what the first of those said that failed.
+  package func results<Result>(_ answers: Answers<Result>) throws(EngineError) -> [Result] {
+    var results: [Result] = []
+    for answer in answers { results.append(try answer.result.get()) }
+    return results
+  }
+
+  private func tell(_ place: String, _ words: String, from node: Int, sent: Tick) {
+    world.trace.tell(
+      .init(
+        time: world.now, place: place, words: words,
+        kind: .arrival(from: node, to: node, sent: sent)
+      ))
+  }
+
+  // Statements at one shard.
+
+  /// Runs a client's statement at a shard, in its transaction if one is open.
+  /// - Parameter moment: when it is, and what is drawn, where several shards have to do the same;
+  ///   nil for the shard's own.
+  package func run(
+    _ statement: ClientStatement, at node: Int, for client: ShardClient,
+    at moment: (milliseconds: Int64, seed: UInt64)? = nil
+  ) throws(EngineError) -> Outcome {
+    let running = try running(at: node)
+    let session = try session(of: client, at: node)
+    try begin(client, at: node, in: session)
+    if let moment { running.clock.nowMilliseconds = moment.milliseconds }
+    if let transaction = client.transaction {
+      let deed = ShardClient.Deed(
+        statement: statement, milliseconds: running.clock.nowMilliseconds,
+        seed: moment?.seed ?? nextSeed())
+      // What only reads draws as the client has it: by `setseed`.
+      if transaction.writers.contains(node) { router.seed(session, with: deed.seed) }
+      client.transaction?.deeds[node]?.append(deed)
+    }
+    let outcome: Outcome
+    do throws(EngineError) { outcome = try statement.run(in: session) } catch {
+      client.transaction?.note(.failed, at: node)
+      // What failed may have changed something all the same.
+      try settle(node)
+      throw error
+    }
+    try settle(node)
+    guard case .blocked(let other) = outcome else { return outcome }
+    client.transaction?.note(.waits, at: node)
+    running.waiting.insert(client.name)
+    let holder = other.flatMap { running.clients[$0] }
+    if let holder { waits[client.name] = Wait(holder: holder, node: node) }
+    return .blocked(waitsFor: holder)
+  }
+
+  package func session(of client: ShardClient, at node: Int) throws(EngineError) -> any Session {
+    let running = try running(at: node)
+    if let session = running.sessions[client.name] { return session }
+    let name = running.name(for: client.name)
+    let session = try running.engine.openSession(named: name)
+    running.clients[name] = client.name
+    running.sessions[client.name] = session
+    for setting in client.settings { _ = try setting.statement.run(in: session) }
+    return session
+  }
+
+  /// Hands what an engine has done to its disk, and to a copy that is being made of it.
+  package func settle(_ node: Int) throws(EngineError) {
+    guard let running = shards[node].running else { return }
+    try running.engine.settle()
+    let operations = shards[node].disk.takeOperations()
+    let count = running.engine.changeCount
+    if count != running.changeCount || (count == nil && operations.contains(where: \.isChange)) {
+      changes += 1
+    }
+    running.changeCount = count
+    guard !operations.isEmpty, split?.source == node else { return }
+    split?.captured.append(DiskStep(label: "", operations: operations))
+  }
+
+  /// Runs a statement that a client has typed.
+  func execute(_ statement: ClientStatement, for client: ShardClient) throws(EngineError)
+    -> Outcome
+  {
+    world.trace.forgetLines()
+    talk = MessageTrace(start: world.now)
+    // The map stays as it is while a statement is on its way.
+    isServing = true
+    client.route = Route(statement: statement.label, shardCount: serving.count)
+    defer {
+      isServing = false
+      continueSplit()
+      talk.lines = world.trace.lines
+      client.route.duration = world.now - talk.start
+    }
+    if client.hasLostTransaction {
+      client.hasLostTransaction = false
+      throw replication.errors.lostTransaction()
+    }
+    guard let node = client.node else {
+      return try router.execute(statement, for: client, on: self)
+    }
+    try router.checkDirect(statement, at: node, of: self)
+    client.route.reason = "it was typed to n\(node + 1)"
+    let answers = ask([node], statement.label, for: client) { (node) throws(EngineError) in
+      try run(statement, at: node, for: client)
+    }
+    return try results(answers)[0]
+  }
+}

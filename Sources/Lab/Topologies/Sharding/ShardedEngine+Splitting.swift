@@ -1,0 +1,257 @@
+import Core
+import Simulation
+
+extension ShardedEngine {
+  /// What a link between two shards carries, in bytes a second: slow, so that there is something to
+  /// see.
+  private static let bandwidth = 128 << 10
+  /// What is left of the log may take so long when clients have to wait for it.
+  private static let pauseMax = 5 * Ticks.millisecond
+  private static let retryInterval = 20 * Ticks.millisecond
+  private static let pastCountMax = 4
+
+  private func duration(ofSizeBytes size: Int) -> Tick {
+    Int(Double(size) / Double(Self.bandwidth) * Double(Ticks.second))
+  }
+
+  private func requireRest() throws(EngineError) {
+    guard let split else { return }
+    throw .cluster("n\(split.source + 1) is giving rows away, and one at a time is enough")
+  }
+
+  /// Begins to give a part of a shard to a new one.
+  /// - Parameter key: where to cut; nil for the middle of what is asked for, or of what is there.
+  func beginSplit(of source: Int, at key: String?) throws(EngineError) {
+    try requireRest()
+    _ = try running(at: source)
+    let cut = try cut(of: source, at: key)
+    let target = try addShard()
+    do throws(EngineError) {
+      let image = try image(of: source)
+      do throws(DiskError) { try shards[target].folder.restore(image) } catch {
+        throw .device(error)
+      }
+      begin(from: source, to: target, cut, copying: image)
+    } catch {
+      removeShard(target)
+      throw error
+    }
+  }
+
+  /// Begins to put two shards together.
+  /// - Parameter source: it gives all that it has, and is gone.
+  func beginMerge(of source: Int, into target: Int) throws(EngineError) {
+    try requireRest()
+    guard source != target else { throw .cluster("it takes two shards to put them together") }
+    // Who listens and who asks for no rows is there.
+    guard source != serving.first else {
+      throw .cluster(
+        "n\(source + 1) answers what needs no rows, and stays",
+        hint: "`\\merge n\(source + 1) n\(target + 1)` has it take the rows of the other one.")
+    }
+    for node in [source, target] { _ = try running(at: node) }
+    try router.checkMerge()
+    begin(from: source, to: target, .all, copying: try image(of: source))
+  }
+
+  private func image(of node: Int) throws(EngineError) -> DiskImage {
+    try settle(node)
+    do throws(DiskError) { return try shards[node].disk.image() } catch { throw .device(error) }
+  }
+
+  private func begin(
+    from source: Int, to target: Int, _ cut: ShardSplit.Cut, copying image: DiskImage
+  ) {
+    split = ShardSplit(
+      source: source, target: target, cut: cut, start: world.now,
+      due: world.now + duration(ofSizeBytes: image.sizeBytes), copiedSizeBytes: image.sizeBytes)
+    wakeForSplit()
+    changes += 1
+  }
+
+  private func wakeForSplit() {
+    if let split { world.wake(at: split.due, with: 0) }
+  }
+
+  private func cut(of source: Int, at key: String?) throws(EngineError) -> ShardSplit.Cut {
+    if map.spread == .list { return try listCut(of: source, at: key) }
+    let keys = try router.keys(at: source, of: self)
+    let points = keys.map { map.point(of: $0) }.sorted()
+    if let key {
+      let point = map.point(of: ShardKey(key))
+      guard map.shard(at: point) == source else {
+        throw .cluster("'\(key)' is not on n\(source + 1)", hint: "\\nodes shows who has what.")
+      }
+      return .from(point)
+    }
+    let middle = load.middle(of: source) ?? (points.isEmpty ? nil : points[points.count / 2])
+    // All before it stays: there has to be something.
+    guard let middle, let first = points.first, let last = points.last, first < last else {
+      throw .cluster(
+        "n\(source + 1) has one key or none: there is nothing to part",
+        hint: "A key that is too hot has to become several: key#1, key#2 …")
+    }
+    return .from(middle > first ? middle : points.first { $0 > first } ?? last)
+  }
+
+  private func listCut(of source: Int, at key: String?) throws(EngineError) -> ShardSplit.Cut {
+    let own = map.places.filter { $0.value == source }.keys.sorted()
+    if let key {
+      guard map.shard(of: ShardKey(key)) == source else {
+        throw .cluster("'\(key)' is not on n\(source + 1)", hint: "\\nodes shows who has what.")
+      }
+      return .values([key])
+    }
+    guard own.count > 1 else {
+      throw .cluster(
+        "n\(source + 1) has one value that is named, and a value is not cut in two",
+        hint: "`\\split n\(source + 1) at VALUE` takes out another one.")
+    }
+    return .values(Array(own[(own.count / 2)...]))
+  }
+
+  // Going on.
+
+  /// A phase of the split is over.
+  func continueSplit() {
+    guard var split, world.now >= split.due else { return }
+    for node in [split.source, split.target] where world.members[node].state == .stopped {
+      return giveUpSplit("n\(node + 1) went down")
+    }
+    guard [split.source, split.target].allSatisfy({ world.members[$0].state == .running }) else {
+      self.split?.due = world.now + Self.retryInterval
+      return wakeForSplit()
+    }
+    let size = split.captured.reduce(0) { $0 + $1.sizeBytes }
+    let rest = duration(ofSizeBytes: size)
+    do throws(EngineError) {
+      if rest > Self.pauseMax {
+        try replay(&split)
+        (split.phase, split.due) = (.catchingUp, world.now + rest)
+      } else if case let clients = openClients(of: split), !clients.isEmpty {
+        (split.phase, split.due) = (.waiting(for: clients), world.now + Self.retryInterval)
+      } else if isServing {
+        // It goes on as soon as the statement is answered.
+        return
+      } else {
+        try replay(&split)
+        // The end of the log goes there, and the news of the map comes back.
+        split.pause = rest + 2 * Ticks.millisecond
+        self.split = split
+        return try cutOver(split)
+      }
+    } catch { return giveUpSplit(error.message) }
+    self.split = split
+    wakeForSplit()
+  }
+
+  private func replay(_ split: inout ShardSplit) throws(EngineError) {
+    for step in split.captured {
+      // What is to be added to other rows is read from the source, which has the same by then.
+      if split.cut != .all {
+        do throws(DiskError) { try step.apply(to: shards[split.target].folder) } catch {
+          throw .device(error)
+        }
+      }
+      split.caughtSizeBytes += step.sizeBytes
+      split.capturedCount += 1
+    }
+    split.captured = []
+  }
+
+  /// Clients that have something open: what is not committed is on no disk.
+  private func openClients(of split: ShardSplit) -> [String] {
+    // Where rows are added, nobody may hold locks either.
+    let nodes = split.cut == .all ? [split.source, split.target] : [split.source]
+    var names: Set<String> = []
+    for node in nodes {
+      names.formUnion(shards[node].running?.waiting ?? [])
+      for client in clients.values where hasOpen(client, at: node) { names.insert(client.name) }
+      for part in shards[node].parts { names.insert("T\(part.transaction)") }
+    }
+    return names.sorted()
+  }
+
+  private func hasOpen(_ client: ShardClient, at node: Int) -> Bool {
+    if client.transaction?.deeds[node] != nil || client.queue?.node == node { return true }
+    // Of one that talks to the shard itself the session knows.
+    guard client.node == node, let session = shards[node].running?.sessions[client.name] else {
+      return false
+    }
+    return session.preamble == nil
+  }
+
+  private func cutOver(_ split: ShardSplit) throws(EngineError) {
+    if split.cut == .all { try add(split) } else { try part(split) }
+    var past = split
+    (past.phase, past.end) = (.done, world.now + split.pause)
+    remember(past)
+    load = ShardLoad()
+    world.trace.tell(
+      .init(
+        time: world.now, place: "n\(split.target + 1)",
+        words: "has \(map.words(for: split.target)); clients waited \(Ticks.text(split.pause))",
+        kind: .remark(node: split.target)))
+  }
+
+  /// The new shard serves its part.
+  private func part(_ split: ShardSplit) throws(EngineError) {
+    try start(split.target)
+    shards[split.target].standing = .serving
+    switch split.cut {
+    case .from(let point): map.move(from: point, of: split.source, to: split.target)
+    case .values(let values): map.move(values, to: split.target)
+    case .all: break
+    }
+    try keepState()
+    self.split = nil
+    for node in [split.source, split.target] {
+      try router.removeForeignRows(at: node, of: self)
+      try settle(node)
+    }
+    try router.welcome(split.target, of: self)
+    try settle(split.target)
+  }
+
+  /// The rows of one shard are added to those of another. Until the map says so, nobody sees them
+  /// there.
+  private func add(_ split: ShardSplit) throws(EngineError) {
+    do throws(EngineError) {
+      try router.addRows(of: split.source, to: split.target, of: self)
+      // The other copy is about to go.
+      _ = try running(at: split.target).engine.perform(.checkpoint)
+      try settle(split.target)
+    } catch {
+      try router.removeForeignRows(at: split.target, of: self)
+      throw error
+    }
+    map.moveAll(of: split.source, to: split.target)
+    self.split = nil
+    removeShard(split.source)
+    try keepState()
+  }
+
+  private func remember(_ past: ShardSplit) {
+    if pastSplits.count == Self.pastCountMax { pastSplits.removeFirst() }
+    pastSplits.append(past)
+  }
+
+  func giveUpSplit(_ reason: String) {
+    guard var past = split else { return }
+    (past.phase, past.end, past.captured) = (.givenUp(reason), world.now, [])
+    split = nil
+    remember(past)
+    if shards[past.target].standing == .staging { removeShard(past.target) }
+    world.trace.tell(
+      .init(
+        time: world.now, place: "n\(past.source + 1)", words: "keeps all it has: \(reason)",
+        kind: .remark(node: past.source)))
+  }
+
+  /// Who comes in the middle of a cut-over waits for its end.
+  func waitForSplit(of node: Int) {
+    guard let last = pastSplits.last, last.concerns(node), let end = last.end, world.now < end
+    else { return }
+    drive(until: end)
+  }
+}

@@ -1,0 +1,298 @@
+import Core
+import Simulation
+
+/// Transactions over several shards: two-phase commit with the engines' own locks.
+extension ShardedEngine {
+  private static let recordCountMax = 8
+  /// How long a client waits for shards to hear what was decided.
+  private static let tellingTime = 100 * Ticks.millisecond
+
+  // Its beginning.
+
+  /// A statement as all shards are to do it, those too that are asked later.
+  package func deed(_ statement: ClientStatement) throws(EngineError) -> ShardClient.Deed {
+    ShardClient.Deed(
+      statement: statement, milliseconds: try running(at: try home()).clock.nowMilliseconds,
+      seed: nextSeed())
+  }
+
+  /// Opens a transaction. A shard begins when it is first asked for something.
+  /// - Parameter statement: nil if the client has typed none.
+  package func begin(_ client: ShardClient, by statement: ClientStatement? = nil)
+    throws(EngineError)
+  {
+    let beginning = statement ?? ClientStatement(Array(router.beginStatement.utf8))
+    client.transaction = ShardClient.Transaction(opening: [try deed(beginning)])
+  }
+
+  /// Gives a shard a part in a client's transaction, if there is one and it has none yet. For all
+  /// shards it began at the same time.
+  func begin(_ client: ShardClient, at node: Int, in session: any Session) throws(EngineError) {
+    guard let transaction = client.transaction, transaction.deeds[node] == nil,
+      let first = transaction.opening.first
+    else { return }
+    let clock = try running(at: node).clock
+    let now = clock.nowMilliseconds
+    defer { clock.nowMilliseconds = now }
+    let settings = client.settings.map {
+      ShardClient.Deed(
+        statement: $0.statement, milliseconds: first.milliseconds, seed: first.seed)
+    }
+    client.transaction?.deeds[node] = settings + transaction.opening
+    for deed in transaction.opening {
+      clock.nowMilliseconds = deed.milliseconds
+      _ = try deed.statement.run(in: session)
+    }
+  }
+
+  // Its end.
+
+  /// Ends a client's transaction at all shards that have a part in it.
+  /// - Returns: remarks.
+  /// - Throws: if it was aborted, or if nobody can tell yet.
+  package func commit(_ client: ShardClient) throws(EngineError) -> [String] {
+    guard let transaction = client.transaction else { return [] }
+    client.transaction = nil
+    let writers = transaction.writers.nodes
+    var outcome = CommitNode.Outcome.aborted
+    defer {
+      for node in transaction.nodes where !transaction.writers.contains(node) {
+        end(client, at: node, with: outcome)
+      }
+    }
+    var remarks: [String] = []
+    if writers.count > 1 {
+      remarks = try commit(client, transaction, at: writers)
+    } else {
+      let answers = ask(writers, "COMMIT", for: client) { (node) throws(EngineError) in
+        let session = try session(of: client, at: node)
+        _ = try session.execute(router.words(for: .committed))
+        try settle(node)
+      }
+      _ = try results(answers)
+    }
+    outcome = .committed
+    for setting in transaction.settings { client.note(setting) }
+    if transaction.hasDefined { router.forgetTables() }
+    return remarks
+  }
+
+  /// Lets a shard end a client's part by itself. One that is down has forgotten it.
+  private func end(_ client: ShardClient, at node: Int, with outcome: CommitNode.Outcome) {
+    guard let session = shards[node].running?.sessions[client.name] else { return }
+    do throws(EngineError) {
+      _ = try session.execute(router.words(for: outcome))
+      try settle(node)
+    } catch {}
+  }
+
+  package func rollBack(_ client: ShardClient) {
+    guard let transaction = client.transaction else { return }
+    client.transaction = nil
+    rollBack(client, at: transaction.nodes)
+  }
+
+  private func rollBack(_ client: ShardClient, at nodes: [Int]) {
+    let nodes = nodes.filter { shards[$0].running != nil }
+    _ = ask(nodes, "ROLLBACK", for: client) { (node) throws(EngineError) in
+      shards[node].running?.sessions[client.name]?.cancelWait()
+      shards[node].running?.waiting.remove(client.name)
+      end(client, at: node, with: .aborted)
+    }
+  }
+
+  // Several shards.
+
+  private func commit(
+    _ client: ShardClient, _ transaction: ShardClient.Transaction, at nodes: [Int]
+  ) throws(EngineError) -> [String] {
+    let checks = ask(nodes, "is all as it has to be?", for: client) { (node) throws(EngineError) in
+      try router.prepareCommit(in: try session(of: client, at: node))
+      try settle(node)
+    }
+    do throws(EngineError) { _ = try results(checks) } catch {
+      rollBack(client, at: nodes)
+      throw error
+    }
+    transactionCount += 1
+    let (number, coordinator) = (transactionCount, nodes[0])
+    for node in nodes {
+      let session = shards[node].running?.sessions.removeValue(forKey: client.name)
+      // Who waits for its locks waits for the transaction, and not for the client.
+      if let session { shards[node].running?.clients[session.name] = "T\(number)" }
+      shards[node].parts.append(
+        Shard.Part(
+          transaction: number, client: client.name, deeds: transaction.deeds[node] ?? [],
+          session: session, hasDefined: transaction.hasDefined))
+    }
+    note(number, client, coordinator, nodes)
+    world.step(coordinator) { node, effects in
+      node.begin(number, among: NodeSet(nodes), &effects)
+    }
+    noteStep(of: coordinator)
+    return try answer(number, coordinator, nodes)
+  }
+
+  private func note(_ number: Int, _ client: ShardClient, _ coordinator: Int, _ nodes: [Int]) {
+    if commits.count == Self.recordCountMax { commits.removeFirst() }
+    commits.append(
+      CommitRecord(
+        number: number, client: client.name, coordinator: coordinator, start: world.now,
+        parts: nodes.map { .init(node: $0) }))
+  }
+
+  /// Waits until it is decided, and until all who can be reached have heard of it.
+  private func answer(_ number: Int, _ coordinator: Int, _ nodes: [Int]) throws(EngineError)
+    -> [String]
+  {
+    var answer: Answer?
+    drive(until: world.now + Self.patience) {
+      answer = world.replies.first { $0.request == number }?.answer
+      return answer != nil || world.members[coordinator].state == .stopped
+    }
+    _ = world.takeReplies()
+    switch answer {
+    case .done?: break
+    case nil: throw replication.errors.undecided(family.name, coordinator: coordinator)
+    default:
+      throw replication.errors.aborted(
+        missing: nodes.filter { world.members[$0].state != .running || isCut($0, coordinator) })
+    }
+    func waiting() -> [Int] {
+      nodes.filter { node in shards[node].parts.contains { $0.transaction == number } }
+    }
+    drive(until: world.now + Self.tellingTime) { waiting().isEmpty }
+    let names = waiting().map { "n\($0 + 1)" }
+    if names.isEmpty { return [] }
+    let verb = names.count == 1 ? "has" : "have"
+    return [
+      "\(names.joined(separator: " and ")) \(verb) not heard of it yet: "
+        + "\\view \(family.name).transactions"
+    ]
+  }
+
+  private func isCut(_ one: Int, _ other: Int) -> Bool {
+    one != other
+      && (world.network.isCut(from: one, to: other) || world.network.isCut(from: other, to: one))
+  }
+
+  // What the protocol has come to.
+
+  /// Does to a shard's engine what its node has decided or heard.
+  func noteStep(of node: Int) {
+    guard node < shards.count else { return }
+    let protocolNode = world.members[node].node
+    for place in commits.indices {
+      guard let part = commits[place].parts.firstIndex(where: { $0.node == node }) else { continue }
+      let number = commits[place].number
+      if commits[place].parts[part].promised == nil,
+        protocolNode.inDoubt.contains(where: { $0.transaction == number })
+          || protocolNode.outcomes[number] != nil
+      {
+        commits[place].parts[part].promised = world.now
+      }
+      if node == commits[place].coordinator, let outcome = protocolNode.outcomes[number] {
+        commits[place].outcome = outcome
+      }
+    }
+    for part in shards[node].parts {
+      guard let outcome = protocolNode.outcomes[part.transaction] else { continue }
+      shards[node].parts.removeAll { $0.transaction == part.transaction }
+      finish(part, at: node, with: outcome)
+    }
+    springTrap(behind: node)
+  }
+
+  private func finish(_ part: Shard.Part, at node: Int, with outcome: CommitNode.Outcome) {
+    for place in commits.indices where commits[place].number == part.transaction {
+      guard let index = commits[place].parts.firstIndex(where: { $0.node == node }) else {
+        continue
+      }
+      commits[place].parts[index].ended = world.now
+    }
+    guard let session = part.session, let running = shards[node].running else { return }
+    tellEnd(of: part.transaction, at: node, with: outcome)
+    do throws(EngineError) {
+      _ = try session.execute(router.words(for: outcome))
+      try settle(node)
+    } catch {
+      world.trace.tell(
+        .init(
+          time: world.now, place: "n\(node + 1)", words: "can't end T\(part.transaction): \(error)",
+          kind: .remark(node: node)))
+    }
+    running.giveBack(session, to: part.client.flatMap { clients[$0]?.name })
+    guard outcome == .committed else { return }
+    if part.hasDefined { router.forgetTables() }
+    keepDebts()
+  }
+
+  /// Tells of locks that were kept for long.
+  private func tellEnd(of number: Int, at node: Int, with outcome: CommitNode.Outcome) {
+    guard let record = commits.first(where: { $0.number == number }),
+      let promised = record.parts.first(where: { $0.node == node })?.promised,
+      world.now - promised > Self.tellingTime
+    else { return }
+    world.trace.tell(
+      .init(
+        time: world.now, place: "n\(node + 1)",
+        words:
+          "\(outcome == .committed ? "commits" : "rolls back") T\(number), whose locks it kept "
+          + "for \(Ticks.text(world.now - promised))", kind: .remark(node: node)))
+  }
+
+  private func springTrap(behind node: Int) {
+    guard let trap, let record = commits.last(where: { $0.coordinator == trap.node }) else {
+      return
+    }
+    let isSprung =
+      switch trap.moment {
+      case .prepared: record.outcome == nil && record.parts.allSatisfy { $0.promised != nil }
+      case .decided: record.outcome != nil && record.parts.contains { $0.ended == nil }
+      }
+    guard isSprung else { return }
+    self.trap = nil
+    world.apply(.stop(trap.node))
+    crash(trap.node)
+  }
+
+  // Shards that come back.
+
+  /// A shard that was down has its parts of transactions again, with their locks. Of those that it
+  /// had not said yes to nothing is left.
+  func takeUpParts(at node: Int) throws(EngineError) {
+    let protocolNode = world.members[node].node
+    var parts: [Shard.Part] = []
+    for var part in shards[node].parts {
+      let number = part.transaction
+      let isOwed = protocolNode.outcomes[number] == .committed
+      guard isOwed || protocolNode.inDoubt.contains(where: { $0.transaction == number }) else {
+        continue
+      }
+      part.session = try repeated(part.deeds, as: "T\(number)", at: node)
+      part.client = nil
+      parts.append(part)
+    }
+    shards[node].parts = parts
+    noteStep(of: node)
+  }
+
+  /// A session that has done again what a client had done, in a transaction that is still open.
+  func repeated(_ deeds: [ShardClient.Deed], as name: String, at node: Int) throws(EngineError)
+    -> any Session
+  {
+    let running = try running(at: node)
+    let session = try running.engine.openSession(named: running.name(for: name))
+    running.clients[session.name] = name
+    let now = running.clock.nowMilliseconds
+    defer { running.clock.nowMilliseconds = now }
+    for deed in deeds {
+      running.clock.nowMilliseconds = deed.milliseconds
+      router.seed(session, with: deed.seed)
+      do throws(EngineError) { _ = try deed.statement.run(in: session) } catch {
+        guard deed.end == .failed else { throw error }
+      }
+    }
+    return session
+  }
+}

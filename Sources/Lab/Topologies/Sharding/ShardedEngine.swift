@@ -1,0 +1,191 @@
+import Core
+import Simulation
+
+/// A family's rows, spread over several engines by a sharding key.
+///
+///     statement ─► router ─┬─ names the key ──► the shard that has it
+///                          └─ does not ───────► all shards ─► put together ─► answer
+///
+/// The shards talk over a simulated network when a transaction needs several of them
+/// (``CommitNode``). Time stands still between statements; faults and splits are statements, too,
+/// so they can be taken back (``ClusterSession``).
+///
+/// Invariants:
+/// 1. A row is on the shard that the map names for its key, and on no other.
+/// 2. All files are on the environment's disk, each shard's under a prefix of its own: that is left
+///    when all lose power.
+/// 3. The session of a transaction that waits for other shards keeps its locks.
+package final class ShardedEngine: ClusterEngine {
+  /// How long a client waits, in simulated time.
+  static let patience = 5 * Ticks.second
+  package static let placeCount = 16
+
+  let family: Family
+  let replication: ReplicationSupport
+  let topology: Topology
+  let environment: Environment
+  /// It has a place for every shard that may yet come.
+  var world: World<CommitNode>
+  package private(set) var shards: [Shard] = []
+  package var map: ShardMap
+  package var load = ShardLoad()
+  private(set) var router: any ShardRouter
+  var clients: [String: ShardClient] = [:]
+  /// Transactions over several shards so far, and the last of them.
+  var transactionCount = 0
+  var commits: [CommitRecord] = []
+  /// Cuts a node's power in the middle of a transaction.
+  var trap: CommitTrap?
+  var split: ShardSplit?
+  /// A statement is on its way.
+  var isServing = false
+  /// Splits that are over, the last one at the end.
+  var pastSplits: [ShardSplit] = []
+  /// Faults, writes and splits.
+  package var changes = 0
+  /// Of the last statement: for `\view messages`.
+  var talk = MessageTrace()
+  var gatheredEvents = EventQueue()
+  /// Who waits for whom, as far as shards know.
+  var waits: [String: Wait] = [:]
+  private var statementCount: UInt64 = 0
+
+  /// A client that waits for a lock.
+  struct Wait {
+    var holder: String
+    var node: Int
+  }
+
+  init(
+    _ family: Family, _ support: ShardingSupport, on topology: Topology, _ environment: Environment
+  ) throws(EngineError) {
+    (self.family, self.topology, self.environment) = (family, topology, environment)
+    replication = family.replication
+    map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
+    world = World(
+      (0..<Self.placeCount).map { CommitNode(shard: $0) },
+      latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
+    world.trace.isTold = true
+    router = support.makeRouter(topology.sharding.columns)
+    if let kept = try keptState() {
+      map = kept.map
+      try open(kept.serving)
+      try settleDebts(kept.debts)
+      for node in serving { try removeWhatHasMoved(from: node) }
+    } else {
+      try distribute()
+    }
+    try keepState()
+  }
+
+  /// Gives each shard a copy of all that there is, of which it keeps its own rows.
+  private func distribute() throws(EngineError) {
+    var spread = DiskImage()
+    do throws(DiskError) {
+      let image = try environment.disk.image()
+      for (name, content) in image.files {
+        for shard in 0..<topology.nodeCount {
+          spread.files[Shard.prefix(of: shard) + name] = content
+        }
+      }
+      try environment.disk.restore(spread)
+    } catch { throw .device(error) }
+    try open(Array(0..<topology.nodeCount))
+    try router.prepare(self)
+    for node in serving { try router.removeForeignRows(at: node, of: self) }
+    for node in serving { try settle(node) }
+    // Otherwise a crash would bring back the rows that belong to other shards.
+    do throws(DiskError) {
+      let disk = environment.disk
+      for name in try disk.names() { try disk.open(name, create: false).sync() }
+    } catch { throw .device(error) }
+  }
+
+  private func open(_ numbers: [Int]) throws(EngineError) {
+    for number in 0...(numbers.max() ?? 0) {
+      let isThere = numbers.contains(number)
+      shards.append(Shard(number, on: environment.disk, isThere ? .serving : .gone))
+      guard isThere else { continue }
+      world.start(number)
+      try start(number)
+    }
+  }
+
+  /// Makes room for a shard that is to be filled.
+  func addShard() throws(EngineError) -> Int {
+    let number = shards.firstIndex { $0.standing == .gone } ?? shards.count
+    guard number < Self.placeCount else {
+      throw .cluster("there are \(Self.placeCount) shards at most")
+    }
+    let shard = Shard(number, on: environment.disk, .staging)
+    if number < shards.count { shards[number] = shard } else { shards.append(shard) }
+    world.start(number)
+    return number
+  }
+
+  /// Lets go of a shard that has no rows of its own. Its node still tells others what became of
+  /// their transactions.
+  func removeShard(_ number: Int) {
+    for session in (shards[number].running?.sessions ?? [:]).sorted(by: { $0.key < $1.key }) {
+      session.value.close()
+    }
+    (shards[number].running, shards[number].standing) = (nil, .gone)
+    // What stays on the disk is overwritten by the next shard of the place.
+    do throws(DiskError) { try shards[number].folder.restore(DiskImage()) } catch {}
+  }
+
+  // Shards.
+
+  var nodeCount: Int { shards.count }
+
+  /// The shards that serve clients, whether they run or not.
+  package var serving: [Int] { shards.indices.filter { shards[$0].standing == .serving } }
+
+  /// The first shard that runs: it answers what needs no rows.
+  package func home() throws(EngineError) -> Int {
+    let home = serving.first {
+      shards[$0].running != nil && world.members[$0].state == .running
+    }
+    guard let home else { throw ReplicationErrors.down(0) }
+    return home
+  }
+
+  package func running(at node: Int) throws(EngineError) -> Shard.Running {
+    if shards[node].standing == .gone {
+      throw .cluster("n\(node + 1) is gone: another shard has its rows")
+    }
+    guard let running = shards[node].running, world.members[node].state == .running else {
+      throw ReplicationErrors.down(node)
+    }
+    set(running.clock, of: node)
+    return running
+  }
+
+  /// How far the cluster is ahead of the environment: messages take time.
+  var leadMilliseconds: Int64 { Int64(world.now / Ticks.millisecond) }
+
+  func set(_ clock: StatementClock, of node: Int) {
+    let error = world.members[node].clock.error(at: world.now)
+    clock.nowMilliseconds =
+      environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
+  }
+
+  package func nextSeed() -> UInt64 {
+    statementCount += 1
+    return StableHash.hash(statementCount, seed: environment.seed)
+  }
+
+  /// Opens a shard's engine over what its disk holds.
+  func start(_ node: Int) throws(EngineError) {
+    let clock = StatementClock(stopwatch: environment.time)
+    set(clock, of: node)
+    let seed =
+      router.hasEqualSeeds ? environment.seed : StableHash.hash(UInt64(node), seed: nextSeed())
+    let engine = try family.open(
+      Environment(
+        time: clock, disk: shards[node].disk, budget: environment.budget, seed: seed,
+        callDepthMax: environment.callDepthMax))
+    shards[node].running = Shard.Running(engine: engine, clock: clock)
+    try takeUpParts(at: node)
+  }
+}

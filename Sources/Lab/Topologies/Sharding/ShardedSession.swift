@@ -1,0 +1,75 @@
+import Core
+import Simulation
+
+/// A client of a family that is spread over shards: of all of them, or of one (`kv@n2`).
+final class ShardedSession: Session {
+  let name: String
+  private let cluster: ShardedEngine
+  private let client: ShardClient
+  /// A session at some shard, whose engine may be gone: it reads statements' ends and serves the
+  /// prompt.
+  private var reader: any Session
+
+  init(_ name: String, of cluster: ShardedEngine) throws(EngineError) {
+    (self.name, self.cluster) = (name, cluster)
+    let parts = name.split(separator: "@", omittingEmptySubsequences: false)
+    let node = parts.count == 2 ? try Fault.node(parts[1], nodeCount: cluster.nodeCount) : nil
+    client = ShardClient(name: name, node: node)
+    cluster.clients[name] = client
+    let home = if let node { node } else { try cluster.home() }
+    reader = try cluster.session(of: client, at: home)
+  }
+
+  func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
+    reader.extent(of: text, isAtEnd: isAtEnd)
+  }
+
+  func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    try run(ClientStatement(statement.withUnsafeBufferPointer { Array($0) }, parameters))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    try run(ClientStatement(words: words))
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    try run(ClientStatement(request: request))
+  }
+
+  func peek(request: any Request) throws(EngineError) -> Outcome? {
+    try cluster.router.peek(request, for: client, on: cluster)
+  }
+
+  private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
+    defer { renewReader() }
+    return try cluster.execute(statement, for: client)
+  }
+
+  private func renewReader() {
+    guard let node = client.route.nodes.first ?? cluster.serving.first,
+      let session = cluster.shards[node].running?.sessions[name]
+    else { return }
+    reader = session
+  }
+
+  func cancelWait() { cluster.stopWaits(of: name) }
+
+  func close() {
+    cluster.rollBack(client)
+    for shard in cluster.shards {
+      guard let session = shard.running?.sessions.removeValue(forKey: name) else { continue }
+      shard.running?.waiting.remove(name)
+      shard.running?.clients[session.name] = nil
+      session.close()
+    }
+    cluster.clients[name] = nil
+  }
+
+  /// An open transaction is at several shards, and no statement brings it back.
+  var preamble: [String]? { client.transaction == nil ? reader.preamble : nil }
+  func why() -> (any Snapshot)? { RouteSnapshot(client.route, cluster.family.name) }
+  func whyRefused() -> (any Snapshot)? { reader.whyRefused() }
+  var prompting: (any Prompting)? { reader.prompting }
+  var importExport: (any ImportExportSupport)? { reader.importExport }
+  var preparing: (any Preparing)? { reader.preparing }
+}

@@ -1,0 +1,51 @@
+import Core
+import Simulation
+
+/// Which shards had a part in a statement, and what came from them: `\why`.
+struct RouteSnapshot: Snapshot {
+  static let visitCountMax = 12
+
+  var family: String
+  var statement: String
+  var reason: String
+  var shardCount: Int
+  var visits: [Route.Visit]
+  var movedCount: Int
+  var milliseconds: Double
+
+  init(_ route: Route, _ family: String) {
+    (self.family, statement, reason) = (family, route.statement, route.reason)
+    (shardCount, movedCount) = (route.shardCount, route.movedCount)
+    // They were asked at the same time.
+    visits = route.nodes.flatMap { node in route.visits.filter { $0.node == node } }
+    milliseconds = Ticks.inMilliseconds(route.duration)
+  }
+
+  var claim: Claim? {
+    let count = Set(visits.map(\.node)).count
+    let time = Ticks.text(Ticks.milliseconds(milliseconds))
+    guard count > 0 else { return Claim("no shard had a part in it", .observation) }
+    let asked =
+      count == 1
+      ? "1 of \(counted(shardCount, "shard")) was asked"
+      : "\(count) of \(shardCount) shards were asked"
+    let moved = movedCount == 0 ? "" : ", \(counted(movedCount, "row")) moved"
+    return Claim("\(asked)\(moved), in \(time)", .observation)
+  }
+
+  func figure() -> Figure {
+    let rows = visits.prefix(Self.visitCountMax).map { visit in
+      FigureTable.Row(["n\(visit.node + 1)", visit.words, visit.movedCount.map { "\($0)" } ?? ""])
+    }
+    return .panel(
+      Figure.Panel(
+        title: "route", subject: family, facts: [statement],
+        body: .stack([
+          .text(reason),
+          .table(
+            FigureTable(
+              [.init("shard"), .init("was asked for"), .init("rows moved", alignsRight: true)],
+              rows: rows, omittedCount: visits.count - rows.count, omittedWhat: "more")),
+        ]), claim: claim))
+  }
+}

@@ -1,0 +1,56 @@
+import Core
+import Simulation
+
+/// Shards that gave a part to a new one, or all to another one: phase by phase.
+struct SplitsSnapshot: Snapshot {
+  var family: String
+  var now: Tick
+  /// The one that goes on stands last.
+  var splits: [ShardSplit]
+
+  init(_ cluster: ShardedEngine) {
+    (family, now) = (cluster.family.name, cluster.world.now)
+    splits = cluster.pastSplits + (cluster.split.map { [$0] } ?? [])
+  }
+
+  var claim: Claim? {
+    guard let last = splits.last else {
+      return Claim("no shard was split yet: \\split n1 does it", .observation)
+    }
+    let (source, target) = ("n\(last.source + 1)", "n\(last.target + 1)")
+    switch last.phase {
+    case .done:
+      return Claim(
+        "it took \(Ticks.text((last.end ?? now) - last.start)), and clients of \(source) waited "
+          + "\(Ticks.text(last.pause)) of that", .observation)
+    case .givenUp: return Claim("\(source) has everything that it had", .observation)
+    default:
+      let seconds = max(0, last.due - now) / Ticks.second + 1
+      return Claim(
+        "\(source) serves all clients until \(target) has everything: \\advance \(seconds)s lets "
+          + "it go on", .observation)
+    }
+  }
+
+  func figure() -> Figure {
+    let rows = splits.map { split -> FigureTable.Row in
+      let caughtCount = split.capturedCount + split.captured.count
+      return .init(
+        [
+          "n\(split.source + 1) → n\(split.target + 1)", split.cut.words, split.phase.words,
+          "\(split.copiedSizeBytes)", "\(caughtCount)",
+          split.phase == .done ? Ticks.text(split.pause) : "",
+        ], role: split.phase == .done ? .good : .plain)
+    }
+    return .panel(
+      Figure.Panel(
+        title: "splits", subject: family, facts: ["t=\(Ticks.text(now))"],
+        body: .table(
+          FigureTable(
+            [
+              .init("shard"), .init("gives"), .init("phase"),
+              .init("bytes copied", alignsRight: true), .init("writes caught", alignsRight: true),
+              .init("pause", alignsRight: true),
+            ], rows: rows)), claim: claim))
+  }
+}

@@ -1,0 +1,175 @@
+import Core
+
+@testable import Simulation
+
+/// Nodes that a test moves by hand: every message waits until it is delivered.
+struct HandTable<Node: NodeLogic> {
+  struct Envelope {
+    var sender: Int
+    var receiver: Int
+    var message: Node.Message
+  }
+
+  private(set) var nodes: [Node]
+  private var disks: [[Node.Record]]
+  /// Said by a node, and not sent yet.
+  private var outboxes: [[Envelope]]
+  /// On their way.
+  private(set) var letters: [Envelope] = []
+  private(set) var delivered: [Envelope] = []
+  private var clocks: [Tick]
+  private var deadlines: [[Int: Tick]]
+  var isCut: (Int, Int) -> Bool = { _, _ in false }
+  private var requestCount = 0
+  private(set) var replies: [Effects<Node.Message, Node.Record>.Reply] = []
+  /// By request: the node that was asked.
+  private(set) var askedNodes: [Int: Int] = [:]
+  /// What nodes have written, in its order.
+  private var written: [(node: Int, record: Node.Record)] = []
+  /// What a step has made of a node, in words of the test.
+  var describe: (_ before: Node, _ after: Node) -> [String] = { _, _ in [] }
+  private var descriptions: [String] = []
+  /// Looks at a node behind its step, and at what it wrote.
+  private var inspect: (Node, [Node.Record]) -> String?
+  private(set) var broken: String?
+
+  init(
+    _ nodes: [Node], disks: [[Node.Record]], inspect: @escaping (Node, [Node.Record]) -> String?
+  ) {
+    let nodeCount = nodes.count
+    (self.nodes, self.disks, self.inspect) = (nodes, disks, inspect)
+    outboxes = [[Envelope]](repeating: [], count: nodeCount)
+    clocks = [Tick](repeating: 0, count: nodeCount)
+    deadlines = [[Int: Tick]](repeating: [:], count: nodeCount)
+    for node in nodes.indices { start(node) }
+  }
+
+  mutating func start(_ node: Int) {
+    let records = disks[node]
+    deadlines[node] = [:]
+    act(node) { $0.start(from: records, &$1) }
+  }
+
+  /// Another node comes.
+  mutating func add(_ node: Node, records: [Node.Record] = []) {
+    nodes.append(node)
+    disks.append(records)
+    outboxes.append([])
+    clocks.append(0)
+    deadlines.append([:])
+    start(nodes.count - 1)
+  }
+
+  mutating func act(
+    _ node: Int, _ work: (inout Node, inout Effects<Node.Message, Node.Record>) -> Void
+  ) {
+    var effects = Effects<Node.Message, Node.Record>()
+    effects.now = clocks[node]
+    let before = nodes[node]
+    work(&nodes[node], &effects)
+    descriptions += describe(before, nodes[node])
+    disks[node] = effects.replacesLog ? effects.records : disks[node] + effects.records
+    written += effects.records.map { (node, $0) }
+    for change in effects.timers {
+      deadlines[node][change.timer] = change.delay.map { clocks[node] + $0 }
+    }
+    outboxes[node] += effects.messages.map {
+      Envelope(sender: node, receiver: $0.receiver, message: $0.message)
+    }
+    replies += effects.replies
+    broken = broken ?? inspect(nodes[node], effects.records)
+  }
+
+  /// Lets time pass for a node.
+  mutating func tick(_ node: Int, by duration: Tick) {
+    clocks[node] += duration
+    for timer in deadlines[node].keys.sorted() {
+      guard let deadline = deadlines[node][timer], deadline <= clocks[node] else { continue }
+      deadlines[node][timer] = nil
+      act(node) { $0.wake(timer, &$1) }
+    }
+  }
+
+  @discardableResult
+  mutating func ask(_ node: Int, _ command: Command) -> Int {
+    requestCount += 1
+    askedNodes[requestCount] = node
+    let request = ClientRequest(number: requestCount, command: command)
+    act(node) { $0.take(request, &$1) }
+    return requestCount
+  }
+
+  /// Sends what a node has said.
+  /// - Returns: whether it had said anything.
+  @discardableResult
+  mutating func send(from node: Int) -> Bool {
+    defer { outboxes[node] = [] }
+    letters += outboxes[node].filter { !isCut($0.sender, $0.receiver) }
+    return !outboxes[node].isEmpty
+  }
+
+  /// Delivers what is on its way to a node.
+  /// - Returns: whether there was anything.
+  @discardableResult
+  mutating func deliver(to node: Int, where isWanted: (Envelope) -> Bool = { _ in true }) -> Bool {
+    func isMeant(_ letter: Envelope) -> Bool { letter.receiver == node && isWanted(letter) }
+    let due = letters.filter(isMeant)
+    letters.removeAll(where: isMeant)
+    for letter in due {
+      delivered.append(letter)
+      act(node) { $0.receive(letter.message, from: letter.sender, &$1) }
+    }
+    return !due.isEmpty
+  }
+
+  mutating func drop(to nodes: [Int]) { letters.removeAll { nodes.contains($0.receiver) } }
+
+  /// Sends and delivers until nobody has anything to say.
+  mutating func settle(_ some: [Int]? = nil) {
+    let some = some ?? Array(nodes.indices)
+    for _ in 0..<1000 {
+      var isDone = true
+      for node in some where send(from: node) { isDone = false }
+      for node in some where deliver(to: node) { isDone = false }
+      if isDone { return }
+    }
+  }
+
+  mutating func takeDescriptions() -> [String] {
+    defer { descriptions = [] }
+    return descriptions
+  }
+
+  mutating func takeReplies() -> [Effects<Node.Message, Node.Record>.Reply] {
+    defer { replies = [] }
+    return replies
+  }
+
+  mutating func takeWritten() -> [(node: Int, record: Node.Record)] {
+    defer { written = [] }
+    return written
+  }
+
+  mutating func takeDelivered() -> [Envelope] {
+    defer { delivered = [] }
+    return delivered
+  }
+}
+
+typealias RaftTable = HandTable<RaftNode>
+
+extension HandTable where Node == RaftNode {
+  /// Raft nodes whose five properties are checked after every step.
+  init(nodeCount: Int, _ options: RaftOptions, records: [RaftRecord] = []) {
+    self.init(options, disks: [[RaftRecord]](repeating: records, count: nodeCount))
+  }
+
+  init(_ options: RaftOptions, disks: [[RaftRecord]]) {
+    let voters = NodeSet(count: disks.count)
+    // Others may come.
+    var invariants = RaftInvariants(nodeCount: NodeSet.nodeCountMax)
+    self.init(
+      disks.indices.map { RaftNode(id: $0, voters: voters, options: options) }, disks: disks
+    ) { invariants.check($0, life: 1, $1) }
+  }
+}

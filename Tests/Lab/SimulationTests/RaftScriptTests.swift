@@ -1,0 +1,82 @@
+import Core
+import TestKit
+import Testing
+
+@testable import Simulation
+
+/// Scripts of etcd's raft and of toydb, as far as they ask what this Raft has.
+@Suite(.enabled(if: ConformanceScripts.areThere, "the conformance cases are not here"))
+struct RaftScriptTests {
+  private typealias Scripts = ConformanceScripts
+
+  // etcd: every message that is delivered, in its order.
+
+  @Test func `nodes tell each other what etcd's do`() throws {
+    var passed: [String] = []
+    var failed: [String] = []
+    for file in Scripts.names(in: "etcd-raft/interaction/testdata") {
+      var player = EtcdPlayer()
+      let blocks = try Scripts.blocks(
+        of: "etcd-raft/interaction/testdata/" + file, separator: "----")
+      guard let complaint = player.play(blocks) else {
+        passed.append(file)
+        continue
+      }
+      failed.append("\(file): \(complaint)")
+    }
+    if passed.count < 5 {
+      Issue.record(
+        Comment(rawValue: "\(passed.count) passed: \(passed)\n" + failed.joined(separator: "\n")))
+    }
+  }
+
+  // etcd: how nodes stand, whatever they said for it.
+
+  @Test func `nodes come to stand as etcd's do`() throws {
+    var passed: [String] = []
+    var failed: [String] = []
+    for file in Scripts.names(in: "etcd-raft/interaction/testdata") {
+      var player = EtcdStates()
+      let blocks = try Scripts.blocks(
+        of: "etcd-raft/interaction/testdata/" + file, separator: "----")
+      guard let complaint = player.play(blocks) else {
+        passed.append("\(file) (\(player.comparedCount))")
+        continue
+      }
+      failed.append("\(file): \(complaint)")
+    }
+    if passed.count < 26 {
+      Issue.record(
+        Comment(rawValue: "\(passed.count) passed: \(passed)\n" + failed.joined(separator: "\n")))
+    }
+  }
+
+  // toydb: what nodes append, who leads, what is committed and answered, and how all stand.
+
+  @Test func `clusters come to stand as toydb's do`() throws {
+    var passed: [ToyPlayer.Depth: [String]] = [:]
+    var failed: [String] = []
+    for file in Scripts.names(in: "toydb/src/raft/testscripts/node") {
+      let blocks = try Scripts.blocks(
+        of: "toydb/src/raft/testscripts/node/" + file, separator: "---")
+      var complaints: [String] = []
+      for depth in ToyPlayer.Depth.allCases {
+        var player = ToyPlayer(depth)
+        guard let complaint = player.play(blocks) else {
+          passed[depth, default: []].append("\(file) (\(player.comparedCount))")
+          break
+        }
+        complaints.append("\(depth): \(complaint)")
+      }
+      if complaints.count == ToyPlayer.Depth.allCases.count {
+        failed.append("\(file): " + complaints.joined(separator: "\n  "))
+      }
+    }
+    if passed[.everything, default: []].count < 45 || failed.count > 3 {
+      Issue.record(
+        Comment(
+          rawValue: passed.map { "\($0.value.count) by \($0.key): \($0.value)" }
+            .joined(separator: "\n") + "\n" + failed.joined(separator: "\n")))
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import Core
+import TestKit
+import Testing
+
+@testable import Simulation
+
+@Suite struct SimulationTests {
+  private func check(_ holds: Bool, _ what: String) {
+    if !holds { Issue.record(Comment(rawValue: what)) }
+  }
+
+  @Test func `events come by time, and those of one time in their order`() {
+    forAll(seeds: 0..<200) { random in
+      var heap = EventHeap()
+      var due: [Event] = []
+      for sequence in 0..<random.below(200) {
+        let event = Event(
+          time: random.below(20), sequence: sequence, slot: 0, node: 0, kind: .timer)
+        heap.insert(event)
+        due.append(event)
+      }
+      var found: [Event] = []
+      while let event = heap.removeFirst() { found.append(event) }
+      return found == due.sorted(by: <) ? nil : "\(found.count) of \(due.count)"
+    }
+  }
+
+  @Test func `the same schedule gives the same trace, and a copy goes on alike`() {
+    for subject in [.raft, .quorum, .asynchronous] as [SimulationSubject.Replication] {
+      let schedule = Schedule.drawn(.init(replication: subject), seed: 7)
+      check(schedule.run() == schedule.run(), "\(subject) came out differently")
+    }
+    let voters = NodeSet(count: 3)
+    var world = World(
+      (0..<3).map { RaftNode(id: $0, voters: voters) },
+      latency: .uniform(1, Ticks.millisecond), seed: 3)
+    world.start()
+    world.run(until: Ticks.second)
+    var copy = world
+    for end in [2, 3] { world.run(until: end * Ticks.second) }
+    copy.run(until: 3 * Ticks.second)
+    check(copy.trace.hash == world.trace.hash, "a copy went elsewhere")
+  }
+
+  @Test func `a schedule comes back from its text`() throws {
+    for seed in 0..<50 as Range<UInt64> {
+      let schedule = Schedule.drawn(.init(replication: .quorum, defect: "no-repair"), seed: seed)
+      check(try Schedule(parsing: schedule.text) == schedule, schedule.text)
+    }
+  }
+
+  static let refused: [(text: String, message: String)] = [
+    ("partitoin n1", "there is no fault 'partitoin'"), ("stop", "usage: \\stop NODE"),
+    ("stop n9", "there is no node 'n9'"), ("partition n1 n1", "n1 stands there twice"),
+    ("lose 200%", "usage: \\lose SHARE%"), ("slow n1 fast", "usage: \\slow NODE DURATION"),
+    ("partition n1 n2 n3", "usage: \\partition n1 n2 | n3 …"),
+  ]
+
+  @Test func `faults are read as they are typed`() throws {
+    for text in [
+      "partition n1 n2 | n3", "partition n1 > n2", "heal", "stop n1", "start n1", "pause n2",
+      "slow n2 200ms", "skew n3 +5s", "skew n3 -1500us", "drift n1 100ppm", "lose 10%",
+      "duplicate 0.5%",
+    ] {
+      check("\(try Fault(parsing: text[...], nodeCount: 3))" == text, text)
+    }
+    check(
+      try Fault(parsing: "partition n2", nodeCount: 3) == .partition([[1], [0, 2]]),
+      "one alone is cut off from the others")
+    for (text, message) in Self.refused {
+      do throws(EngineError) {
+        _ = try Fault(parsing: text[...], nodeCount: 3)
+        check(false, "\(text) was taken")
+      } catch { check(error.message == message, "\(text): \(error.message)") }
+    }
+  }
+
+  @Test func `a crash leaves what was synced, and a beginning of the rest`() {
+    forAll(seeds: 0..<300) { random in
+      var disk = NodeDisk<Int>()
+      disk.latency = .constant(10)
+      disk.append([1, 2], at: 0, &random)
+      disk.append([3, 4], at: 5, &random)
+      let crash = random.below(30)
+      let before = disk.busyUntil
+      _ = disk.crash(at: crash, &random)
+      let kept = crash >= 20 ? 4 : crash >= 10 ? 2 : 0
+      let isPrefix = disk.records == Array([1, 2, 3, 4].prefix(disk.records.count))
+      return before == 20 && isPrefix && disk.records.count >= kept ? nil : "\(disk.records)"
+    }
+  }
+
+  @Test func `a clock that drifts is as far off as it should be, and timers with it`() {
+    var clock = NodeClock()
+    clock.drift(partsPerMillion: 500_000, at: 0)
+    check(clock.reading(at: 2 * Ticks.second) == 3 * Ticks.second, "half as fast again")
+    check(clock.trueDuration(of: 3 * Ticks.second) == 2 * Ticks.second, "timers end early")
+    clock.drift(partsPerMillion: 0, at: 2 * Ticks.second)
+    clock.jump(by: -Ticks.second)
+    check(clock.reading(at: 4 * Ticks.second) == 4 * Ticks.second, "it stays where it was set")
+  }
+}

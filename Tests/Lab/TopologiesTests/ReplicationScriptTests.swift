@@ -1,0 +1,104 @@
+import Core
+import DocumentFamily
+import EngineHost
+import KeyValueFamily
+import QueueFamily
+import SQLFamily
+import StreamFamily
+import TestKit
+import Testing
+import WideColumnFamily
+
+@testable import Simulation
+@testable import Topologies
+
+/// Real engines on several nodes, statement by statement.
+@Suite struct ReplicationScriptTests {
+  static let families = [
+    keyValueFamily, sqlFamily, wideColumnFamily, documentFamily, streamFamily, queueFamily,
+  ]
+
+  /// Each block begins with `\topology FAMILY …`.
+  @Test(arguments: try GoldenScript.all())
+  func `clients of a cluster are told the truth`(script: GoldenScript) throws {
+    var bench: ClusterBench?
+    try script.check(beforeBlock: { bench = nil }) { line in
+      guard line.hasPrefix("\\topology ") else { return bench?.run(line) ?? "no topology" }
+      let words = line.split(separator: " ", maxSplits: 2)
+      let family = try #require(Self.families.first { $0.name == words[1] })
+      do throws(EngineError) { bench = try ClusterBench(family, String(words[2])) } catch {
+        return "error \(error.code): \(error.message)"
+      }
+      return ""
+    }
+  }
+
+  @Test func `a node that was away for long gets a copy of what it missed`() throws {
+    let bench = try ClusterBench(keyValueFamily, "raft")
+    let engine = try #require(bench.host.engine as? ReplicatedEngine)
+    engine.steps = StepStore(sizeBytesMax: 4096)
+    _ = bench.run("\\stop n3")
+    // More than the log keeps, too.
+    for number in 0..<1500 { _ = bench.run("SET k\(number % 100) \(number)") }
+    #expect(engine.steps.sizeBytes <= 4096)
+    #expect(engine.world.members[0].node.log.snapshotIndex > 0)
+    for line in ["\\start n3", "\\advance 1s", "\\stop n1", "SET a 1", "\\start n1", "\\stop n2"] {
+      _ = bench.run(line)
+    }
+    #expect(bench.run("GET k99") == "1499")
+    #expect(bench.run("GET a") == "1")
+    #expect(bench.run("n3: GET k0") == "1400")
+  }
+
+  @Test func `of several that insert one row, one at most is told that it did`() throws {
+    forAll(seeds: 0..<20) { random in
+      let bench = try ClusterBench(wideColumnFamily, "quorum nodes=5")
+      for line in [
+        "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
+        "CREATE TABLE k.t (a int PRIMARY KEY, b int);", "\\advance \(1 + random.below(900))ms",
+        "\\lose \(20 + random.below(60))%",
+      ] { _ = bench.run(line) }
+      let winners = (1...6).filter { number in
+        let node = 1 + random.below(5)
+        let answer = bench.run(
+          "n\(node): INSERT INTO k.t (a, b) VALUES (1, \(number)) IF NOT EXISTS;")
+        return answer == "true"
+      }
+      for line in ["\\heal", "\\advance 5s", "CONSISTENCY SERIAL;"] { _ = bench.run(line) }
+      let found = bench.run("SELECT b FROM k.t;")
+      if winners.count > 1 { return "\(winners) were all told so" }
+      return winners.isEmpty || found == "\(winners[0])" ? nil : "\(winners) won, there is \(found)"
+    }
+  }
+
+  @Test(arguments: ["raft", "quorum"])
+  func `time that is interrupted has not passed`(topology: String) throws {
+    let bench = try ClusterBench(keyValueFamily, topology)
+    func time() -> Tick? {
+      (bench.host.engine as? ReplicatedEngine)?.world.now
+        ?? (bench.host.engine as? LeaderlessEngine)?.world.now
+    }
+    _ = bench.run("SET a 1")
+    let before = time()
+    bench.interrupt.set()
+    #expect(bench.run("\\advance 3000s").hasPrefix("error interrupted"))
+    #expect(time() == before)
+    bench.interrupt.clear()
+    #expect(bench.run("GET a") == "1")
+  }
+
+  @Test func `a schedule that plays for long can be interrupted`() throws {
+    let text = "loupe schedule 1\nnodes 60\nclients 100\nduration 3600s\n"
+    let interrupt = InterruptFlag()
+    interrupt.set()
+    #expect(throws: EngineError.interrupted()) {
+      try Simulating.run(until: interrupt) { () throws(EngineError) in try Nemesis.replay(text) }
+    }
+  }
+
+  @Test func `the number of nodes stands before the faults of a schedule`() {
+    #expect(throws: EngineError.self) {
+      try Schedule(parsing: "loupe schedule 1\nnodes 5\nat 1s stop n5\nnodes 3\n")
+    }
+  }
+}
