@@ -34,6 +34,16 @@ import WideColumnFamily
     #expect(error?.hint == hint)
   }
 
+  @Test func `kv commands are recognized in quotes and in RESP arrays`() throws {
+    let leaderless = try ClusterBench(keyValueFamily, "quorum")
+    for multi in ["*1\r\n$5\r\nmulti\r\n", "\"MULTI\""] {
+      #expect(leaderless.run(multi).hasPrefix("error unsupported: MULTI needs one order"))
+    }
+    let replicas = try ClusterBench(keyValueFamily, "replicas")
+    _ = replicas.run("SET a 1")
+    #expect(replicas.run("*3\r\n$4\r\nWAIT\r\n$1\r\n2\r\n$3\r\n100\r\n") == "2")
+  }
+
   private static func cassandra(_ topology: String) throws -> ClusterBench {
     let bench = try ClusterBench(wideColumnFamily, topology)
     for line in [

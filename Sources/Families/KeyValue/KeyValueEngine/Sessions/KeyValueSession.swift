@@ -225,7 +225,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
 
   /// Where the first statement begins; nil if there are only blanks and comments.
   @inline(__always)
-  private static func statementStart(_ text: Word) -> Int? {
+  static func statementStart(_ text: Word) -> Int? {
     var start = 0
     while true {
       while start < text.count, text[start] == 0x20 || text[start] >= 0x09 && text[start] <= 0x0D {

@@ -1,4 +1,5 @@
 import Core
+import KeyValueEngine
 import Topologies
 
 extension ReplicationSupport {
@@ -11,10 +12,10 @@ extension ReplicationSupport {
     support.rollbackStatements = ["DISCARD", "UNWATCH"]
     support.sessionStatuses = ["OK", "QUEUED"]
     // EXEC has ended its transaction, even if it only read.
-    support.isRetryable = { $0.words.first?.uppercased() != "EXEC" }
+    support.isRetryable = { $0.commandWords.first != "EXEC" }
     support.followerWait = { statement in
-      let words = statement.words
-      guard words.count == 3, words[0].uppercased() == "WAIT", let count = Int(words[1]),
+      let words = statement.commandWords
+      guard words.count == 3, words[0] == "WAIT", let count = Int(words[1]),
         let milliseconds = Int(words[2]), count >= 0, (0...3_600_000).contains(milliseconds)
       else { return nil }
       return (count, milliseconds)
@@ -33,7 +34,7 @@ extension LeaderlessSupport {
 
   static var redis: LeaderlessSupport {
     LeaderlessSupport { (sent, _, _) throws(EngineError) in
-      let command = sent.words.first?.uppercased() ?? ""
+      let command = sent.commandWords.first ?? ""
       guard !leaderCommands.contains(command) else {
         throw EngineError(
           "unsupported", .unsupported, "\(command) needs one order for all, and nobody leads",
@@ -44,5 +45,13 @@ extension LeaderlessSupport {
       statement.isRandom = command == "SPOP"
       return statement
     }
+  }
+}
+
+extension ClientStatement {
+  /// The first four words in uppercase, as the engine splits them.
+  fileprivate var commandWords: [String] {
+    (text.map(CommandText.words) ?? allWords).prefix(4)
+      .map { String(decoding: $0.prefix(40), as: UTF8.self).uppercased() }
   }
 }

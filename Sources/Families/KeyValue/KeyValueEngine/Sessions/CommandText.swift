@@ -1,0 +1,14 @@
+/// Splits commands for code that has no session.
+package enum CommandText {
+  /// The words of a typed line or a RESP array; empty if the text is blank or malformed.
+  package static func words(of text: [UInt8]) -> [[UInt8]] {
+    var splitter = WordSplitter()
+    defer { splitter.destroy() }
+    return text.withUnsafeBytes { text in
+      guard let start = KeyValueSession.statementStart(text) else { return [] }
+      let line = Word(rebasing: text[start...])
+      let words = line[0] == UInt8(ascii: "*") ? splitter.splitProtocol(line) : splitter.split(line)
+      return words?.map(\.copied) ?? []
+    }
+  }
+}
