@@ -50,7 +50,7 @@ protocol ClusterEngine: Engine {
   var nodes: any Snapshot { get }
 }
 
-/// The session of whoever does something to the cluster.
+/// The session that runs cluster commands, such as `\stop` and `\advance`.
 final class ClusterSession: Session {
   static let stepCountMax = 1000
 

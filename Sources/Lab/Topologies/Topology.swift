@@ -1,7 +1,7 @@
 import Core
 import Simulation
 
-/// How a family runs on several nodes: what stands behind `\topology FAMILY`.
+/// The settings of `\topology FAMILY`: how a family runs on several nodes.
 public struct Topology: Equatable, Sendable {
   enum Kind: String, CaseIterable, Sendable {
     case raft, replicas, quorum, sharded

@@ -4,14 +4,13 @@ import Core
 ///
 ///     events by time ─► next(until:) ─► node.step ─► effects ─► disk, timers, network ─► events
 ///
-/// It is a value: a copy goes on from the same moment on its own, so stepping back, forking and
-/// trying something out need no mechanism. The same seed and the same faults give the same trace in
-/// every process.
+/// A world is a value, so a copy is an independent fork. The same seed and faults produce the same
+/// trace in every process.
 ///
 /// Invariants:
-/// 1. Events are ordered by time and number, so there are no ties.
-/// 2. Nothing that a node says leaves it before what it wrote earlier is durable.
-/// 3. A node that is down gets nothing, and what it had not sent is gone.
+/// 1. Events are ordered by time and then by sequence number, so there are no ties.
+/// 2. A node's messages leave it only after its earlier writes are durable.
+/// 3. A stopped node receives nothing, and its unsent messages are lost.
 package struct World<Node: NodeLogic>: Sendable {
   /// Something on its way to a node.
   struct Envelope: Sendable {

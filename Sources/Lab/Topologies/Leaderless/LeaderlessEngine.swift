@@ -1,20 +1,20 @@
 import Core
 import Simulation
 
-/// A family's engine on several nodes without a leader.
+/// Runs a family on several nodes without a leader, with quorum reads and writes.
 ///
-///     statement ─► its node ─► a write? ─► as many nodes as W says ─► answer
-///                           └► a read:  what as many nodes as R says know, together
+///     statement ─► coordinator ─► write: acknowledged by W nodes
+///                              └► read:  runs over the union of the writes of R nodes
 ///
-/// What a node holds is a set of writes, and sets are merged by putting them together; its engine
-/// has done them in the order of their times. So the last write wins, by the clocks of the nodes
-/// that took it, and replicas that know the same hold the same.
+/// Each node holds a set of writes, and replicas merge their sets by union. A node's engine applies
+/// the writes in the order of their coordinators' timestamps. So the last write wins, and replicas
+/// with the same set have the same data.
 ///
-/// Writes that all nodes know are done once and for all now and then, so memory does not grow with
-/// them. One that comes later with an older time is done behind them.
+/// Writes that every node has are periodically folded into a base image, which bounds memory. A
+/// write that arrives later with an older timestamp is applied after them.
 ///
-/// **Source:** D. B. Terry et al., "Managing Update Conflicts in Bayou", 1995, for writes that are
-/// done again in their order; the rest is ``RingNode``.
+/// **Source:** D. B. Terry et al., "Managing Update Conflicts in Bayou", 1995, for replaying writes
+/// in order. ``RingNode`` implements the quorums.
 final class LeaderlessEngine: ClusterEngine {
   /// A write, with all that decides what it does.
   struct Write: Sendable {

@@ -1,7 +1,7 @@
 import Core
 import Simulation
 
-/// A client of a cluster without a leader. It asks one node, which asks the others.
+/// A client of a leaderless cluster. One node coordinates all of its requests.
 final class LeaderlessSession: Session {
   let name: String
   private let engine: LeaderlessEngine

@@ -1,21 +1,21 @@
 import Core
 import Simulation
 
-/// A family's engine on several nodes, which looks like one.
+/// Runs a family on several nodes with one leader, by replicating the leader's disk writes.
 ///
-///     statement ─► leader's engine ─► what it did to the disk ─► log ─► majority ─► answer
-///                                                                 └──► followers' disks
+///     statement ─► leader's engine ─► disk writes ─► Raft log ─► majority ─► result
+///                                                       └──► followers' disks
 ///
-/// The nodes talk over a simulated network: what happens between them takes simulated time only,
-/// and comes out the same whenever the same is typed. So going back, copying and proving work here
-/// as they do with one engine: faults are statements, too (``ClusterSession``).
+/// The nodes communicate over a simulated network, so the same statements always give the same
+/// result. Faults are statements too (``ClusterSession``), which makes `\undo`, `\fork` and `\prove`
+/// work as they do on a single engine.
 ///
 /// Invariants:
-/// 1. A node's disk holds what was committed, in the order of the log.
-/// 2. The leader's engine stands at the end of its log. If it is deposed, the engine is dropped.
-/// 3. The environment's disk holds what the cluster has committed, and what clients were told
-///    besides. It is synced, as a Raft log is before a node answers, so it survives `\crash`.
-/// 4. A client's session is at one node at a time.
+/// 1. A node's disk holds the committed entries, in log order.
+/// 2. The leader's engine reflects its whole log. A deposed leader's engine is discarded.
+/// 3. The environment's disk holds all committed and all acknowledged writes. It is synced, as a
+///    Raft log is before a node responds, so it survives `\crash`.
+/// 4. A client's session is on one node at a time.
 final class ReplicatedEngine: ClusterEngine {
   /// How long a client waits, in simulated time.
   static let patience = 5 * Ticks.second

@@ -1,6 +1,6 @@
 import Core
 
-/// A client of a cluster: of one node (`kv@n2`, `kv/B@n2`), or of whichever leads.
+/// A client of one node (`kv@n2`, `kv/B@n2`), or of the current leader.
 final class ReplicatedSession: Session {
   let name: String
   private let engine: ReplicatedEngine

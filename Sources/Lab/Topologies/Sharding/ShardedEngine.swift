@@ -1,20 +1,20 @@
 import Core
 import Simulation
 
-/// A family's rows, spread over several engines by a sharding key.
+/// Partitions a family's rows over several engines by a shard key.
 ///
-///     statement ─► router ─┬─ names the key ──► the shard that has it
-///                          └─ does not ───────► all shards ─► put together ─► answer
+///     statement ─► router ─┬─ has the key ──► the shard that owns it
+///                          └─ has no key ───► all shards ─► merged result
 ///
-/// The shards talk over a simulated network when a transaction needs several of them
-/// (``CommitNode``). Time stands still between statements; faults and splits are statements, too,
-/// so they can be taken back (``ClusterSession``).
+/// A transaction that spans shards uses two-phase commit over a simulated network
+/// (``CommitNode``). Time is frozen between statements. Faults and splits are statements too
+/// (``ClusterSession``), so they can be undone.
 ///
 /// Invariants:
-/// 1. A row is on the shard that the map names for its key, and on no other.
-/// 2. All files are on the environment's disk, each shard's under a prefix of its own: that is left
-///    when all lose power.
-/// 3. The session of a transaction that waits for other shards keeps its locks.
+/// 1. A row is stored only on the shard that the map assigns to its key.
+/// 2. All files are on the environment's disk, with one name prefix per shard. That disk is what
+///    survives a crash of the whole cluster.
+/// 3. A prepared transaction keeps its locks until it learns the outcome.
 package final class ShardedEngine: ClusterEngine {
   /// How long a client waits, in simulated time.
   static let patience = 5 * Ticks.second

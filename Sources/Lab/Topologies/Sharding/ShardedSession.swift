@@ -1,7 +1,7 @@
 import Core
 import Simulation
 
-/// A client of a family that is spread over shards: of all of them, or of one (`kv@n2`).
+/// A client of a sharded family, connected through the router or to one shard (`kv@n2`).
 final class ShardedSession: Session {
   let name: String
   private let cluster: ShardedEngine
