@@ -171,7 +171,7 @@ func targets(of family: Family) -> [Target] {
     let server = ["RemoteClient", "Server", "TLS", "Workbench"]
     let shared =
       switch name {
-      case family.export: server + ["ChangeCapture", "Cluster", "Samples"]
+      case family.export: server + ["ChangeCapture", "Samples", "Simulation", "Topologies"]
       case _ where name.hasSuffix("Wire"): server
       default: family.uses
       }
@@ -184,14 +184,15 @@ let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["Core"]),
   module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
   module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
-  module("Runtime/Workbench", uses: ["ChangeCapture", "Cluster", "Core", "EngineHost"]),
+  module("Runtime/Workbench", uses: ["ChangeCapture", "Core", "EngineHost", "Topologies"]),
 ]
 
 let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
-  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
-  module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
+  module("Lab/Demos", uses: ["ChangeCapture", "Core", "Simulation", "Topologies"]),
+  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
+  module("Lab/Topologies", uses: ["Containers", "Core", "Digests", "Simulation"]),
 ]
 
 let interface: [Target] = [
@@ -206,8 +207,8 @@ let interface: [Target] = [
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Cluster", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
-      "RegularExpressions", "Samples", "Workbench",
+      "ChangeCapture", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
+      "RegularExpressions", "Samples", "Simulation", "Topologies", "Workbench",
     ]),
 ]
 
@@ -241,9 +242,10 @@ let plugins: [Target] = [
 ]
 
 let programModules = [
-  "BundledLessons", "CAllocator", "Cluster", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
-  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Sockets", "Storage",
-  "TLS", "Workbench",
+  "BundledLessons", "CAllocator", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
+  "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
+  "Storage",
+  "TLS", "Topologies", "Workbench",
 ]
 
 let program: Target = .executableTarget(
@@ -275,8 +277,9 @@ let testTargets: [Target] = [
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
   tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + everyFamily),
   tests(of: "Lab/ChangeCapture", uses: ["Demos"] + everyFamily),
+  tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
   tests(
-    of: "Lab/Cluster",
+    of: "Lab/Topologies",
     uses: [
       "DocumentFamily", "KeyValueFamily", "QueueFamily", "SQLFamily", "StreamFamily",
       "WideColumnFamily",
@@ -304,7 +307,7 @@ let package = Package(
     .executable(name: "loupe", targets: ["loupe"]),
     // For the package in Benchmarks.
     .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
-    .library(name: "Cluster", targets: ["Cluster"]),
+    .library(name: "Simulation", targets: ["Simulation"]),
   ],
   targets: libraries + families.flatMap { targets(of: $0) } + runtime + lab + interface + platform
     + plugins + [program] + testTargets

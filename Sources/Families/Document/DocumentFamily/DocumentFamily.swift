@@ -5,12 +5,14 @@ import DocumentEngine
 import MongoWire
 import RemoteClient
 import Samples
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let documentFamily: Family =
   documentEngineFamily
   .adding { mongoWire }
+  .adding { ReplicationSupport.mongoDB }
   .adding { ShardingSupport { DocumentRouter(by: $0) } }
   .adding { DocumentSample() as any SampleWriter }
   .adding {

@@ -3,12 +3,14 @@ import Core
 import GraphEngine
 import RemoteClient
 import Samples
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let graphFamily: Family =
   graphEngineFamily
   .adding { boltWire }
+  .adding { ReplicationSupport.neo4j }
   .adding { GraphSample() as any SampleWriter }
   .adding { shellSupport }
   .adding { faultSupport }

@@ -5,12 +5,15 @@ import KeyValueEngine
 import RESPWire
 import RemoteClient
 import Samples
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let keyValueFamily: Family =
   keyValueEngineFamily
   .adding { respWire }
+  .adding { ReplicationSupport.redis }
+  .adding { LeaderlessSupport.redis }
   .adding { ShardingSupport { _ in KeyValueRouter() } }
   .adding { KeyValueSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: KeyValueTarget()) }

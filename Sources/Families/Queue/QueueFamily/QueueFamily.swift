@@ -3,12 +3,14 @@ import Core
 import QueueEngine
 import RemoteClient
 import Samples
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let queueFamily: Family =
   queueEngineFamily
   .adding { amqpWire }
+  .adding { ReplicationSupport.rabbitMQ }
   .adding { QueueSample() as any SampleWriter }
   .adding { shellSupport }
 

@@ -5,12 +5,14 @@ import PostgresWire
 import RemoteClient
 import SQLEngine
 import Samples
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let sqlFamily: Family =
   sqlEngineFamily
   .adding { postgresWire }
+  .adding { ReplicationSupport.postgres }
   .adding { ShardingSupport { SQLRouter(by: $0) } }
   .adding { SQLSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }

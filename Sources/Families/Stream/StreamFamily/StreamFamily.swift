@@ -5,12 +5,14 @@ import KafkaWire
 import RemoteClient
 import Samples
 import StreamEngine
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
 public let streamFamily: Family =
   streamEngineFamily
   .adding { kafkaWire }
+  .adding { ReplicationSupport.kafka }
   .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
   .adding { StreamSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }

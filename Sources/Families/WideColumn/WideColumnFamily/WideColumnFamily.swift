@@ -3,6 +3,7 @@ import ChangeCapture
 import Core
 import RemoteClient
 import Samples
+import Topologies
 import WideColumnEngine
 import Workbench
 
@@ -10,6 +11,8 @@ import Workbench
 public let wideColumnFamily: Family =
   wideColumnEngineFamily
   .adding { cqlWire }
+  .adding { ReplicationSupport.cassandra }
+  .adding { LeaderlessSupport.cassandra }
   .adding { WideColumnSample() as any SampleWriter }
   .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
   .adding { shellSupport }

@@ -1,5 +1,5 @@
 /// How many replicas must answer.
-enum Consistency: String, CaseIterable, Sendable {
+package enum Consistency: String, CaseIterable, Sendable {
   case any = "ANY"
   case one = "ONE"
   case two = "TWO"
@@ -11,6 +11,9 @@ enum Consistency: String, CaseIterable, Sendable {
   case serial = "SERIAL"
   case localSerial = "LOCAL_SERIAL"
   case localOne = "LOCAL_ONE"
+
+  /// The protocol's number for it.
+  package var code: UInt16 { UInt16(Self.allCases.firstIndex(of: self) ?? 0) }
 
   var isSerial: Bool { self == .serial || self == .localSerial }
 }

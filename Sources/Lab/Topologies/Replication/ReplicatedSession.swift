@@ -1,0 +1,59 @@
+import Core
+
+/// A client of one node (`kv@n2`, `kv/B@n2`), or of the current leader.
+final class ReplicatedSession: Session {
+  let name: String
+  private let engine: ReplicatedEngine
+  private let node: Int?
+  /// Where the last statement ran: it reads statements' ends, and says why. Its engine may be no
+  /// node's any longer.
+  private var last: ReplicaMachine.Place
+
+  init(_ name: String, of engine: ReplicatedEngine) throws(EngineError) {
+    (self.name, self.engine) = (name, engine)
+    let parts = name.split(separator: "@", omittingEmptySubsequences: false)
+    node = parts.count == 2 ? try engine.node(named: parts[1]) : nil
+    last = try engine.place(of: name, at: try engine.firstNode(for: node))
+  }
+
+  func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
+    last.session.extent(of: text, isAtEnd: isAtEnd)
+  }
+
+  func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    let bytes = statement.withUnsafeBufferPointer { Array($0) }
+    return try run(ClientStatement(bytes, parameters))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    try run(ClientStatement(words: words))
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    try run(ClientStatement(request: request))
+  }
+
+  private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
+    try engine.execute(statement, at: node, as: name) { last = $0 }
+  }
+
+  func cancelWait() {
+    last.running.waiting.remove(name)
+    last.session.cancelWait()
+  }
+
+  func close() {
+    engine.close(name)
+    engine.clients.forget(name)
+  }
+
+  var preamble: [String]? { last.session.preamble }
+  var savedState: [UInt8] { last.session.savedState }
+  func restore(_ savedState: [UInt8]) throws(EngineError) { try last.session.restore(savedState) }
+  func why() -> (any Snapshot)? { last.session.why() }
+  func whyRefused() -> (any Snapshot)? { last.session.whyRefused() }
+  var prompting: (any Prompting)? { last.session.prompting }
+  /// It says which statements move data; those come here like all others.
+  var importExport: (any ImportExportSupport)? { last.session.importExport }
+  var preparing: (any Preparing)? { last.session.preparing }
+}

@@ -1,0 +1,131 @@
+import Core
+
+/// The errors of a cluster. A family replaces the codes and messages with its real system's.
+package struct ReplicationErrors: Sendable {
+  package typealias Text = (code: String, message: String)
+
+  /// A write was sent to a follower.
+  package var readOnly: Text = ("read-only", "this node is a follower and takes no writes")
+  /// Too few nodes acknowledged a write. It may still take effect.
+  package var unconfirmed: Text = ("timeout", "too few nodes have confirmed it in time")
+  /// Too few nodes confirmed that a read is current.
+  package var unread: Text = (
+    "timeout", "too few nodes confirm that this one knows the newest state"
+  )
+  /// A write asked for more nodes than the cluster has.
+  package var tooFewNodes: Text = ("unsatisfiable", "the cluster has too few nodes")
+  /// A write asked for more in-sync replicas than there are.
+  package var tooFewInSync: Text = ("unsatisfiable", "too few replicas are in sync")
+  /// The name of the setting for the minimum number of in-sync replicas.
+  package var inSyncSetting = "minimum"
+  /// The message of a leaderless timeout, given the number of responses.
+  package var timeoutMessage: (@Sendable (Int) -> String)?
+  /// The code for a transaction that was lost with its node.
+  package var lostTransactionCode = "connection"
+  /// The code for a two-phase commit that was rolled back.
+  package var abortedCode = "aborted"
+  /// The code for a two-phase commit that is in doubt.
+  package var inDoubtCode = "in-doubt"
+
+  private func error(_ text: Text, hint: String) -> EngineError {
+    EngineError(text.code, .conflict, text.message, hint: hint)
+  }
+
+  func readOnly(leader: Int?) -> EngineError {
+    error(readOnly, hint: leader.map { "The leader is n\($0 + 1)." } ?? "There is no leader now.")
+  }
+
+  func uncertainRead() -> EngineError {
+    error(
+      unread,
+      hint: "Only a leader that reaches more than half of the nodes knows what is true: \\nodes.")
+  }
+
+  /// A write is not where it is to be.
+  /// - Parameters:
+  ///   - nodeCount: how many there are.
+  ///   - inSyncCount: how many keep up with the leader, itself included.
+  func unconfirmed(_ demand: ReplicationDemand?, nodeCount: Int, inSyncCount: Int) -> EngineError {
+    switch demand?.copies {
+    case .nodes(let count)? where count > nodeCount:
+      error(
+        tooFewNodes,
+        hint: "The leader has it. The cluster has \(counted(nodeCount, "node")), fewer than "
+          + "\(count).")
+    case .inSync(let least)? where least > inSyncCount:
+      error(
+        tooFewInSync,
+        hint: "\(inSyncSetting)=\(least), and \(counted(inSyncCount, "keeps", "keep")) up: "
+          + "\\nodes.")
+    default:
+      error(
+        unconfirmed,
+        hint: "It may happen yet, when the nodes reach each other again: \\nodes, \\heal.")
+    }
+  }
+
+  /// Without a leader: too few have answered.
+  func unanswered(isRead: Bool, _ answered: Int, of needed: Int) -> EngineError {
+    var text = isRead ? unread : unconfirmed
+    if let timeoutMessage { text.message = timeoutMessage(answered) }
+    let responses = EngineError.Responses(received: answered, required: needed)
+    return error(
+      text,
+      hint: "\(responses.words). \\nodes shows who is there"
+        + (isRead ? "." : "; the write may happen yet."))
+  }
+
+  static func down(_ node: Int) -> EngineError {
+    EngineError(
+      "unreachable", .conflict, "n\(node + 1) does not answer",
+      hint: "\\nodes shows who is there, \\start n\(node + 1) starts it.")
+  }
+
+  static func noLeader() -> EngineError {
+    EngineError(
+      "no-leader", .conflict, "there is no leader, and none was elected in time",
+      hint: "More than half of the nodes have to reach each other: \\nodes, \\heal, \\start.")
+  }
+
+  /// Who takes part is agreed on by those who do.
+  static func unagreed() -> EngineError {
+    EngineError(
+      "timeout", .conflict, "too few nodes have agreed on who takes part",
+      hint: "More than half of them have to reach each other: \\nodes, \\heal, \\start.")
+  }
+
+  // Connections.
+
+  /// The node of a client is gone, and a transaction with it.
+  func lostTransaction() -> EngineError {
+    EngineError(
+      lostTransactionCode, .conflict, "the connection was lost, and with it the open transaction",
+      hint: "Nothing of it was kept. The next statement goes to a node that is there.")
+  }
+
+  /// The node where a client waited is gone.
+  static func lostWait() -> EngineError {
+    EngineError(
+      "connection", .conflict, "the connection was lost while the statement waited",
+      hint: "Type it again: it goes to a node that is there.")
+  }
+
+  // Transactions over several shards.
+
+  /// Not all shards have said yes.
+  func aborted(missing: [Int]) -> EngineError {
+    let names = missing.map { "n\($0 + 1)" }.joined(separator: " and ")
+    return EngineError(
+      abortedCode, .conflict,
+      "the transaction was rolled back: not all of its shards have said yes",
+      hint: names.isEmpty ? "Type it again." : "\(names) can't be reached: \\nodes.")
+  }
+
+  /// The shard that sees a transaction through is gone.
+  func undecided(_ family: String, coordinator: Int) -> EngineError {
+    EngineError(
+      inDoubtCode, .conflict, "it is open whether the transaction has happened",
+      hint: "n\(coordinator + 1) sees it through, and is down. Its locks stay until it is back: "
+        + "\\view \(family).transactions, \\start n\(coordinator + 1).")
+  }
+}
