@@ -18,7 +18,7 @@ import Workbench
   /// A request in one chunk.
   private static func request(_ tag: UInt8, _ fields: [Value]) -> [UInt8] {
     var bytes = [0xB0 | UInt8(fields.count), tag]
-    for field in fields { bytes += BoltWriter.encoded(field) }
+    for field in fields { bytes += PackStreamWriter.encoded(field) }
     return [UInt8(bytes.count >> 8), UInt8(bytes.count & 0xFF)] + bytes + [0, 0]
   }
 
@@ -46,10 +46,10 @@ import Workbench
         message += rest.prefix(size)
         rest = rest.dropFirst(size)
       }
-      var reader = BoltReader(message[...])
-      let (tag, count) = try reader.message()
-      let name = BoltWriter.Tag(rawValue: tag).map { "\($0)" } ?? "?"
-      answers.append(name + (count == 0 ? "" : " \(text(of: try reader.value()))"))
+      var reader = PackStreamReader(message)
+      let tag = try reader.messageTag()
+      let name = BoltResponse(rawValue: tag).map { "\($0)" } ?? "?"
+      answers.append(name + (reader.isAtEnd ? "" : " \(text(of: try reader.metadata()))"))
     }
     return answers
   }
@@ -140,6 +140,35 @@ import Workbench
     _ = harness.send(Self.request(0x12, []), from: writer)
     #expect(try Self.answers(in: harness.take(other)).count == 2)
     #expect(try run("MATCH (a:A) RETURN count(a)", from: other)[1] == "record [2]")
+  }
+
+  @Test func `an invalid parameter fails the query and keeps the connection`() throws {
+    let socket = connect()
+    // RUN "x" {p: <a structure with the unknown tag Z>} {}
+    let bytes: [UInt8] = [0, 10, 0xB3, 0x10, 0x81, 0x78, 0xA1, 0x81, 0x70, 0xB0, 0x5A, 0xA0, 0, 0]
+    let answers = try Self.answers(in: harness.send(bytes, from: socket))
+    #expect(answers.first?.contains("Neo.ClientError.Request.Invalid") == true)
+    _ = harness.send(Self.request(0x0F, []), from: socket)
+    #expect(try run("RETURN 1", from: socket)[1] == "record [1]")
+  }
+
+  @Test func `a request is stored in the form that earlier releases wrote`() throws {
+    let parameters = PackStreamWriter.encoded(["n": 1])
+    let options = PackStreamWriter.encoded(["legacy": true, "read": true, "timeout": 5])
+    let words = [Array("RETURN $n".utf8), parameters, options]
+    let request = try CypherRequest(storedWords: words)
+    #expect(request.options.isReadOnly && request.options.timeoutMilliseconds == 5)
+    #expect(request.storedWords == words)
+  }
+
+  @Test func `a fault matches a word of the query`() throws {
+    let socket = connect()
+    harness.workbench.clientFaults = [
+      ClientFault(familyIndex: 0, event: "create", number: 1, action: .drop)
+    ]
+    #expect(try run("RETURN 1", from: socket)[1] == "record [1]")
+    #expect(try run("CREATE (:A)", from: socket).isEmpty)
+    #expect(harness.ended == [socket])
   }
 
   @Test func `databases are one, its copies, and no others`() throws {

@@ -1,4 +1,5 @@
 import Core
+import GraphEngine
 import RemoteClient
 
 /// The client's side of Bolt, versions 4.4 to 5.4. It stays with the server that the address names:
@@ -38,12 +39,12 @@ final class BoltClient: ProtocolClient {
     let hello: [Value.Field] = [
       .init("user_agent", "loupe/1"), .init("bolt_agent", ["product": "loupe/1"]),
     ]
-    let fields = BoltWriter.encoded(.document(version.hasLogon ? hello : hello + login))
-    var greeting = BoltReader(try exchange(.hello, [fields], over: wire)[0][...])
+    let fields = PackStreamWriter.encoded(.document(version.hasLogon ? hello : hello + login))
+    var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
     if version.hasLogon {
-      _ = try exchange(.logOn, [BoltWriter.encoded(.document(login))], over: wire)
+      _ = try exchange(.logOn, [PackStreamWriter.encoded(.document(login))], over: wire)
     }
-    return (try? greeting.value())?["server"]?.string
+    return (try? greeting.metadata())?["server"]?.string
   }
 
   /// - Parameter words: `begin`, `commit`, `rollback`, `use NAME` or `run QUERY PARAMETERS`.
@@ -70,13 +71,13 @@ final class BoltClient: ProtocolClient {
 
   private func perform(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let path = dialer.address.path
-    let place = BoltWriter.encoded(path.isEmpty ? [:] : ["db": .text(path)])
+    let place = PackStreamWriter.encoded(path.isEmpty ? [:] : ["db": .text(path)])
     switch name {
     case "run" where words.count == 2:
-      let query = BoltWriter.encoded(.text(words[0].text))
-      let options = isInTransaction ? BoltWriter.encoded([:]) : place
+      let query = PackStreamWriter.encoded(.text(words[0].text))
+      let options = isInTransaction ? PackStreamWriter.encoded([:]) : place
       let head = try Self.exchange(.run, [query, words[1], options], over: wire)
-      let rest = try Self.exchange(.pull, [BoltWriter.encoded(["n": -1])], over: wire)
+      let rest = try Self.exchange(.pull, [PackStreamWriter.encoded(["n": -1])], over: wire)
       return .reply(.array((head + rest).map(Reply.bulk)))
     case "use":
       dialer.address.path = (words.first ?? []).text
@@ -103,12 +104,12 @@ final class BoltClient: ProtocolClient {
       // An empty one is a sign of life.
       if message.isEmpty { continue }
       answers.append(Array(message.dropFirst(2)))
-      switch message.dropFirst().first.flatMap(BoltWriter.Tag.init) {
+      switch message.dropFirst().first.flatMap(BoltResponse.init) {
       case .record: break
       case .success: return answers
       case .failure:
-        var reader = BoltReader(message.dropFirst(2))
-        let failure = try? reader.value()
+        var reader = PackStreamReader(Array(message.dropFirst(2)))
+        let failure = try? reader.metadata()
         let code = failure?["code"]?.string?.split(separator: ".").last ?? "UnknownError"
         throw EngineError(String(code), .usage, failure?["message"]?.string ?? "refused")
       case .ignored, nil: throw .unreadableAnswer()
@@ -120,8 +121,7 @@ final class BoltClient: ProtocolClient {
     throws(EngineError)
   {
     var bytes: [UInt8] = []
-    BoltWriter.write(
-      request.rawValue, fieldCount: fields.count, fields.flatMap { $0 }[...], to: &bytes)
+    bytes.append(boltMessage: request.rawValue, fields.map { $0[...] })
     try wire.send(bytes)
   }
 

@@ -71,8 +71,4 @@ enum BoltFailure {
     if let hint = error.hint { message += "\n\(hint)" }
     return message
   }
-
-  static func map(code: String, message: String) -> [UInt8] {
-    BoltWriter.encoded(["code": .text(code), "message": .text(message)])
-  }
 }

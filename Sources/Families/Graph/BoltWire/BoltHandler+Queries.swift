@@ -1,12 +1,7 @@
 import Core
+import GraphEngine
 import Server
 import Workbench
-
-/// A transaction that a client has begun.
-struct BoltTransaction {
-  /// What its queries may do and how long, as a map of PackStream.
-  var options: [UInt8]
-}
 
 // Queries and transactions.
 extension BoltHandler {
@@ -37,27 +32,25 @@ extension BoltHandler {
     return opened
   }
 
-  /// How the engine is to run a query.
-  private func packed(_ options: Value) -> [UInt8] {
-    var fields: [(name: String, value: [UInt8])] = []
-    if isLegacy { fields.append(("legacy", BoltWriter.encoded(true))) }
-    if usesUTC { fields.append(("utc", BoltWriter.encoded(true))) }
-    if options["mode"]?.string == "r" { fields.append(("read", BoltWriter.encoded(true))) }
-    if let timeout = options["tx_timeout"] {
-      fields.append(("timeout", BoltWriter.encoded(timeout)))
-    }
-    return BoltWriter.map(fields)
+  private func queryOptions(_ options: Value) -> CypherRequest.Options {
+    CypherRequest.Options(
+      isLegacy: isLegacy, usesUTC: usesUTC, isReadOnly: options["mode"]?.string == "r",
+      timeout: options["tx_timeout"])
   }
 
-  func run(_ query: [UInt8], _ parameters: [UInt8], _ options: Value) {
-    self.query = query
+  /// Handles RUN. An invalid parameter fails the query and leaves the connection open.
+  func run(_ reader: inout PackStreamReader) {
+    query = []
     do throws(EngineError) {
+      var request = try CypherRequest(&reader)
+      let options = try reader.metadata()
+      query = request.query
       // A transaction stays where it has begun, whatever its queries say.
       let session = try openSession(transaction == nil ? options : ["db": .text(database)])
       // What a client has left unread of its last query, it will not ask for.
       if transaction == nil { results = [:] }
-      let words = [query, parameters, transaction?.options ?? packed(options)]
-      session.run(words: words) { [unowned self] answer in
+      request.options = transaction ?? queryOptions(options)
+      session.run(request: request) { [unowned self] answer in
         connection.client.wakeMilliseconds = nil
         switch answer {
         case .success(let outcome): begin(outcome)
@@ -80,9 +73,9 @@ extension BoltHandler {
     }
     lastResult += 1
     results[lastResult] = result
-    var fields = [("fields", result.columns), ("t_first", BoltWriter.encoded(.int64(0)))]
-    if transaction != nil { fields.append(("qid", BoltWriter.encoded(.int64(lastResult)))) }
-    succeed(BoltWriter.map(fields))
+    var fields = [("fields", result.columns), ("t_first", PackStreamWriter.encoded(.int64(0)))]
+    if transaction != nil { fields.append(("qid", PackStreamWriter.encoded(.int64(lastResult)))) }
+    succeed(PackStreamWriter.map(adding: fields))
   }
 
   /// - Parameter number: of the result; nil or -1 for the last one.
@@ -94,18 +87,19 @@ extension BoltHandler {
     result.take(count, isRead: isRead, to: &connection.output)
     guard result.isAtEnd else {
       results[number] = result
-      return succeed(BoltWriter.map([("has_more", BoltWriter.encoded(true))]))
+      return succeed(PackStreamWriter.encoded(["has_more": true]))
     }
     var fields = [
-      ("t_last", BoltWriter.encoded(.int64(0))), ("db", BoltWriter.encoded(.text("neo4j"))),
+      ("t_last", PackStreamWriter.encoded(.int64(0))),
+      ("db", PackStreamWriter.encoded(.text("neo4j"))),
     ]
     if transaction == nil { fields.append(("bookmark", bookmark)) }
-    succeed(BoltWriter.joined(result.summary, fields))
+    succeed(PackStreamWriter.map(result.summary, adding: fields))
   }
 
   /// Names the changes so far. Nobody has to wait for them, so it is only given back.
   private var bookmark: [UInt8] {
-    BoltWriter.encoded(.text("loupe:\(session?.changeCount ?? 0)"))
+    PackStreamWriter.encoded(.text("loupe:\(session?.changeCount ?? 0)"))
   }
 
   // Transactions.
@@ -122,7 +116,7 @@ extension BoltHandler {
       let statement = Array("BEGIN".utf8)
       session.run(statement.span) { [unowned self] answer in
         if case .failure(let error) = answer { return fail(error) }
-        transaction = BoltTransaction(options: packed(options))
+        transaction = queryOptions(options)
         succeed()
       }
     } catch {
@@ -140,7 +134,7 @@ extension BoltHandler {
     let statement = Array((isCommitted ? "COMMIT" : "ROLLBACK").utf8)
     session.run(statement.span) { [unowned self] answer in
       if case .failure(let error) = answer { return fail(error) }
-      succeed(isCommitted ? BoltWriter.map([("bookmark", bookmark)]) : [0xA0])
+      succeed(isCommitted ? PackStreamWriter.map(adding: [("bookmark", bookmark)]) : [0xA0])
     }
   }
 

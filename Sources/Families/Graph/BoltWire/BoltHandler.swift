@@ -1,4 +1,5 @@
 import Core
+import GraphEngine
 import Server
 import Workbench
 
@@ -18,7 +19,8 @@ final class BoltHandler: ProtocolHandler {
   private var isGreeted = false
   /// Something has failed, and nothing is done until the client says that it knows.
   private var hasFailed = false
-  var transaction: BoltTransaction?
+  /// The options of the open transaction; nil if there is none.
+  var transaction: CypherRequest.Options?
   var results: [Int64: BoltResult] = [:]
   var lastResult: Int64 = -1
   /// What runs, for the place of an error.
@@ -33,12 +35,12 @@ final class BoltHandler: ProtocolHandler {
 
   func receive(_ input: Span<UInt8>) -> Int {
     guard version != nil else { return greet(input) }
-    do throws(BoltReader.Fault) {
+    do throws(EngineError) {
       guard let (message, sizeBytes) = try Self.message(in: input) else { return 0 }
       if !message.isEmpty { try take(message) }
       return sizeBytes
     } catch {
-      fail(code: "Neo.ClientError.Request.Invalid", error.reason)
+      fail(code: "Neo.ClientError.Request.Invalid", error.message)
       connection.end()
       return input.count
     }
@@ -64,7 +66,7 @@ final class BoltHandler: ProtocolHandler {
 
   /// Joins the chunks of the first message.
   /// - Returns: nil if it is not whole yet; an empty one is a sign of life.
-  private static func message(in input: Span<UInt8>) throws(BoltReader.Fault)
+  private static func message(in input: Span<UInt8>) throws(EngineError)
     -> (message: [UInt8], sizeBytes: Int)?
   {
     var chunks: [Range<Int>] = []
@@ -78,7 +80,7 @@ final class BoltHandler: ProtocolHandler {
       place += size
       total += size
       guard total <= messageSizeMax else {
-        throw BoltReader.Fault(reason: "a message has more than \(messageSizeMax) bytes")
+        throw Self.invalid("a message has more than \(messageSizeMax) bytes")
       }
     }
     var message: [UInt8] = []
@@ -89,31 +91,33 @@ final class BoltHandler: ProtocolHandler {
     return (message, place)
   }
 
-  private func take(_ message: [UInt8]) throws(BoltReader.Fault) {
-    var reader = BoltReader(message[...])
-    let tag = try reader.message().tag
+  private static func invalid(_ reason: String) -> EngineError {
+    EngineError("InvalidRequest", .usage, reason)
+  }
+
+  private func take(_ message: [UInt8]) throws(EngineError) {
+    var reader = PackStreamReader(message)
+    let tag = try reader.messageTag()
     guard let request = BoltRequest(rawValue: tag) else {
-      throw BoltReader.Fault(reason: "there is no message \(tag)")
+      throw Self.invalid("there is no message \(tag)")
     }
     if hasFailed, request != .reset, request != .goodbye { return write(.ignored) }
     guard isGreeted || request == .hello || request == .goodbye else {
-      throw BoltReader.Fault(reason: "the first message is HELLO")
+      throw Self.invalid("the first message is HELLO")
     }
     switch request {
-    case .hello: greet(try reader.value())
+    case .hello: greet(try reader.metadata())
     case .goodbye: connection.end()
     case .reset: reset()
-    case .run:
-      let (query, parameters) = (try reader.text(), try reader.skip())
-      run(query, parameters, reader.isAtEnd ? [:] : try reader.value())
-    case .begin: begin(reader.isAtEnd ? [:] : try reader.value())
+    case .run: run(&reader)
+    case .begin: begin(try reader.metadata())
     case .commit, .rollBack: end(isCommitted: request == .commit)
     case .pull, .discard:
-      let options: Value = reader.isAtEnd ? [:] : try reader.value()
+      let options = try reader.metadata()
       hand(out: options["n"]?.number ?? -1, of: options["qid"]?.number, isRead: request == .pull)
     case .route:
-      let (context, _) = (try reader.value(), try reader.skip())
-      route(context, reader.isAtEnd ? .null : try reader.value())
+      let (context, _) = (try reader.metadata(), try reader.metadata())
+      route(context, try reader.metadata())
     // Nobody is asked for a password.
     case .telemetry, .logOn, .logOff: succeed()
     }
@@ -132,7 +136,7 @@ final class BoltHandler: ProtocolHandler {
       usesUTC = true
       answer.append(.init("patch_bolt", ["utc"]))
     }
-    succeed(BoltWriter.encoded(.document(answer)))
+    succeed(PackStreamWriter.encoded(.document(answer)))
   }
 
   /// Where the servers are: here, as the client has called it.
@@ -144,13 +148,13 @@ final class BoltHandler: ProtocolHandler {
       ["role": .text(role), "addresses": [.text(address)]]
     }
     let table: Value = ["ttl": .int64(300), "db": .text(name), "servers": .array(servers)]
-    succeed(BoltWriter.encoded(["rt": table]))
+    succeed(PackStreamWriter.encoded(["rt": table]))
   }
 
   // Answers.
 
-  func write(_ tag: BoltWriter.Tag, _ field: [UInt8]? = nil) {
-    BoltWriter.write(tag, field?[...], to: &connection.output)
+  func write(_ response: BoltResponse, _ field: [UInt8]? = nil) {
+    connection.output.append(boltMessage: response.rawValue, field.map { [$0[...]] } ?? [])
   }
 
   func succeed(_ fields: [UInt8] = [0xA0]) { write(.success, fields) }
@@ -161,7 +165,7 @@ final class BoltHandler: ProtocolHandler {
 
   private func fail(code: String, _ message: String) {
     hasFailed = true
-    write(.failure, BoltFailure.map(code: code, message: message))
+    write(.failure, PackStreamWriter.encoded(["code": .text(code), "message": .text(message)]))
   }
 
   /// Forgets all that is open, and goes on.

@@ -29,7 +29,7 @@ struct BoltResult {
     while !isAtEnd, left != 0 {
       let start = place + 4
       place = start + rows[place..<start].reduce(0) { $0 << 8 | Int($1) }
-      if isRead { BoltWriter.write(.record, rows[start..<place], to: &output) }
+      if isRead { output.append(boltMessage: BoltResponse.record.rawValue, [rows[start..<place]]) }
       left -= 1
     }
   }

@@ -34,14 +34,14 @@ import Testing
       writer.write("v")
       let start = writer.bytes.count
       writer.write(value)
-      let back = try #require(try PackedReader.map(writer.bytes)["v"])
+      var reader = PackStreamReader(writer.bytes)
+      let back = try #require(try reader.map().map["v"])
       #expect(back.key == value.key && back.typeName == value.typeName, "\(value)")
       #expect(writer.bytes.count - start == sizeBytes, "\(value)")
       // Whatever is cut off is refused.
       for count in 1..<min(writer.bytes.count, 40) {
-        #expect(throws: EngineError.self) {
-          try PackedReader.map(Array(writer.bytes.prefix(count)))
-        }
+        reader = PackStreamReader(Array(writer.bytes.prefix(count)))
+        #expect(throws: EngineError.self) { try reader.map() }
       }
     }
   }

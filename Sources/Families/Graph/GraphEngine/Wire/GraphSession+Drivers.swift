@@ -2,32 +2,28 @@ import Core
 
 /// Queries as drivers send them: parameters and answers keep their types.
 extension GraphSession {
-  /// Runs a query.
-  /// - Parameter words: the query, and as maps of PackStream its parameters and how it is to run.
-  ///   `legacy` wants nodes without the ids that are texts, `utc` moments in UTC all the same,
-  ///   `read` refuses to write, and `timeout` ends the query after so many milliseconds.
-  /// - Returns: a ``PackedAnswer``.
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    try execute(request: try CypherRequest(storedWords: words))
+  }
+
+  /// - Returns: a ``PackedAnswer``.
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? CypherRequest else {
+      return try execute(words: request.storedWords)
+    }
     try checkFree()
-    guard let text = words.first else { throw .syntax("Unexpected end of input") }
-    let parameters = try PackedReader.map(words.count > 1 ? words[1] : [])
-    let options = try PackedReader.map(words.count > 2 ? words[2] : [])
-    for entry in parameters.entries where entry.value.isNested(deeperThan: Lists.depthMax) {
-      throw .tooDeep()
-    }
-    func isSet(_ name: String) -> Bool {
-      if case .boolean(true)? = options[name] { true } else { false }
-    }
-    isReadOnly = isSet("read")
-    packedForm = .init(hasElementIDs: !isSet("legacy"), usesUTC: !isSet("legacy") || isSet("utc"))
-    if case .integer(let limit)? = options["timeout"], limit > 0 {
+    let options = request.options
+    isReadOnly = options.isReadOnly
+    packedForm = .init(
+      hasElementIDs: !options.isLegacy, usesUTC: !options.isLegacy || options.usesUTC)
+    if let limit = options.timeoutMilliseconds {
       database.environment.budget.startTimer(milliseconds: limit)
     }
     defer {
       database.environment.budget.stopTimer()
       database.resumeWaits()
     }
-    return try run(text, parameters)
+    return try run(request.query, request.parameters)
   }
 
   /// What SHOW lists, for whoever has asked.

@@ -49,7 +49,7 @@ extension GraphSession: RemoteExecution {
     let entities = RelayedEntities(database.store)
     var values: [GraphValue] = []
     for case .bulk(let bytes) in parts {
-      var reader = PackedReader(bytes, entities: entities)
+      var reader = PackStreamReader(bytes, entities: entities)
       values.append(try reader.value())
     }
     guard values.count >= 2, case .map(let head)? = values.first,

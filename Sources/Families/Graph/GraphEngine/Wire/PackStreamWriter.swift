@@ -1,14 +1,14 @@
 import Core
 
-/// Writes values as PackStream, in which Neo4j's drivers read them: each in the smallest form that
-/// holds it, and nodes, points and moments with their types.
+/// Encodes values as PackStream, the value encoding of the Bolt protocol. Each value gets its
+/// shortest encoding. Graph entities, points and temporal values become structures.
 ///
 ///     1            01
 ///     "Ann"        83 41 6E 6E
 ///     (:Person)    B4 4E  id  labels  properties  "4:loupe:0"
 ///
 /// **Source:** Neo4j documentation, "Bolt protocol": PackStream, Structure semantics.
-struct PackStreamWriter {
+package struct PackStreamWriter {
   /// What the versions of the protocol do not have in common.
   struct Form: Equatable, Sendable {
     /// From 5.0 on, nodes and relationships have an id that is a text, too.
@@ -213,6 +213,47 @@ struct PackStreamWriter {
   private mutating func write(_ tag: Unicode.Scalar, _ numbers: [Int64]) {
     begin(tag, numbers.count)
     for number in numbers { write(number) }
+  }
+}
+
+// Protocol metadata.
+extension PackStreamWriter {
+  package static func encoded(_ metadata: Value) -> [UInt8] {
+    var writer = PackStreamWriter(nil, Form())
+    writer.write(metadata: metadata)
+    return writer.bytes
+  }
+
+  /// Adds fields with encoded values to an encoded map.
+  /// - Precondition: the result has at most 15 fields, so that its header stays one byte.
+  package static func map(_ map: [UInt8] = [0xA0], adding fields: [(String, [UInt8])]) -> [UInt8] {
+    var writer = PackStreamWriter(nil, Form())
+    writer.beginMap(Int((map.first ?? 0) & 15) + fields.count)
+    writer.bytes += map.dropFirst()
+    for (name, value) in fields {
+      writer.write(name)
+      writer.bytes += value
+    }
+    return writer.bytes
+  }
+
+  private mutating func write(metadata: Value) {
+    switch metadata {
+    case .boolean(let isTrue): write(.boolean(isTrue))
+    case .int32(let number): write(Int64(number))
+    case .int64(let number): write(number)
+    case .text(let text): write(text)
+    case .array(let values):
+      beginList(values.count)
+      for value in values { write(metadata: value) }
+    case .document(let fields):
+      beginMap(fields.count)
+      for field in fields {
+        write(field.name)
+        write(metadata: field.value)
+      }
+    default: write(.null)
+    }
   }
 }
 

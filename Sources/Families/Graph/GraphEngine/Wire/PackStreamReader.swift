@@ -1,36 +1,72 @@
 import Core
 import DateTime
 
-/// Reads values that a driver sends as PackStream; they may be anything.
+/// Decodes PackStream, the value encoding of the Bolt protocol. The input is untrusted.
 ///
-/// Bytes, which no value here is, become a list of numbers.
-struct PackedReader {
+/// Cypher has no byte array type here, so a byte array becomes a list of integers.
+///
+/// **Source:** Neo4j documentation, "Bolt protocol": PackStream, Structure semantics.
+package struct PackStreamReader {
   private let bytes: [UInt8]
   private var place = 0
-  /// Takes the nodes, relationships and paths of a server's answer; nil where there may be none.
+  /// Receives the nodes, relationships and paths of a server's result; nil if none are allowed.
   private let entities: RelayedEntities?
+  /// True while protocol metadata is read, in which structures have no meaning.
+  private var isReadingMetadata = false
 
-  /// Deeper than any value may be nested.
-  private static let depthMax = 1000
+  private static let valueDepthMax = 1000
+  private static let metadataDepthMax = 64
 
-  init(_ bytes: [UInt8], entities: RelayedEntities? = nil) {
+  package init(_ bytes: [UInt8]) { self.init(bytes, entities: nil) }
+
+  init(_ bytes: [UInt8], entities: RelayedEntities?) {
     (self.bytes, self.entities) = (bytes, entities)
   }
 
+  package var isAtEnd: Bool { place == bytes.count }
+
   mutating func value() throws(EngineError) -> GraphValue { try value(depth: 0) }
 
-  /// Reads bytes that are one map.
-  static func map(_ bytes: [UInt8]) throws(EngineError) -> GraphMap {
-    if bytes.isEmpty { return GraphMap() }
-    var reader = PackedReader(bytes)
-    guard case .map(let map) = try reader.value(depth: 0), reader.place == bytes.count else {
-      throw fault("parameters are a map")
+  /// Reads the header of a Bolt message and returns its tag.
+  package mutating func messageTag() throws(EngineError) -> UInt8 {
+    guard try number(UInt8.self) >> 4 == 0xB else { throw Self.fault("expected a structure") }
+    return try number(UInt8.self)
+  }
+
+  /// Reads a message field that belongs to the protocol, such as the options of RUN.
+  /// - Returns: null for an omitted field, and in place of each structure.
+  package mutating func metadata() throws(EngineError) -> Value {
+    func converted(_ value: GraphValue) -> Value {
+      switch value {
+      case .boolean(let isTrue): .boolean(isTrue)
+      case .integer(let number): .int64(number)
+      case .float(let number): .double(number)
+      case .text(let text): .text(String(decoding: text, as: UTF8.self))
+      case .list(let values): .array(values.map(converted))
+      case .map(let map): .document(map.entries.map { .init($0.name, converted($0.value)) })
+      default: .null
+      }
     }
-    return map
+    isReadingMetadata = true
+    defer { isReadingMetadata = false }
+    return isAtEnd ? .null : converted(try value())
+  }
+
+  mutating func text() throws(EngineError) -> [UInt8] {
+    guard case .text(let text) = try value() else { throw Self.fault("expected a string") }
+    return text
+  }
+
+  /// Reads a map and returns it with its encoding. An omitted map is empty.
+  mutating func map() throws(EngineError) -> (map: GraphMap, bytes: [UInt8]) {
+    if isAtEnd { return (GraphMap(), []) }
+    let start = place
+    guard case .map(let map) = try value() else { throw Self.fault("expected a map") }
+    return (map, Array(bytes[start..<place]))
   }
 
   private static func fault(_ reason: String) -> EngineError {
-    EngineError("InvalidRequest", .usage, "a value that can't be read: \(reason)")
+    EngineError("InvalidRequest", .usage, "invalid PackStream value: \(reason)")
   }
 
   private mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
@@ -55,7 +91,8 @@ struct PackedReader {
   }
 
   private mutating func value(depth: Int) throws(EngineError) -> GraphValue {
-    guard depth < Self.depthMax else { throw .tooDeep() }
+    let depthMax = isReadingMetadata ? Self.metadataDepthMax : Self.valueDepthMax
+    guard depth < depthMax else { throw .tooDeep() }
     let marker = try number(UInt8.self)
     switch marker {
     case 0x00...0x7F, 0xF0...0xFF: return .integer(Int64(Int8(bitPattern: marker)))
@@ -105,10 +142,10 @@ struct PackedReader {
 
   private mutating func structure(_ count: Int, _ depth: Int) throws(EngineError) -> GraphValue {
     let tag = Unicode.Scalar(try number(UInt8.self))
-    if let entities, RelayedEntities.tags.contains(tag) {
+    if isReadingMetadata || entities != nil && RelayedEntities.tags.contains(tag) {
       var fields: [GraphValue] = []
       for _ in 0..<count { fields.append(try value(depth: depth + 1)) }
-      return try entities.value(tag, fields)
+      return try entities?.value(tag, fields) ?? .null
     }
     var (numbers, coordinates): ([Int], [Double]) = ([], [])
     var name: [UInt8] = []

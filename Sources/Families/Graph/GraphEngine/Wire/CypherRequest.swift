@@ -1,0 +1,68 @@
+import Core
+
+/// A driver's query with its typed parameters: the content of Bolt's RUN message.
+///
+/// The stored form is three words: the query, and the parameters and options as PackStream maps.
+package struct CypherRequest: Request {
+  package struct Options: Sendable {
+    /// Bolt 4.4: entities have no element IDs, and date-times count from local time.
+    var isLegacy = false
+    /// Date-times count from UTC although the version is 4.4.
+    var usesUTC = false
+    var isReadOnly = false
+    var timeoutMilliseconds: Int64?
+
+    package init() {}
+
+    package init(isLegacy: Bool, usesUTC: Bool, isReadOnly: Bool, timeout: Value?) {
+      (self.isLegacy, self.usesUTC, self.isReadOnly) = (isLegacy, usesUTC, isReadOnly)
+      if case .int64(let limit)? = timeout, limit > 0 { timeoutMilliseconds = limit }
+    }
+  }
+
+  private static let summarySizeBytesMax = 256
+
+  package let query: [UInt8]
+  package var options = Options()
+  let parameters: GraphMap
+  private let encodedParameters: [UInt8]
+
+  /// Reads the first two fields of a RUN message.
+  package init(_ reader: inout PackStreamReader) throws(EngineError) {
+    try self.init(query: try reader.text(), &reader)
+  }
+
+  init(storedWords words: [[UInt8]]) throws(EngineError) {
+    guard let query = words.first else { throw .syntax("Unexpected end of input") }
+    var reader = PackStreamReader(words.count > 1 ? words[1] : [])
+    try self.init(query: query, &reader)
+    reader = PackStreamReader(words.count > 2 ? words[2] : [])
+    let stored = try reader.metadata()
+    options = Options(
+      isLegacy: stored["legacy"] == true, usesUTC: stored["utc"] == true,
+      isReadOnly: stored["read"] == true, timeout: stored["timeout"])
+  }
+
+  private init(query: [UInt8], _ reader: inout PackStreamReader) throws(EngineError) {
+    self.query = query
+    (parameters, encodedParameters) = try reader.map()
+    for entry in parameters.entries where entry.value.isNested(deeperThan: Lists.depthMax) {
+      throw .tooDeep()
+    }
+  }
+
+  /// Cypher has no operation names, so the start of the query serves as one.
+  package var summary: RequestSummary {
+    RequestSummary(
+      operation: String(decoding: query.prefix(Self.summarySizeBytesMax), as: UTF8.self))
+  }
+
+  package var storedWords: [[UInt8]] {
+    let flags = [
+      ("legacy", options.isLegacy), ("utc", options.usesUTC), ("read", options.isReadOnly),
+    ]
+    var fields = flags.filter(\.1).map { Value.Field($0.0, true) }
+    if let limit = options.timeoutMilliseconds { fields.append(.init("timeout", .int64(limit))) }
+    return [query, encodedParameters, PackStreamWriter.encoded(.document(fields))]
+  }
+}
