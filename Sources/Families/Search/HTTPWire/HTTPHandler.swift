@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import SearchEngine
 import Server
 import Workbench
 
@@ -116,13 +117,19 @@ final class HTTPHandler: ProtocolHandler {
       return write(HTTPAnswer.error(503, "unavailable", error.message))
     }
     connection.client.program = request.headers["user-agent"] ?? ""
-    let statement = Array("\(request.method) \(request.target)\n".utf8) + body
-    session.run(statement.span) { [unowned self] answer in
-      switch answer {
-      case .success(.response(let response)): write(response)
-      case .success: write(HTTPAnswer.error(500, "exception", "there is no answer to this"))
-      case .failure(let error): write(HTTPAnswer.error(400, error.code, error.message))
-      }
+    do throws(EngineError) {
+      session.run(
+        request: try RESTRequest(httpMethod: request.method, target: request.target, body: body),
+        recordedAs: .text(Array("\(request.method) \(request.target)\n".utf8) + body)
+      ) { [unowned self] in write($0) }
+    } catch { write(.failure(error)) }
+  }
+
+  private func write(_ answer: ClientSession.Answer) {
+    switch answer {
+    case .success(.response(let response)): write(response)
+    case .success: write(HTTPAnswer.error(500, "exception", "there is no answer to this"))
+    case .failure(let error): write(HTTPAnswer.error(400, error.code, error.message))
     }
   }
 

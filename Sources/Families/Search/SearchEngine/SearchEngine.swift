@@ -42,7 +42,7 @@ final class SearchEngine {
 
   /// Answers a request.
   /// - Throws: what is no answer: Ctrl-C, or a disk that refuses.
-  func answer(_ request: ConsoleRequest) throws(EngineError) -> Response {
+  func answer(_ request: RESTRequest) throws(EngineError) -> Response {
     if !request.namesDocuments { catalog.refreshDue(now: now, isAsked: true, environment.budget) }
     guard let (handler, arguments) = Router.shared.find(request) else {
       if let fault = Router.missing(request) {

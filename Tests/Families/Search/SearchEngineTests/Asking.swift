@@ -16,8 +16,8 @@ struct Asking {
   /// The answer as text; what is no answer begins with `ERROR`.
   @discardableResult func ask(_ request: String) -> String {
     do throws(EngineError) {
-      let parsed: ConsoleRequest
-      do throws(SearchFault) { parsed = try ConsoleRequest(Array(request.utf8)) } catch {
+      let parsed: RESTRequest
+      do throws(SearchFault) { parsed = try RESTRequest(Array(request.utf8)) } catch {
         return "ERROR \(error.reason)"
       }
       return String(decoding: try engine.answer(parsed).body, as: UTF8.self)

@@ -28,7 +28,7 @@ import Testing
       Environment(time: VirtualClock(), disk: disk, budget: Self.budget(), seed: 1))
     func ask(_ request: String, of engine: SearchEngine) throws -> String {
       String(
-        decoding: try engine.answer(try ConsoleRequest(Array(request.utf8))).body, as: UTF8.self)
+        decoding: try engine.answer(try RESTRequest(Array(request.utf8))).body, as: UTF8.self)
     }
     let grams = #""grams": {"type": "ngram", "min_gram": 1, "max_gram": 30}"#
     let created = try ask(
@@ -78,7 +78,7 @@ import Testing
     for id in 0..<4 {
       let text = (0..<7000).map { "w\(id)x\($0)" }.joined(separator: " ")
       _ = try engine.answer(
-        try ConsoleRequest(Array(#"PUT /a/_doc/\#(id) {"t": "\#(text)"}"#.utf8)))
+        try RESTRequest(Array(#"PUT /a/_doc/\#(id) {"t": "\#(text)"}"#.utf8)))
     }
     let reopened = try SearchEngine(
       Environment(time: VirtualClock(), disk: disk, budget: Self.budget(), seed: 1))
@@ -107,7 +107,7 @@ import Testing
       #"PUT /_ilm/policy/p {"policy": {"phases": {"delete": {"min_age": "3650d", "actions": {"delete": {}}}}}}"#,
       #"PUT /a {"settings": {"index.lifecycle.name": "p", "index.refresh_interval": "1s"}}"#,
       #"PUT /a/_doc/1 {"n": 1}"#,
-    ] { _ = try engine.answer(try ConsoleRequest(Array(request.utf8))) }
+    ] { _ = try engine.answer(try RESTRequest(Array(request.utf8))) }
     var (pollCount, ageAtDeletion): (Int, Int64?) = (0, nil)
     while let due = engine.nextDeadlineMilliseconds, due < start + 36_500 * 86_400_000,
       pollCount < 100

@@ -4,8 +4,8 @@ import Testing
 
 /// Lines of curl as tutorials have them.
 @Suite struct CurlTests {
-  private func request(_ line: String) throws -> ConsoleRequest {
-    try ConsoleRequest(Array(line.utf8))
+  private func request(_ line: String) throws -> RESTRequest {
+    try RESTRequest(Array(line.utf8))
   }
 
   @Test(arguments: [
@@ -35,7 +35,7 @@ import Testing
         "a b"
       ),
     ] as [(String, String, String, String?)] {
-      let request = try ConsoleRequest(Array(line.utf8))
+      let request = try RESTRequest(Array(line.utf8))
       #expect(request.method == method && request.path.joined(separator: "/") == path, "\(line)")
       #expect(request.parameters["q"] == query, "\(line)")
     }

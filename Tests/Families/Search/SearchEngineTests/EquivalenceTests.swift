@@ -69,7 +69,7 @@ import Testing
     var body: [UInt8] = []
     (["size": 200, "query": query] as JSON).write(to: &body)
     let response = try engine.answer(
-      ConsoleRequest(method: "GET", address: "/a/_search", body: body))
+      RESTRequest(method: "GET", address: "/a/_search", body: body))
     let json = try JSON(parsing: response.body)
     return (json["hits"]?["hits"]?.list ?? []).map {
       ($0["_id"]?.text ?? "", $0["_score"]?.double ?? -1)
@@ -87,7 +87,7 @@ import Testing
         let id = "\(random.below(40))"
         if random.chance(1, in: 6) {
           _ = try engine.answer(
-            ConsoleRequest(method: "DELETE", address: "/a/_doc/\(id)", body: []))
+            RESTRequest(method: "DELETE", address: "/a/_doc/\(id)", body: []))
           documents[id] = nil
         } else {
           let text = (0..<(1 + random.below(6))).map { _ in Gen.oneOf(&random, Self.words) }
@@ -95,13 +95,13 @@ import Testing
           documents[id] = (text, number)
           let body = "{\"text\": \"\(text.joined(separator: " "))\", \"n\": \(number)}"
           _ = try engine.answer(
-            ConsoleRequest(method: "PUT", address: "/a/_doc/\(id)", body: Array(body.utf8)))
+            RESTRequest(method: "PUT", address: "/a/_doc/\(id)", body: Array(body.utf8)))
         }
         if random.chance(1, in: 8) {
-          _ = try engine.answer(ConsoleRequest(method: "POST", address: "/a/_refresh", body: []))
+          _ = try engine.answer(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
         }
       }
-      _ = try engine.answer(ConsoleRequest(method: "POST", address: "/a/_refresh", body: []))
+      _ = try engine.answer(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
       let queries = (0..<6).map { _ in Self.query(&random, depth: 2) }
       let before = try queries.map { try Self.hits($0.json, engine) }
       for (query, found) in zip(queries, before) {

@@ -14,7 +14,7 @@ import Testing
 
   @discardableResult
   private static func ask(_ engine: SearchEngine, _ request: String) throws -> String {
-    let response = try engine.answer(try ConsoleRequest(Array(request.utf8)))
+    let response = try engine.answer(try RESTRequest(Array(request.utf8)))
     return String(decoding: response.body, as: UTF8.self)
   }
 

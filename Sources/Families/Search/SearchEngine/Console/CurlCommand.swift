@@ -37,7 +37,7 @@ enum CurlCommand {
   }
 
   static func request(_ text: ArraySlice<UInt8>, _ files: [AttachedFiles.File])
-    throws(SearchFault) -> ConsoleRequest
+    throws(SearchFault) -> RESTRequest
   {
     let words = words(of: Array(text)).flatMap(options)
     var (method, address, body): (String?, String?, [UInt8]?) = (nil, nil, nil)
@@ -77,7 +77,7 @@ enum CurlCommand {
       target += (target.contains("?") ? "&" : "?") + String(decoding: body ?? [], as: UTF8.self)
       (method, body) = (method ?? "GET", nil)
     }
-    return ConsoleRequest(
+    return RESTRequest(
       method: (method ?? (body == nil ? "GET" : "POST")).uppercased(),
       address: target, body: body ?? [])
   }

@@ -12,7 +12,7 @@ extension SearchSession: Prompting {
   func tokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)
     let method = bytes.prefix { !ASCII.isSpace($0) }
-    guard ConsoleRequest.methods.contains(String(decoding: method, as: UTF8.self)) else {
+    guard RESTRequest.methods.contains(String(decoding: method, as: UTF8.self)) else {
       return []
     }
     var tokens = [Token(0..<method.count, .keyword)]

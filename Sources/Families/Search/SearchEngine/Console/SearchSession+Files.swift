@@ -20,7 +20,7 @@ extension SearchSession: ImportExportSupport {
     let text = statement.withUnsafeBufferPointer { Array($0) }
     guard Self.mayRead(text) else { return [] }
     if text.starts(with: "POST ".utf8) {
-      let request = try? ConsoleRequest(text)
+      let request = try? RESTRequest(text)
       return [request?.parameters["file"]].compactMap { $0 }
     }
     return CurlCommand.files(of: text)

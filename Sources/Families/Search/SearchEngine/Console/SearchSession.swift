@@ -22,13 +22,37 @@ final class SearchSession: Session {
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
-    let request = try request(in: statement)
+    try run(try request(in: statement))
+  }
+
+  func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
+    try run(try request(storedWords: words))
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? RESTRequest else {
+      return try execute(words: request.storedWords)
+    }
+    return try run(request)
+  }
+
+  func request(storedWords words: [[UInt8]]) throws(EngineError) -> RESTRequest {
+    guard words.count == 3 else {
+      throw EngineError("usage", .usage, "this family takes statements as text, not as words")
+    }
+    let (method, target) = (words[0], words[1])
+    return try RESTRequest(
+      httpMethod: String(decoding: method, as: UTF8.self),
+      target: String(decoding: target, as: UTF8.self), body: words[2])
+  }
+
+  private func run(_ request: RESTRequest) throws(EngineError) -> Outcome {
     let response = try engine.answer(request)
     if request.path.last == "_search", response.status == 200 { lastSearch = engine.lastSearch }
     return .response(response)
   }
 
-  func request(in statement: Span<UInt8>) throws(EngineError) -> ConsoleRequest {
+  func request(in statement: Span<UInt8>) throws(EngineError) -> RESTRequest {
     do throws(SearchFault) { return try read(statement) } catch {
       throw EngineError(
         "usage", .usage, error.reason,
@@ -37,16 +61,16 @@ final class SearchSession: Session {
   }
 
   /// Files stand behind the statement that reads them.
-  private func read(_ statement: Span<UInt8>) throws(SearchFault) -> ConsoleRequest {
+  private func read(_ statement: Span<UInt8>) throws(SearchFault) -> RESTRequest {
     let text = statement.withUnsafeBufferPointer { Array($0) }
-    guard Self.mayRead(text) else { return try ConsoleRequest(text) }
+    guard Self.mayRead(text) else { return try RESTRequest(text) }
     let (own, files) = AttachedFiles.split(text)
     if let file = files.first, own.has("/_import") {
-      var request = try ConsoleRequest(own)
+      var request = try RESTRequest(own)
       request.body = file.content
       return request
     }
-    return try ConsoleRequest(own, files)
+    return try RESTRequest(own, files)
   }
 
   func why() -> (any Snapshot)? {

@@ -58,7 +58,7 @@ struct EnrichPolicy {
     ]
     let copy = Call(
       call.engine,
-      ConsoleRequest(
+      RESTRequest(
         method: "POST", address: "/_reindex?refresh=true", body: Array(request.serialized().utf8)),
       [:])
     // What is copied is kept, also if the rest can't be: the log must have it.

@@ -10,7 +10,7 @@ struct ScoreSnapshot: Snapshot {
   init(_ last: SearchSession.LastSearch, _ id: String?, _ engine: SearchEngine) throws(SearchFault)
   {
     let call = Call(
-      engine, ConsoleRequest(method: "GET", address: "/", body: []), [:])
+      engine, RESTRequest(method: "GET", address: "/", body: []), [:])
     let indices = try call.searched(last.index)
     let runner = try SearchRunner(
       try SearchRequest(["query": last.query], RequestParameters()), indices, call.context)

@@ -83,7 +83,7 @@ struct LifecycleRunner {
       try engine.environment.budget.mayGoOn()
       engine.lifecycleFailures[name] = nil
       for (method, address, body) in requests(for: index, state) {
-        let request = ConsoleRequest(method: method, address: address, body: body.bytes)
+        let request = RESTRequest(method: method, address: address, body: body.bytes)
         let response = try engine.answer(request)
         guard response.status >= 400 else { continue }
         let answer = try? JSON(parsing: response.body)

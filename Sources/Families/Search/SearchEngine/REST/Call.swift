@@ -3,13 +3,13 @@ import Core
 /// A request on its way through the family: what it asks for, and what it changes.
 final class Call {
   let engine: SearchEngine
-  let request: ConsoleRequest
+  let request: RESTRequest
   /// What the names in the route's path stand for.
   let arguments: [String: String]
   let context: SearchContext
   private(set) var changes: [SearchChange] = []
 
-  init(_ engine: SearchEngine, _ request: ConsoleRequest, _ arguments: [String: String]) {
+  init(_ engine: SearchEngine, _ request: RESTRequest, _ arguments: [String: String]) {
     self.engine = engine
     self.request = request
     self.arguments = arguments

@@ -17,7 +17,7 @@ extension Router {
   ]
 
   /// - Returns: nil for what Elasticsearch does not know either.
-  static func missing(_ request: ConsoleRequest) -> SearchFault? {
+  static func missing(_ request: RESTRequest) -> SearchFault? {
     let name = request.path.first { missing[$0] != nil || otherMissing.contains($0) }
     guard let name else { return nil }
     let hint = missing[name].map { "; see \($0)" } ?? ""

@@ -40,7 +40,7 @@ struct Router: Sendable {
     ).sorted()
   }
 
-  func find(_ request: ConsoleRequest) -> (Handler, [String: String])? {
+  func find(_ request: RESTRequest) -> (Handler, [String: String])? {
     // HEAD asks whether GET would find something.
     for method in request.method == "HEAD" ? ["HEAD", "GET"] : [request.method] {
       for route in routes[request.path.count] ?? [] where route.methods.contains(method) {

@@ -1,8 +1,14 @@
 import Core
 
-/// A request as the console has it: `GET /products/_search`, then a body.
-struct ConsoleRequest {
+/// A request to the REST API, from an HTTP client, a curl command, or the prompt
+/// (`GET /products/_search`, followed by a body).
+///
+/// The stored form is three words: the method, the target and the body.
+package struct RESTRequest: Request {
   static let methods: Set<String> = ["GET", "POST", "PUT", "DELETE", "HEAD", "PATCH"]
+
+  private static let unknownMethod =
+    "a request begins with GET, POST, PUT, DELETE or HEAD: GET /_search"
 
   var method: String
   /// The parts of the path, decoded.
@@ -36,8 +42,7 @@ struct ConsoleRequest {
     let blank = line.firstIndex(where: \.isWhitespace) ?? line.endIndex
     method = line[..<blank].uppercased()
     guard Self.methods.contains(method) else {
-      throw SearchFault(
-        "usage", "a request begins with GET, POST, PUT, DELETE or HEAD: GET /_search", status: 400)
+      throw SearchFault("usage", Self.unknownMethod, status: 400)
     }
     body = Array(text[head.upperBound...])
     (path, parameters) = Self.parts(of: line[blank...].trimmed)
@@ -47,6 +52,38 @@ struct ConsoleRequest {
     self.method = method
     self.body = body
     (path, parameters) = Self.parts(of: address)
+  }
+
+  /// - Parameter target: the path and query string of an HTTP request line.
+  package init(httpMethod: String, target: String, body: [UInt8]) throws(EngineError) {
+    self.init(method: httpMethod.uppercased(), address: target, body: body)
+    guard Self.methods.contains(method) else {
+      throw EngineError("usage", .usage, Self.unknownMethod)
+    }
+  }
+
+  /// The method and the endpoint, such as `POST _search`, with the other parts of the path.
+  package var summary: RequestSummary {
+    var targets = path
+    let endpoint = path.firstIndex { $0.hasPrefix("_") }.map { " " + targets.remove(at: $0) }
+    return RequestSummary(operation: method + (endpoint ?? ""), targets: targets)
+  }
+
+  package var storedWords: [[UInt8]] { [Array(method.utf8), Array(target.utf8), body] }
+
+  /// Path and parameters as a request line has them.
+  var target: String {
+    func encoded(_ text: String) -> String {
+      text.utf8.map { byte in
+        ASCII.isWord(byte) || "-.,*:".utf8.contains(byte)
+          ? String(Unicode.Scalar(byte)) : PercentText.encoded(byte)
+      }.joined()
+    }
+    let pairs = parameters.values.sorted { $0.key < $1.key }.map { name, value in
+      encoded(name) + (value.isEmpty ? "" : "=" + encoded(value))
+    }
+    return "/" + path.map(encoded).joined(separator: "/")
+      + (pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&"))
   }
 
   private static func parts(of address: String) -> ([String], RequestParameters) {
