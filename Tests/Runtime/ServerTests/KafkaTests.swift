@@ -150,10 +150,19 @@ import Testing
 
   // What clients rely on.
 
-  @Test func `every message that the engine knows comes to it`() {
+  @Test func `every request keeps its stored form`() throws {
     for message in DriverMessages.all {
-      let frame = Self.frame(message.number, 1, [])
-      #expect(KafkaRequest(frame.span.extracting(4...))?.title == "\(message.name)/1")
+      let version = message.versions.lowerBound
+      var writer = MessageWriter(message.form(version))
+      if message.form(version).isFlexible { writer.writeNoTags() }
+      writer.write([:], message.request)
+      let frame = Array(Self.frame(message.number, version, writer.bytes).dropFirst(4))
+      let decoded = try KafkaRequest.decode(frame, clientHost: "h", serverAddress: "s:1")
+      let words = [
+        Array("\(message.name)/\(version)".utf8), writer.bytes, Array("me\0h\0s:1".utf8),
+      ]
+      #expect(decoded.correlationID == 7 && decoded.request.storedWords == words)
+      #expect(try KafkaRequest(storedWords: words)?.storedWords == words)
     }
   }
 

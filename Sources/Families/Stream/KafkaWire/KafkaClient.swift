@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import StreamEngine
 import TLS
 
 /// The client's side of Kafka's protocol: frames to whichever broker a request is for. What the
@@ -51,11 +52,14 @@ final class KafkaClient: ProtocolClient {
   {
     var fields: [UInt8] = []
     fields.append(token, sizedBy: Int32.self)
-    var response = try exchange(authentication, fields, over: wire)[...]
-    let code = try response.takeInteger(Int16.self)
-    let message = Array(try response.take(max(0, Int(try response.takeInteger(Int16.self))))).text
-    guard code == 0 else { throw EngineError("SaslAuthenticationException", .usage, message) }
-    return Array(try response.take(Int(try response.takeInteger(Int32.self))))
+    let bytes = try exchange(authentication, fields, over: wire)
+    guard let response = MessageFields(saslAuthenticateResponse: bytes) else {
+      throw .unreadableAnswer("SaslAuthenticate ends before its fields do")
+    }
+    guard response.integer("error") == 0 else {
+      throw EngineError("SaslAuthenticationException", .usage, response.text("message"))
+    }
+    return response.bytes("token")
   }
 
   /// - Parameter words: the broker, or nothing for any; key and version; the fields.
@@ -90,22 +94,5 @@ final class KafkaClient: ProtocolClient {
       throw .unreadableAnswer("\(wire.place) is no Kafka broker")
     }
     return try wire.take(size - number.count)
-  }
-}
-
-/// Reads the fields of a SaslAuthenticate response.
-extension ArraySlice<UInt8> {
-  fileprivate mutating func take(_ size: Int) throws(EngineError) -> ArraySlice<UInt8> {
-    guard (0...count).contains(size) else {
-      throw EngineError("08P01", .usage, "insufficient data left in message")
-    }
-    defer { removeFirst(size) }
-    return prefix(size)
-  }
-
-  fileprivate mutating func takeInteger<Number: FixedWidthInteger>(_ type: Number.Type)
-    throws(EngineError) -> Number
-  {
-    try take(Number.bitWidth / 8).reduce(0) { $0 << 8 | Number(truncatingIfNeeded: $1) }
   }
 }

@@ -1,5 +1,6 @@
 import Core
 import Server
+import StreamEngine
 import Workbench
 
 /// The server side of Kafka's protocol. Responses are sent in the order of the requests.
@@ -10,9 +11,14 @@ import Workbench
 /// Consumers poll continuously. A fetch that finds no records waits in the handler, so that the
 /// engine stays free for other requests.
 final class KafkaHandler: ProtocolHandler {
+  /// `socket.request.max.bytes`
+  private static let sizeBytesMax = 100 << 20
+
   private unowned let connection: Connection
   private var session: ClientSession?
   private var held: HeldAnswer?
+  /// Of the request in progress. Its response repeats it.
+  private var correlationID: Int32 = 0
 
   /// An answer that waits for a better one.
   private struct HeldAnswer {
@@ -29,9 +35,15 @@ final class KafkaHandler: ProtocolHandler {
   func receive(_ input: Span<UInt8>) -> Int {
     guard held == nil, input.count >= 4 else { return 0 }
     let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
-    guard size <= KafkaRequest.sizeBytesMax else { return end(input) }
+    guard size <= Self.sizeBytesMax else { return end(input) }
     guard input.count >= 4 + size else { return 0 }
-    guard let request = KafkaRequest(input.extracting(4..<4 + size)) else { return end(input) }
+    let frame = input.extracting(4..<4 + size).withUnsafeBufferPointer { Array($0) }
+    guard
+      let (request, number) = try? KafkaRequest.decode(
+        frame, clientHost: String(client.address.prefix { $0 != ":" }),
+        serverAddress: connection.serverAddress)
+    else { return end(input) }
+    correlationID = number
     if client.program.isEmpty { client.program = request.clientID }
     take(request)
     return 4 + size
@@ -45,26 +57,22 @@ final class KafkaHandler: ProtocolHandler {
 
   private func take(_ request: KafkaRequest) {
     do throws(EngineError) {
-      if request.message == KafkaRequest.saslAuthenticate { try logIn(request.userName) }
+      if request.name == "SaslAuthenticate" { try logIn(token: request.fields.bytes("token")) }
       let session = try openSession()
-      session.run(words: words(of: request)) { [unowned self] answer in
+      session.run(request: request) { [unowned self] answer in
         switch answer {
         case .success(let outcome): finish(request, outcome)
-        case .failure(let error): refuse(request, error)
+        case .failure(let error): finish(request, request.refusal(error))
         }
       }
     } catch { connection.end() }
   }
 
-  private func words(of request: KafkaRequest) -> [[UInt8]] {
-    let places = [request.clientID, String(client.address.prefix { $0 != ":" })]
-    let context = (places + [connection.serverAddress]).joined(separator: "\0")
-    return [Array(request.title.utf8), request.fields, Array(context.utf8)]
-  }
-
   /// A name says which copy is meant, as a database does elsewhere. An email address does not.
-  private func logIn(_ user: String) throws(EngineError) {
-    let name = DatabaseName(user)
+  /// - Parameter token: of SASL PLAIN: `authorization ID ∅ user name ∅ password`.
+  private func logIn(token: [UInt8]) throws(EngineError) {
+    let parts = token.split(separator: 0, omittingEmptySubsequences: false)
+    let name = DatabaseName(parts.count == 3 ? String(decoding: parts[1], as: UTF8.self) : "")
     guard let copy = name.copy, copy != client.copyName,
       name.name == "anyone" || !copy.contains(".")
     else { return }
@@ -82,7 +90,7 @@ final class KafkaHandler: ProtocolHandler {
 
   private func finish(_ request: KafkaRequest, _ outcome: Outcome) {
     switch outcome {
-    case .reply(.bulk(let answer)): write(answer, to: request)
+    case .reply(.bulk(let answer)): write(answer)
     case .reply(.array(let parts)):
       guard case .integer(let wait)? = parts.first, case .bulk(let answer)? = parts.last else {
         return
@@ -97,27 +105,16 @@ final class KafkaHandler: ProtocolHandler {
     }
   }
 
-  /// Something from outside has ended the request. The engine knows how its answer says so.
-  private func refuse(_ request: KafkaRequest, _ error: EngineError) {
-    do throws(EngineError) {
-      let words = words(of: request) + [Array(error.code.utf8)]
-      guard case .reply(.bulk(let answer))? = try session?.session.peek(words: words) else {
-        return connection.end()
-      }
-      write(answer, to: request)
-    } catch { connection.end() }
-  }
-
-  private func write(_ answer: [UInt8], to request: KafkaRequest) {
-    connection.output.append(bigEndian: Int32(clamping: answer.count + request.number.count))
-    connection.output += request.number
+  private func write(_ answer: [UInt8]) {
+    connection.output.append(bigEndian: Int32(clamping: answer.count + 4))
+    connection.output.append(bigEndian: correlationID)
     connection.output += answer
   }
 
   /// It is the same request still, for whoever counts them.
   private func askAgain(_ request: KafkaRequest) {
     do throws(EngineError) {
-      guard let outcome = try session?.session.peek(words: words(of: request)) else {
+      guard let outcome = try session?.session.peek(request: request) else {
         return take(request)
       }
       finish(request, outcome)
@@ -129,7 +126,7 @@ final class KafkaHandler: ProtocolHandler {
     let isOver = client.nowMilliseconds >= held.untilMilliseconds
     guard isOver || held.changeCount != session?.changeCount else { return }
     (self.held, client.wakeMilliseconds) = (nil, nil)
-    if isOver { return write(held.answer, to: held.request) }
+    if isOver { return write(held.answer) }
     askAgain(held.request)
     // The time goes on from where it began.
     guard self.held != nil else { return }

@@ -40,12 +40,16 @@ final class StreamSession: Session {
   }
 
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
-    try finishing { () throws(EngineError) in
-      if var call = try DriverCall(words, in: self) {
-        call.isStatement = true
-        return try answer(call) ?? .reply(.nothing)
-      }
-      return try run(words.map { Word(bytes: $0) })
+    if let request = try KafkaRequest(storedWords: words) { return try execute(request: request) }
+    return try finishing { () throws(EngineError) in try run(words.map { Word(bytes: $0) }) }
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? KafkaRequest else {
+      return try execute(words: request.storedWords)
+    }
+    return try finishing { () throws(EngineError) in
+      try answer(DriverCall(session: self, sent: request, isStatement: true)) ?? .reply(.nothing)
     }
   }
 

@@ -43,6 +43,17 @@ struct DriverWait {
   var cancel: () -> Void = {}
 }
 
+extension MessageFields {
+  /// Decodes the response to a version 0 SaslAuthenticate request; nil if it is malformed.
+  package init?(saslAuthenticateResponse bytes: [UInt8]) {
+    var reader = MessageReader(bytes[...], WireForm(version: 0))
+    guard let schema = DriverMessages.find("SaslAuthenticate")?.response,
+      let fields = try? reader.message(schema)
+    else { return nil }
+    self = fields
+  }
+}
+
 /// All messages, by name.
 enum DriverMessages {
   static let all: [DriverMessage] = [

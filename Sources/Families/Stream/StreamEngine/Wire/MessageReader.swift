@@ -16,6 +16,9 @@ struct MessageReader {
     place = bytes.startIndex
   }
 
+  /// The bytes that have not been read.
+  var rest: ArraySlice<UInt8> { bytes[place...] }
+
   mutating func message(_ schema: WireSchema) throws(Fault) -> MessageFields {
     MessageFields(try record(schema.fields))
   }
@@ -92,41 +95,48 @@ struct MessageReader {
 }
 
 /// What a message holds, by the names of its schema. What is not there is empty, 0 or false.
-struct MessageFields {
-  let value: Value
+package struct MessageFields: Sendable {
+  package let value: Value
 
-  init(_ value: Value) { self.value = value }
+  package init(_ value: Value) { self.value = value }
 
-  func integer(_ name: String) -> Int64 {
+  package func integer(_ name: String) -> Int64 {
     if case .int64(let number)? = value[name] { number } else { 0 }
   }
 
-  func flag(_ name: String) -> Bool { value[name] == .boolean(true) }
+  package func flag(_ name: String) -> Bool { value[name] == .boolean(true) }
 
-  func text(_ name: String) -> String { optionalText(name) ?? "" }
+  package func text(_ name: String) -> String { optionalText(name) ?? "" }
 
-  func optionalText(_ name: String) -> String? {
+  package func optionalText(_ name: String) -> String? {
     if case .text(let text)? = value[name] { text } else { nil }
   }
 
-  func bytes(_ name: String) -> [UInt8] {
+  package func bytes(_ name: String) -> [UInt8] {
     if case .bytes(let bytes, _)? = value[name] { bytes } else { [] }
   }
 
   /// Nil for null.
-  func optionalList(_ name: String) -> [MessageFields]? {
+  package func optionalList(_ name: String) -> [MessageFields]? {
     if case .array(let values)? = value[name] { values.map(MessageFields.init) } else { nil }
   }
 
-  func list(_ name: String) -> [MessageFields] { optionalList(name) ?? [] }
+  package func list(_ name: String) -> [MessageFields] { optionalList(name) ?? [] }
+
+  /// The same record with other values for some fields.
+  package func replacing(_ changes: [Value.Field]) -> MessageFields {
+    guard case .document(let fields) = value else { return MessageFields(.document(changes)) }
+    let kept = fields.filter { field in !changes.contains { $0.name == field.name } }
+    return MessageFields(.document(kept + changes))
+  }
 
   /// A list of texts.
-  func texts(_ name: String) -> [String] {
+  package func texts(_ name: String) -> [String] {
     list(name).compactMap { if case .text(let text) = $0.value { text } else { nil } }
   }
 
   /// The number of a partition, which some messages list alone and others with more fields.
-  var partition: Int {
+  package var partition: Int {
     if case .int64(let number) = value { Int(number) } else { Int(integer("partition")) }
   }
 }

@@ -18,11 +18,6 @@ enum ProduceMessages {
         """), run: produce)
   ]
 
-  /// A producer that wants no answer gets none to errors either.
-  static func isSilent(_ call: DriverCall) -> Bool {
-    call.message.number == 0 && call.request.integer("acks") == 0
-  }
-
   /// Batches of one message are one step, but for large ones, which go to their files at once.
   private static func produce(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let acks = call.request.integer("acks")
@@ -48,7 +43,7 @@ enum ProduceMessages {
       ]
     }
     try broker.commit(set, isSynced: acks == -1)
-    return isSilent(call) ? .none : ["topics": answer]
+    return acks == 0 ? .none : ["topics": answer]
   }
 }
 

@@ -1,0 +1,123 @@
+import Core
+
+/// A Kafka client's request, decoded by the schema of its API and version.
+///
+///     frame    size 4 │ API key 2 │ version 2 │ correlation ID 4 │ client ID │ body
+///     stored   Fetch/11 │ body │ client ID ∅ client host ∅ server address
+///
+/// **Source:** Kafka's protocol guide, "Request Header".
+package struct KafkaRequest: Request {
+  let message: DriverMessage
+  let version: Int
+  package private(set) var fields = MessageFields(.null)
+  package let clientID: String
+  let clientHost: String
+  /// The address at which the client reached the server.
+  let serverAddress: String
+  private var body: [UInt8]
+
+  /// - Parameter frame: without its size.
+  /// - Throws: for an unknown API or version, or a malformed request.
+  package static func decode(_ frame: [UInt8], clientHost: String, serverAddress: String)
+    throws(EngineError) -> (request: KafkaRequest, correlationID: Int32)
+  {
+    var reader = MessageReader(frame[...], WireForm(version: 0))
+    guard let header = try? reader.message(headerSchema),
+      let message = DriverMessages.all.first(where: { Int64($0.number) == header.integer("key") })
+    else { throw .kafka("InvalidRequestException", .syntax, "invalid request header") }
+    let request = try KafkaRequest(
+      message, version: Int(header.integer("version")), body: Array(reader.rest),
+      context: [header.text("client"), clientHost, serverAddress])
+    return (request, Int32(truncatingIfNeeded: header.integer("correlation")))
+  }
+
+  private static let headerSchema = WireSchema("key:i2 version:i2 correlation:i4 client:s?")
+
+  /// - Returns: nil for the words of a prompt command.
+  package init?(storedWords words: [[UInt8]]) throws(EngineError) {
+    guard words.count >= 3, let slash = words[0].lastIndex(of: UInt8(ascii: "/")),
+      let message = DriverMessages.find(String(decoding: words[0][..<slash], as: UTF8.self)),
+      let version = Int(String(decoding: words[0][(slash + 1)...], as: UTF8.self))
+    else { return nil }
+    let context = words[2].split(separator: 0, omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
+    try self.init(message, version: version, body: words[1], context: context + ["", ""])
+  }
+
+  private init(_ message: DriverMessage, version: Int, body: [UInt8], context: [String])
+    throws(EngineError)
+  {
+    (self.message, self.version, self.body) = (message, version, body)
+    (clientID, clientHost, serverAddress) = (context[0], context[1], context[2])
+    guard hasKnownVersion else {
+      // The response tells a newer client which version to retry with.
+      if isAPIVersions { return }
+      throw .kafka(
+        "UnsupportedVersionException", .unsupported,
+        "\(message.name) has no version \(version) here, only \(message.versions)")
+    }
+    fields = try decoded(body, message.request)
+  }
+
+  /// The name of the API, such as `Produce`.
+  package var name: String { message.name }
+  var hasKnownVersion: Bool { message.versions.contains(version) }
+  var form: WireForm { hasKnownVersion ? message.form(version) : WireForm(version: 0) }
+  private var isAPIVersions: Bool { message.number == ClusterMessages.apiVersionsNumber }
+
+  /// False for a produce request with `acks=0`, even if it fails.
+  package var expectsResponse: Bool { name != "Produce" || fields.integer("acks") != 0 }
+
+  package var summary: RequestSummary {
+    let topics =
+      fields.texts("topics") + fields.list("topics").compactMap { $0.optionalText("name") }
+    return RequestSummary(operation: name, targets: topics)
+  }
+
+  package var storedWords: [[UInt8]] {
+    let context = [clientID, clientHost, serverAddress].joined(separator: "\0")
+    return [Array("\(name)/\(version)".utf8), body, Array(context.utf8)]
+  }
+
+  /// The same request with other values for some fields.
+  package func replacing(_ changes: [Value.Field]) -> KafkaRequest {
+    var copy = self
+    copy.fields = fields.replacing(changes)
+    var writer = MessageWriter(form)
+    if form.isFlexible { writer.writeNoTags() }
+    writer.write(copy.fields.value, message.request)
+    copy.body = writer.bytes
+    return copy
+  }
+
+  // Responses, from after the correlation ID.
+
+  /// - Parameter error: fills each error field that `response` leaves out.
+  package func encoded(_ response: Value, error: EngineError? = nil) -> [UInt8] {
+    var writer = MessageWriter(form, errorCode: error.map(DriverError.code) ?? 0)
+    // An ApiVersions response has the old header, which every client can read.
+    if form.isFlexible, !isAPIVersions { writer.writeNoTags() }
+    writer.write(response, message.response)
+    return writer.bytes
+  }
+
+  /// The response that fails every topic and partition of the request with one error.
+  package func refusal(_ error: EngineError) -> Outcome {
+    guard expectsResponse else { return .reply(.nothing) }
+    return .reply(
+      .bulk(encoded(isAPIVersions ? ClusterMessages.versions : fields.value, error: error)))
+  }
+
+  package func decoded(response: [UInt8]) throws(EngineError) -> MessageFields {
+    try decoded(response, message.response)
+  }
+
+  private func decoded(_ bytes: [UInt8], _ schema: WireSchema) throws(EngineError) -> MessageFields
+  {
+    var reader = MessageReader(bytes[...], form)
+    do throws(MessageReader.Fault) {
+      if form.isFlexible { try reader.skipTags() }
+      return try reader.message(schema)
+    } catch { throw .kafka("InvalidRequestException", .syntax, "\(name) can't be read") }
+  }
+}
