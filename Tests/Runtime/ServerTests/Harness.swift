@@ -1,3 +1,4 @@
+import Cluster
 import Core
 import EngineHost
 import KeyValueFamily
@@ -21,6 +22,11 @@ final class Harness {
       families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
     reception = ConnectionManager(workbench)
+  }
+
+  /// Puts the first family on shards.
+  func shard(_ options: String...) throws {
+    try workbench.replicate(0, on: Topology(parsing: ["sharded"] + options))
   }
 
   /// A client of a family comes.

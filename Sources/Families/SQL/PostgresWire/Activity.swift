@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import SQLEngine
 import Server
 
 /// What a message has begun. It goes on step by step, as its statements wait for others and the
@@ -42,7 +43,7 @@ final class SimpleQuery: Activity {
     if ranges.isEmpty { MessageWriter.write("I", to: &dialogue.connection.output) }
     if ranges.count > 1 {
       dialogue.isGrouping = true
-      _ = dialogue.ask(words: "begin")
+      _ = dialogue.ask(.group)
     }
   }
 
@@ -115,7 +116,7 @@ final class Settlement: Activity {
   init(of dialogue: PostgreSQLHandler, hasFailed: Bool = false) {
     self.dialogue = dialogue
     guard dialogue.isGrouping else { return }
-    end = dialogue.ask(words: hasFailed || dialogue.hasFailedGroup ? "rollback" : "commit")
+    end = dialogue.ask(.end(commits: !hasFailed && !dialogue.hasFailedGroup))
   }
 
   func proceed() -> ActivityProgress {

@@ -1,5 +1,6 @@
 import Core
 import RemoteClient
+import SQLEngine
 import Server
 import Workbench
 
@@ -25,9 +26,8 @@ extension PostgreSQLHandler {
 
   /// The engine knows statements by their names, too: DEALLOCATE and EXECUTE name them.
   private func keep(_ statement: DriverText, under name: String) throws(EngineError) {
-    let words = ["prepare", name].map { Array($0.utf8) } + [statement.text]
-    let types = statement.types.map { Array(String($0).utf8) }
-    if case .failure(let error)? = ask(words: words + types).result { throw error }
+    let request = DriverRequest.prepare(name: name, text: statement.text, types: statement.types)
+    if case .failure(let error)? = ask(request).result { throw error }
   }
 
   /// A statement that Parse or PREPARE has made.
@@ -159,7 +159,7 @@ extension PostgreSQLHandler {
     }
     if !isGrouping, transactionState == .none, portal.execution == nil, !Self.isSync(next: rest) {
       isGrouping = true
-      _ = ask(words: "begin")
+      _ = ask(.group)
     }
     activity = PortalRun(portal, rowCountMax: max(0, Int(rowCountMax)), of: self)
   }
@@ -184,7 +184,7 @@ extension PostgreSQLHandler {
     try reader.finish()
     if kind == UInt8(ascii: "S") {
       statements[name] = nil
-      if !name.isEmpty { _ = ask(words: "deallocate", name) }
+      if !name.isEmpty { _ = ask(.deallocate(name: name)) }
     } else {
       portals[name] = nil
     }

@@ -1,4 +1,5 @@
 import Core
+import SQLEngine
 import Server
 import Workbench
 
@@ -62,9 +63,9 @@ extension PostgreSQLHandler {
   {
     let client = connection.client
     session = opened
-    let settings = request.settings.flatMap { [$0.name, $0.value] }
-    let words = ["connect", database, request.user] + settings
-    if case .failure(let error)? = ask(words: words.map { Array($0.utf8) }).result {
+    let connect = DriverRequest.connect(
+      database: database, user: request.user, settings: request.settings)
+    if case .failure(let error)? = ask(connect).result {
       client.close(opened)
       session = nil
       throw error

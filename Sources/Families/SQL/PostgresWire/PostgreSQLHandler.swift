@@ -1,4 +1,5 @@
 import Core
+import SQLEngine
 import Server
 import Workbench
 
@@ -138,12 +139,9 @@ final class PostgreSQLHandler: ProtocolHandler {
     return pending
   }
 
-  /// Does something that is no statement.
-  func ask(words: String...) -> PendingAnswer { ask(words: words.map { Array($0.utf8) }) }
-
-  func ask(words: [[UInt8]]) -> PendingAnswer {
+  func ask(_ request: DriverRequest) -> PendingAnswer {
     let pending = PendingAnswer()
-    session?.run(words: words) { pending.result = $0 }
+    session?.run(request: request) { pending.result = $0 }
     return pending
   }
 
@@ -164,7 +162,7 @@ final class PostgreSQLHandler: ProtocolHandler {
 
   /// An error that no statement made fails an open transaction like any other.
   func failTransaction() {
-    if transactionState == .open { _ = ask(words: "fail") }
+    if transactionState == .open { _ = ask(.fail) }
   }
 
   /// Closes the connection because of an error.

@@ -40,6 +40,11 @@ package struct ClientStatement: Sendable {
   /// The text of a statement of cql: what a driver sends begins with it.
   var leadingText: [UInt8]? { text ?? allWords.first }
 
+  /// The parameters of a text.
+  package var parameters: Parameters {
+    if case .text(_, let parameters) = content { parameters } else { .none }
+  }
+
   /// The same with another text.
   package func replacingText(with new: [UInt8]) -> ClientStatement {
     guard case .text(_, let parameters) = content else { return self }

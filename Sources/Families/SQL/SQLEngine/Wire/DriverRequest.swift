@@ -1,9 +1,9 @@
 import Core
 import SQLSyntax
 
-/// What a driver does to its session beside running statements. It changes what later statements
-/// do, so it comes as words, which the journal keeps.
-enum DriverRequest {
+/// A driver's request that is not a statement. It changes the effect of later statements, so the
+/// undo journal stores it.
+package enum DriverRequest: Request {
   /// The session is as a new one in a database. It has what clients have and people don't: time
   /// passes while it sleeps.
   case connect(database: String, user: String, settings: [(name: String, value: String)])
@@ -16,7 +16,26 @@ enum DriverRequest {
   /// The driver has made a mistake that no statement made: an open transaction fails by it.
   case fail
 
-  init?(_ words: [[UInt8]]) {
+  package var summary: RequestSummary {
+    let words = storedWords.prefix(2).map { String(decoding: $0, as: UTF8.self) }
+    return RequestSummary(operation: words[0], targets: Array(words.dropFirst()))
+  }
+
+  package var storedWords: [[UInt8]] {
+    func bytes(_ words: [String]) -> [[UInt8]] { words.map { Array($0.utf8) } }
+    switch self {
+    case .connect(let database, let user, let settings):
+      return bytes(["connect", database, user] + settings.flatMap { [$0.name, $0.value] })
+    case .prepare(let name, let text, let types):
+      return bytes(["prepare", name]) + [text] + bytes(types.map { String($0) })
+    case .deallocate(let name): return bytes(["deallocate", name])
+    case .group: return bytes(["begin"])
+    case .end(let commits): return bytes([commits ? "commit" : "rollback"])
+    case .fail: return bytes(["fail"])
+    }
+  }
+
+  package init?(_ words: [[UInt8]]) {
     let texts = words.map { String(decoding: $0, as: UTF8.self) }
     switch (texts.first, texts.count) {
     case ("connect", 3...) where texts.count % 2 == 1:
@@ -39,6 +58,13 @@ extension SQLSession {
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard let request = DriverRequest(words) else {
       throw EngineError("usage", .usage, "this family takes statements as text, not as words")
+    }
+    return try execute(request: request)
+  }
+
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? DriverRequest else {
+      return try execute(words: request.storedWords)
     }
     if let failure = engine.failure { throw failure }
     engine.pulledRows?.finish()

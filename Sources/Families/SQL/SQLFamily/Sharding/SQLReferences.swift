@@ -12,6 +12,8 @@ struct SQLReferences {
   private(set) var drawsNumbers = false
   /// It sets a sequence.
   private(set) var setsNumbers = false
+  /// The names of the functions that it calls.
+  private(set) var functions: Set<String> = []
 
   var spread: [SQLTables.Table] { tables.filter(\.isSpread) }
   /// No shard has all that it may read.
@@ -42,6 +44,7 @@ struct SQLReferences {
     }
     tables = names.compactMap { known.table($0) }
     isOpaque = tables.contains(where: \.isView) || !calls.isDisjoint(with: known.functions)
+    functions = calls
     (drawsNumbers, setsNumbers) = (calls.contains("nextval"), calls.contains("setval"))
   }
 

@@ -7,9 +7,19 @@ import SQLSyntax
 extension SQLRequest {
   /// The same client's request with another statement.
   private func request(_ text: String) -> SQLRequest {
-    SQLRequest(
-      statement: statement.replacingText(with: Array((text + ";").utf8)), client: client,
-      cluster: cluster, router: router, tables: tables)
+    var request = self
+    request.statement = statement.replacingText(with: Array((text + ";").utf8))
+    return request
+  }
+
+  /// Runs a query whose rows the router reads.
+  func result(of query: Query) throws(EngineError) -> Outcome {
+    var request = request(Deparser.text(query))
+    request.forms = nil
+    let outcome = try request.run(query)
+    guard case .blocked = outcome else { return outcome }
+    cluster.stopWaits(of: client.name)
+    throw EngineError("55P03", .conflict, "could not obtain lock on the rows of a subquery")
   }
 
   /// The rows of a query as constants.
@@ -17,7 +27,7 @@ extension SQLRequest {
   func values(of query: Query, for columns: [SQLTables.Column?]) throws(EngineError)
     -> [[Expression]]
   {
-    guard case .rows(let source) = try request(Deparser.text(query)).run(query) else { return [] }
+    guard case .rows(let source) = try result(of: query) else { return [] }
     // A number of another type is converted as an assignment does it, and not as a text is read.
     var casts: [TypeName?] = []
     for (place, column) in source.columns.enumerated() {

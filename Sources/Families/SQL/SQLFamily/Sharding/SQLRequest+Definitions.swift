@@ -81,6 +81,11 @@ extension SQLRequest {
   }
 
   func run(_ create: CreateTableAsStatement) throws(EngineError) -> Outcome {
+    if case .execute = create.source {
+      throw refused(
+        "CREATE TABLE AS EXECUTE is not supported on shards",
+        hint: "Use CREATE TABLE and then INSERT … SELECT.")
+    }
     try requireWholeSource(create.source)
     return try define(.createTableAs(create))
   }

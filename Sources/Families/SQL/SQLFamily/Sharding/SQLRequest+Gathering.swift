@@ -23,6 +23,7 @@ extension SQLRequest {
       if table.isSpread || client.transaction != nil && table.kind == "r" { wanted.append(table) }
     }
     let home = try cluster.home()
+    state.readNodes = NodeSet(cluster.serving)
     let names = wanted.filter(\.isSpread).map(\.name).joined(separator: ", ")
     let answers = cluster.ask(cluster.serving, "rows of \(names)", for: client) {
       (node) throws(EngineError) -> [[UInt8]] in
@@ -72,6 +73,7 @@ extension SQLRequest {
     let gathering = try gathered(rows)
     let session = try cluster.session(of: client, in: gathering)
     _ = try gathering.takeChange()
+    session.preparing?.resultForms = forms
     let outcome = try statement.run(in: session).whole()
     // What it has drawn is known at the end.
     if client.transaction != nil { _ = try session.execute(router.words(for: .committed)) }

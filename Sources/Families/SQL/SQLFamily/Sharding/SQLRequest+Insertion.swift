@@ -19,7 +19,7 @@ extension SQLRequest {
     }
     var insertion = SQLInsertion(insert, into: table)
     if case .query(let query) = insert.source {
-      if case .values(let rows) = query.body, query.orderBy.isEmpty, query.limit == nil {
+      if case .values(let rows) = query.body, query.isPlain {
         // An engine has the words for rows of different lengths.
         guard Set(rows.map(\.count)).count < 2 else { return try runAtHome() }
         insertion.rows = rows
@@ -30,7 +30,7 @@ extension SQLRequest {
         insertion.isChanged = true
       }
     }
-    guard !insertion.rows.isEmpty else { return .tag("INSERT 0 0", notices: []) }
+    guard !insertion.rows.isEmpty else { return try insertNothing(insert) }
     insertion.overrideValues()
     guard let key = table.keyColumn else {
       guard insertion.isChanged else { return try runEverywhere() }
@@ -40,6 +40,16 @@ extension SQLRequest {
       return try run(cluster.serving.map { ($0, all) }, isWrite: true, isSame: true)
     }
     return try spread(&insertion, table, key)
+  }
+
+  private func insertNothing(_ insert: InsertStatement) throws(EngineError) -> Outcome {
+    let text = statement.text ?? []
+    guard !insert.returning.isEmpty,
+      let columns = try state.outline(of: text.span, parameterTypes: typedParameters.map(\.type))
+        .columns
+    else { return .tag("INSERT 0 0", notices: []) }
+    return .rows(
+      RowList(columns: columns, batch: RowBatch(columnCount: columns.count), tag: "INSERT 0 0"))
   }
 
   private func written(_ insertion: SQLInsertion, _ rows: [[Expression]]) throws(EngineError)

@@ -15,6 +15,8 @@ extension SQLRequest {
       return try define(.query(query))
     }
     let references = SQLReferences(.query(query), in: tables)
+    if references.functions.contains("set_config") { return try configure(references) }
+    try requireHomeSequences(references)
     if references.setsNumbers { return try set(query, references) }
     guard references.needsShards else { return try runAtHome() }
     var filter: (item: SQLScope.Item, condition: Expression)?
@@ -23,6 +25,7 @@ extension SQLRequest {
       let scope = SQLScope(core.from, where: core.filter, in: tables)
       if scope.isSimple, scope.items.count == references.spread.count {
         if let nodes = try nodes(of: scope), nodes.count == 1 {
+          state.readNodes.insert(nodes[0])
           return try run(at: nodes, isWrite: !query.locking.isEmpty)
         }
         if let item = scope.items.first, scope.items.count == 1, core.from.count == 1 {
@@ -45,6 +48,29 @@ extension SQLRequest {
     }
     if client.route.reason.isEmpty { client.route.reason = "nothing says which shard has its rows" }
     return try gather(references, filter)
+  }
+
+  /// `set_config()` is a SET, which every shard must run.
+  private func configure(_ references: SQLReferences) throws(EngineError) -> Outcome {
+    guard references.tables.isEmpty, !references.isOpaque else {
+      throw refused(
+        "set_config() cannot be used in a query that reads tables on shards",
+        hint: "Call it in a query of its own.")
+    }
+    return try runSetting(nil)
+  }
+
+  /// The home shard generates the values of shard keys. The shard that stores a row generates those
+  /// of its other columns, so no single session knows the last one.
+  private func requireHomeSequences(_ references: SQLReferences) throws(EngineError) {
+    guard !references.functions.isDisjoint(with: ["currval", "lastval"]),
+      tables.spread.contains(where: { table in
+        table.columns.contains { $0.sequence != nil && $0 != table.keyColumn }
+      })
+    else { return }
+    throw refused(
+      "currval() and lastval() are not supported while shards generate column values",
+      hint: "Use INSERT … RETURNING.")
   }
 
   /// A query that sets a sequence: all shards go on behind that number.
@@ -161,14 +187,35 @@ extension SQLRequest {
   /// The value of an expression that needs no row, as rows are spread by it.
   func shardKey(_ value: Expression, _ column: SQLTables.Column) throws(EngineError) -> ShardKey {
     switch value.kind {
+    case .parameter(let number) where typedParameters.indices.contains(number - 1):
+      let (type, text) = typedParameters[number - 1]
+      // A cast would fail for a value that is out of the column's range and matches no row.
+      if column.isWhole, let whole = text.flatMap({ Int64($0) }) { return ShardKey("\(whole)") }
+      if column.type == "text", type == Self.textTypeID { return ShardKey(text) }
+      return try computedShardKey(value, column)
     case .literal(.null): return ShardKey(nil)
     case .literal(.integer(let number)) where column.isWhole: return ShardKey("\(number)")
     case .literal(.string(let text)) where column.type == "text": return ShardKey(text)
     case .literal(.string(let text)) where column.isWhole && Int64(text) != nil:
       return ShardKey(Int64(text).map { "\($0)" })
-    default:
-      let cast = "CAST(\(Deparser.text(value)) AS \(column.type))"
-      return column.shardKey(try self.value(of: column.keyText(cast)))
+    default: return try computedShardKey(value, column)
+    }
+  }
+
+  private static let textTypeID: UInt32 = 25
+
+  private func computedShardKey(_ value: Expression, _ column: SQLTables.Column) throws(EngineError)
+    -> ShardKey
+  {
+    let cast = "CAST(\(Deparser.text(value)) AS \(column.type))"
+    return column.shardKey(try self.value(of: column.keyText(cast)))
+  }
+
+  /// The values that a driver has bound. Their names have the form `$1::23`, with the type's OID.
+  var typedParameters: [(type: UInt32, text: String?)] {
+    guard case .named(let members) = statement.parameters else { return [] }
+    return members.map { member in
+      (member.name.split(separator: ":").last.flatMap { UInt32($0) } ?? 0, member.value.stringValue)
     }
   }
 
@@ -176,8 +223,7 @@ extension SQLRequest {
   func value(of text: String) throws(EngineError) -> String? {
     let question = statement.replacingText(
       with: Array("SELECT \(text);".utf8))
-    let session = try cluster.session(of: client, at: try cluster.home())
-    guard case .rows(let rows) = try question.run(in: session) else { return nil }
+    guard case .rows(let rows) = try question.run(in: try homeSession()) else { return nil }
     return try rows.texts().first?.first.flatMap { $0 }
   }
 }

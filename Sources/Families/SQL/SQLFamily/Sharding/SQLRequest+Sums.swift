@@ -7,6 +7,7 @@ extension SQLRequest {
   /// - Parameter functions: what puts the results of each column together.
   func add(_ functions: [String]) throws(EngineError) -> Outcome {
     client.route.reason = "each shard adds up its own rows"
+    state.readNodes = NodeSet(cluster.serving)
     let answers = cluster.ask(cluster.serving, statement.label, for: client) {
       (node) throws(EngineError) -> Outcome in
       let outcome = try cluster.run(statement, at: node, for: client).whole()
@@ -31,8 +32,11 @@ extension SQLRequest {
       "SELECT \(items.joined(separator: ", ")) FROM (VALUES \(rows.joined(separator: ", "))) "
       + "AS parts (\(names.joined(separator: ", ")));"
     let sum = ClientStatement(Array(text.utf8))
-    let session = try cluster.session(of: client, at: try cluster.home())
-    return try sum.run(in: session).whole().noting(client.route.notice.map { [$0] } ?? [])
+    let session = try homeSession()
+    return try withResultForms(in: session) { () throws(EngineError) in
+      try sum.run(in: session).whole()
+    }
+    .noting(client.route.notice.map { [$0] } ?? [])
   }
 }
 

@@ -2,17 +2,21 @@ import Cluster
 import Core
 import SQLSyntax
 
-/// A statement of sql on its way to the shards.
+/// A client's statement on its way to the shards.
 struct SQLRequest {
-  let statement: ClientStatement
+  var statement: ClientStatement
   let client: ShardClient
   let cluster: ShardedEngine
   let router: SQLRouter
   let tables: SQLTables
+  /// The formats in which a driver wants the result; nil if the router or the prompt reads it.
+  var forms: ResultForms?
+
+  var state: SQLClientState { .of(client, cluster) }
 
   /// - Returns: nil for what is none, so that an engine finds the words for it.
   /// - Throws: `0A000` for several.
-  func parse() throws(EngineError) -> Statement? {
+  static func parse(_ statement: ClientStatement) throws(EngineError) -> Statement? {
     guard let text = statement.text else { return nil }
     let parsed: [ParsedStatement]
     do throws(EngineError) {
@@ -30,7 +34,9 @@ struct SQLRequest {
       throw error
     }
     guard parsed.count < 2 else {
-      throw refused("several statements at once are not there yet over shards", hint: "One by one.")
+      throw EngineError(
+        "0A000", .unsupported, "several statements at once are not there yet over shards",
+        hint: "One by one.")
     }
     return parsed.first?.statement
   }
@@ -53,18 +59,33 @@ struct SQLRequest {
     case .copy(let copy): return try run(copy)
     case .explain(let explain): return try run(explain)
     case .set(let set):
-      if set.scope == .local { return try runWhereBegun("SET") }
+      if set.scope == .local { return try runWhereBegun("SET", includesHome: true) }
       if case .transaction = set.target { return try runWhereBegun("SET") }
       if case .variable(let name, _) = set.target { return try runSetting(name.text) }
       return try runSetting(nil)
-    case .reset, .discard: return try runSetting(nil)
+    case .reset: return try runSetting(nil)
+    case .discard(let target):
+      let outcome = try runSetting(nil)
+      if target == .all { state.prepared = [:] }
+      return outcome
+    case .prepare(let prepare):
+      let range = Int(prepare.span.start)..<Int(prepare.span.end)
+      return try self.prepare(prepare.name.text, Array((statement.text ?? [])[range]))
+    case .execute(let execute): return try run(execute)
+    case .deallocate(let name):
+      if let name { _ = try preparedStatement(name.text) }
+      deallocate(name.map { [$0.text] } ?? state.prepared.keys.sorted())
+      return .tag(name == nil ? "DEALLOCATE ALL" : "DEALLOCATE", notices: [])
+    case .declareCursor(let declare) where !tables.spread.isEmpty: return try run(declare)
+    case .fetch where !tables.spread.isEmpty, .closeCursor where !tables.spread.isEmpty:
+      return try runAtHome()
     case .setConstraints: return try runWhereBegun("SET CONSTRAINTS")
     case .show, .listen, .notify, .unlisten: return try runAtHome()
     case .vacuum, .analyze, .reindex, .cluster, .checkpoint, .createDatabase:
       return try runPlainly()
     case .createIndex(let index) where index.isConcurrent: return try runPlainly()
     case .truncate, .lock: return try runEverywhere()
-    case .merge, .prepare, .execute, .deallocate, .declareCursor, .fetch, .closeCursor, .call,
+    case .merge, .declareCursor, .fetch, .closeCursor, .call,
       .doBlock, .refresh:
       return try runIfNothingIsSpread()
     case .createTableAs(let create): return try run(create)
@@ -73,6 +94,32 @@ struct SQLRequest {
   }
 
   // Where.
+
+  func homeSession() throws(EngineError) -> any Session {
+    try cluster.session(of: client, at: try cluster.home())
+  }
+
+  /// Runs a statement whose rows go to the client. The router's own queries always get text.
+  func withResultForms(
+    in session: any Session, _ run: () throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome {
+    session.preparing?.resultForms = forms
+    var isWaiting = false
+    defer {
+      if isWaiting { state.waitingSession = session } else { session.preparing?.resultForms = nil }
+    }
+    let outcome = try run()
+    if case .blocked = outcome { isWaiting = true }
+    return outcome
+  }
+
+  private func runForClient(
+    _ statement: ClientStatement, at node: Int, at moment: (Int64, UInt64)? = nil
+  ) throws(EngineError) -> Outcome {
+    try withResultForms(in: try cluster.session(of: client, at: node)) { () throws(EngineError) in
+      try cluster.run(statement, at: node, for: client, at: moment)
+    }
+  }
 
   /// One shard answers what needs no rows, or rows that all have.
   func runAtHome() throws(EngineError) -> Outcome {
@@ -93,12 +140,12 @@ struct SQLRequest {
 
   /// What a client sets holds at all shards, those too that it asks later.
   /// - Parameter name: what was said of that before is forgotten.
-  private func runSetting(_ name: String?) throws(EngineError) -> Outcome {
+  func runSetting(_ name: String?) throws(EngineError) -> Outcome {
     client.route.reason = "all shards have to know it"
     let deed = try cluster.deed(statement)
     let nodes = cluster.serving.filter { cluster.shards[$0].running != nil }
     let answers = cluster.ask(nodes, statement.label, for: client) {
-      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+      (node) throws(EngineError) in try runForClient(statement, at: node).whole()
     }
     let outcome = try cluster.results(answers)[0]
     let setting = ShardClient.Setting(statement: statement, name: name)
@@ -112,22 +159,36 @@ struct SQLRequest {
   func connect() throws(EngineError) -> Outcome {
     let text = String(decoding: statement.text ?? [], as: UTF8.self)
     let name = text.split(separator: "\"", omittingEmptySubsequences: false).dropFirst().first ?? ""
-    let present = try value(of: "current_database()") ?? ""
-    guard name.isEmpty || name == present else {
-      throw refused(
-        "the shards have one database together, and \"\(name)\" is another one",
-        hint: "`\\topology sql standalone` has all of them.")
-    }
+    if !name.isEmpty { try requireSharedDatabase(String(name)) }
     return try runSetting("\\connect")
   }
 
+  /// A driver's startup message. The home shard checks it first.
+  func connectDriver() throws(EngineError) -> Outcome {
+    let home = try homeSession()
+    _ = try statement.run(in: home)
+    try requireSharedDatabase(try home.rows("SELECT current_database();").first?[0] ?? "")
+    return try runSetting("\\connect")
+  }
+
+  private func requireSharedDatabase(_ name: String) throws(EngineError) {
+    let keeper = try cluster.keeper(at: try cluster.home())
+    guard try keeper.rows("SELECT current_database();").first?[0] != name else { return }
+    throw refused(
+      "the shards have one database together, and \"\(name)\" is another one",
+      hint: "`\\topology sql standalone` has all of them.")
+  }
+
   /// What concerns a transaction: the shards that have a part in it, and those that get one later.
-  /// - Parameter tag: the answer where no shard has a part in it yet.
-  func runWhereBegun(_ tag: String) throws(EngineError) -> Outcome {
+  /// - Parameters:
+  ///   - tag: the answer where no shard has a part in it yet.
+  ///   - includesHome: for a setting, because the home shard computes the shard keys.
+  func runWhereBegun(_ tag: String, includesHome: Bool = false) throws(EngineError) -> Outcome {
     guard let transaction = client.transaction else { return try runAtHome() }
+    let nodes = NodeSet(transaction.nodes + (includesHome ? [try cluster.home()] : [])).nodes
     client.route.reason = "it concerns the shards that have a part in the transaction"
     let deed = try cluster.deed(statement)
-    let answers = cluster.ask(transaction.nodes, statement.label, for: client) {
+    let answers = cluster.ask(nodes, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
     let results = try cluster.results(answers)
@@ -171,7 +232,7 @@ struct SQLRequest {
         (node) throws(EngineError) -> Outcome in
         if isWrite { client.transaction?.writers.insert(node) }
         let own = statements[node] ?? statement
-        let outcome = try cluster.run(own, at: node, for: client, at: moment)
+        let outcome = try runForClient(own, at: node, at: moment)
         guard case .blocked(let holder) = outcome else { return try outcome.whole() }
         throw EngineError(
           "55P03", .conflict, "could not obtain lock on rows of n\(node + 1)",
@@ -193,7 +254,7 @@ struct SQLRequest {
   {
     if isWrite { client.transaction?.writers.insert(node) }
     let answers = cluster.ask([node], statement.label, for: client) {
-      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+      (node) throws(EngineError) in try runForClient(statement, at: node)
     }
     let outcome = try cluster.results(answers)[0]
     guard case .blocked = outcome else {

@@ -94,6 +94,9 @@ package final class ShardClient {
   var hasLostTransaction = false
   /// Of the last statement: for `\why`.
   package var route = Route()
+  /// What the family's router keeps for this client. If it conforms to `Preparing`, it answers the
+  /// driver's questions in place of a shard's session.
+  package var routerState: AnyObject?
 
   private static let settingCountMax = 1000
 

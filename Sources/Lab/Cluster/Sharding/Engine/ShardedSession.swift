@@ -70,5 +70,5 @@ final class ShardedSession: Session {
   func whyRefused() -> (any Snapshot)? { reader.whyRefused() }
   var prompting: (any Prompting)? { reader.prompting }
   var importExport: (any ImportExportSupport)? { reader.importExport }
-  var preparing: (any Preparing)? { reader.preparing }
+  var preparing: (any Preparing)? { client.routerState as? any Preparing ?? reader.preparing }
 }

@@ -1,0 +1,130 @@
+import Cluster
+import Core
+import SQLSyntax
+
+/// Transactions. A shard joins one when it first runs a statement of it.
+extension SQLRouter {
+  static let failedTransaction = EngineError(
+    "25P02", .conflict,
+    "current transaction is aborted, commands ignored until end of transaction block")
+
+  func run(_ transaction: TransactionStatement, _ request: SQLRequest)
+    throws(EngineError) -> Outcome
+  {
+    let (client, cluster, state) = (request.client, request.cluster, request.state)
+    switch transaction {
+    case .begin(let modes):
+      let tag = request.statement.words.first?.uppercased().hasPrefix("START") == true
+      if let open = client.transaction {
+        if open.hasFailed { throw Self.failedTransaction }
+        // The shards are in a transaction block already, and apply only the modes.
+        if !modes.isEmpty { _ = try request.runWhereBegun("BEGIN") }
+        defer { state.isImplicit = false }
+        return .tag(
+          "BEGIN",
+          notices: state.isImplicit ? [] : ["WARNING:  there is already a transaction in progress"])
+      }
+      try cluster.begin(client, by: request.statement)
+      client.route.reason = "a shard begins when it is first asked for something"
+      return .tag(tag ? "START TRANSACTION" : "BEGIN", notices: [])
+    case .commit(false), .rollback(false):
+      let commits = transaction == .commit(andChain: false)
+      let isInBlock = state.transactionState != .none
+      return try end(commits: commits, request).noting(
+        isInBlock ? [] : ["WARNING:  there is no transaction in progress"])
+    case .savepoint, .release, .rollbackTo: return try runSavepoint(transaction, request)
+    case .commit, .rollback, .prepare, .commitPrepared, .rollbackPrepared:
+      throw request.refused(
+        "\(request.statement.words.prefix(2).joined(separator: " ").uppercased()) is not there yet "
+          + "over shards", hint: "COMMIT ends a transaction on all shards or on none by itself.")
+    }
+  }
+
+  func end(commits: Bool, _ request: SQLRequest) throws(EngineError) -> Outcome {
+    let (client, cluster) = (request.client, request.cluster)
+    guard commits, client.transaction?.hasFailed != true else {
+      cluster.rollBack(client)
+      return .tag("ROLLBACK", notices: [])
+    }
+    client.route.reason = "the shards that have a part in the transaction end it"
+    let warnings: [String]
+    do throws(EngineError) { warnings = try checkIsolation(request) } catch {
+      cluster.rollBack(client)
+      throw error
+    }
+    return .tag("COMMIT", notices: warnings + (try cluster.commit(client)))
+  }
+
+  /// Each shard takes its own snapshot and detects only its own conflicts.
+  /// - Returns: a warning if the transaction may have seen an inconsistent state.
+  /// - Throws: `0A000` for a serializable transaction that could commit a write skew.
+  private func checkIsolation(_ request: SQLRequest) throws(EngineError) -> [String] {
+    guard let transaction = request.client.transaction else { return [] }
+    let nodes = NodeSet(request.state.readNodes.nodes + transaction.writers.nodes).nodes
+    guard nodes.count > 1, let node = transaction.nodes.first else { return [] }
+    let session = try request.cluster.session(of: request.client, at: node)
+    let level = try session.rows("SHOW transaction_isolation;").first?[0] ?? ""
+    if level == "serializable", !transaction.writers.isEmpty { throw Self.notSerializable }
+    guard level == "serializable" || level == "repeatable read", !request.state.readNodes.isEmpty
+    else { return [] }
+    return [
+      "WARNING:  \(level.uppercased()) held only within each shard: the shards took their snapshots at different times"
+    ]
+  }
+
+  private static let notSerializable = EngineError(
+    "0A000", .unsupported, "a SERIALIZABLE transaction that writes must stay on one shard",
+    hint: "No shard knows what was read at the others. Use one shard key value, or REPEATABLE READ."
+  )
+
+  /// Shards that get a part in the transaction later have its savepoints, too.
+  private func runSavepoint(_ transaction: TransactionStatement, _ request: SQLRequest)
+    throws(EngineError) -> Outcome
+  {
+    guard let open = request.client.transaction else { return try request.runAtHome() }
+    if request.state.isImplicit {
+      throw EngineError("25P01", .usage, "SAVEPOINT can only be used in transaction blocks")
+    }
+    if open.hasFailed {
+      guard case .rollbackTo = transaction else { throw Self.failedTransaction }
+    }
+    func place(of name: Identifier) throws(EngineError) -> Int {
+      if let place = open.savepoints.lastIndex(where: { $0.name == name.text }) { return place }
+      throw EngineError("3B001", .reference, "savepoint \"\(name.text)\" does not exist")
+    }
+    var (savepoints, settings, tag) = (open.savepoints, open.settings, "ROLLBACK")
+    switch transaction {
+    case .savepoint(let name):
+      tag = "SAVEPOINT"
+      savepoints.append(.init(name: name.text, settingCount: settings.count))
+    case .release(let name):
+      tag = "RELEASE"
+      savepoints.removeSubrange(try place(of: name)...)
+    case .rollbackTo(let name):
+      let place = try place(of: name)
+      savepoints.removeSubrange((place + 1)...)
+      settings.removeSubrange(savepoints[place].settingCount...)
+    default: break
+    }
+    let outcome = try request.runWhereBegun(tag)
+    request.client.transaction?.savepoints = savepoints
+    request.client.transaction?.settings = settings
+    // Of those statements only the way back is taken from a transaction that has failed.
+    request.client.transaction?.hasFailed = false
+    return outcome
+  }
+
+  func seed(_ session: any Session, with seed: UInt64) {
+    let share = Double(seed >> 11) / Double(1 << 53)
+    // In a transaction that has failed nothing is drawn.
+    do throws(EngineError) { _ = try session.rows("SELECT setseed(\(share));") } catch {}
+  }
+
+  func prepareCommit(in session: any Session) throws(EngineError) {
+    _ = try session.execute("SET CONSTRAINTS ALL IMMEDIATE;")
+    guard try session.rows("SHOW transaction_isolation;").first?.first == "serializable" else {
+      return
+    }
+    throw Self.notSerializable
+  }
+}
