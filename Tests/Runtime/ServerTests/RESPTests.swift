@@ -17,6 +17,41 @@ struct RESPTests {
     #expect(answer.hasPrefix(beginning) && answer.isEmpty == beginning.isEmpty, "\(answer)")
   }
 
+  /// The replies are those of Redis 7.0 in cluster mode, except that DBSIZE counts all shards.
+  @Test(arguments: [
+    (["SET|a b|1", "SET|b|2", "SET|a|3", "DBSIZE", "GET|a b"], ":3\r\n$1\r\n1\r\n"),
+    (["MGET|a|b"], "-CROSSSLOT Keys in request don't hash to the same slot\r\n"),
+    (["MULTI", "PING", "INCR|a", "EXEC"], "*2\r\n+PONG\r\n:1\r\n"),
+    (
+      ["MULTI", "MGET|a|b", "EXEC"],
+      "-EXECABORT Transaction discarded because of previous errors.\r\n"
+    ),
+    (["CLUSTER|KEYSLOT|a b"], ":9817\r\n"),
+    (["SELECT|1"], "-ERR SELECT is not allowed in cluster mode\r\n"),
+    (["HELLO|3", "SET|a|1", "RANDOMKEY", "GET|c"], "$1\r\na\r\n_\r\n"),
+    (["SET|a|1", "SET|b|1", "FLUSHALL", "KEYS|*"], "*0\r\n"),
+  ])
+  func `a driver's commands are routed on shards`(commands: [String], ending: String) throws {
+    let harness = Harness()
+    try harness.shard()
+    let arrays = commands.map { command in
+      let words = command.split(separator: "|")
+      return "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+    }
+    let answer = harness.send(arrays.joined(), from: harness.connect())
+    #expect(answer.hasSuffix(ending), "\(answer)")
+  }
+
+  @Test func `a message that a script publishes at another shard is delivered`() throws {
+    let harness = Harness()
+    try harness.shard()
+    let (subscriber, publisher) = (harness.connect(), harness.connect())
+    _ = harness.send("SUBSCRIBE news\r\n", from: subscriber)
+    _ = harness.send("EVAL \"return redis.call('PUBLISH', 'news', 'hi')\" 1 a\r\n", from: publisher)
+    let message = String(decoding: harness.take(subscriber), as: UTF8.self)
+    #expect(message == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
+  }
+
   /// From some thousand keys on, the session looks at a pipeline's requests ahead of their time.
   @Test func answersAPipelineOverManyKeys() {
     let harness = Harness()

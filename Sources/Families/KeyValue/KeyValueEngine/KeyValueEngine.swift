@@ -24,6 +24,8 @@ final class KeyValueEngine: Engine {
   /// The time of all that EXEC or a script does. Their record has one, so a key that expired on the
   /// way would make another keyspace when the log is read.
   var stepMilliseconds: Int64?
+  /// Set while the engine is a shard.
+  var clusterMode: ClusterMode?
   /// What EVALSHA finds.
   var scripts = ScriptCache()
   private var madeScriptRuntime: ScriptRuntime?

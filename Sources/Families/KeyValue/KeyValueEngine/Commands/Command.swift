@@ -27,12 +27,27 @@ final class Command: Sendable {
     static let step = Flags(rawValue: 1 << 10)
   }
 
+  /// Keys whose position depends on the arguments. They come in addition to those of a range.
+  enum MovableKeys: Sendable, Equatable {
+    /// The word at this index is the number of keys that follow it.
+    case counted(at: Int)
+    /// The first half of the words after STREAMS.
+    case streams
+    /// The word after one of these lowercase subcommands.
+    case afterSubcommand([String])
+    /// The word after each STORE or STOREDIST, which are searched from this index.
+    case geoDestinations(from: Int)
+    /// The word after the last STORE option of SORT.
+    case sortDestination
+  }
+
   /// Where the keys are among the words, as COMMAND INFO tells it: 0, 0, 0 for none.
   struct KeySpec: Sendable, Equatable {
     var first: Int
     /// Negative counts from the end.
     var last: Int
     var step: Int
+    var movable: MovableKeys?
 
     static let none = KeySpec(first: 0, last: 0, step: 0)
     static let one = KeySpec(first: 1, last: 1, step: 1)
@@ -42,7 +57,16 @@ final class Command: Sendable {
     static let allButLast = KeySpec(first: 1, last: -2, step: 1)
     static let pairs = KeySpec(first: 1, last: -1, step: 2)
     /// The word at an index says how many keys follow it.
-    static func counted(at index: Int) -> KeySpec { KeySpec(first: -index, last: 0, step: 1) }
+    static func counted(at index: Int) -> KeySpec { none.and(.counted(at: index)) }
+
+    /// The key follows one of these subcommands.
+    static func after(_ subcommands: String...) -> KeySpec {
+      none.and(.afterSubcommand(subcommands))
+    }
+
+    func and(_ movable: MovableKeys) -> KeySpec {
+      KeySpec(first: first, last: last, step: step, movable: movable)
+    }
   }
 
   /// Lower case, as Redis's messages have it.

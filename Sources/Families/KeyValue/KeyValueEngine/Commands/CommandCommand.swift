@@ -61,7 +61,7 @@ enum CommandCommand {
     let flags =
       (subcommands == nil ? names.filter { command.flags.contains($0.0) }.map(\.1) : [])
       + CommandTraits.names(in: CommandTraits.flags, of: command.name)
-    let keys = command.keys.first < 0 ? Command.KeySpec.none : command.keys
+    let keys = command.keys
     return .array([
       .text(command.name), .integer(Int64(command.arity)), .array(flags.map(Reply.status)),
       .integer(Int64(keys.first)), .integer(Int64(keys.last)), .integer(Int64(keys.step)),
@@ -106,7 +106,11 @@ enum CommandCommand {
     guard command.accepts(wordCount: words.count) else {
       throw .reply("ERR Invalid number of arguments specified for command")
     }
-    return .array(command.keyIndexes(in: words).map { .bulk(words[$0].copied) })
+    let indexes = command.keyIndexes(in: words)
+    if indexes.isEmpty, case .afterSubcommand? = command.keys.movable {
+      throw .reply("ERR The command has no key arguments")
+    }
+    return .array(indexes.map { .bulk(words[$0].copied) })
   }
 }
 
@@ -133,19 +137,4 @@ extension Command {
 
   /// It changes no key, and other servers hear of it all the same.
   var isReplicated: Bool { ["publish", "spublish", "pfcount"].contains(name) }
-
-  /// Where the keys are among the words of a call.
-  func keyIndexes(in words: Words) -> [Int] {
-    guard keys != .none else { return [] }
-    if keys.first < 0 {
-      let countIndex = -keys.first
-      guard countIndex < words.count, let count = words[countIndex].integer, count > 0,
-        count < words.count - countIndex
-      else { return [] }
-      return Array(countIndex + 1...countIndex + Int(count))
-    }
-    let last = keys.last < 0 ? words.count + keys.last : keys.last
-    guard keys.first < words.count, keys.first <= last else { return [] }
-    return Array(stride(from: keys.first, through: min(last, words.count - 1), by: keys.step))
-  }
 }

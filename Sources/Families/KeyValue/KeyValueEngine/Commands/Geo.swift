@@ -17,10 +17,13 @@ extension CommandTable {
     },
     search("geosearch", -7, .readOnly, .one, .search),
     search("geosearchstore", -8, [.write, .denyOutOfMemory], .two, .searchStore),
-    search("georadius", -6, [.write, .denyOutOfMemory], .one, .radius(stores: true)),
+    search(
+      "georadius", -6, [.write, .denyOutOfMemory], .one.and(.geoDestinations(from: 6)),
+      .radius(stores: true)),
     search("georadius_ro", -6, .readOnly, .one, .radius(stores: false)),
     search(
-      "georadiusbymember", -5, [.write, .denyOutOfMemory], .one, .radiusByMember(stores: true)),
+      "georadiusbymember", -5, [.write, .denyOutOfMemory], .one.and(.geoDestinations(from: 5)),
+      .radiusByMember(stores: true)),
     search("georadiusbymember_ro", -5, .readOnly, .one, .radiusByMember(stores: false)),
   ]
 

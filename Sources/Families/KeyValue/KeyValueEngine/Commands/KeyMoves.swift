@@ -18,6 +18,7 @@ enum KeyMoves {
   }
 
   static func move(_ call: Call) throws(EngineError) -> Reply {
+    try call.refuseInCluster("MOVE is not allowed in cluster mode")
     let index = try KeyCommands.databaseIndex(call, at: 2)
     guard Int(index) != call.client.databaseIndex else {
       throw .reply("ERR source and destination objects are the same")
@@ -61,6 +62,9 @@ enum KeyMoves {
         throw .syntax
       }
       place += 1
+    }
+    if index != 0 {
+      try call.refuseInCluster("Copying to another database is not allowed in cluster mode")
     }
     let isSameDatabase = Int(index) == call.client.databaseIndex
     guard !isSameDatabase || !call[1].equals(call[2]) else {

@@ -110,12 +110,16 @@ enum KeyCommands {
   }
 
   static func select(_ call: Call) throws(EngineError) -> Reply {
+    if try call.integer(at: 1) != 0 {
+      try call.refuseInCluster("SELECT is not allowed in cluster mode")
+    }
     let index = try databaseIndex(call, at: 1)
     call.client.databaseIndex = Int(index)
     return .ok
   }
 
   static func swapDatabases(_ call: Call) throws(EngineError) -> Reply {
+    try call.refuseInCluster("SWAPDB is not allowed in cluster mode")
     let first = try call.integer(at: 1, else: .reply("ERR invalid first DB index"))
     let second = try call.integer(at: 2, else: .reply("ERR invalid second DB index"))
     try checkDatabase(first)

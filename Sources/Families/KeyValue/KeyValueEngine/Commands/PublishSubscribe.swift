@@ -3,7 +3,9 @@ import Core
 extension CommandTable {
   static let publishSubscribe: [Command] = [
     Command("publish", 3, [.publishSubscribe, .fast], .none) { call in
-      .integer(Int64(call.keyspace.publications.publish(call[2].copied, to: call[1].copied)))
+      let (channel, message) = (call[1].copied, call[2].copied)
+      call.client.engine.clusterMode?.published.append((channel, message))
+      return .integer(Int64(call.keyspace.publications.publish(message, to: channel)))
     },
     Command("spublish", 3, [.publishSubscribe, .fast], .one) { call in
       .integer(Int64(call.keyspace.publications.publish(call[2].copied, toShard: call[1].copied)))

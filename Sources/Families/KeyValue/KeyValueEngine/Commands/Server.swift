@@ -11,7 +11,7 @@ extension CommandTable {
     [
       Command("info", -1, [], .none, InfoCommand.run),
       Command("config", -2, .admin, .none, ConfigCommand.run),
-      Command("memory", -2, .readOnly, .none, MemoryCommand.run),
+      Command("memory", -2, .readOnly, .after("usage"), MemoryCommand.run),
       Command("slowlog", -2, .admin, .none, SlowlogCommand.run),
       Command("latency", -2, .admin, .none, LatencyCommand.run),
       Command("command", -1, [], .none, CommandCommand.run),

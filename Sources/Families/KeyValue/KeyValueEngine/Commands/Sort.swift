@@ -2,7 +2,8 @@ import Core
 
 extension CommandTable {
   static let sorting: [Command] = [
-    Command("sort", -2, [.write, .denyOutOfMemory], .one) { (call) throws(EngineError) in
+    Command("sort", -2, [.write, .denyOutOfMemory], .one.and(.sortDestination)) {
+      (call) throws(EngineError) in
       try SortCommand.run(call, mayStore: true)
     },
     Command("sort_ro", -2, .readOnly, .one) { (call) throws(EngineError) in
@@ -86,9 +87,14 @@ enum SortCommand {
       } else if call.isWord(index, "by"), following >= 1 {
         options.pattern = call[index + 1]
         // Redis never takes this back when another BY follows.
-        if !call[index + 1].contains(UInt8(ascii: "*")) { options.isUnsorted = true }
+        if !call[index + 1].contains(UInt8(ascii: "*")) {
+          options.isUnsorted = true
+        } else {
+          try call.refuseInCluster("BY option of SORT denied in Cluster mode.")
+        }
         index += 1
       } else if call.isWord(index, "get"), following >= 1 {
+        try call.refuseInCluster("GET option of SORT denied in Cluster mode.")
         options.getPatterns.append(call[index + 1])
         index += 1
       } else {

@@ -121,7 +121,8 @@ extension CommandTable {
   }
 
   private static func storedOperation(_ name: String, _ kind: SortedSetOperation.Kind) -> Command {
-    Command(name, -4, [.write, .denyOutOfMemory], .counted(at: 2)) { (call) throws(EngineError) in
+    Command(name, -4, [.write, .denyOutOfMemory], .one.and(.counted(at: 2))) {
+      (call) throws(EngineError) in
       try SortedSetOperation.store(call, kind)
     }
   }

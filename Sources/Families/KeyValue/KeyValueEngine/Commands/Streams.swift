@@ -26,19 +26,25 @@ extension CommandTable {
     Command("xsetid", -3, [.write, .denyOutOfMemory, .fast], .one) { (call) throws(EngineError) in
       try StreamAdding.setID(call)
     },
-    Command("xread", -4, [.readOnly, .blocking], .none) { (call) throws(EngineError) in
+    Command("xread", -4, [.readOnly, .blocking], .none.and(.streams)) {
+      (call) throws(EngineError) in
       try StreamReading.run(call, isGroup: false)
     },
-    Command("xinfo", -2, .readOnly, .none) { (call) throws(EngineError) in
+    Command("xinfo", -2, .readOnly, .after("consumers", "groups", "stream")) {
+      (call) throws(EngineError) in
       try StreamInspecting.run(call)
     },
   ]
 
   private static let streamGroups: [Command] = [
-    Command("xreadgroup", -7, [.write, .blocking], .none) { (call) throws(EngineError) in
+    Command("xreadgroup", -7, [.write, .blocking], .none.and(.streams)) {
+      (call) throws(EngineError) in
       try StreamReading.run(call, isGroup: true)
     },
-    Command("xgroup", -2, [.write, .denyOutOfMemory], .none) { (call) throws(EngineError) in
+    Command(
+      "xgroup", -2, [.write, .denyOutOfMemory],
+      .after("create", "createconsumer", "delconsumer", "destroy", "setid")
+    ) { (call) throws(EngineError) in
       try StreamGrouping.run(call)
     },
     Command("xack", -4, [.write, .fast], .one) { (call) throws(EngineError) in

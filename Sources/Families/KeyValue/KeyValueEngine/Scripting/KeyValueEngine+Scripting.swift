@@ -24,6 +24,10 @@ extension KeyValueEngine {
     if run.isOverMemory, !run.hasWritten, command.flags.contains(.denyOutOfMemory) {
       throw .outOfMemory
     }
+    if let clusterMode {
+      runtime.run?.slot = try clusterMode.slot(
+        of: command.keyIndexes(in: words).map { words[$0].copied }, usedBy: run)
+    }
     let changeCount = keyspace.changeCount
     defer { if keyspace.changeCount != changeCount { runtime.run?.hasWritten = true } }
     run.caller.lastTrace.note(scriptedCommand: index)

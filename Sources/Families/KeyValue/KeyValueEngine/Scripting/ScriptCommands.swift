@@ -82,6 +82,9 @@ enum ScriptCommands {
   static func run(
     _ name: String, _ flags: ScriptFlags?, _ call: Call, isReadOnly: Bool
   ) throws(EngineError) -> ScriptRun {
+    if flags?.contains(.noCluster) == true {
+      try call.refuseInCluster("Can not run script on cluster, 'no-cluster' flag is set.")
+    }
     let writes = !(flags?.contains(.noWrites) ?? false)
     if isReadOnly, flags != nil, writes {
       throw .reply("ERR Can not execute a script with write flag using *_ro command.")
@@ -95,7 +98,9 @@ enum ScriptCommands {
     }
     return ScriptRun(
       caller: call.client, name: name, isReadOnly: isReadOnly || !writes,
-      isOverMemory: isFull && !(flags?.contains(.allowsOutOfMemory) ?? false))
+      isOverMemory: isFull && !(flags?.contains(.allowsOutOfMemory) ?? false),
+      allowsCrossSlotKeys: flags?.contains(.allowsCrossSlotKeys) ?? true,
+      slot: call[2].integer == 0 ? nil : call.client.engine.clusterMode?.localSlot(call[3].copied))
   }
 
   // MARK: - SCRIPT

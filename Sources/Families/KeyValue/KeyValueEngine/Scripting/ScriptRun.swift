@@ -11,6 +11,10 @@ struct ScriptRun {
   var isReadOnly: Bool
   /// Memory was over `maxmemory` when it began, and it may not add to it.
   var isOverMemory: Bool
+  /// In cluster mode: whether the script may use keys of several slots of its shard.
+  var allowsCrossSlotKeys = true
+  /// In cluster mode: the slot of its declared keys, or else of the first key that it used.
+  var slot: Int?
   var hasWritten = false
   /// Why it has to end; nil if it may go on.
   var stop: StatementBudget.Stop?

@@ -1,20 +1,23 @@
 import Cluster
 import Core
+import KeyValueEngine
 
-/// kv over several shards, as a client of Redis Cluster sees it: a command goes to the shard that
-/// has its keys, and all of them have to be in one slot.
+/// Routes kv commands as a Redis Cluster proxy does. A command goes to the shard that owns its
+/// keys, and all of its keys must be in one hash slot. The keys come from the engine's command
+/// table, and each shard runs in ``ClusterMode``.
 ///
-/// **Source:** Redis' documentation, "Redis cluster specification".
-/// **Differs:** DBSIZE, KEYS and SCAN tell of all shards, not of the one that is asked.
+/// **Source:** Redis documentation, "Redis cluster specification".
+/// **Differs:** DBSIZE, KEYS, RANDOMKEY and SCAN cover all shards instead of one node.
 final class KeyValueRouter: ShardRouter {
-  /// Every shard does them.
-  private static let broadcast: Set<String> = [
-    "FLUSHALL", "FLUSHDB", "SCRIPT", "FUNCTION", "CONFIG", "ACL", "SAVE", "BGSAVE", "BGREWRITEAOF",
-    "HELLO", "CLIENT", "AUTH", "RESET",
+  /// Commands that every shard runs.
+  static let broadcast: Set<String> = [
+    "flushall", "flushdb", "script", "function", "config", "acl", "save", "bgsave", "bgrewriteaof",
+    "hello", "client", "auth", "reset",
   ]
-  /// They concern the connection, also that to a shard which it asks later.
-  private static let settings: Set<String> = ["HELLO", "CLIENT", "AUTH"]
-  private static let scripts: Set<String> = ["EVAL", "EVALSHA", "FCALL"]
+  /// Commands whose result combines those of all shards.
+  static let gathered: Set<String> = ["dbsize", "keys", "randomkey", "scan"]
+  /// Subcommands of CLIENT that configure the connection.
+  private static let clientSettings: Set<String> = ["setname", "tracking", "reply", "no-evict"]
   private static let countPerDeletion = 1000
 
   func prepare(_ cluster: ShardedEngine) throws(EngineError) {
@@ -34,121 +37,128 @@ final class KeyValueRouter: ShardRouter {
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
   {
-    let words = statement.words
-    let name = words.first?.uppercased() ?? ""
-    if let outcome = try queue(name, statement, client, cluster) { return outcome }
-    if let outcome = try answer(name, statement, client, cluster) { return outcome }
-    let keys = try keys(of: statement, cluster)
-    let found = try node(of: keys, client, cluster)
-    if found == nil { client.route.reason = "it names no key, so any shard will do" }
-    let node = if let found { found } else { try cluster.home() }
-    let before = cluster.changes
-    let outcome = try run(statement, at: node, client, cluster)
-    // A script may touch keys that it has not named.
-    if found == nil || Self.scripts.contains(name), cluster.changes != before,
-      try removeForeignRows(at: node, of: cluster)
-    {
-      throw EngineError(
-        "ERR", .constraint, "Script attempted to access a non local key in a cluster node",
-        hint:
-          "What it wrote to other shards' keys is gone. Name all keys behind the number of keys.")
+    let command = try describe(statement, cluster)
+    if let outcome = try transact(command, statement, client, cluster) { return outcome }
+    if let outcome = try runAtAllShards(command, statement, client, cluster) { return outcome }
+    let owner = try node(of: command.keys, client, cluster)
+    if owner == nil { client.route.reason = "it names no key, so any shard will do" }
+    let node = if let owner { owner } else { try cluster.home() }
+    return try run(statement, at: node, client, cluster)
+  }
+
+  private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
+    -> CommandDescription
+  {
+    let session = try keeper(at: try cluster.home(), cluster)
+    return statement.text.map(session.describe(text:))
+      ?? session.describe(words: statement.allWords)
+  }
+
+  private func keeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+    -> any ClusterNodeSession
+  {
+    guard let session = try cluster.keeper(at: node) as? any ClusterNodeSession else {
+      throw EngineError("ERR", .unsupported, "this engine has no cluster mode")
     }
-    return outcome
+    return session
+  }
+
+  /// Tells a shard which keys it owns. A split changes that, and a restart makes a new engine.
+  @discardableResult
+  private func enterClusterMode(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+    -> ClusterMode
+  {
+    let mode = ClusterMode { [map = cluster.map] name in
+      let key = map.key(of: name)
+      return map.shard(of: key) == node ? map.slot(of: key) : nil
+    }
+    try keeper(at: node, cluster).enter(mode)
+    return mode
   }
 
   func run(
     _ statement: ClientStatement, at node: Int, _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
     let answers = cluster.ask([node], statement.label, for: client) {
-      (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
+      (node) throws(EngineError) in
+      let mode = try enterClusterMode(at: node, cluster)
+      defer { forward(mode, from: node, cluster) }
+      return try cluster.run(statement, at: node, for: client)
     }
     return try cluster.results(answers)[0]
   }
 
-  /// Commands that name no key, and are for all shards.
-  /// - Returns: nil for any other command.
-  private func answer(
-    _ name: String, _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
+  /// Subscribers are at the home shard, and a script or a transaction can publish at another one.
+  private func forward(_ mode: ClusterMode, from node: Int, _ cluster: ShardedEngine) {
+    guard let home = try? cluster.home(), home != node else { return }
+    for (channel, message) in mode.published {
+      _ = try? cluster.keeper(at: home).execute(words: [Array("PUBLISH".utf8), channel, message])
+    }
+  }
+
+  /// - Returns: nil for a command that one shard runs.
+  private func runAtAllShards(
+    _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
+    _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome? {
-    let words = statement.words
-    switch name {
-    case "DBSIZE":
-      let counts = try replies(statement, client, cluster)
-      return .reply(.integer(counts.reduce(0) { $0 + ($1.count ?? 0) }))
-    case "KEYS": return .reply(.array(try replies(statement, client, cluster).flatMap(\.elements)))
-    case "RANDOMKEY":
-      return .reply(try replies(statement, client, cluster).first { $0 != .null } ?? .null)
-    case "SCAN": return .reply(try scan(statement, client, cluster))
-    case "CLUSTER": return .reply(try tellOfCluster(words, cluster))
-    case "SELECT" where words.count == 2 && words[1] != "0": throw Self.notInCluster(name)
-    case "MOVE", "SWAPDB": throw Self.notInCluster(name)
-    case _ where Self.broadcast.contains(name):
-      let reply = try replies(statement, client, cluster)[0]
-      if Self.settings.contains(name) {
-        client.note(setting: statement, of: words.prefix(2).joined(separator: " ").uppercased())
+    func outcomes() throws(EngineError) -> [Outcome] {
+      client.route.reason = "it names no key, so all shards are asked"
+      // A stopped shard must fail the command before any other shard has run it.
+      for node in cluster.serving { _ = try cluster.running(at: node) }
+      let answers = cluster.ask(cluster.serving, statement.label, for: client) {
+        (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
       }
-      return .reply(reply)
+      return try cluster.results(answers)
+    }
+    func replies() throws(EngineError) -> [Reply] {
+      try outcomes().compactMap { if case .reply(let reply) = $0 { reply } else { nil } }
+    }
+    let words = command.words.prefix(3).map { String(decoding: $0, as: UTF8.self).lowercased() }
+    switch command.name {
+    case "dbsize": return .reply(.integer(try replies().reduce(0) { $0 + ($1.count ?? 0) }))
+    case "keys": return .reply(.array(try replies().flatMap(\.elements)))
+    case "randomkey":
+      let replies = try replies()
+      return .reply(replies.first { $0.words != nil } ?? replies.first ?? .null)
+    case "scan": return .reply(try scan(command.words, client, cluster))
+    case _ where words.first == "cluster": return .reply(try tellOfCluster(command.words, cluster))
+    case let name? where Self.broadcast.contains(name):
+      let outcome = try outcomes()[0]
+      // A shard that is added or restarted later needs the connection's settings, too.
+      if ["hello", "auth", "reset"].contains(name)
+        || name == "client" && Self.clientSettings.contains(words[1])
+      {
+        client.note(setting: statement, of: words.prefix(2).joined(separator: " "))
+      }
+      return outcome
     default: return nil
     }
   }
 
-  private static func notInCluster(_ name: String) -> EngineError {
-    EngineError("ERR", .unsupported, "\(name) is not allowed in cluster mode")
-  }
-
-  /// What all shards say to a command.
-  private func replies(
-    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
-  ) throws(EngineError) -> [Reply] {
-    client.route.reason = "it names no key, so all shards are asked"
-    let answers = cluster.ask(cluster.serving, statement.label, for: client) {
-      (node) throws(EngineError) -> Reply in
-      guard case .reply(let reply) = try cluster.run(statement, at: node, for: client) else {
-        return .ok
-      }
-      return reply
-    }
-    return try cluster.results(answers)
-  }
-
-  /// Goes from shard to shard. Which one it is stands in the last two digits of the cursor.
-  private func scan(
-    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
-  ) throws(EngineError) -> Reply {
-    let words = statement.words
-    guard words.count > 1, let cursor = UInt64(words[1]) else {
-      throw EngineError("ERR", .usage, "invalid cursor")
-    }
-    let (place, node) = cursor.quotientAndRemainder(dividingBy: 100)
-    guard cluster.serving.contains(Int(node)) else {
-      throw EngineError("ERR", .usage, "invalid cursor")
-    }
+  /// Scans one shard after the other. The last two digits of the cursor are the shard's number.
+  private func scan(_ words: [[UInt8]], _ client: ShardClient, _ cluster: ShardedEngine)
+    throws(EngineError) -> Reply
+  {
+    let invalid = EngineError("ERR", .usage, "invalid cursor")
+    guard let cursor = UInt64(String(decoding: words[1], as: UTF8.self)) else { throw invalid }
+    // The first shard has another number than 0 after a merge.
+    let node = cursor == 0 ? cluster.serving[0] : Int(cursor % 100)
+    guard cluster.serving.contains(node) else { throw invalid }
     client.route.reason = "SCAN goes from shard to shard"
-    let own = Self.replacingCursor(of: statement, with: Array("\(place)".utf8))
-    guard case .reply(.array(let parts)) = try run(own, at: Int(node), client, cluster),
+    var words = words
+    words[1] = Array("\(cursor / 100)".utf8)
+    guard case .reply(.array(let parts)) = try run(.init(words: words), at: node, client, cluster),
       parts.count == 2, let next = parts[0].words.flatMap({ UInt64($0) })
-    else { throw EngineError("ERR", .usage, "invalid cursor") }
-    let after = cluster.serving.first { $0 > Int(node) }
-    let new = next == 0 ? UInt64(after ?? 0) : next * 100 + node
+    else { throw invalid }
+    let after = cluster.serving.first { $0 > node }
+    let new = next == 0 ? UInt64(after ?? 0) : next * 100 + UInt64(node)
     return .array([.text("\(new)"), parts[1]])
   }
 
-  private static func replacingCursor(of statement: ClientStatement, with cursor: [UInt8])
-    -> ClientStatement
-  {
-    guard let text = statement.text else {
-      var words = statement.allWords
-      words[1] = cursor
-      return ClientStatement(words: words)
-    }
-    let name = text.drop(while: ASCII.isSpace).drop { !ASCII.isSpace($0) }
-    let rest = name.drop(while: ASCII.isSpace).drop { !ASCII.isSpace($0) }
-    return statement.replacingText(with: Array("SCAN ".utf8) + cursor + rest)
-  }
-
-  private func tellOfCluster(_ words: [String], _ cluster: ShardedEngine) throws(EngineError)
+  private func tellOfCluster(_ command: [[UInt8]], _ cluster: ShardedEngine) throws(EngineError)
     -> Reply
   {
+    let words = command.map { String(decoding: $0, as: UTF8.self) }
     switch (words.dropFirst().first?.uppercased(), words.count) {
     case ("KEYSLOT", 3): return .integer(Int64(ShardKey(words[2]).slot))
     case ("INFO", 2):
@@ -165,58 +175,15 @@ final class KeyValueRouter: ShardRouter {
 
   // Keys.
 
-  /// The keys that a command names, as the engine itself finds them.
-  func keys(of statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
-    -> [ShardKey]
-  {
-    let others = Self.otherKeys(in: statement.words).map { key(of: $0, cluster) }
-    let keeper = try cluster.keeper(at: try cluster.home())
-    let question = "COMMAND GETKEYS "
-    do throws(EngineError) {
-      let outcome: Outcome
-      if let text = statement.text {
-        outcome = try keeper.execute((Array(question.utf8) + text).span, parameters: .none)
-      } else {
-        let prefix = question.split(separator: " ").map { Array($0.utf8) }
-        outcome = try keeper.execute(words: prefix + statement.allWords)
-      }
-      guard case .reply(let reply) = outcome else { return others }
-      return reply.elements.compactMap(\.words).map { key(of: $0, cluster) } + others
-    } catch { return others }
-  }
-
-  /// Keys that GETKEYS says nothing of: behind subcommands and options.
-  private static func otherKeys(in typed: [String]) -> [String] {
-    let words = typed.map { $0.trimmingPrefix("\"").prefix { $0 != "\"" } }.map(String.init)
-    switch words.first?.uppercased() ?? "" {
-    case "XREAD", "XREADGROUP":
-      guard let start = words.firstIndex(where: { $0.uppercased() == "STREAMS" }) else { return [] }
-      let rest = words[(start + 1)...]
-      return Array(rest.prefix(rest.count / 2))
-    case "XGROUP", "XINFO", "MEMORY", "DEBUG": return Array(words.dropFirst(2).prefix(1))
-    case "ZUNIONSTORE", "ZINTERSTORE", "ZDIFFSTORE": return Array(words.dropFirst().prefix(1))
-    case "SORT", "GEORADIUS", "GEORADIUSBYMEMBER":
-      let option = words.firstIndex { ["STORE", "STOREDIST"].contains($0.uppercased()) }
-      return option.map { Array(words.dropFirst($0 + 1).prefix(1)) } ?? []
-    default: return []
-    }
-  }
-
-  /// Lists are of what stands before the first colon: `eu` of `eu:cart:7`.
-  private func key(of name: String, _ cluster: ShardedEngine) -> ShardKey {
-    ShardKey(cluster.map.spread == .list ? String(name.prefix { $0 != ":" }) : name)
-  }
-
-  /// The shard that has some keys; nil if there are none.
-  func node(of keys: [ShardKey], _ client: ShardClient, _ cluster: ShardedEngine)
+  /// The shard that owns some keys; nil if there are none.
+  /// - Throws: `CROSSSLOT`.
+  func node(of keys: [[UInt8]], _ client: ShardClient, _ cluster: ShardedEngine)
     throws(EngineError) -> Int?
   {
-    guard let first = keys.first else { return nil }
-    let (map, node) = (cluster.map, cluster.map.shard(of: first))
-    let isTogether = keys.allSatisfy { key in
-      map.spread == .hash ? key.slot == first.slot : map.shard(of: key) == node
-    }
-    guard isTogether else { throw Self.crossSlot() }
+    let map = cluster.map
+    guard let first = keys.first.map(map.key(of:)) else { return nil }
+    let (node, slot) = (map.shard(of: first), map.slot(of: first))
+    guard keys.allSatisfy({ map.slot(of: map.key(of: $0)) == slot }) else { throw Self.crossSlot() }
     cluster.load.note(first, at: map.point(of: first), on: node)
     client.route.reason =
       map.spread == .hash
@@ -227,14 +194,15 @@ final class KeyValueRouter: ShardRouter {
 
   static func crossSlot() -> EngineError {
     EngineError(
-      "CROSSSLOT", .constraint, "Keys in request don't hash to the same slot",
+      "CROSSSLOT", .constraint, "CROSSSLOT Keys in request don't hash to the same slot",
       hint: "Keys with the same word in braces are together: {ann}:cart {ann}:orders.")
   }
 
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
     throws(EngineError)
   {
-    for key in try keys(of: statement, cluster) {
+    try enterClusterMode(at: node, cluster)
+    for key in try describe(statement, cluster).keys.map(cluster.map.key(of:)) {
       let owner = cluster.map.shard(of: key)
       if owner != node {
         throw EngineError(
@@ -245,16 +213,12 @@ final class KeyValueRouter: ShardRouter {
   }
 
   func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
-    try names(at: node, cluster).map { key(of: $0, cluster) }
+    try names(at: node, cluster).map(cluster.map.key(of:))
   }
 
   private func names(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> [[UInt8]] {
     guard case .reply(let reply) = try cluster.keeper(at: node).execute("KEYS *") else { return [] }
     return reply.elements.compactMap { if case .bulk(let name) = $0 { name } else { nil } }
-  }
-
-  private func key(of name: [UInt8], _ cluster: ShardedEngine) -> ShardKey {
-    key(of: String(decoding: name, as: UTF8.self), cluster)
   }
 
   func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
@@ -264,7 +228,7 @@ final class KeyValueRouter: ShardRouter {
 
   func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
     let foreign = try names(at: node, cluster).filter {
-      cluster.map.shard(of: key(of: $0, cluster)) != node
+      cluster.map.shard(of: cluster.map.key(of: $0)) != node
     }
     let keeper = try cluster.keeper(at: node)
     for start in stride(from: 0, to: foreign.count, by: Self.countPerDeletion) {
@@ -289,4 +253,15 @@ final class KeyValueRouter: ShardRouter {
         ])
     }
   }
+}
+
+extension ShardMap {
+  /// With `list=`, a key is placed by its prefix up to the first colon: `eu` of `eu:cart:7`.
+  fileprivate func key(of name: [UInt8]) -> ShardKey {
+    let part = spread == .list ? name.prefix { $0 != UInt8(ascii: ":") } : name[...]
+    return ShardKey(String(decoding: part, as: UTF8.self))
+  }
+
+  /// The unit that the keys of one command must share. Without hashing, that is the whole shard.
+  fileprivate func slot(of key: ShardKey) -> Int { spread == .hash ? key.slot : shard(of: key) }
 }
