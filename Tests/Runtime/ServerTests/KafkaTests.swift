@@ -118,7 +118,9 @@ import Testing
     return Array(bytes[(place + 2)...].prefix(Int(bytes[place]) << 8 | Int(bytes[place + 1])))
   }
 
-  @Test func `a recorded producer and a recorded consumer meet`() throws {
+  @Test(arguments: [false, true])
+  func `a recorded producer and a recorded consumer meet`(isSharded: Bool) throws {
+    if isSharded { try harness.shard() }
     _ = replay(Recordings.kafkaProducer, from: harness.connect())
     #expect(
       try run("poll orders group=here reset=earliest") == """
@@ -146,6 +148,67 @@ import Testing
       #expect(harness.ended.contains(socket))
     }
     #expect(try ask("Metadata", 1, from: other).list("brokers").first?.integer("port") == 9092)
+  }
+
+  // Shards.
+
+  private func partitions(_ name: String, _ version: Int, _ request: Value, from socket: Int) throws
+    -> [MessageFields]
+  {
+    try ask(name, version, request, from: socket).list("topics").flatMap { $0.list("partitions") }
+  }
+
+  /// A `topics` field with the same fields for each of the partitions 0 to 3 of `t`.
+  private static func topics(_ fields: Value.Field...) -> Value {
+    [
+      [
+        "name": "t",
+        "partitions": .array((0..<4).map { .document([.init("partition", .number($0))] + fields) }),
+      ]
+    ]
+  }
+
+  @Test func `requests to a sharded stream are routed by partition`() throws {
+    try harness.shard()
+    let socket = harness.connect()
+    let topic: Value = ["name": "t", "partition_count": 4, "replication": 1]
+    _ = try ask("CreateTopics", 5, ["topics": [topic]], from: socket)
+    var builder = BatchBuilder()
+    builder.append(Message(timestamp: 1, value: [0x78]))
+    builder.finish(.init(baseOffset: 0))
+    let batch = Array(builder.bytes)
+    let produce: Value = ["acks": -1, "topics": Self.topics(.init("records", .bytes(batch)))]
+    let produced = try partitions("Produce", 9, produce, from: socket)
+    #expect(
+      produced.map(\.partition) == [0, 1, 2, 3] && produced.allSatisfy { $0.integer("offset") == 0 }
+    )
+    _ = try run("produce t partition=2 typed")
+    let latest: Value = ["topics": Self.topics(.init("timestamp", -1))]
+    #expect(
+      try partitions("ListOffsets", 7, latest, from: socket).map { $0.integer("offset") } == [
+        1, 1, 2, 1,
+      ])
+    func fetched(sizeBytesMax: Int) throws -> [Bool] {
+      let fetch: Value = [
+        "max_bytes": .number(sizeBytesMax), "topics": Self.topics(.init("max_bytes", 1000)),
+      ]
+      return try partitions("Fetch", 11, fetch, from: socket).map { !$0.bytes("records").isEmpty }
+    }
+    #expect(try fetched(sizeBytesMax: 1000) == [true, true, true, true])
+    #expect(try fetched(sizeBytesMax: batch.count) == [true, false, false, false])
+    let commit: Value = ["group": "g", "generation": -1, "topics": Self.topics(.init("offset", 1))]
+    _ = try ask("OffsetCommit", 7, commit, from: socket)
+    #expect(
+      try partitions("OffsetFetch", 7, ["group": "g"], from: socket).map { $0.integer("offset") }
+        == [1, 1, 1, 1])
+    #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
+    let transactional: Value = ["transactional_id": "x", "timeout": 1000]
+    #expect(try ask("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
+    _ = try harness.workbench.doToCluster("stop n2")
+    #expect(
+      try partitions("Produce", 9, produce, from: socket).map { $0.integer("error") } == [
+        0, 5, 0, 0,
+      ])
   }
 
   // What clients rely on.

@@ -92,9 +92,9 @@ enum ConsumeCommands {
     if call.arguments.option("partition") != nil {
       throw .usage("the group says which partitions are read")
     }
-    let countMax =
-      try call.arguments.number("max", atLeast: 1)
-      ?? Int(configuration.number(ClientKeys.maxPollRecords))
+    let countMax = call.session.remaining(
+      of: try call.arguments.number("max", atLeast: 1)
+        ?? Int(configuration.number(ClientKeys.maxPollRecords)))
     let commits = call.arguments.text(ClientKeys.autoCommit.name)?.lowercased() != "false"
     let session = call.session
     let consumer = try session.subscribe(to: [topic.name], group: group, configuration)
@@ -130,7 +130,8 @@ enum ConsumeCommands {
       }
       starts.append(start)
     }
-    let countMax = try call.arguments.number("max", as: Int.self, atLeast: 1) ?? Int.max
+    let countMax = call.session.remaining(
+      of: try call.arguments.number("max", as: Int.self, atLeast: 1) ?? Int.max)
     let showsHeaders = try call.arguments.flag("headers")
     return { () throws(EngineError) in
       let stretches = zip(logs, starts).compactMap { log, start in

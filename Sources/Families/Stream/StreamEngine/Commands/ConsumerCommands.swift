@@ -124,7 +124,8 @@ enum ConsumerCommands {
         consumer.configuration.set(ClientKeys.offsetReset.name, reset)
       }
     }
-    let countMax = limit ?? Int(consumer.configuration.number(ClientKeys.maxPollRecords))
+    let countMax = call.session.remaining(
+      of: limit ?? Int(consumer.configuration.number(ClientKeys.maxPollRecords)))
     let session = call.session
     let attempt = { () throws(EngineError) -> Outcome? in
       let polled = try session.engine.poll(consumer, session: session, countMax: countMax)

@@ -17,6 +17,7 @@ final class StreamSession: Session {
   /// What the last statement asked of a cluster.
   var replicationDemand: ReplicationDemand?
   var replicaPlaces = ReplicaPlaces.single
+  var recordCountFromOtherBrokers = 0
 
   init(name: String, engine: StreamEngine) {
     self.name = name

@@ -1,84 +1,131 @@
 import Cluster
 import Core
+import StreamEngine
 
-/// stream over several brokers: each partition of a topic is one broker's, which has its records.
-/// All brokers know all topics and groups, so a consumer is told of its partitions by any of them,
-/// and gets records from each.
+/// Routes stream commands and Kafka requests over several brokers.
 ///
-/// **Source:** Apache Kafka's documentation, "Distribution". **Differs:** there is no controller
-/// that moves partitions when a broker fails: `\topology stream raft` has replicas.
+/// Every broker knows all topics, and one broker owns each partition and stores its records. A
+/// consumer at the prompt is a member of its group at every broker, and reads from each.
+///
+/// **Source:** Apache Kafka's documentation, "Distribution".
+/// **Differs:** no controller moves the partitions of a failed broker (`\topology stream raft` has
+/// replicas), and there are no transactions.
 final class StreamRouter: ShardRouter {
-  /// Their first word behind the name is a partition.
+  /// Commands whose first argument is a partition, by the first part of their names.
   private static let ofPartition: Set<String> = ["fetch", "offsets-for-times", "log"]
   private static let anywhere: Set<String> = ["murmur2", "partition"]
-  /// Records come from every broker.
+  /// Commands that return records from every broker.
   private static let reading: Set<String> = ["consume", "poll"]
   private static let broadcast: Set<String> = [
     "topic", "subscribe", "unsubscribe", "commit", "committed", "seek", "position", "pause",
     "resume", "consumer", "group", "assign", "set", "broker", "flush",
   ]
-  private static let settings: Set<String> = ["set"]
 
   var hasEqualSeeds: Bool { true }
 
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
   {
-    let words = statement.words.flatMap { $0.split(separator: ".", maxSplits: 1).map(String.init) }
-    let name = statement.words.first?.lowercased() ?? ""
-    let command = words.first?.lowercased() ?? ""
-    if name == "produce" { return try produce(statement, client, cluster) }
-    if Self.ofPartition.contains(command) {
-      let place = statement.words.dropFirst(command == "log" && name == "log" ? 2 : 1).first ?? ""
-      let partition = try partitions(at: try cluster.home(), cluster)
-        .first { $0.name == place || $0.topic == place && $0.count == 1 }?.name
-      let node = try partition.map { (name) throws(EngineError) in try owner(of: name, cluster) }
+    if let request = try Self.request(in: statement) {
+      return try KafkaRoute(request: request, router: self, client: client, cluster: cluster).run()
+    }
+    let command = try describe(statement, cluster)
+    let kind = String((command.name ?? "").prefix { $0 != "." })
+    if kind == "produce" { return try produce(command, statement, client, cluster) }
+    if Self.ofPartition.contains(kind) || Self.anywhere.contains(kind)
+      || kind == "consume" && command.optionNames.contains("partition")
+    {
       client.route.reason =
-        partition.map { "\($0) is on one broker" } ?? "there is none of the name"
-      let home = if let node { node } else { try cluster.home() }
-      return try run(statement, at: [home], client, cluster)[0].outcome
+        command.partition.map { "\($0) is on one broker" } ?? "it needs no records"
+      return try run(statement, atOwnerOf: command.partition, client, cluster)
     }
-    if Self.anywhere.contains(command) {
-      client.route.reason = "it needs no records"
-      return try run(statement, at: [try cluster.home()], client, cluster)[0].outcome
+    if Self.reading.contains(kind) { return try read(statement, client, cluster) }
+    guard Self.broadcast.contains(kind) else {
+      throw Self.unsupported(command.name == nil ? statement.words.first ?? "" : kind)
     }
-    guard Self.reading.contains(command) || Self.broadcast.contains(command) else {
-      throw EngineError(
-        "UnsupportedVersionException", .unsupported,
-        "'\(name)' is not there yet over several brokers",
-        hint: "`\\topology stream standalone` has all partitions on one, as they were before.")
-    }
-    client.route.reason =
-      Self.reading.contains(command)
-      ? "each broker has other partitions" : "all brokers have to know it"
+    client.route.reason = "all brokers have to know it"
     let answers = try run(statement, at: cluster.serving, client, cluster)
-    if Self.settings.contains(command) {
-      client.note(setting: statement, of: words.prefix(2).joined(separator: " "))
+    if kind == "set" {
+      let names = [command.subject] + command.optionNames
+      client.note(setting: statement, of: names.joined(separator: " "))
     }
-    if command == "topic" { try prepare(cluster) }
-    return Self.reading.contains(command)
-      ? try together(answers, client, cluster) : try merged(answers, cluster)
+    if kind == "topic" { try prepare(cluster) }
+    return try merged(answers, cluster)
   }
 
-  private func run(
+  static func unsupported(_ name: String) -> EngineError {
+    EngineError(
+      "UnsupportedVersionException", .unsupported,
+      "'\(name)' is not there yet over several brokers",
+      hint: "`\\topology stream standalone` has all partitions on one, as they were before.")
+  }
+
+  /// The undo journal replays a request as its stored words.
+  private static func request(in statement: ClientStatement) throws(EngineError) -> KafkaRequest? {
+    if let request = statement.request as? KafkaRequest { return request }
+    return try KafkaRequest(storedWords: statement.allWords)
+  }
+
+  private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
+    -> CommandDescription
+  {
+    let session = try keeper(at: try cluster.home(), cluster)
+    guard let text = statement.text else { return try session.describe(words: statement.allWords) }
+    return try session.describe(text: text)
+  }
+
+  private func keeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+    -> any BrokerSession
+  {
+    guard let session = try cluster.keeper(at: node) as? any BrokerSession else {
+      throw Self.unsupported("sharding")
+    }
+    return session
+  }
+
+  /// Runs a statement at several brokers, with the same time at each.
+  func run(
     _ statement: ClientStatement, at nodes: [Int], _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> [(node: Int, outcome: Outcome)] {
     let moment = (
       try cluster.running(at: try cluster.home()).clock.nowMilliseconds, cluster.nextSeed()
     )
+    // A stopped broker must fail the statement before any other broker has run it.
+    for node in nodes { _ = try cluster.running(at: node) }
+    var recordCount = 0
     let answers = cluster.ask(nodes, statement.label, for: client) {
-      (node) throws(EngineError) in
-      try cluster.run(statement, at: node, for: client, at: moment).whole()
+      (node) throws(EngineError) -> Outcome in
+      let session = try cluster.session(of: client, at: node) as? any BrokerSession
+      session?.recordCountFromOtherBrokers = recordCount
+      let outcome = try cluster.run(statement, at: node, for: client, at: moment).whole()
+      if case .records(let records) = outcome { recordCount += records.count }
+      guard case .rows(let source) = outcome, let batch = try source.nextBatch() else {
+        return outcome
+      }
+      recordCount += batch.rowCount
+      return Outcome.rows(RowList(columns: source.columns, batch: batch, tag: source.tag)).noting(
+        source.notices)
     }
     return zip(answers.map(\.node), try cluster.results(answers)).map { ($0, $1) }
+  }
+
+  /// - Parameter partition: nil lets the home broker answer, or report that there is none.
+  private func run(
+    _ statement: ClientStatement, atOwnerOf partition: String?, _ client: ShardClient,
+    _ cluster: ShardedEngine
+  ) throws(EngineError) -> Outcome {
+    let node = if let partition { try owner(of: partition, cluster) } else { try cluster.home() }
+    return try run(statement, at: [node], client, cluster)[0].outcome
   }
 
   // Answers.
 
   /// Records of all brokers. Who waits for some waits no longer if another one had any.
-  private func together(
-    _ answers: [(node: Int, outcome: Outcome)], _ client: ShardClient, _ cluster: ShardedEngine
+  private func read(
+    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
+    client.route.reason = "each broker has other partitions"
+    let answers = try run(statement, at: cluster.serving, client, cluster)
     var (rows, records) = ([Outcome](), [Record]())
     var blocked: Outcome?
     for answer in answers {
@@ -123,86 +170,44 @@ final class StreamRouter: ShardRouter {
   // Producing.
 
   private func produce(
-    _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
+    _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
+    _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
-    let words = statement.words
-    guard words.count > 1, let text = statement.text else {
-      throw EngineError(
-        "UnsupportedVersionException", .unsupported,
-        "over several brokers a record is typed, as in `produce orders key=a tea`")
-    }
-    let home = try cluster.home()
-    var count = try partitions(at: home, cluster).first { $0.topic == words[1] }?.count
-    if count == nil {
-      let create = ClientStatement(Array("topic create \(words[1])".utf8))
+    let (home, topic) = (try keeper(at: try cluster.home(), cluster), command.subject)
+    var command = command
+    if home.createsMissingTopics, !topic.isEmpty,
+      !home.partitions.contains(where: { $0.topic == topic })
+    {
+      let create = ClientStatement(words: ["topic", "create", topic].map { Array($0.utf8) })
       _ = try run(create, at: cluster.serving, client, cluster)
-      count = try partitions(at: home, cluster).first { $0.topic == words[1] }?.count
+      command = try describe(statement, cluster)
     }
-    guard let count, !words.contains(where: { $0.hasPrefix("partition=") }) else {
-      let said = words.first { $0.hasPrefix("partition=") }?.dropFirst(10) ?? "0"
-      let node = try owner(of: "\(words[1])/\(said)", cluster)
-      return try run(statement, at: [node], client, cluster)[0].outcome
+    let count = home.partitions.count { $0.topic == topic }
+    guard count > 0, !command.optionNames.contains("partition") else {
+      return try run(statement, atOwnerOf: command.partition, client, cluster)
     }
-    var number = client.route.shardCount == 0 ? 0 : Int(cluster.nextSeed() % UInt64(count))
-    if let key = words.first(where: { $0.hasPrefix("key=") })?.dropFirst(4) {
-      let question = "partition \(key) partitions=\(count)"
-      if case .records(let found) = try cluster.keeper(at: home).execute(question),
-        case .int64(let chosen)? = found.first?.fields.first?.value
-      {
-        number = Int(chosen)
-      }
-      client.route.reason = "the key '\(key)' is in partition \(number)"
-      let point = ShardKey("\(words[1])/\(number)")
-      cluster.load.note(ShardKey(String(key)), at: point.point, on: cluster.map.shard(of: point))
-    } else {
-      client.route.reason = "without a key any partition will do: \(number)"
+    let number = Int(cluster.nextSeed() % UInt64(count))
+    if let bytes = command.key, let partition = command.partition {
+      let (key, place) = (String(decoding: bytes, as: UTF8.self), ShardKey(partition))
+      client.route.reason =
+        "the key '\(key)' is in partition \(partition.dropFirst(topic.count + 1))"
+      cluster.load.note(ShardKey(key), at: place.point, on: try owner(of: partition, cluster))
+      return try run(statement, atOwnerOf: partition, client, cluster)
     }
-    // Behind the topic's name, where options stand.
-    let name = text.drop(while: ASCII.isSpace).drop { !ASCII.isSpace($0) }
-    let rest = name.drop(while: ASCII.isSpace).drop { !ASCII.isSpace($0) }
-    let own = Array(text[..<rest.startIndex]) + Array(" partition=\(number)".utf8) + rest
-    let node = try owner(of: "\(words[1])/\(number)", cluster)
-    return try run(statement.replacingText(with: own), at: [node], client, cluster)[0].outcome
+    client.route.reason = "without a key any partition will do: \(number)"
+    let option = Array("partition=\(number)".utf8)
+    var own = ClientStatement(words: statement.allWords + [option])
+    if var text = command.text {
+      text.insert(contentsOf: [0x20] + option, at: command.subjectEnd)
+      own = ClientStatement(text)
+    }
+    return try run(own, atOwnerOf: "\(topic)/\(number)", client, cluster)
   }
 
   // Partitions.
 
-  private struct Partition {
-    var topic: String
-    var number: Int
-    /// Of its topic.
-    var count: Int
-    var recordCount: Int
-    var end: Int64
-
-    var name: String { "\(topic)/\(number)" }
-  }
-
-  private func partitions(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
-    -> [Partition]
-  {
-    guard case .records(let records) = try cluster.keeper(at: node).execute("topic describe") else {
-      return []
-    }
-    let all = records.compactMap { record -> Partition? in
-      guard case .text(let topic)? = record["topic"],
-        case .int64(let number)? = record["partition"],
-        case .int64(let start)? = record["start"], case .int64(let end)? = record["end"]
-      else { return nil }
-      // Every broker has the offsets of groups for itself.
-      if topic.hasPrefix("__") { return nil }
-      return Partition(
-        topic: topic, number: Int(number), count: 0, recordCount: Int(end - start), end: end)
-    }
-    return all.map { partition in
-      var partition = partition
-      partition.count = all.count { $0.topic == partition.topic }
-      return partition
-    }
-  }
-
   /// The broker of a partition: whoever has the fewest, when it is first asked for.
-  private func owner(of name: String, _ cluster: ShardedEngine) throws(EngineError) -> Int {
+  func owner(of name: String, _ cluster: ShardedEngine) throws(EngineError) -> Int {
     if let node = cluster.map.places[name] { return node }
     let counts = cluster.serving.map { node in
       (count: cluster.map.places.values.count { $0 == node }, node: node)
@@ -213,18 +218,20 @@ final class StreamRouter: ShardRouter {
     return node
   }
 
+  /// Assigns a broker to each partition that has none.
   func prepare(_ cluster: ShardedEngine) throws(EngineError) {
-    for partition in try partitions(at: try cluster.home(), cluster) {
-      _ = try owner(of: partition.name, cluster)
+    for (topic, number, _) in try keeper(at: try cluster.home(), cluster).partitions {
+      _ = try owner(of: "\(topic)/\(number)", cluster)
     }
   }
 
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
     throws(EngineError)
   {
-    let name = statement.words.first?.lowercased() ?? ""
-    guard ["produce", "topic", "group"].contains(name),
-      statement.words.dropFirst().first != "describe"
+    let command = try describe(statement, cluster)
+    let parts = (command.name ?? "").split(separator: ".")
+    guard ["produce", "produce-rows", "topic", "group"].contains(parts.first),
+      parts.last != "describe"
     else { return }
     throw EngineError(
       "NotLeaderOrFollowerException", .conflict,
@@ -237,7 +244,7 @@ final class StreamRouter: ShardRouter {
   }
 
   func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
-    try partitions(at: node, cluster).reduce(0) { $0 + $1.recordCount }
+    try keeper(at: node, cluster).partitions.reduce(0) { $0 + $1.offsets.count }
   }
 
   /// Records keep their offsets, and no client can write those.
@@ -253,12 +260,12 @@ final class StreamRouter: ShardRouter {
   }
 
   func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
+    let keeper = try keeper(at: node, cluster)
     var hasFound = false
-    for partition in try partitions(at: node, cluster)
-    where partition.recordCount > 0 && cluster.map.places[partition.name] ?? node != node {
+    for (topic, number, offsets) in keeper.partitions
+    where !offsets.isEmpty && cluster.map.places["\(topic)/\(number)"] ?? node != node {
       hasFound = true
-      _ = try cluster.keeper(at: node)
-        .execute("log delete-records \(partition.name) before=\(partition.end)")
+      _ = try keeper.execute("log delete-records \(topic)/\(number) before=\(offsets.upperBound)")
     }
     return hasFound
   }
