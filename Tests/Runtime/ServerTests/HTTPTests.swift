@@ -1,5 +1,6 @@
 import Server
 import Testing
+import Workbench
 
 struct HTTPTests {
 
@@ -25,6 +26,17 @@ struct HTTPTests {
       text.hasPrefix("HTTP/1.1 201 Created\r\nX-elastic-product: Elasticsearch\r\n"), "\(text)")
     let found = harness.send("GET /pets/_doc/1 HTTP/1.1\r\n\r\n", from: 1)
     #expect(found.contains("\"_source\":{\"name\":\"Rex\"}"), "\(found)")
+  }
+
+  @Test(arguments: ["_search", "pets", "post"])
+  func `a fault matches the endpoint, the index or the method`(event: String) {
+    let harness = harness()
+    harness.workbench.clientFaults = [
+      ClientFault(familyIndex: 2, event: event, number: 1, action: .drop)
+    ]
+    #expect(harness.send("GET /_cat/indices HTTP/1.1\r\n\r\n", from: 1).hasPrefix("HTTP/1.1 200"))
+    #expect(harness.send("POST /pets/_search?size=1 HTTP/1.1\r\n\r\n", from: 1).isEmpty)
+    #expect(harness.ended == [1])
   }
 
   @Test func givesTheTypeThatWasAskedFor() {
