@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 import Testing
 
 @testable import HTTPWire
@@ -91,16 +92,16 @@ struct ConnectionSettingsTests {
 
   @Test func `MongoDB's concerns go to the commands that take them`() throws {
     let settings = try Self.settings("mongodb://h?w=2&journal=true&readConcernLevel=majority")
-    func added(_ command: Value) -> [String] {
-      let fields = BSONFields(settings.mongoDB.completing(command.bson))
+    func added(_ command: BSONDocument) -> [String] {
+      let fields = settings.mongoDB.completing(command)
       return ["writeConcern", "readConcern"].filter { fields[$0] != nil }
     }
     #expect(added(["insert": "c"]) == ["writeConcern"] && added(["find": "c"]) == ["readConcern"])
     #expect(added(["aggregate": "c", "pipeline": [["$out": "d"]]]).count == 2)
     #expect(added(["insert": "c", "autocommit": false]).isEmpty)
     #expect(added(["commitTransaction": 1, "autocommit": false]) == ["writeConcern"])
-    let own: Value = ["insert": "c", "writeConcern": ["w": 1]]
-    #expect(settings.mongoDB.completing(own.bson) == own.bson)
+    let own: BSONDocument = ["insert": "c", "writeConcern": ["w": 1]]
+    #expect(settings.mongoDB.completing(own) == own)
   }
 
   @Test(arguments: [

@@ -24,7 +24,7 @@ import Testing
   /// The documents of answers, without what is told with all of them.
   private static func documents(in output: [UInt8]) -> [BSONDocument] {
     var (documents, rest) = ([BSONDocument](), output[...])
-    while let size = BSONFields.int32(rest, at: rest.startIndex), size <= rest.count {
+    while let size = rest.int32(at: rest.startIndex), size <= rest.count {
       let document = BSONDocument(trusting: Array(rest.prefix(size).dropFirst(21)))
       documents.append(document.removing("operationTime"))
       rest = rest.dropFirst(size)
@@ -105,6 +105,20 @@ import Testing
     #expect(run(["nonsense": 1, "$db": "t"], from: socket).contains(#""code":59"#))
     #expect(run(["ping": 1], from: socket).contains("$db"))
     #expect(run(["ping": 1, "$db": "t"], from: socket) == "{}")
+  }
+
+  @Test func `a fault matches the command or its collection, not the documents`() {
+    let socket = harness.connect()
+    harness.workbench.clientFaults = ["delete", "shop.inks"].map {
+      ClientFault(familyIndex: 0, event: $0, number: 1, action: .error(code: "112", message: $0))
+    }
+    func insert(into name: BSONValue) -> String {
+      run(["insert": name, "documents": [["delete": "shop.inks"]], "$db": "shop"], from: socket)
+    }
+    #expect(insert(into: "pens") == #"{"n":1}"#)
+    #expect(insert(into: "inks").contains(#""errmsg":"shop.inks""#))
+    let delete: BSONDocument = ["delete": "pens", "deletes": [], "$db": "shop"]
+    #expect(run(delete, from: socket).contains(#""errmsg":"delete""#))
   }
 
   @Test func `answers wait until there is news, or time is over`() throws {

@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 import RemoteClient
 import Server
 import Workbench
@@ -26,7 +27,8 @@ final class MessageHandler: ProtocolHandler {
 
   /// An answer that waits for a reason to be given.
   private struct HeldAnswer {
-    var request: DriverRequest
+    var message: ClientMessage
+    var request: DocumentRequest
     var untilMilliseconds: Int64
     /// Nil for a greeting: no change of the data is news to a monitor.
     var answer: [UInt8]?
@@ -40,95 +42,88 @@ final class MessageHandler: ProtocolHandler {
 
   func receive(_ input: Span<UInt8>) -> Int {
     guard held == nil, input.count >= 4 else { return 0 }
-    do throws(DriverRequest.Fault) {
-      guard let (request, sizeBytes) = try DriverRequest.read(input) else { return 0 }
-      take(request)
+    do throws(ClientMessage.Fault) {
+      guard let (message, sizeBytes) = try ClientMessage.read(input) else { return 0 }
+      take(message)
       return sizeBytes
     } catch {
       if (0..<4).map({ input[$0] }) == Array("GET ".utf8) {
-        connection.output += DriverAnswer.page
+        connection.output += ServerMessage.page
       } else {
-        let refusal = DriverAnswer.refusal(error.reason, code: 17, name: "ProtocolError")
-        write(refusal.bson, to: DriverRequest(id: error.id, form: .message))
+        let refusal = ServerMessage.refusal(error.reason, code: 17, name: "ProtocolError")
+        write(refusal.bytes, to: ClientMessage(id: error.id, form: .message))
       }
       connection.end()
       return input.count
     }
   }
 
-  private func take(_ request: DriverRequest) {
-    let command = BSONFields(request.command)
-    let name = command.first?.name ?? ""
-    if ServerGreeting.commands.contains(name) { return greet(request, command) }
-    guard request.form == .message else {
-      let refusal = DriverAnswer.refusal(
-        "Unsupported OP_QUERY command: \(name). The client driver may require an upgrade.",
-        code: 352, name: "UnsupportedOpQueryCommand")
-      return write(refusal.bson, to: request)
+  private func take(_ message: ClientMessage) {
+    let request: DocumentRequest
+    do throws(EngineError) { request = try message.request.get() } catch {
+      return write(BSONDocument(refusing: [:], for: error).bytes, to: message)
     }
-    run(request, command)
+    if ServerGreeting.commands.contains(request.name) { return greet(request, in: message) }
+    guard message.form == .message else {
+      let refusal = ServerMessage.refusal(
+        "Unsupported OP_QUERY command: \(request.name). The client driver may require an upgrade.",
+        code: 352, name: "UnsupportedOpQueryCommand")
+      return write(refusal.bytes, to: message)
+    }
+    run(request, in: message)
   }
 
-  private func write(_ document: [UInt8], to request: DriverRequest) {
-    guard request.wantsAnswer else { return }
+  private func write(_ document: [UInt8], to message: ClientMessage) {
+    guard message.wantsAnswer else { return }
     answerCount &+= 1
-    DriverAnswer.write(
-      document, to: request.id, request.form, number: answerCount, output: &connection.output)
+    ServerMessage.write(
+      document, to: message.id, message.form, number: answerCount, output: &connection.output)
   }
 
   // Greetings.
 
-  private func greet(_ request: DriverRequest, _ command: BSONFields) {
-    if let program = ServerGreeting.program(in: command) { client.program = program }
-    if let patience = ServerGreeting.patienceMilliseconds(of: command), patience > 0 {
-      return hold(HeldAnswer(request: request, untilMilliseconds: now + patience))
+  private func greet(_ request: DocumentRequest, in message: ClientMessage) {
+    if let program = ServerGreeting.program(in: request.command) { client.program = program }
+    if let patience = ServerGreeting.patienceMilliseconds(of: request.command), patience > 0 {
+      return hold(HeldAnswer(message: message, request: request, untilMilliseconds: now + patience))
     }
-    writeGreeting(request)
+    writeGreeting(request, to: message)
   }
 
-  private func writeGreeting(_ request: DriverRequest) {
-    let command = BSONFields(request.command)
+  private func writeGreeting(_ request: DocumentRequest, to message: ClientMessage) {
     let address = connection.serverAddress
     let greeting = ServerGreeting(
       address: address.isEmpty ? "localhost:27017" : address, connectionNumber: client.number,
       nowMilliseconds: now)
     let answer = greeting.answer(
-      to: command.first?.name ?? "", knowsHello: command["helloOk"]?.isTrue ?? false)
-    write(answer.bson, to: request)
+      to: request.name, knowsHello: request.command["helloOk"]?.isTrue ?? false)
+    write(answer.bytes, to: message)
   }
 
   // Commands.
 
-  private func run(_ request: DriverRequest, _ command: BSONFields) {
+  private func run(_ request: DocumentRequest, in message: ClientMessage) {
     do throws(EngineError) {
-      let session = try openSession(for: command)
-      let words = [Array(Self.title(of: command).utf8), request.command]
-      session.run(words: words) { [unowned self] answer in
+      let session = try openSession(for: request)
+      session.run(request: request) { [unowned self] answer in
         switch answer {
-        case .success(.reply(.bulk(let document))): finish(request, document, in: session)
+        case .success(.reply(.bulk(let reply))): finish(request, in: message, reply, session)
         case .success:
-          let refusal = DriverAnswer.refusal("no such command", code: 59, name: "CommandNotFound")
-          write(refusal.bson, to: request)
-        case .failure(let error): write(DriverAnswer.refusal(error).bson, to: request)
+          let refusal = ServerMessage.refusal("no such command", code: 59, name: "CommandNotFound")
+          write(refusal.bytes, to: message)
+        case .failure(let error): write(ServerMessage.refusal(error).bytes, to: message)
         }
       }
     } catch {
-      write(DriverAnswer.refusal(error).bson, to: request)
+      write(ServerMessage.refusal(error).bytes, to: message)
     }
   }
 
-  /// How people see a command that is a document: `insert shop.users`.
-  private static func title(of command: BSONFields) -> String {
-    guard let (name, field) = command.first else { return "" }
-    guard let collection = field.text else { return name }
-    return "\(name) \(command["$db"]?.text ?? "").\(collection)"
-  }
-
   /// The session of the copy that a command is about.
-  private func openSession(for command: BSONFields) throws(EngineError) -> ClientSession {
-    let text = command["$db"]?.text ?? ""
+  private func openSession(for request: DocumentRequest) throws(EngineError) -> ClientSession {
+    let text = request.database ?? ""
     if text != database.text { database = try DatabaseName(text, for: client) }
-    let id = command["lsid"]?.fields?["id"]?.content
+    let id = request.command["lsid"]?.document?["id"]?.binary
     var copy = database.copy
     if copy == nil, Self.serverDatabases.contains(database.name) {
       // A transaction is committed in `admin`, wherever it has written.
@@ -145,23 +140,28 @@ final class MessageHandler: ProtocolHandler {
     return opened
   }
 
-  private func finish(_ request: DriverRequest, _ document: [UInt8], in session: ClientSession) {
-    let command = BSONFields(request.command)
-    guard command.first?.name == "getMore", request.wantsAnswer, Self.isWaiting(document) else {
-      return write(document, to: request)
+  private func finish(
+    _ request: DocumentRequest, in message: ClientMessage, _ reply: [UInt8],
+    _ session: ClientSession
+  ) {
+    guard request.name == "getMore", message.wantsAnswer, Self.isWaiting(reply) else {
+      return write(reply, to: message)
     }
-    let patience = command["maxTimeMS"]?.integer ?? Self.patienceMilliseconds
+    let patience =
+      request.command["maxTimeMS"]?.integer.map(Int64.init) ?? Self.patienceMilliseconds
     hold(
       HeldAnswer(
-        request: request, untilMilliseconds: now + min(max(0, patience), 3_600_000),
-        answer: document, changeCount: session.changeCount))
+        message: message, request: request,
+        untilMilliseconds: now + min(max(0, patience), 3_600_000), answer: reply,
+        changeCount: session.changeCount))
   }
 
-  /// Whether an answer is an empty batch of a cursor that is still open: only those have that which
-  /// wait for what is yet to come.
-  private static func isWaiting(_ document: [UInt8]) -> Bool {
-    guard let cursor = BSONFields(document)["cursor"]?.fields else { return false }
-    return cursor["nextBatch"]?.value.count == 5 && cursor["id"]?.integer != 0
+  /// Whether a reply is an empty batch of an open cursor, which only tailable cursors return.
+  private static func isWaiting(_ reply: [UInt8]) -> Bool {
+    // Large replies contain documents, and decoding them would be wasted work.
+    guard reply.count < 4096, let cursor = (try? BSONDocument(checking: reply))?["cursor"]?.document
+    else { return false }
+    return cursor["nextBatch"]?.array?.isEmpty == true && cursor["id"]?.integer != 0
   }
 
   // Waiting.
@@ -177,9 +177,9 @@ final class MessageHandler: ProtocolHandler {
     let hasNews = held.answer != nil && held.changeCount != session?.changeCount
     guard isOver || hasNews else { return }
     (self.held, client.wakeMilliseconds) = (nil, nil)
-    guard let answer = held.answer else { return writeGreeting(held.request) }
-    if isOver { return write(answer, to: held.request) }
-    run(held.request, BSONFields(held.request.command))
+    guard let answer = held.answer else { return writeGreeting(held.request, to: held.message) }
+    if isOver { return write(answer, to: held.message) }
+    run(held.request, in: held.message)
     // The time goes on from where it began.
     guard self.held != nil else { return }
     self.held?.untilMilliseconds = held.untilMilliseconds

@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 import RemoteClient
 import TLS
 
@@ -9,7 +10,7 @@ import TLS
 final class MongoDBClient: ProtocolClient {
   private static let messageCode: Int32 = 2013
   /// NotWritablePrimary, NotPrimaryNoSecondaryOk, PrimarySteppedDown
-  private static let notPrimary: [Int64] = [10107, 13435, 189]
+  private static let notPrimary = [10107, 13435, 189]
 
   private let dialer: Dialer
   private(set) var wire: Wire
@@ -37,24 +38,24 @@ final class MongoDBClient: ProtocolClient {
   }
 
   /// Says hello, and logs in where the address names a user.
-  private static func greet(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONFields {
+  private static func greet(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONDocument {
     let address = dialer.address
     let settings = dialer.settings.mongoDB
     let source = settings.authSource ?? (address.path.isEmpty ? "admin" : address.path)
-    let client: Value = [
+    let client: BSONValue = [
       "driver": ["name": "loupe", "version": "1"], "os": ["type": "unknown"],
       "application": ["name": "loupe"],
     ]
-    var fields: [Value.Field] = [.init("isMaster", 1), .init("client", client)]
+    var command: BSONDocument = ["isMaster": 1, "client": client, "$db": "admin"]
     if let user = address.user {
-      fields.append(.init("saslSupportedMechs", .text("\(source).\(user)")))
+      command.append("saslSupportedMechs", .string("\(source).\(user)"))
     }
-    let hello = try wire.run(.document(fields + [.init("$db", "admin")]))
+    let hello = try wire.run(command)
     if let name = settings.replicaSet, hello["setName"]?.text != name {
       throw .connection("\(wire.place) is not a member of the replica set that replicaSet names")
     }
     guard let user = address.user else { return hello }
-    let offered = ["0", "1"].compactMap { hello["saslSupportedMechs"]?.fields?[$0]?.text }
+    let offered = (hello["saslSupportedMechs"]?.array ?? []).compactMap(\.text)
     let mechanism =
       dialer.settings.mechanism
       ?? (offered == ["SCRAM-SHA-1"] ? offered[0] : "SCRAM-SHA-256")
@@ -72,51 +73,54 @@ final class MongoDBClient: ProtocolClient {
     }
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
     let challenge = try wire.run([
-      "saslStart": 1, "mechanism": .text(mechanism), "payload": .bytes(scram.opening),
-      "options": ["skipEmptyExchange": true], "$db": .text(source),
+      "saslStart": 1, "mechanism": .string(mechanism),
+      "payload": .binary(scram.opening, subtype: 0),
+      "options": ["skipEmptyExchange": true], "$db": .string(source),
     ])
-    func goOn(_ payload: [UInt8]) throws(EngineError) -> BSONFields {
-      let id = Value.int32(Int32(truncatingIfNeeded: challenge["conversationId"]?.integer ?? 1))
+    func goOn(_ payload: [UInt8]) throws(EngineError) -> BSONDocument {
+      let id = challenge["conversationId"] ?? 1
       return try wire.run([
-        "saslContinue": 1, "conversationId": id, "payload": .bytes(payload), "$db": .text(source),
+        "saslContinue": 1, "conversationId": id, "payload": .binary(payload, subtype: 0),
+        "$db": .string(source),
       ])
     }
-    let signature = try goOn(try scram.proof(for: challenge["payload"]?.content ?? []))
-    try scram.check(signature["payload"]?.content ?? [])
+    let signature = try goOn(try scram.proof(for: challenge["payload"]?.binary ?? []))
+    try scram.check(signature["payload"]?.binary ?? [])
     if signature["done"]?.isTrue != true { _ = try goOn([]) }
   }
 
   /// - Parameter words: a command as BSON.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if hasLostPrimary { (wire, hasLostPrimary) = (try Self.dialPrimary(dialer), false) }
-    let command = dialer.settings.mongoDB.completing(words.last ?? [])
+    let command = dialer.settings.mongoDB.completing(try BSONDocument(checking: words.last ?? []))
     let reply = try Self.exchange(command, over: wire)
-    hasLostPrimary = Self.notPrimary.contains(BSONFields(reply)["code"]?.integer ?? 0)
-    return .reply(.bulk(reply))
+    hasLostPrimary = Self.notPrimary.contains(reply["code"]?.integer ?? 0)
+    return .reply(.bulk(reply.bytes))
   }
 
   /// Sends a document and reads the one that answers it.
-  fileprivate static func exchange(_ command: [UInt8], over wire: Wire) throws(EngineError)
-    -> [UInt8]
+  fileprivate static func exchange(_ command: BSONDocument, over wire: Wire) throws(EngineError)
+    -> BSONDocument
   {
     // Size, the request's number, the one that it answers, the code, flags; then a section's kind.
     var head: [UInt8] = []
-    for number in [Int32(truncatingIfNeeded: command.count + 21), 1, 0, messageCode, 0] {
+    for number in [Int32(truncatingIfNeeded: command.bytes.count + 21), 1, 0, messageCode, 0] {
       head.append(littleEndian: number)
     }
-    try wire.send(head + [0] + command)
-    let message = try wire.take(BSONFields.int32(try wire.peek(4)[...], at: 0) ?? 0)
-    guard BSONFields.int32(message[...], at: 12) == Int(messageCode),
-      let size = BSONFields.int32(message[...], at: 21), size >= 5, size <= message.count - 21
+    try wire.send(head + [0] + command.bytes)
+    let message = try wire.take(try wire.peek(4)[...].int32(at: 0) ?? 0)
+    guard message[...].int32(at: 12) == Int(messageCode),
+      let size = message[...].int32(at: 21), size >= 5, size <= message.count - 21,
+      let reply = try? BSONDocument(checking: Array(message[21..<21 + size]))
     else { throw .unreadableAnswer("\(wire.place) is no MongoDB server") }
-    return Array(message[21..<21 + size])
+    return reply
   }
 }
 
 extension Wire {
   /// - Throws: what a reply says with `ok: 0`.
-  fileprivate func run(_ command: Value) throws(EngineError) -> BSONFields {
-    let reply = BSONFields(try MongoDBClient.exchange(command.bson, over: self))
+  fileprivate func run(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
+    let reply = try MongoDBClient.exchange(command, over: self)
     guard reply["ok"]?.isTrue == true else {
       throw EngineError(
         reply["codeName"]?.text ?? "MongoServerError", .usage, reply["errmsg"]?.text ?? "refused")

@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 import RemoteClient
 
 /// The options of a MongoDB address.
@@ -23,7 +24,7 @@ struct MongoDBSettings: Sendable {
   var authSource: String?
   var replicaSet: String?
   var isDirect = false
-  private var writeConcern: [Value.Field] = []
+  private var writeConcern = BSONDocument()
   private var readConcernLevel: String?
 
   static let read: ConnectionSettings.Reader = { (settings, options) throws(EngineError) in
@@ -51,58 +52,49 @@ struct MongoDBSettings: Sendable {
   }
 
   private static func readWriteConcern(_ options: inout AddressOptions) throws(EngineError)
-    -> [Value.Field]
+    -> BSONDocument
   {
-    var fields: [Value.Field] = []
+    var fields = BSONDocument()
     if let text = try options.text("w") {
       guard !text.isEmpty, Int32(text) ?? 1 > 0 else {
         throw .address(
           "the option 'w' has an unsupported value", hint: "Use majority, a tag, or 1 or more.")
       }
       let name = text.lowercased() == "majority" ? "majority" : text
-      fields.append(.init("w", Int32(text).map(Value.int32) ?? .text(name)))
+      fields.append("w", Int32(text).map(BSONValue.int32) ?? .string(name))
     }
-    if let isOn = try options.flag("journal", "j") { fields.append(.init("j", .boolean(isOn))) }
+    if let isOn = try options.flag("journal", "j") { fields.append("j", .bool(isOn)) }
     if let milliseconds = try options.number("wtimeoutms", "wtimeout") {
-      fields.append(.init("wtimeout", .int64(Int64(milliseconds))))
+      fields.append("wtimeout", .int64(Int64(milliseconds)))
     }
     return fields
   }
 
   /// Adds the address's read and write concerns to a BSON command that has none of its own. In a
   /// transaction, the first command takes the read concern and the last one the write concern.
-  func completing(_ command: [UInt8]) -> [UInt8] {
+  func completing(_ command: BSONDocument) -> BSONDocument {
     guard !writeConcern.isEmpty || readConcernLevel != nil else { return command }
-    let fields = BSONFields(command)
-    let name = fields.first?.name.lowercased() ?? ""
-    let isInTransaction = fields["autocommit"] != nil
+    let name = command.firstName?.lowercased() ?? ""
+    let isInTransaction = command["autocommit"] != nil
     let isWrite =
       isInTransaction
       ? name == "committransaction" || name == "aborttransaction"
-      : Self.writes.contains(name) || Self.writesOutput(fields)
-    let isRead = isInTransaction ? fields["startTransaction"] != nil : Self.reads.contains(name)
-    var added: [Value.Field] = []
-    if isWrite, !writeConcern.isEmpty, fields["writeConcern"] == nil {
-      added.append(.init("writeConcern", .document(writeConcern)))
+      : Self.writes.contains(name) || Self.writesOutput(command)
+    let isRead = isInTransaction ? command["startTransaction"] != nil : Self.reads.contains(name)
+    var command = command
+    if isWrite, !writeConcern.isEmpty, command["writeConcern"] == nil {
+      command.append("writeConcern", .document(writeConcern))
     }
-    if isRead, let readConcernLevel, fields["readConcern"] == nil {
-      added.append(.init("readConcern", ["level": .text(readConcernLevel)]))
+    if isRead, let readConcernLevel, command["readConcern"] == nil {
+      command.append("readConcern", ["level": .string(readConcernLevel)])
     }
-    let elements = command.dropFirst(4).dropLast() + Value.document(added).bson.dropFirst(4)
-    var completed: [UInt8] = []
-    completed.append(littleEndian: Int32(truncatingIfNeeded: elements.count + 4))
-    return completed + elements
+    return command
   }
 
   /// Whether a command is a `mapReduce` into a collection, or has a `$out` or `$merge` stage.
-  private static func writesOutput(_ command: BSONFields) -> Bool {
-    if let output = command["out"] { return output.fields?["inline"] == nil }
-    var index = 0
-    while let stage = command["pipeline"]?.fields?["\(index)"]?.fields?.first?.name {
-      if stage == "$out" || stage == "$merge" { return true }
-      index += 1
-    }
-    return false
+  private static func writesOutput(_ command: BSONDocument) -> Bool {
+    if let output = command["out"] { return output.document?["inline"] == nil }
+    return ["$out", "$merge"].contains(command["pipeline"]?.array?.last?.document?.firstName)
   }
 }
 

@@ -1,4 +1,5 @@
 import Core
+import DocumentEngine
 
 /// The answer to `hello`: a replica set of one node, at the address where the client has found it.
 ///
@@ -10,8 +11,9 @@ struct ServerGreeting {
   static let commands: Set<String> = ["hello", "isMaster", "ismaster"]
 
   /// It has changed since when this differs: never, while the process lives.
-  private static let version: Value = [
-    "processId": .objectID(Array("loupe-doc-01".utf8)), "counter": .int64(0),
+  private static let version: BSONValue = [
+    "processId": .objectID(ObjectID(high: 0x6C6F_7570_652D_646F, low: 0x632D_3031)),
+    "counter": .int64(0),
   ]
 
   var address: String
@@ -21,16 +23,16 @@ struct ServerGreeting {
   /// - Parameters:
   ///   - command: the name that was asked for decides what the first field is called.
   ///   - knowsHello: the driver has asked whether it may say `hello` from now on.
-  func answer(to command: String, knowsHello: Bool) -> Value {
-    let time = Value.special(
-      .timestamp(seconds: UInt32(truncatingIfNeeded: nowMilliseconds / 1000), increment: 1))
-    let moment: Value = ["ts": time, "t": .int64(1)]
-    let date = Value.date(nowMilliseconds)
-    var fields: [(String, Value)] = knowsHello ? [("helloOk", true)] : []
+  func answer(to command: String, knowsHello: Bool) -> BSONDocument {
+    let time = BSONValue.timestamp(
+      BSONTimestamp(seconds: UInt32(truncatingIfNeeded: nowMilliseconds / 1000), increment: 1))
+    let moment: BSONValue = ["ts": time, "t": .int64(1)]
+    let date = BSONValue.date(nowMilliseconds)
+    var fields: [(String, BSONValue)] = knowsHello ? [("helloOk", true)] : []
     fields += [
-      ("topologyVersion", Self.version), ("hosts", [.text(address)]), ("setName", "rs0"),
+      ("topologyVersion", Self.version), ("hosts", [.string(address)]), ("setName", "rs0"),
       ("setVersion", 1), (command == "hello" ? "isWritablePrimary" : "ismaster", true),
-      ("secondary", false), ("primary", .text(address)), ("me", .text(address)),
+      ("secondary", false), ("primary", .string(address)), ("me", .string(address)),
       (
         "lastWrite",
         [
@@ -38,28 +40,26 @@ struct ServerGreeting {
           "majorityWriteDate": date,
         ]
       ), ("maxBsonObjectSize", .int32(16 << 20)),
-      ("maxMessageSizeBytes", .int32(Int32(DriverRequest.sizeBytesMax))),
+      ("maxMessageSizeBytes", .int32(Int32(ClientMessage.sizeBytesMax))),
       ("maxWriteBatchSize", 100_000), ("localTime", date), ("logicalSessionTimeoutMinutes", 30),
       ("connectionId", .int32(Int32(truncatingIfNeeded: connectionNumber))), ("minWireVersion", 0),
       // That of MongoDB 7.0.
       ("maxWireVersion", 21), ("readOnly", false), ("ok", 1.0),
     ]
-    return .document(fields.map { Value.Field($0.0, $0.1) })
+    return BSONDocument(fields)
   }
 
   /// How long a driver wants to wait for news; nil if it wants to know at once.
-  static func patienceMilliseconds(of command: BSONFields) -> Int64? {
-    guard let known = command["topologyVersion"], Array(known.value) == version.bson else {
-      return nil
-    }
-    return command["maxAwaitTimeMS"]?.integer.map { min(max(0, $0), 3_600_000) }
+  static func patienceMilliseconds(of command: BSONDocument) -> Int64? {
+    guard command["topologyVersion"] == version else { return nil }
+    return command["maxAwaitTimeMS"]?.integer.map { Int64(min(max(0, $0), 3_600_000)) }
   }
 
   /// What a program says it is: its own name, or that of its driver.
-  static func program(in command: BSONFields) -> String? {
-    let client = command["client"]?.fields
-    if let name = client?["application"]?.fields?["name"]?.text { return name }
-    let driver = client?["driver"]?.fields
+  static func program(in command: BSONDocument) -> String? {
+    let client = command["client"]?.document
+    if let name = client?["application"]?.document?["name"]?.text { return name }
+    let driver = client?["driver"]?.document
     return driver?["name"]?.text.map { "\($0) \(driver?["version"]?.text ?? "")" }
   }
 }

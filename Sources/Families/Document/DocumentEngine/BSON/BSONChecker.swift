@@ -91,7 +91,7 @@ struct BSONChecker {
 extension BSONDocument {
   /// Takes bytes that may be anything.
   /// - Throws: `InvalidBSON`.
-  init(checking bytes: [UInt8]) throws(EngineError) {
+  package init(checking bytes: [UInt8]) throws(EngineError) {
     let fault = bytes.withUnsafeBytes { bytes -> BSONChecker.Fault? in
       do throws(BSONChecker.Fault) { try BSONChecker.check(bytes) } catch { return error }
       return nil

@@ -16,16 +16,16 @@
 /// passes ``init(checking:)``.
 ///
 /// **Source:** bsonspec.org, version 1.1.
-struct BSONDocument: Sendable, Hashable {
+package struct BSONDocument: Sendable, Hashable {
   /// No document that is stored may be larger.
   static let sizeBytesMax = 16 << 20
 
-  private(set) var bytes: [UInt8]
+  package private(set) var bytes: [UInt8]
 
   /// An empty document.
-  init() { bytes = [5, 0, 0, 0, 0] }
+  package init() { bytes = [5, 0, 0, 0, 0] }
 
-  init(_ elements: [(String, BSONValue)]) {
+  package init(_ elements: [(String, BSONValue)]) {
     var writer = BSONWriter()
     for (name, value) in elements { writer.append(name, value) }
     self = writer.finish()
@@ -41,20 +41,20 @@ struct BSONDocument: Sendable, Hashable {
   }
 
   /// The same bytes, so the same fields in the same order.
-  static func == (a: BSONDocument, b: BSONDocument) -> Bool {
+  package static func == (a: BSONDocument, b: BSONDocument) -> Bool {
     a.bytes.count == b.bytes.count
       && a.bytes.withUnsafeBytes { a in b.bytes.withUnsafeBytes { BSONOrder.compare(a, $0) == 0 } }
   }
 
   var sizeBytes: Int { bytes.count }
 
-  var isEmpty: Bool { bytes.count <= 5 }
+  package var isEmpty: Bool { bytes.count <= 5 }
 
   /// - Complexity: O(fields), as all that asks for something in a document.
   var count: Int { withView { $0.elementCount } }
 
   /// Adds a field behind all others. Whether there is one of that name is not looked at.
-  mutating func append(_ name: String, _ value: BSONValue) {
+  package mutating func append(_ name: String, _ value: BSONValue) {
     var writer = BSONWriter(capacity: 0)
     swap(&writer.bytes, &bytes)
     writer.bytes.removeLast()
@@ -63,12 +63,12 @@ struct BSONDocument: Sendable, Hashable {
   }
 
   /// The value of the first field of a name; nil if there is none.
-  subscript(name: String) -> BSONValue? {
+  package subscript(name: String) -> BSONValue? {
     withView { $0.field(name)?.value }
   }
 
   /// The value behind a dotted path, through documents alone: `address.city`.
-  func value(at path: String) -> BSONValue? {
+  package func value(at path: String) -> BSONValue? {
     var found: BSONValue? = .document(self)
     for part in path.split(separator: ".", omittingEmptySubsequences: false) {
       found = found?.document?[String(part)]
@@ -77,7 +77,7 @@ struct BSONDocument: Sendable, Hashable {
   }
 
   /// This document with a field changed in its place, or added at the end.
-  func setting(_ name: String, _ value: BSONValue) -> BSONDocument {
+  package func setting(_ name: String, _ value: BSONValue) -> BSONDocument {
     guard let place = place(of: name) else {
       var document = self
       document.append(name, value)
@@ -110,7 +110,7 @@ struct BSONDocument: Sendable, Hashable {
   }
 
   /// This document without the field of a name.
-  func removing(_ name: String) -> BSONDocument {
+  package func removing(_ name: String) -> BSONDocument {
     guard let place = place(of: name) else { return self }
     var writer = BSONWriter(copying: bytes[..<place.lowerBound], capacity: bytes.count)
     return writer.finish(bytes[place.upperBound...])
@@ -128,7 +128,7 @@ struct BSONDocument: Sendable, Hashable {
 
   var names: [String] { map(\.name) }
 
-  var firstName: String? {
+  package var firstName: String? {
     withView { view in
       var elements = view.elements
       return elements.next()?.name
@@ -149,13 +149,13 @@ struct BSONDocument: Sendable, Hashable {
 
 extension BSONDocument: Sequence {
   /// Gives fields decoded, one by one.
-  struct Iterator: IteratorProtocol {
+  package struct Iterator: IteratorProtocol {
     private let bytes: [UInt8]
     private var offset = 4
 
     fileprivate init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    mutating func next() -> (name: String, value: BSONValue)? {
+    package mutating func next() -> (name: String, value: BSONValue)? {
       bytes.withUnsafeBytes { buffer in
         guard offset < buffer.count, buffer[offset] != 0, let base = buffer.baseAddress else {
           return nil
@@ -168,11 +168,11 @@ extension BSONDocument: Sequence {
     }
   }
 
-  func makeIterator() -> Iterator { Iterator(bytes) }
+  package func makeIterator() -> Iterator { Iterator(bytes) }
 
-  var underestimatedCount: Int { 0 }
+  package var underestimatedCount: Int { 0 }
 }
 
 extension BSONDocument: ExpressibleByDictionaryLiteral {
-  init(dictionaryLiteral elements: (String, BSONValue)...) { self.init(elements) }
+  package init(dictionaryLiteral elements: (String, BSONValue)...) { self.init(elements) }
 }

@@ -43,9 +43,9 @@ extension BSONValue {
 }
 
 extension BSONDocument: EncodedDocument {
-  var decoded: Core.Value { BSONValue.document(self).result }
+  package var decoded: Core.Value { BSONValue.document(self).result }
 
-  func write(to output: inout [UInt8]) {
+  package func write(to output: inout [UInt8]) {
     var writer = ExtendedJSONWriter(.shown, sizeBytes: sizeBytes)
     withView { writer.append($0) }
     output.append(contentsOf: writer.bytes)

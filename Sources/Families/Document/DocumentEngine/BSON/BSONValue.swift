@@ -4,7 +4,7 @@
 ///     let user: BSONValue = ["name": "Ann", "tags": ["a", "b"]]
 ///
 /// `==` asks for the same type and the same bytes; ``BSONOrder`` compares as MongoDB does.
-enum BSONValue: Sendable {
+package enum BSONValue: Sendable {
   case double(Double)
   case string(String)
   case document(BSONDocument)
@@ -55,11 +55,11 @@ enum BSONValue: Sendable {
 }
 
 /// A moment of the log of operations: seconds, and which operation of that second.
-struct BSONTimestamp: Hashable, Sendable, Comparable {
+package struct BSONTimestamp: Hashable, Sendable, Comparable {
   var seconds: UInt32
   var increment: UInt32
 
-  init(seconds: UInt32, increment: UInt32) {
+  package init(seconds: UInt32, increment: UInt32) {
     self.seconds = seconds
     self.increment = increment
   }
@@ -71,12 +71,12 @@ struct BSONTimestamp: Hashable, Sendable, Comparable {
 
   var word: UInt64 { UInt64(seconds) << 32 | UInt64(increment) }
 
-  static func < (a: BSONTimestamp, b: BSONTimestamp) -> Bool { a.word < b.word }
+  package static func < (a: BSONTimestamp, b: BSONTimestamp) -> Bool { a.word < b.word }
 }
 
 extension BSONValue {
   /// An integer in the smallest type that holds it.
-  static func integer(_ value: Int) -> BSONValue {
+  package static func integer(_ value: Int) -> BSONValue {
     Int32(exactly: value).map { .int32($0) } ?? .int64(Int64(value))
   }
 
@@ -91,19 +91,24 @@ extension BSONValue {
   }
 
   /// The text of a string or a symbol.
-  var text: String? {
+  package var text: String? {
     switch self {
     case .string(let text), .symbol(let text): text
     default: nil
     }
   }
 
-  var document: BSONDocument? { if case .document(let document) = self { document } else { nil } }
+  package var document: BSONDocument? {
+    if case .document(let document) = self { document } else { nil }
+  }
 
-  var array: [BSONValue]? { if case .array(let elements) = self { elements } else { nil } }
+  package var array: [BSONValue]? { if case .array(let elements) = self { elements } else { nil } }
+
+  /// The content of a binary value.
+  package var binary: [UInt8]? { if case .binary(let bytes, _) = self { bytes } else { nil } }
 
   /// A number as a double; decimals are rounded.
-  var double: Double? {
+  package var double: Double? {
     switch self {
     case .double(let value): value
     case .int32(let value): Double(value)
@@ -114,7 +119,7 @@ extension BSONValue {
   }
 
   /// The whole number that this is, whatever its type; nil for all else and beyond 64 bits.
-  var integer: Int? {
+  package var integer: Int? {
     switch self {
     case .int32(let value): Int(value)
     case .int64(let value): Int(value)
@@ -125,7 +130,7 @@ extension BSONValue {
   }
 
   /// What counts as true where a condition stands: all but false, zero, null, undefined.
-  var isTrue: Bool {
+  package var isTrue: Bool {
     switch self {
     case .bool(let value): value
     case .null, .undefined: false
@@ -139,7 +144,7 @@ extension BSONValue {
 }
 
 extension BSONValue: Equatable {
-  static func == (a: BSONValue, b: BSONValue) -> Bool {
+  package static func == (a: BSONValue, b: BSONValue) -> Bool {
     guard a.type == b.type else { return false }
     let (first, second): (BSONDocument, BSONDocument) = (["": a], ["": b])
     return first == second
@@ -150,17 +155,17 @@ extension BSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
   ExpressibleByFloatLiteral, ExpressibleByBooleanLiteral, ExpressibleByArrayLiteral,
   ExpressibleByDictionaryLiteral
 {
-  init(stringLiteral value: String) { self = .string(value) }
+  package init(stringLiteral value: String) { self = .string(value) }
 
-  init(integerLiteral value: Int) { self = .integer(value) }
+  package init(integerLiteral value: Int) { self = .integer(value) }
 
-  init(floatLiteral value: Double) { self = .double(value) }
+  package init(floatLiteral value: Double) { self = .double(value) }
 
-  init(booleanLiteral value: Bool) { self = .bool(value) }
+  package init(booleanLiteral value: Bool) { self = .bool(value) }
 
-  init(arrayLiteral elements: BSONValue...) { self = .array(elements) }
+  package init(arrayLiteral elements: BSONValue...) { self = .array(elements) }
 
-  init(dictionaryLiteral elements: (String, BSONValue)...) {
+  package init(dictionaryLiteral elements: (String, BSONValue)...) {
     self = .document(BSONDocument(elements))
   }
 }

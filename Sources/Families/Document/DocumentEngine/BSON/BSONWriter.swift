@@ -161,6 +161,13 @@ struct BSONWriter {
     bytes.append(contentsOf: view.bytes)
   }
 
+  /// Adds bytes that are not validated yet. The caller must validate the finished document.
+  mutating func append(index: Int, encodedDocument: ArraySlice<UInt8>) {
+    bytes.append(BSONType.document.rawValue)
+    Self.append(index: index, to: &bytes)
+    bytes.append(contentsOf: encodedDocument)
+  }
+
   mutating func append(index: Int, _ value: BSONValue) {
     bytes.append(value.type.rawValue)
     Self.append(index: index, to: &bytes)

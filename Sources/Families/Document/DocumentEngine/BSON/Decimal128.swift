@@ -13,7 +13,7 @@ import Core
 ///
 /// **Source:** IEEE 754-2008, section 3.5.2 (binary integer decimals); MongoDB drivers, "BSON
 /// Decimal128" for the text.
-struct Decimal128: Hashable, Sendable {
+package struct Decimal128: Hashable, Sendable {
   var high: UInt64
   var low: UInt64
 

@@ -1,7 +1,7 @@
 import Core
 
 /// Twelve bytes that no other document has: seconds, five bytes of the process, a counter.
-struct ObjectID: Hashable, Sendable, Comparable {
+package struct ObjectID: Hashable, Sendable, Comparable {
   /// The first eight bytes, big-endian.
   var high: UInt64
   /// The last four bytes, big-endian.
@@ -9,7 +9,7 @@ struct ObjectID: Hashable, Sendable, Comparable {
 
   static let sizeBytes = 12
 
-  init(high: UInt64, low: UInt32) {
+  package init(high: UInt64, low: UInt32) {
     self.high = high
     self.low = low
   }
@@ -50,7 +50,7 @@ struct ObjectID: Hashable, Sendable, Comparable {
   /// When it was made, in seconds since 1970.
   var seconds: UInt32 { UInt32(high >> 32) }
 
-  static func < (a: ObjectID, b: ObjectID) -> Bool {
+  package static func < (a: ObjectID, b: ObjectID) -> Bool {
     a.high != b.high ? a.high < b.high : a.low < b.low
   }
 }

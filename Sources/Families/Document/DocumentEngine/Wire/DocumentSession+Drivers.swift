@@ -2,18 +2,24 @@ import Core
 
 /// Commands as drivers send them, encoded, with `$db` and the id of a session.
 extension DocumentSession {
-  /// Runs a command.
-  /// - Parameter words: the last is the command as BSON; those before it tell people what it is.
-  /// - Returns: the server's reply as BSON, also where it refuses the command.
-  /// - Throws: what ended the command from outside.
+  /// Runs a request in its stored form.
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
-    var command: BSONDocument = [:]
-    do throws(EngineError) {
-      command = try BSONDocument(checking: words.last ?? [])
-      return .reply(.bulk(try answer(command).bytes))
-    } catch {
+    let request: DocumentRequest
+    do throws(EngineError) { request = try DocumentRequest(body: (words.last ?? [])[...]) } catch {
+      return .reply(.bulk(BSONDocument(refusing: [:], for: error).bytes))
+    }
+    return try execute(request: request)
+  }
+
+  /// - Returns: the server's reply as BSON, also if the command fails.
+  /// - Throws: interrupts and disk errors.
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? DocumentRequest else {
+      return try execute(words: request.storedWords)
+    }
+    do throws(EngineError) { return .reply(.bulk(try answer(request).bytes)) } catch {
       if error.category == .interrupted || error.category == .device { throw error }
-      return .reply(.bulk(BSONDocument(refusing: command, for: error).bytes))
+      return .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
     }
   }
 
@@ -24,11 +30,11 @@ extension DocumentSession {
     return .value(.boolean(engine.catalog.databases.contains(name)))
   }
 
-  private func answer(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
-    guard let database = command["$db"]?.text else {
+  private func answer(_ request: DocumentRequest) throws(EngineError) -> BSONDocument {
+    guard let database = request.database else {
       throw .server(40571, "OP_MSG requests require a $db argument")
     }
-    let name = command.firstName ?? ""
+    let (command, name) = (request.command, request.name)
     if ["endSessions", "killSessions"].contains(name) {
       for session in command[name]?.array ?? [] {
         if let id = Self.sessionID(session) { engine.endLogicalSession(id) }
@@ -47,10 +53,7 @@ extension DocumentSession {
   }
 
   /// `{id: UUID(…)}`
-  private static func sessionID(_ value: BSONValue?) -> [UInt8]? {
-    guard case .binary(let id, _)? = value?.document?["id"] else { return nil }
-    return id
-  }
+  private static func sessionID(_ value: BSONValue?) -> [UInt8]? { value?.document?["id"]?.binary }
 
   /// The number of a write that may come again; nil for all other commands.
   private func retryableNumber(of command: BSONDocument, in session: LogicalSession?)
@@ -149,7 +152,7 @@ extension DocumentSession {
 
 extension BSONDocument {
   /// What a driver gets for a command that was refused.
-  init(refusing command: BSONDocument, for error: EngineError) {
+  package init(refusing command: BSONDocument, for error: EngineError) {
     let code = ErrorCode.number(of: error.code)
     var reply: BSONDocument = [
       "ok": 0.0, "errmsg": .string(error.message), "code": .integer(code),

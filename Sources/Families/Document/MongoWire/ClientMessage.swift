@@ -1,6 +1,7 @@
 import Core
+import DocumentEngine
 
-/// A command as it came from a driver, taken out of its message.
+/// A driver's message: its header and the request that it carries.
 ///
 ///     OP_MSG     head │ flags │ 0: {insert: "users", $db: "a"} │ 1: documents {…} {…} │ checksum
 ///                                          └──────── joined: {insert: "users", …, documents: […]}
@@ -8,10 +9,10 @@ import Core
 ///
 /// | head | size |
 /// | --- | --- |
-/// | size, the message's number, the one that it answers, what it is | 4 each, little-endian |
+/// | `messageLength`, `requestID`, `responseTo`, `opCode` | 4 each, little-endian |
 ///
 /// **Source:** MongoDB manual, "MongoDB Wire Protocol"; specifications/source/message/OP_MSG.md.
-struct DriverRequest {
+struct ClientMessage {
   /// As in MongoDB.
   static let sizeBytesMax = 48_000_000
   static let headSizeBytes = 16
@@ -38,17 +39,17 @@ struct DriverRequest {
 
   var id: Int32
   var form: Form
-  /// Encoded, and not checked yet.
-  var command: [UInt8] = []
+  /// Invalid BSON fails the request, but does not end the connection.
+  var request: Result<DocumentRequest, EngineError> = .success(DocumentRequest([:]))
   var wantsAnswer = true
 
   /// Takes the first message.
   /// - Returns: nil if it is not whole yet.
-  static func read(_ input: Span<UInt8>) throws(Fault) -> (request: DriverRequest, sizeBytes: Int)?
+  static func read(_ input: Span<UInt8>) throws(Fault) -> (message: ClientMessage, sizeBytes: Int)?
   {
     guard input.count >= headSizeBytes else { return nil }
     let head = (0..<headSizeBytes).map { input[$0] }[...]
-    let numbers = (0..<4).map { Int32(BSONFields.int32(head, at: 4 * $0) ?? 0) }
+    let numbers = (0..<4).map { Int32(head.int32(at: 4 * $0) ?? 0) }
     let (size, id) = (Int(numbers[0]), numbers[1])
     guard size >= headSizeBytes, size <= sizeBytesMax else {
       throw Fault(
@@ -61,20 +62,20 @@ struct DriverRequest {
         id: id, reason: "operation \(numbers[3]) is not supported: MongoDB 7 speaks OP_MSG")
     }
     guard input.count >= size else { return nil }
-    let message = input.extracting(0..<size).withUnsafeBufferPointer { Array($0) }
-    var request = DriverRequest(id: id, form: form)
+    let bytes = input.extracting(0..<size).withUnsafeBufferPointer { Array($0) }
+    var message = ClientMessage(id: id, form: form)
     do throws(Fault) {
       switch form {
-      case .message: try request.readMessage(message)
-      case .query: try request.readQuery(message[headSizeBytes...])
+      case .message: try message.readMessage(bytes)
+      case .query: try message.readQuery(bytes[headSizeBytes...])
       }
     } catch { throw Fault(id: id, reason: error.reason) }
-    return (request, size)
+    return (message, size)
   }
 
   private mutating func readMessage(_ message: [UInt8]) throws(Fault) {
     let start = Self.headSizeBytes + 4
-    guard let word = BSONFields.int32(message[...], at: Self.headSizeBytes) else {
+    guard let word = message[...].int32(at: Self.headSizeBytes) else {
       throw Fault(reason: "a message without flags")
     }
     let flags = UInt32(truncatingIfNeeded: word)
@@ -84,7 +85,7 @@ struct DriverRequest {
     wantsAnswer = flags & Flag.needsNoAnswer == 0
     var sections = message[start...]
     if flags & Flag.hasChecksum != 0 {
-      let sum = BSONFields.int32(message[...], at: max(start, message.count - 4))
+      let sum = message[...].int32(at: max(start, message.count - 4))
       sections = sections.dropLast(4)
       guard sum == Int(Int32(bitPattern: CRC32C.checksum(Array(message.dropLast(4))))) else {
         throw Fault(reason: "a message does not have the checksum that it names")
@@ -93,75 +94,71 @@ struct DriverRequest {
     try readSections(sections)
   }
 
-  /// Joins the command with the lists of documents that came beside it.
   private mutating func readSections(_ bytes: ArraySlice<UInt8>) throws(Fault) {
     var place = bytes.startIndex
-    var lists: [(name: ArraySlice<UInt8>, documents: ArraySlice<UInt8>)] = []
+    var body: ArraySlice<UInt8>?
+    var sequences: [DocumentRequest.DocumentSequence] = []
     while place < bytes.endIndex {
       let kind = bytes[place]
-      guard kind < 2, let size = BSONFields.int32(bytes, at: place + 1), size >= 5,
+      guard kind < 2, let size = bytes.int32(at: place + 1), size >= 5,
         size <= bytes.endIndex - place - 1
       else { throw Fault(reason: "a message has a section that can't be") }
       let section = bytes[(place + 1)..<(place + 1 + size)]
       place = section.endIndex
       if kind == 0 {
-        guard command.isEmpty else { throw Fault(reason: "a message has two commands") }
-        command = Array(section)
+        guard body == nil else { throw Fault(reason: "a message has two commands") }
+        body = section
       } else {
         guard let end = section.dropFirst(4).firstIndex(of: 0) else {
           throw Fault(reason: "a list of documents has no name")
         }
-        lists.append((section[(section.startIndex + 4)..<end], section[(end + 1)...]))
+        let documents = try Self.split(section[(end + 1)...])
+        sequences.append(.init(name: section[(section.startIndex + 4)..<end], documents: documents))
       }
     }
-    guard !command.isEmpty else { throw Fault(reason: "a message has no command") }
-    if lists.isEmpty { return }
-    command.removeLast()
-    for (name, documents) in lists {
-      command.append(0x04)
-      command.append(contentsOf: name)
-      command.append(0)
-      try append(documents)
-    }
-    close(from: 0)
+    guard let body else { throw Fault(reason: "a message has no command") }
+    decode(body, sequences)
   }
 
-  /// Adds documents as an array.
-  private mutating func append(_ documents: ArraySlice<UInt8>) throws(Fault) {
-    let start = command.count
-    command.reserveCapacity(start + documents.count + documents.count / 4 + 5)
-    command.append(littleEndian: Int32(0))
-    var (place, index) = (documents.startIndex, 0)
-    while place < documents.endIndex {
-      guard let size = BSONFields.int32(documents, at: place), size >= 5,
-        size <= documents.endIndex - place
-      else { throw Fault(reason: "a document of a message is cut off") }
-      command.append(0x03)
-      command.append(contentsOf: String(index).utf8)
-      command.append(0)
-      command.append(contentsOf: documents[place..<place + size])
-      place += size
-      index += 1
+  /// Splits a document sequence at its length prefixes.
+  private static func split(_ bytes: ArraySlice<UInt8>) throws(Fault) -> [ArraySlice<UInt8>] {
+    var (documents, start) = ([ArraySlice<UInt8>](), bytes.startIndex)
+    while start < bytes.endIndex {
+      guard let size = bytes.int32(at: start), size >= 5, size <= bytes.endIndex - start else {
+        throw Fault(reason: "a document of a message is cut off")
+      }
+      documents.append(bytes[start..<start + size])
+      start += size
     }
-    close(from: start)
+    return documents
   }
 
-  private mutating func close(from start: Int) {
-    command.append(0)
-    let size = UInt32(truncatingIfNeeded: command.count - start)
-    for index in 0..<4 { command[start + index] = UInt8(truncatingIfNeeded: size >> (8 * index)) }
+  private mutating func decode(
+    _ body: ArraySlice<UInt8>, _ sequences: [DocumentRequest.DocumentSequence] = []
+  ) {
+    request = Result { () throws(EngineError) in
+      try DocumentRequest(body: body, sequences: sequences)
+    }
   }
 
   /// What old drivers greet with, and new ones that do not know whom they talk to.
   private mutating func readQuery(_ content: ArraySlice<UInt8>) throws(Fault) {
     guard let nameEnd = content.dropFirst(4).firstIndex(of: 0),
       content.endIndex - nameEnd > 9 + 4,
-      let size = BSONFields.int32(content, at: nameEnd + 9), size >= 5,
+      let size = content.int32(at: nameEnd + 9), size >= 5,
       size <= content.endIndex - nameEnd - 9
     else { throw Fault(reason: "a query is cut off") }
     guard content[(content.startIndex + 4)..<nameEnd].reversed().starts(with: "dmc$.".utf8) else {
       throw Fault(reason: "queries by OP_QUERY are not supported: MongoDB 7 speaks OP_MSG")
     }
-    command = Array(content[(nameEnd + 9)..<(nameEnd + 9 + size)])
+    decode(content[(nameEnd + 9)..<(nameEnd + 9 + size)])
+  }
+}
+
+extension ArraySlice<UInt8> {
+  /// The little-endian 32-bit integer at an index; nil if it is out of bounds.
+  func int32(at start: Int) -> Int? {
+    guard start >= startIndex, start + 4 <= endIndex else { return nil }
+    return Int(self[start..<start + 4].reversed().reduce(Int32(0)) { $0 << 8 | Int32($1) })
   }
 }

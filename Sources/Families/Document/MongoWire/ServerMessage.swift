@@ -1,7 +1,8 @@
 import Core
+import DocumentEngine
 
-/// An answer as MongoDB's drivers read it.
-enum DriverAnswer {
+/// Frames the server's replies, and builds the errors that do not come from the engine.
+enum ServerMessage {
   private enum Operation {
     static let reply: Int32 = 1
     static let message: Int32 = 2013
@@ -9,11 +10,11 @@ enum DriverAnswer {
 
   /// Appends a document in the form that its request came in.
   static func write(
-    _ document: [UInt8], to id: Int32, _ form: DriverRequest.Form, number: Int32,
+    _ document: [UInt8], to id: Int32, _ form: ClientMessage.Form, number: Int32,
     output: inout [UInt8]
   ) {
     let isMessage = form == .message
-    let headSize = DriverRequest.headSizeBytes + (isMessage ? 5 : 20)
+    let headSize = ClientMessage.headSizeBytes + (isMessage ? 5 : 20)
     output.append(littleEndian: Int32(headSize + document.count))
     output.append(littleEndian: number)
     output.append(littleEndian: id)
@@ -35,14 +36,14 @@ enum DriverAnswer {
   private static let codes: [String: Int32] = ["Interrupted": 11601, "MaxTimeMSExpired": 50]
 
   /// `{ok: 0, …}` for what is no answer of the engine.
-  static func refusal(_ error: EngineError) -> Value {
+  static func refusal(_ error: EngineError) -> BSONDocument {
     let code = codes[error.code]
     return refusal(error.message, code: code ?? 1, name: code == nil ? "InternalError" : error.code)
   }
 
-  static func refusal(_ message: String, code: Int32, name: String) -> Value {
+  static func refusal(_ message: String, code: Int32, name: String) -> BSONDocument {
     [
-      "ok": 0.0, "errmsg": .text(message), "code": .int32(code), "codeName": .text(name),
+      "ok": 0.0, "errmsg": .string(message), "code": .int32(code), "codeName": .string(name),
     ]
   }
 
