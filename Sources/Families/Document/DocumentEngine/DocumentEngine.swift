@@ -18,6 +18,10 @@ final class DocumentEngine {
   private(set) var random: SeededRandom
   /// Runs what users write in JavaScript; set by the shell.
   var scriptRunner: ScriptRunner?
+  /// Receives commands in place of the engine, on a shard router and on its shards.
+  var interceptor: InterceptedCommand.Interceptor?
+  /// Set while a shard runs an update that may change a shard key.
+  var updateCheck: DocumentShard.UpdateCheck?
   private(set) var clients: [ClientSession] = []
   private var nextClientID = 1
   var cursors = CursorTable()

@@ -8,9 +8,9 @@ import DateTime
 ///     shown       {"n": 1, "at": {"$date": "1970-01-01T00:00:00.000Z"}}
 ///
 /// **Source:** MongoDB Extended JSON v2 specification.
-struct ExtendedJSONWriter: ~Copyable {
+package struct ExtendedJSONWriter: ~Copyable {
   /// How much of the types is kept.
-  enum Mode {
+  package enum Mode {
     /// All of them.
     case canonical
     /// As much as plain JSON can say: what mongoexport writes by default.
@@ -36,7 +36,7 @@ struct ExtendedJSONWriter: ~Copyable {
   }
 
   /// A value as text.
-  static func text(of value: BSONValue, _ mode: Mode = .relaxed) -> String {
+  package static func text(of value: BSONValue, _ mode: Mode = .relaxed) -> String {
     let document: BSONDocument = ["": value]
     var writer = ExtendedJSONWriter(mode, sizeBytes: document.sizeBytes)
     document.withView { writer.append(BSONView(value.type, $0.start + 6)) }

@@ -37,7 +37,7 @@ package struct ObjectID: Hashable, Sendable, Comparable {
     self.init(bytes: bytes)
   }
 
-  var bytes: [UInt8] {
+  package var bytes: [UInt8] {
     var result: [UInt8] = []
     result.append(bigEndian: high)
     result.append(bigEndian: low)

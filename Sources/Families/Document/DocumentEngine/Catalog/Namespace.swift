@@ -1,13 +1,17 @@
 import Core
 
 /// A collection's full name: `test.users`.
-struct Namespace: Hashable, Comparable {
-  var database: String
-  var collection: String
+package struct Namespace: Hashable, Comparable {
+  package var database: String
+  package var collection: String
 
-  var text: String { database + "." + collection }
+  package init(database: String, collection: String) {
+    (self.database, self.collection) = (database, collection)
+  }
 
-  static func < (a: Namespace, b: Namespace) -> Bool { a.text < b.text }
+  package var text: String { database + "." + collection }
+
+  package static func < (a: Namespace, b: Namespace) -> Bool { a.text < b.text }
 
   /// - Throws: `InvalidNamespace` unless a collection may be called so.
   func check() throws(EngineError) {

@@ -8,7 +8,8 @@ extension DocumentEngine {
   ///
   /// - Throws: what the reply would say with `ok: 0`. Errors of single writes are in the reply.
   func run(
-    _ document: BSONDocument, in database: String, session client: ClientSession
+    _ document: BSONDocument, in database: String, session client: ClientSession,
+    skipsInterceptor: Bool = false
   ) throws(EngineError) -> BSONDocument {
     guard let name = document.firstName else {
       throw .server(.failedToParse, "an empty command")
@@ -19,12 +20,26 @@ extension DocumentEngine {
     try client.checkPlace(of: document, name)
     try heal()
     commandCounts[name, default: 0] += 1
+    guard let interceptor, !skipsInterceptor else {
+      return try execute(document, entry, named: name, in: database, session: client)
+    }
+    return try interceptor(
+      InterceptedCommand(
+        name: name, document: document, database: database, entry: entry, engine: self,
+        client: client))
+  }
+
+  /// - Parameter gathered: the collections to read instead of the engine's own.
+  func execute(
+    _ document: BSONDocument, _ entry: CommandTable.Entry, named name: String, in database: String,
+    session client: ClientSession, over gathered: Catalog? = nil
+  ) throws(EngineError) -> BSONDocument {
     try enterTransaction(document, client, name, entry)
     let isInside = document["autocommit"] == false
     let catalog =
       isInside
       ? client.transaction?.catalog ?? catalog : try snapshot(for: document, client) ?? catalog
-    let context = context(for: database, catalog, seed: takeRandom())
+    let context = context(for: database, gathered ?? catalog, seed: takeRandom())
     if let collation = document["collation"]?.document {
       context.collation = try Collation(collation)
     }

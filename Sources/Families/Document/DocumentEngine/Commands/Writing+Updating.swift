@@ -156,6 +156,7 @@ extension Writing {
     if collection.hasRules, command["bypassDocumentValidation"]?.isTrue != true {
       try DocumentRules.validate(new, collection, old: old)
     }
+    try command.engine.updateCheck?(old, new)
     try command.writer.replace(
       record, old, with: new, in: collection, isReplacement: plan.isReplacement)
     return (old, new, true)
@@ -182,7 +183,9 @@ extension Writing {
     }
     let base = draft?.value.document ?? [:]
     let made = try plan.apply(to: base, isInsert: true, command.context)
-    return prepared(made, command)
+    let document = prepared(made, command)
+    try command.engine.updateCheck?(nil, document)
+    return document
   }
 
   private static func equalities(_ filter: Filter) -> [(path: String, value: BSONValue)] {

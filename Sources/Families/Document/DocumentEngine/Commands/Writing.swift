@@ -30,12 +30,7 @@ enum Writing {
     private(set) var list: [BSONValue] = []
 
     mutating func add(_ error: EngineError, at index: Int) {
-      var entry: BSONDocument = [
-        "index": .integer(index), "code": .integer(ErrorCode.number(of: error.code)),
-        "errmsg": .string(error.message),
-      ]
-      for (name, value) in Self.details(of: error) { entry.append(name, value) }
-      list.append(.document(entry))
+      list.append(.document(BSONDocument(writeError: error, at: index)))
     }
 
     /// Fields that drivers read besides the message: which key is there twice, or why a document
@@ -243,5 +238,26 @@ enum Writing {
     query.traceCounts(command)
     for record in records { try command.writer.remove(record, from: collection) }
     return records.count
+  }
+}
+
+extension BSONDocument {
+  /// An element of a reply's `writeErrors`.
+  package init(writeError error: EngineError, at index: Int) {
+    self = [
+      "index": .integer(index), "code": .integer(ErrorCode.number(of: error.code)),
+      "errmsg": .string(error.message),
+    ]
+    for (name, value) in Writing.Errors.details(of: error) { append(name, value) }
+  }
+}
+
+extension EngineError {
+  /// The error that an element of `writeErrors` describes.
+  package init(writeError entry: BSONDocument) {
+    let number = entry["code"]?.integer ?? 0
+    self.init(
+      ErrorCode(rawValue: number)?.name ?? "Location\(number)", .constraint,
+      entry["errmsg"]?.text ?? "the write failed", hint: entry["hint"]?.text)
   }
 }

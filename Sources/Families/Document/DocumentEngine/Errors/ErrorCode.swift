@@ -3,7 +3,7 @@ import Core
 /// MongoDB's error codes, those that this engine gives.
 ///
 /// **Source:** MongoDB 7.0, error_codes.yml.
-enum ErrorCode: Int, CaseIterable {
+package enum ErrorCode: Int, CaseIterable {
   case internalError = 1
   case badValue = 2
   case noSuchKey = 4
@@ -32,6 +32,7 @@ enum ErrorCode: Int, CaseIterable {
   case emptyFieldName = 56
   case dottedFieldName = 57
   case commandNotFound = 59
+  case shardKeyNotFound = 61
   case immutableField = 66
   case cannotCreateIndex = 67
   case indexAlreadyExists = 68
@@ -93,12 +94,14 @@ enum ErrorCode: Int, CaseIterable {
 
 extension EngineError {
   /// An error of the server, by its code.
-  static func server(_ code: ErrorCode, _ message: String, hint: String? = nil) -> EngineError {
+  package static func server(_ code: ErrorCode, _ message: String, hint: String? = nil)
+    -> EngineError
+  {
     EngineError(code.name, category(of: code), message, hint: hint)
   }
 
   /// An error whose code has no name.
-  static func server(_ code: Int, _ message: String, hint: String? = nil) -> EngineError {
+  package static func server(_ code: Int, _ message: String, hint: String? = nil) -> EngineError {
     EngineError("Location\(code)", .usage, message, hint: hint)
   }
 

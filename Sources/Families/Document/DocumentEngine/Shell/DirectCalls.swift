@@ -107,8 +107,9 @@ final class DirectCalls {
   func run(_ statement: StatementReader) throws(EngineError) -> Outcome? {
     // Reading the log back makes the collections anew.
     try engine.heal()
-    // The profiler and a real server want to see commands as documents.
+    // The profiler, a router and a real server need to see commands as documents.
     guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
+      engine.interceptor == nil,
       let call = call(statement)
     else { return nil }
     let arguments = statement.literals
@@ -213,7 +214,7 @@ final class DirectCalls {
         (command) throws(EngineError) -> Result? in
         do throws(EngineError) { return try body(command) } catch {
           guard Writing.isSingle(error, command) else { throw error }
-          fault = CollectionObject.error(of: error)
+          fault = EngineError(writeError: BSONDocument(writeError: error, at: 0))
           return nil
         }
       }

@@ -87,6 +87,8 @@ package final class ShardClient {
   package let node: Int?
   /// In their order, for shards that it has not asked yet.
   package private(set) var settings: [Setting] = []
+  /// Holds its variables and cursors, if the router runs its statements.
+  package internal(set) var routerSession: (any Session)?
   package var transaction: Transaction?
   /// Of kv: the shard that has what it watches, and its queue of commands.
   package var queue: Queue?

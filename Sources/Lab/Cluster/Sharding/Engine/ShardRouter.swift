@@ -25,6 +25,10 @@ package protocol ShardRouter: AnyObject {
   /// Looks at what there is when it is spread for the first time, on every shard all of it.
   /// - Throws: `unsupported` for what can't be spread.
   func prepare(_ cluster: ShardedEngine) throws(EngineError)
+  /// The router's own session for a client, which becomes ``ShardClient/routerSession``.
+  /// - Returns: nil if the shards' sessions hold all of a client's state.
+  func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
+    -> (any Session)?
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
   /// Answers a request that changes nothing, as ``Session/peek(request:)`` does.
@@ -65,6 +69,9 @@ extension ShardRouter {
   package var hasEqualSeeds: Bool { false }
   package var hasTransactions: Bool { false }
   package func prepare(_ cluster: ShardedEngine) throws(EngineError) {}
+  package func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
+    -> (any Session)?
+  { nil }
   package func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome?
   { nil }
@@ -83,6 +90,18 @@ extension ShardRouter {
 
 extension ShardedEngine {
   private static let keeperName = "(router)"
+
+  /// The cluster's time, which includes the time that messages have taken.
+  package var nowMilliseconds: Int64 { environment.time.nowMilliseconds + leadMilliseconds }
+
+  /// The environment of an engine that belongs to the router and stores nothing.
+  package func routerEnvironment(_ clock: StatementClock) -> Environment {
+    (clock.nowMilliseconds, clock.stopwatch) = (nowMilliseconds, environment.time)
+    return Environment(
+      time: clock, disk: MemoryDisk(), budget: environment.budget,
+      seed: StableHash.hash("router", seed: environment.seed),
+      callDepthMax: environment.callDepthMax)
+  }
 
   /// The session that looks after a shard's rows.
   package func keeper(at node: Int) throws(EngineError) -> any Session {

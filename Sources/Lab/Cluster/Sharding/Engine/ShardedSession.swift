@@ -16,7 +16,11 @@ final class ShardedSession: Session {
     client = ShardClient(name: name, node: node)
     cluster.clients[name] = client
     let home = if let node { node } else { try cluster.home() }
-    reader = try cluster.session(of: client, at: home)
+    if node == nil {
+      client.routerSession = try cluster.router.openSession(named: name, on: cluster)
+    }
+    reader =
+      if let own = client.routerSession { own } else { try cluster.session(of: client, at: home) }
   }
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
@@ -55,6 +59,7 @@ final class ShardedSession: Session {
 
   func close() {
     cluster.rollBack(client)
+    client.routerSession?.close()
     for shard in cluster.shards {
       guard let session = shard.running?.sessions.removeValue(forKey: name) else { continue }
       shard.running?.waiting.remove(name)
@@ -66,6 +71,8 @@ final class ShardedSession: Session {
 
   /// An open transaction is at several shards, and no statement brings it back.
   var preamble: [String]? { client.transaction == nil ? reader.preamble : nil }
+  var savedState: [UInt8] { client.routerSession?.savedState ?? [] }
+  func restore(_ state: [UInt8]) throws(EngineError) { try client.routerSession?.restore(state) }
   func why() -> (any Snapshot)? { RouteSnapshot(client.route, cluster.family.name) }
   func whyRefused() -> (any Snapshot)? { reader.whyRefused() }
   var prompting: (any Prompting)? { reader.prompting }

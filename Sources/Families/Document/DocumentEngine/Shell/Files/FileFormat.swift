@@ -49,8 +49,10 @@ extension CollectionObject {
     -> ScriptValue
   {
     if format == .metadata { return try restoreMetadata(content) }
-    // A real server has transactions only if it is a replica set.
-    guard database.connection.transaction == nil, shell.server == nil else {
+    // A real server has transactions only if it is a replica set, and a shard router has none.
+    guard database.connection.transaction == nil, shell.server == nil,
+      shell.engine.interceptor == nil
+    else {
       return try inserting(content, format)
     }
     return try SessionObject.inTransaction(of: shell) { (connection) throws(ScriptFault) in

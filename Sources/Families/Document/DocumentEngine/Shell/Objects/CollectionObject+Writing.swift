@@ -28,7 +28,7 @@ extension CollectionObject {
   func write(_ command: BSONDocument) throws(ScriptFault) -> BSONDocument {
     let reply = try run(command)
     if let fault = reply["writeErrors"]?.array?.first?.document {
-      throw shell.refusal(Self.error(fault))
+      throw shell.refusal(EngineError(writeError: fault))
     }
     return reply
   }
@@ -39,20 +39,6 @@ extension CollectionObject {
       "acknowledged": true, "insertedId": .null, "matchedCount": .integer(matched),
       "modifiedCount": .integer(modified), "upsertedCount": 0,
     ]
-  }
-
-  /// The error of a single write as the reply to it would tell it.
-  static func error(of error: EngineError) -> EngineError {
-    Self.error([
-      "code": .integer(ErrorCode.number(of: error.code)), "errmsg": .string(error.message),
-    ])
-  }
-
-  /// An error that a reply tells of a single write.
-  static func error(_ fault: BSONDocument) -> EngineError {
-    let number = fault["code"]?.integer ?? 0
-    let code = ErrorCode(rawValue: number)?.name ?? "Location\(number)"
-    return EngineError(code, .constraint, fault["errmsg"]?.text ?? "the write failed")
   }
 
   private static let concerns: Set<String> = ["writeConcern", "comment", "let", "ordered"]
@@ -146,7 +132,7 @@ extension CollectionObject {
     }
     let reply = try collection.run(command)
     if let faults = reply["writeErrors"]?.array, let first = faults.first?.document {
-      let fault = shell.refusal(error(first), named: "MongoBulkWriteError")
+      let fault = shell.refusal(EngineError(writeError: first), named: "MongoBulkWriteError")
       if case .object(let thrown) = call.realm.thrown {
         thrown.define("writeErrors", try shell.script(.array(faults)))
         thrown.define(

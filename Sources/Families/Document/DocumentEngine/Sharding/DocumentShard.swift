@@ -1,0 +1,70 @@
+import Core
+
+/// A shard router's connection to the engine of one shard.
+package struct DocumentShard {
+  /// Sees each document that an update changes (`old` is nil for an upsert) before it is stored.
+  /// An error rejects the change.
+  package typealias UpdateCheck = (_ old: BSONDocument?, _ new: BSONDocument) throws(EngineError) ->
+    Void
+
+  private let engine: DocumentEngine
+  private let client: ClientSession
+
+  package init(_ session: any Session) throws(EngineError) {
+    guard let session = session as? DocumentSession else {
+      throw .server(.internalError, "the shard is not a document database")
+    }
+    (engine, client) = (session.engine, session.shell.connection.client)
+  }
+
+  /// All collections and views, in the order of their creation.
+  package var namespaces: [Namespace] { engine.catalog.sorted.map(\.namespace) }
+
+  /// A collection's definition, without documents.
+  package func collection(_ namespace: Namespace) -> GatheredCollection? {
+    engine.catalog.collection(namespace).map(GatheredCollection.init)
+  }
+
+  /// Intercepts the commands of clients that bypass the router.
+  package func interceptOtherClients(_ interceptor: @escaping InterceptedCommand.Interceptor) {
+    engine.interceptor = interceptor
+  }
+
+  /// - Throws: what the reply would say with `ok: 0`.
+  @discardableResult
+  package func run(_ command: BSONDocument, in database: String, check: UpdateCheck? = nil)
+    throws(EngineError) -> BSONDocument
+  {
+    engine.updateCheck = check
+    defer { engine.updateCheck = nil }
+    return try engine.run(command, in: database, session: client, skipsInterceptor: true)
+  }
+
+  /// Runs an update in a transaction and aborts it, so only the check sees the changes.
+  package func dryRun(_ command: BSONDocument, in database: String, check: @escaping UpdateCheck)
+    throws(EngineError)
+  {
+    defer { client.transaction = nil }
+    let first = command.setting("autocommit", false).setting("startTransaction", true)
+    try run(first, in: database, check: check)
+  }
+
+  /// Runs a command that returns a cursor, and reads the cursor to its end.
+  package func fetch(_ command: BSONDocument, in database: String) throws(EngineError)
+    -> [BSONDocument]
+  {
+    client.takesBatches = true
+    defer {
+      (client.takesBatches, client.batch) = (false, nil)
+      engine.cursors.removeAll(of: client)
+    }
+    try run(command, in: database)
+    var documents = client.batch?.documents ?? []
+    while let id = client.batch?.id, id != 0 {
+      client.batch = nil
+      try run(["getMore": .int64(id)], in: database)
+      documents += client.batch?.documents ?? []
+    }
+    return documents
+  }
+}

@@ -1,0 +1,38 @@
+import Core
+
+/// The definition of a shard's collection, with the documents that a router has fetched for a query.
+package struct GatheredCollection {
+  private let source: Collection
+  package var documents: [BSONDocument] = []
+
+  init(_ source: Collection) { self.source = source }
+
+  /// The options of `create`.
+  package var options: BSONDocument { source.options }
+
+  /// The index specifications, as `listIndexes` returns them.
+  package var indexes: [BSONDocument] { source.indexes.map(\.definition.document) }
+
+  /// Builds a collection with the same indexes, so that hints, `$text` and `$near` work.
+  ///
+  /// Shards do not know the global insertion order. Documents are stored in `_id` order, which is
+  /// the insertion order for generated and ascending IDs.
+  func build(in engine: DocumentEngine) throws(EngineError) -> Collection {
+    let collection = Collection(
+      id: source.id, source.namespace, uuid: source.uuid, options: options)
+    let sorted = documents.map { (id: $0["_id"] ?? .null, document: $0) }
+      .sorted { BSONOrder.compare($0.id, $1.id) < 0 }
+    for (_, document) in sorted {
+      let record = collection.records.takeRecord()
+      document.withView { collection.records.put($0.start, at: record) }
+    }
+    // An `_id` is unique only within a shard.
+    let hasDuplicates = zip(sorted, sorted.dropFirst()).contains {
+      BSONOrder.compare($0.id, $1.id) == 0
+    }
+    for index in indexes where !hasDuplicates || index["name"] != "_id_" {
+      try collection.addIndex(try Definitions(engine, engine.catalog).index(index), nil)
+    }
+    return collection
+  }
+}

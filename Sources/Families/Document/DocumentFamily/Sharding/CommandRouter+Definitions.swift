@@ -1,0 +1,127 @@
+import Cluster
+import Core
+import DocumentEngine
+
+/// Commands that change, list and measure collections and indexes.
+extension CommandRouter {
+  /// The fields of statistics that are sums over the shards.
+  private static let additiveFields: Set = [
+    "size", "count", "storageSize", "totalIndexSize", "totalSize", "indexSizes", "objects",
+    "dataSize", "indexSize", "numObjects", "nrecords", "keysPerIndex", "sizeOnDisk",
+  ]
+
+  // MARK: - Changing definitions
+
+  func define(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
+    if command.name == "convertToCapped" { throw ShardingErrors.convertToCapped }
+    if command["capped"]?.isTrue == true { throw ShardingErrors.capped(namespace) }
+    if command["index"]?.document?["unique"]?.isTrue == true {
+      throw ShardingErrors.unsupported("making an existing index unique")
+    }
+    for index in command["indexes"]?.array ?? [] {
+      if let index = index.document, !key.allows(index: index) {
+        throw ShardingErrors.uniqueIndex(index, key)
+      }
+    }
+    try synchronizeCatalogs()
+    return command.name == "createIndexes" ? try createIndexes() : try runEverywhere()[0]
+  }
+
+  func rename() throws(EngineError) -> BSONDocument {
+    let keys = ["renameCollection", "to"].map { field -> ShardKeyPattern? in
+      let parts = (command[field]?.text ?? "").split(separator: ".", maxSplits: 1).map(String.init)
+      return router.key(of: Namespace(database: parts.first ?? "", collection: parts.last ?? ""))
+    }
+    guard keys[0] == keys[1] else {
+      throw ShardingErrors.unsupported("renaming a collection to a name with another shard key")
+    }
+    guard keys[0] != nil else { return try run(on: cluster.serving[0]) }
+    try synchronizeCatalogs()
+    return try runEverywhere()[0]
+  }
+
+  /// Gives every shard every collection, so that a definition has the same effect on all of them.
+  /// - Throws: if a shard is down.
+  private func synchronizeCatalogs() throws(EngineError) {
+    for node in cluster.serving { _ = try cluster.running(at: node) }
+    for namespace in shardedNamespaces { try createEverywhere(namespace) }
+  }
+
+  /// An index build can fail on one shard's documents. The other shards then drop their new indexes.
+  private func createIndexes() throws(EngineError) -> BSONDocument {
+    let before = definition(of: namespace)?.indexes ?? []
+    do throws(EngineError) { return try runEverywhere()[0] } catch {
+      guard !before.isEmpty else { throw error }
+      _ = try ask(cluster.serving, "drop the new indexes") { (shard, _) throws(EngineError) in
+        for index in shard.collection(namespace)?.indexes ?? [] where !before.contains(index) {
+          try shard.run(
+            ["dropIndexes": .string(namespace.collection), "index": index["name"] ?? .null],
+            in: namespace.database)
+        }
+      }
+      throw error
+    }
+  }
+
+  // MARK: - Listings and statistics
+
+  private var shardedNamespaces: [Namespace] {
+    Set(runningShards.flatMap(\.namespaces)).filter { router.key(of: $0) != nil }.sorted()
+  }
+
+  func listDefinitions() throws(EngineError) -> BSONDocument {
+    _ = try cluster.home()
+    let namespaces = shardedNamespaces.filter { $0.database == namespace.database }
+    return try command.runLocally(over: namespaces.compactMap(definition))
+  }
+
+  func listDatabases() throws(EngineError) -> BSONDocument {
+    try synchronizeCatalogs()
+    let replies = try runEverywhere()
+    let lists = replies.map { $0["databases"]?.array?.compactMap(\.document) ?? [] }
+    let databases = lists[0].map { first in
+      Self.sum(lists.joined().filter { $0["name"] == first["name"] })
+    }
+    let reply = replies[0].setting("databases", .array(databases.map { .document($0) }))
+    guard reply["totalSize"] != nil else { return reply }
+    let total = Int64(databases.sum(of: "sizeOnDisk"))
+    return reply.setting("totalSize", .int64(total)).setting("totalSizeMb", .int64(total >> 20))
+  }
+
+  /// `collStats`, `dbStats`, `dataSize` and `validate`.
+  func statistics() throws(EngineError) -> BSONDocument {
+    try synchronizeCatalogs()
+    let replies = try runEverywhere()
+    var reply = Self.sum(replies)
+    if let average = reply["avgObjSize"] {
+      let scale = reply["scaleFactor"]?.double ?? 1
+      let size = (reply["size"] ?? reply["dataSize"])?.double ?? 0
+      let count = (reply["count"] ?? reply["objects"])?.double ?? 0
+      reply = reply.setting("avgObjSize", Self.number(size * scale / max(1, count), like: average))
+    }
+    guard let invalid = replies.first(where: { $0["valid"] == false }) else { return reply }
+    return invalid
+  }
+
+  /// The first reply, with its additive fields summed over all replies.
+  private static func sum(_ replies: [BSONDocument], addsAll: Bool = false) -> BSONDocument {
+    BSONDocument(
+      (replies.first ?? [:]).map { name, value in
+        guard addsAll || additiveFields.contains(name) else { return (name, value) }
+        let values = replies.compactMap { $0[name] }
+        if value.document != nil {
+          return (name, .document(sum(values.compactMap(\.document), addsAll: true)))
+        }
+        return (name, number(values.reduce(0) { $0 + ($1.double ?? 0) }, like: value))
+      })
+  }
+
+  private static func number(_ number: Double, like other: BSONValue) -> BSONValue {
+    guard let whole = Int(exactly: number.rounded(.down)) else { return .double(number) }
+    switch other {
+    case .int32: return .integer(whole)
+    case .int64: return .int64(Int64(whole))
+    default: return .double(number)
+    }
+  }
+}

@@ -1,0 +1,152 @@
+import Cluster
+import Core
+import DocumentEngine
+
+/// `find`, `aggregate`, `count`, `distinct` and `explain`.
+///
+/// A query for one shard runs there. Otherwise the shards apply the filter, and the router runs the
+/// unchanged command over the documents that they return. Every option therefore has the same
+/// effect as on one node.
+extension CommandRouter {
+  /// Operators that may give another result when the router evaluates the filter again.
+  private static let volatileOperators = ["$rand", "$sampleRate", "$where", "$function"]
+
+  func read(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
+    let query = command["explain"]?.document ?? command.document
+    let others = otherCollections(readBy: query)
+    let isView = definition(of: namespace)?.options["viewOn"] != nil
+    // A view's filter applies to its output, and a self-join needs the whole collection.
+    let isFiltered = !isView && !others.contains(namespace)
+    let filter = isFiltered ? Self.filter(of: query) : [:]
+    let nodes = nodes(for: filter, collation: query["collation"], key)
+    if nodes.count == 1, others.isEmpty { return try run(on: nodes[0]) }
+    if !isView, let reply = try count(on: nodes) { return reply }
+    // A plan over the prefiltered documents would report too few examined documents.
+    let isExplained = command["explain"]?.isTrue == true
+    let selection = isFiltered && !isExplained ? selection(filter) : [:]
+    var collections = [try gather(namespace, from: nodes, selection)]
+    for other in others where other != namespace {
+      collections.append(try gather(other, from: cluster.serving, [:]))
+    }
+    return try command.runLocally(over: collections.compactMap { $0 })
+  }
+
+  /// A filter that every document read from the command's collection matches.
+  private static func filter(of query: BSONDocument) -> BSONDocument {
+    let filter: BSONValue? =
+      switch query.firstName {
+      case "find": query["filter"]
+      case "aggregate": query["pipeline"]?.array?.first?.document?["$match"]
+      case "count", "distinct": query["query"]
+      default: nil
+      }
+    return filter?.document ?? [:]
+  }
+
+  /// The fields of the `find` command that shards run for the router.
+  private func selection(_ filter: BSONDocument) -> BSONDocument {
+    guard !Self.isVolatile(.document(filter)) else { return [:] }
+    var selection: BSONDocument = ["filter": .document(filter)]
+    for name in ["collation", "let", "maxTimeMS"] {
+      if let value = command[name] { selection.append(name, value) }
+    }
+    // The first n documents of the result are among the first n of each shard.
+    let skip = command["skip"]?.double ?? 0
+    guard command.name == "find", let limit = command["limit"]?.integer, limit > 0, skip >= 0,
+      let count = Int(exactly: Double(limit) + skip)
+    else { return selection }
+    let sort = command["sort"]?.document ?? [:]
+    let isSorted =
+      !sort.isEmpty && sort.allSatisfy { $0.name != "$natural" && $0.value.double != nil }
+    // Without a sort, pages would overlap, except for the single document of `findOne`.
+    guard command["hint"] == nil, isSorted || sort.isEmpty && count == 1
+    else { return selection }
+    return selection.setting("sort", .document(sort)).setting("limit", .integer(count))
+  }
+
+  private static func isVolatile(_ value: BSONValue) -> Bool {
+    value.array?.contains(where: isVolatile) == true
+      || value.document?.contains { volatileOperators.contains($0.name) || isVolatile($0.value) }
+        == true
+  }
+
+  /// Fetches a collection's documents from shards.
+  /// - Returns: nil if the collection does not exist.
+  private func gather(_ namespace: Namespace, from nodes: [Int], _ selection: BSONDocument)
+    throws(EngineError) -> GatheredCollection?
+  {
+    var collection = definition(of: namespace)
+    if collection?.options["viewOn"] != nil || namespace.collection.isEmpty { return collection }
+    var find: BSONDocument = ["find": .string(namespace.collection)]
+    for (name, value) in selection { find.append(name, value) }
+    let found = try ask(nodes, "documents of \(namespace.collection)") {
+      (shard, node) throws(EngineError) in
+      let documents = try shard.fetch(find, in: namespace.database)
+      client?.route.noteMoved(documents.count, from: node)
+      return documents
+    }
+    collection?.documents = found.flatMap { $0 }
+    return collection
+  }
+
+  /// The collections and views that a query reads through joins, unions and views.
+  private func otherCollections(readBy query: BSONDocument) -> [Namespace] {
+    func sources(of definition: BSONDocument) -> [Namespace] {
+      let joined = (definition["pipeline"]?.stages ?? []).compactMap { name, value -> String? in
+        if name == "$unionWith" { return value.text ?? value.document?["coll"]?.text }
+        return name == "$lookup" || name == "$graphLookup" ? value.document?["from"]?.text : nil
+      }
+      return (joined + [definition["viewOn"]?.text].compactMap { $0 }).map {
+        Namespace(database: namespace.database, collection: $0)
+      }
+    }
+    var found: [Namespace] = []
+    var pending = sources(of: query) + sources(of: definition(of: namespace)?.options ?? [:])
+    while let next = pending.popLast() {
+      guard !found.contains(next) else { continue }
+      found.append(next)
+      pending += sources(of: definition(of: next)?.options ?? [:])
+    }
+    return found
+  }
+
+  // MARK: - Counting
+
+  /// Adds up the shards' counts for `count` and for the pipeline of `countDocuments`, and then
+  /// applies the skip and the limit. No documents move.
+  /// - Returns: nil for other commands, and for invalid options.
+  private func count(on nodes: [Int]) throws(EngineError) -> BSONDocument? {
+    if command.name == "count" {
+      guard let skip = (command["skip"] ?? 0).integer, skip >= 0,
+        let limit = (command["limit"] ?? 0).integer, limit >= 0
+      else { return nil }
+      let replies = try send(command.document.setting("skip", 0).setting("limit", 0), to: nodes)
+      let count = max(0, replies.sum(of: "n") - skip)
+      return ["n": .integer(limit == 0 ? count : min(count, limit)), "ok": 1.0]
+    }
+    let group: BSONValue = ["$group": ["_id": 1, "n": ["$sum": 1]]]
+    guard command.name == "aggregate", command["explain"] == nil, command["cursor"] != nil,
+      let stages = command["pipeline"]?.array, let match = stages.first,
+      match.document?.firstName == "$match", stages.last == group
+    else { return nil }
+    var steps: [(Int) -> Int] = []
+    for stage in stages.dropFirst().dropLast() {
+      if let skip = stage.document?["$skip"]?.integer, skip >= 0 {
+        steps.append { max(0, $0 - skip) }
+      } else if let limit = stage.document?["$limit"]?.integer, limit > 0 {
+        steps.append { min($0, limit) }
+      } else {
+        return nil
+      }
+    }
+    let counts = try ask(nodes) { (shard, _) throws(EngineError) in
+      try shard.fetch(command.document.setting("pipeline", [match, group]), in: namespace.database)
+    }
+    let count = steps.reduce(counts.flatMap { $0 }.sum(of: "n")) { $1($0) }
+    return try command.reply(withCursorOver: count == 0 ? [] : [["_id": 1, "n": .integer(count)]])
+  }
+}
+
+extension [BSONDocument] {
+  func sum(of field: String) -> Int { reduce(0) { $0 + ($1[field]?.integer ?? 0) } }
+}

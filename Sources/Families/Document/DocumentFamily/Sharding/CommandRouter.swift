@@ -1,0 +1,203 @@
+import Cluster
+import Core
+import DocumentEngine
+
+/// Routes one command.
+///
+/// | Command | Runs on |
+/// | --- | --- |
+/// | Reads | The shards that the filter's shard key selects; the router merges several results |
+/// | Writes | The shard of each document or filter |
+/// | Definitions, statistics | Every shard |
+/// | Users, `admin`, `config` | The first shard |
+/// | Cursors, listings, all others | The router |
+struct CommandRouter {
+  let command: InterceptedCommand
+  let router: DocumentRouter
+  let cluster: ShardedEngine
+  /// Nil outside a statement. Shards are then called directly, so simulated time does not pass.
+  let client: ShardClient?
+  /// The collection that the command names; its name is empty if there is none.
+  let namespace: Namespace
+
+  init(
+    _ command: InterceptedCommand, _ router: DocumentRouter, _ cluster: ShardedEngine,
+    _ client: ShardClient?
+  ) {
+    (self.command, self.router, self.cluster, self.client) = (command, router, cluster, client)
+    let subject = command.name == "explain" ? command["explain"]?.document : command.document
+    let collection = subject?.firstName.flatMap { subject?[$0]?.text }
+    namespace = Namespace(database: command.database, collection: collection ?? "")
+  }
+
+  func run() throws(EngineError) -> BSONDocument {
+    try checkSupport()
+    switch command.name {
+    case "renameCollection": return try rename()
+    case "listDatabases": return try listDatabases()
+    case "dataSize": return try statistics()
+    case "fsync": return try runEverywhere()[0]
+    default: if command.isAboutAccess { return try runUnsharded() }
+    }
+    guard let route = routeOfCollectionCommand else { return try command.runLocally() }
+    if namespace.database == "local", command.name != "listCollections" {
+      throw ShardingErrors.localDatabase
+    }
+    guard let key = router.key(of: namespace) else { return try runUnsharded() }
+    return try route(key)
+  }
+
+  private var routeOfCollectionCommand: ((ShardKeyPattern) throws(EngineError) -> BSONDocument)? {
+    switch command.name {
+    case "find", "aggregate", "count", "distinct", "explain": read
+    case "insert": insert
+    case "update", "delete": writeBatch
+    case "findAndModify", "findandmodify": findAndModify
+    case "listCollections", "listIndexes": { (_) throws(EngineError) in try listDefinitions() }
+    case "collStats", "collstats", "dbStats", "dbstats", "validate":
+      { (_) throws(EngineError) in try statistics() }
+    default: command.isDefinition ? define : nil
+    }
+  }
+
+  private func checkSupport() throws(EngineError) {
+    if command["autocommit"] != nil { throw ShardingErrors.unsupported("a transaction") }
+    if command["readConcern"]?.document?["level"] == "snapshot" {
+      throw ShardingErrors.unsupported("the read concern 'snapshot'")
+    }
+    if command.name == "profile", command["profile"]?.double ?? 0 > 0 {
+      throw ShardingErrors.profiling
+    }
+    if command["tailable"]?.isTrue == true { throw ShardingErrors.unsupported("a tailable cursor") }
+    guard command.name == "aggregate" || command.name == "explain" else { return }
+    let pipeline = (command["explain"]?.document ?? command.document)["pipeline"]
+    for (name, _) in pipeline?.stages ?? []
+    where ["$out", "$merge", "$changeStream"].contains(name) {
+      throw ShardingErrors.unsupported(name)
+    }
+  }
+
+  private func runUnsharded() throws(EngineError) -> BSONDocument {
+    explain("unsharded data is on the first shard")
+    return try run(on: cluster.serving[0])
+  }
+
+  // MARK: - Asking shards
+
+  /// Runs the whole command on one shard.
+  func run(on node: Int) throws(EngineError) -> BSONDocument {
+    guard ["find", "aggregate"].contains(command.name), command["explain"]?.isTrue != true,
+      command.name == "find" || command["cursor"] != nil
+    else { return try send(command.document, to: [node])[0] }
+    let documents = try ask([node]) { (shard, _) throws(EngineError) in
+      try shard.fetch(command.document, in: namespace.database)
+    }
+    return try command.reply(withCursorOver: documents[0])
+  }
+
+  func runEverywhere() throws(EngineError) -> [BSONDocument] {
+    explain("the command applies to every shard")
+    return try send(command.document, to: cluster.serving)
+  }
+
+  /// - Returns: the replies, in the order of the shards.
+  func send(_ document: BSONDocument, to nodes: [Int]) throws(EngineError) -> [BSONDocument] {
+    try ask(nodes) { (shard, _) throws(EngineError) in
+      try shard.run(document, in: namespace.database)
+    }
+  }
+
+  /// Sends a request to several shards in parallel, over the simulated network.
+  /// - Parameter label: describes the request in `\why`; by default the command.
+  /// - Throws: the error of the first shard that failed. The other shards have done their work.
+  func ask<Answer>(
+    _ nodes: [Int], _ label: String? = nil,
+    _ work: (DocumentShard, Int) throws(EngineError) -> Answer
+  ) throws(EngineError) -> [Answer] {
+    func visit(_ node: Int) throws(EngineError) -> Answer {
+      let shard = try cluster.documentShard(node)
+      let result = Result { () throws(EngineError) in try work(shard, node) }
+      try cluster.settle(node)
+      return try result.get()
+    }
+    guard let client else { return try nodes.map(visit) }
+    let subject = namespace.collection.isEmpty ? "" : " \(namespace.collection)"
+    return try cluster.results(
+      cluster.ask(nodes, label ?? command.name + subject, for: client, visit))
+  }
+
+  /// Records the reason for the route, for `\why`.
+  func explain(_ reason: @autoclosure () -> String) { client?.route.reason = reason() }
+
+  // MARK: - Targeting
+
+  /// The shard that owns a key. The request counts toward that key's load.
+  func owner(of value: ShardKey, _ key: ShardKeyPattern) -> Int {
+    let node = cluster.map.shard(of: value)
+    if client != nil { cluster.load.note(value, at: cluster.map.point(of: value), on: node) }
+    explain("\(key.field): \(value.words) is on n\(node + 1)")
+    return node
+  }
+
+  /// The shards that can have documents matching a filter; at least one.
+  func nodes(for filter: BSONDocument, collation: BSONValue?, _ key: ShardKeyPattern) -> [Int] {
+    // Equal embedded documents can differ in the types of their numbers, and so in their shards.
+    guard let values = key.values(in: filter, collation: collation), !values.isEmpty,
+      values.allSatisfy({ $0.document == nil })
+    else {
+      explain("the filter does not select values of '\(key.field)', so every shard is asked")
+      return cluster.serving
+    }
+    return NodeSet(values.map { owner(of: ShardKey($0), key) }).nodes
+  }
+
+  // MARK: - The catalog
+
+  /// The shards that are up. The router reads definitions from them in place of a config server.
+  var runningShards: [DocumentShard] {
+    cluster.serving.compactMap { try? cluster.documentShard($0) }
+  }
+
+  func definition(of namespace: Namespace) -> GatheredCollection? {
+    runningShards.lazy.compactMap { $0.collection(namespace) }.first
+  }
+
+  /// Creates a collection on the running shards that lack it.
+  func createEverywhere(_ namespace: Namespace) throws(EngineError) {
+    for node in cluster.serving {
+      guard let shard = try? cluster.documentShard(node), shard.collection(namespace) == nil else {
+        continue
+      }
+      try shard.createIfMissing(namespace)
+      try cluster.settle(node)
+    }
+  }
+}
+
+extension InterceptedCommand {
+  var isDefinition: Bool {
+    [
+      "create", "drop", "dropDatabase", "renameCollection", "collMod", "convertToCapped",
+      "createIndexes", "dropIndexes", "deleteIndexes", "reIndex",
+    ].contains(name)
+  }
+
+  var writes: Bool {
+    if isAboutAccess { return !name.hasSuffix("Info") }
+    let pipeline = (self["explain"]?.document ?? document)["pipeline"]
+    return isDefinition
+      || ["insert", "update", "delete", "findandmodify"].contains(name.lowercased())
+      || pipeline?.stages.contains { $0.name == "$out" || $0.name == "$merge" } == true
+  }
+}
+
+extension BSONValue {
+  /// The stages of a pipeline, including those of nested pipelines.
+  var stages: [(name: String, value: BSONValue)] {
+    (array ?? []).flatMap { $0.document ?? [:] }.flatMap { stage in
+      let fields = stage.value.document ?? [:]
+      let nested = stage.name == "$facet" ? fields.map(\.value) : [fields["pipeline"] ?? .null]
+      return [stage] + nested.flatMap(\.stages)
+    }
+  }
+}
