@@ -1,6 +1,6 @@
 import Core
 
-/// The definition of a shard's collection, with the documents that a router has fetched for a query.
+/// The definition of a shard's collection, with the documents that a router fetched for a query.
 package struct GatheredCollection {
   private let source: Collection
   package var documents: [BSONDocument] = []

@@ -47,7 +47,7 @@ extension CommandRouter {
     for namespace in shardedNamespaces { try createEverywhere(namespace) }
   }
 
-  /// An index build can fail on one shard's documents. The other shards then drop their new indexes.
+  /// An index build can fail on one shard's documents. The others then drop their new indexes.
   private func createIndexes() throws(EngineError) -> BSONDocument {
     let before = definition(of: namespace)?.indexes ?? []
     do throws(EngineError) { return try runEverywhere()[0] } catch {

@@ -4,8 +4,8 @@ import DocumentEngine
 
 /// `insert`, `update`, `delete` and `findAndModify`.
 ///
-/// The router targets every statement of a batch before it runs the first, so a batch that it cannot
-/// route has no effect. A write to several shards is not atomic.
+/// The router targets every statement of a batch before it runs the first, so a batch that it
+/// cannot route has no effect. A write to several shards is not atomic.
 ///
 /// **Source:** MongoDB 7.0 manual, "Targeted Operations vs. Broadcast Operations" and "Change a
 /// Document's Shard Key Value".
