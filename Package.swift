@@ -160,7 +160,14 @@ let families: [Target] = [
   module("Families/SQL/SQLEngine", uses: engineLibraries + ["CPrefetch", "SQLSyntax"]),
   wire("Families/SQL/PostgresWire", of: "SQLEngine"),
   family("Families/SQL/SQLFamily", uses: ["SQLEngine", "SQLSyntax", "PostgresWire"]),
-  module("Families/Document/DocumentEngine", uses: engineLibraries + ["JavaScript"]),
+  // The engine calls BSON for each field that it reads, and those calls must be inlined
+  // (docs/internals/performance.md).
+  .target(
+    name: "BSON", dependencies: ["Core"], path: "Sources/Families/Document/BSON",
+    swiftSettings: rules + [
+      .unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
+    ]),
+  module("Families/Document/DocumentEngine", uses: engineLibraries + ["BSON", "JavaScript"]),
   wire("Families/Document/MongoWire", of: "DocumentEngine"),
   family("Families/Document/DocumentFamily", uses: ["DocumentEngine", "MongoWire"]),
   module("Families/KeyValue/KeyValueEngine", uses: engineLibraries + ["CLua", "CPrefetch"]),

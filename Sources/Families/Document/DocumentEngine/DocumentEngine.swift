@@ -1,3 +1,4 @@
+@_exported import BSON
 import Core
 import DateTime
 import Storage

@@ -1,11 +1,11 @@
-/// The name of a field, ready to be looked for in many documents.
-final class FieldName {
-  let text: String
-  let count: Int
+/// A field name, prepared for lookups in many documents.
+package final class FieldName {
+  package let text: String
+  package let count: Int
   /// The bytes of the name, which has no zero in it.
   private let start: UnsafeMutablePointer<UInt8>
 
-  init(_ text: String) {
+  package init(_ text: String) {
     self.text = text
     let bytes = Array(text.utf8)
     count = bytes.count
@@ -15,17 +15,19 @@ final class FieldName {
 
   deinit { start.deallocate() }
 
-  var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: start, count: count) }
+  package var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: start, count: count) }
 
   /// The first field of this name in an encoded document; nil if there is none.
   @inline(__always)
-  func find(in document: UnsafeRawPointer) -> BSONView? {
+  package func find(in document: UnsafeRawPointer) -> BSONView? {
     Self.find(start, count, in: document)
   }
 
   /// The same for a name that is looked for once.
   @inline(__always)
-  static func find(_ name: UnsafePointer<UInt8>, _ count: Int, in document: UnsafeRawPointer)
+  package static func find(
+    _ name: UnsafePointer<UInt8>, _ count: Int, in document: UnsafeRawPointer
+  )
     -> BSONView?
   {
     var place = document + 4
@@ -53,7 +55,7 @@ final class FieldName {
 
   /// Whether an element has this name.
   @inline(__always)
-  func matches(_ element: BSONElement) -> Bool {
+  package func matches(_ element: BSONElement) -> Bool {
     guard element.nameCount == count else { return false }
     for index in 0..<count
     where element.nameStart.load(fromByteOffset: index, as: UInt8.self) != start[index] {

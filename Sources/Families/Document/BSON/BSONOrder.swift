@@ -1,16 +1,16 @@
 import Core
 
-/// The order of all values, whatever their types: below 0, 0 or above 0.
+/// MongoDB's total order of BSON values. Comparisons return less than 0, 0 or more than 0.
 ///
-///     MinKey < undefined < null < numbers < texts < documents < arrays < bytes < ObjectId
+///     MinKey < undefined < null < numbers < strings < documents < arrays < binary < ObjectId
 ///       < false < true < dates < timestamps < regular expressions < … < MaxKey
 ///
-/// Numbers are compared by value, exactly, whatever their types; texts by their bytes.
+/// Numbers of all types compare exactly by value, and strings compare by their bytes.
 ///
 /// **Source:** MongoDB 7.0 manual, "Comparison/Sort Order"; bsonelement.cpp, compareElements.
-enum BSONOrder {
+package enum BSONOrder {
   /// Compares encoded values.
-  static func compare(_ a: BSONView, _ b: BSONView) -> Int {
+  package static func compare(_ a: BSONView, _ b: BSONView) -> Int {
     if a.type == b.type {
       switch a.type {
       case .int32: return order(a.int32, b.int32)
@@ -27,11 +27,13 @@ enum BSONOrder {
   }
 
   @inline(__always)
-  static func order<Item: Comparable>(_ a: Item, _ b: Item) -> Int { a < b ? -1 : a == b ? 0 : 1 }
+  package static func order<Item: Comparable>(_ a: Item, _ b: Item) -> Int {
+    a < b ? -1 : a == b ? 0 : 1
+  }
 
   /// Bytes, a prefix before what it starts.
   @inline(__always)
-  static func compare(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Int {
+  package static func compare(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Int {
     let count = min(a.count, b.count)
     var index = 0
     while index &+ 8 <= count {
@@ -84,7 +86,7 @@ enum BSONOrder {
     }
   }
 
-  static func compare(_ a: Double, _ b: Double) -> Int {
+  package static func compare(_ a: Double, _ b: Double) -> Int {
     if a < b { return -1 }
     if a > b { return 1 }
     if a == b { return 0 }
@@ -93,7 +95,7 @@ enum BSONOrder {
   }
 
   /// Compares decoded values.
-  static func compare(_ a: BSONValue, _ b: BSONValue) -> Int {
+  package static func compare(_ a: BSONValue, _ b: BSONValue) -> Int {
     switch (a, b) {
     case (.int32(let first), .int32(let second)): return order(first, second)
     case (.double(let first), .double(let second)): return compare(first, second)
@@ -122,7 +124,7 @@ enum BSONOrder {
   }
 
   /// Texts by their bytes: Swift would compare what they look like.
-  static func compare(_ a: String, _ b: String) -> Int {
+  package static func compare(_ a: String, _ b: String) -> Int {
     var (first, second) = (a, b)
     return first.withUTF8 { first in
       second.withUTF8 { compare(UnsafeRawBufferPointer(first), UnsafeRawBufferPointer($0)) }

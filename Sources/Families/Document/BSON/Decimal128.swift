@@ -1,11 +1,11 @@
 import Core
 
-/// A decimal number of 34 digits: ± coefficient · 10^exponent, bit for bit as MongoDB has it.
+/// A 34-digit decimal, ± coefficient · 10^exponent, in MongoDB's binary encoding.
 ///
 /// | bits of `high` | |
 /// | --- | --- |
 /// | 63 | sign |
-/// | 62 … 58 | 11110: infinite; 11111: no number |
+/// | 62 … 58 | 11110: infinity; 11111: NaN |
 /// | 62 … 49 | the exponent + 6176, if the first two of them are not 11 |
 /// | 48 … 0 | the coefficient's upper bits; `low` has the others |
 ///
@@ -14,8 +14,8 @@ import Core
 /// **Source:** IEEE 754-2008, section 3.5.2 (binary integer decimals); MongoDB drivers, "BSON
 /// Decimal128" for the text.
 package struct Decimal128: Hashable, Sendable {
-  var high: UInt64
-  var low: UInt64
+  package var high: UInt64
+  package var low: UInt64
 
   static let digitCountMax = 34
   static let exponentMin = -6176
@@ -26,29 +26,29 @@ package struct Decimal128: Hashable, Sendable {
     return value - 1
   }()
 
-  init(high: UInt64, low: UInt64) {
+  package init(high: UInt64, low: UInt64) {
     self.high = high
     self.low = low
   }
 
-  static let infinity = Decimal128(high: 0x7800 << 48, low: 0)
+  package static let infinity = Decimal128(high: 0x7800 << 48, low: 0)
   static let notANumber = Decimal128(high: 0x7C00 << 48, low: 0)
-  static let zero = Decimal128(isNegative: false, coefficient: 0, exponent: 0)
+  package static let zero = Decimal128(isNegative: false, coefficient: 0, exponent: 0)
 
   /// - Parameters:
   ///   - coefficient: of 34 digits at most.
   ///   - exponent: within its bounds.
-  init(isNegative: Bool, coefficient: UInt128, exponent: Int) {
+  package init(isNegative: Bool, coefficient: UInt128, exponent: Int) {
     let biased = UInt64(exponent - Self.exponentMin) & 0x3FFF
     high = (isNegative ? 1 << 63 : 0) | biased << 49 | UInt64(truncatingIfNeeded: coefficient >> 64)
     low = UInt64(truncatingIfNeeded: coefficient)
   }
 
-  var isNegative: Bool { high >> 63 != 0 }
-  var isNaN: Bool { high >> 58 & 0x1F == 0x1F }
-  var isInfinite: Bool { high >> 58 & 0x1F == 0x1E }
-  var isFinite: Bool { high >> 59 & 0xF != 0xF }
-  var isZero: Bool { isFinite && coefficient == 0 }
+  package var isNegative: Bool { high >> 63 != 0 }
+  package var isNaN: Bool { high >> 58 & 0x1F == 0x1F }
+  package var isInfinite: Bool { high >> 58 & 0x1F == 0x1E }
+  package var isFinite: Bool { high >> 59 & 0xF != 0xF }
+  package var isZero: Bool { isFinite && coefficient == 0 }
 
   private var hasLargeForm: Bool { high >> 61 & 3 == 3 }
 
@@ -58,16 +58,16 @@ package struct Decimal128: Hashable, Sendable {
     return value > Self.coefficientMax ? 0 : value
   }
 
-  var exponent: Int {
+  package var exponent: Int {
     Int(hasLargeForm ? high >> 47 & 0x3FFF : high >> 49 & 0x3FFF) + Self.exponentMin
   }
 
-  var negated: Decimal128 { Decimal128(high: high ^ 1 << 63, low: low) }
+  package var negated: Decimal128 { Decimal128(high: high ^ 1 << 63, low: low) }
 
-  var magnitude: Decimal128 { Decimal128(high: high & ~(1 << 63), low: low) }
+  package var magnitude: Decimal128 { Decimal128(high: high & ~(1 << 63), low: low) }
 
   /// The exact number; nil if it is infinite or none.
-  var big: BigDecimal? {
+  package var big: BigDecimal? {
     guard isFinite else { return nil }
     var number = BigDecimal(unsigned: coefficient).shifted(by: exponent)
     if isNegative { number = number.negated }
@@ -76,7 +76,7 @@ package struct Decimal128: Hashable, Sendable {
 
   /// The nearest number of 34 digits, halves to the even one; with as many decimals as it is
   /// written with, if there is room.
-  init(_ number: BigDecimal) {
+  package init(_ number: BigDecimal) {
     var (value, scale) = (number, number.displayScale)
     let fitting = Self.digitCountMax - value.leadingDecimalPosition
     if !value.isZero, scale > fitting {
@@ -105,12 +105,12 @@ package struct Decimal128: Hashable, Sendable {
     self.init(isNegative: number.isNegative, coefficient: coefficient, exponent: -scale)
   }
 
-  init(_ value: Int64) {
+  package init(_ value: Int64) {
     self.init(isNegative: value < 0, coefficient: UInt128(value.magnitude), exponent: 0)
   }
 
   /// A double with 15 digits, as MongoDB converts it.
-  init(_ value: Double) {
+  package init(_ value: Double) {
     guard value.isFinite else {
       self = value.isNaN ? Self.notANumber : value < 0 ? Self.infinity.negated : Self.infinity
       return
@@ -125,13 +125,13 @@ package struct Decimal128: Hashable, Sendable {
   }
 
   /// The nearest double.
-  var double: Double {
+  package var double: Double {
     guard let big else { return isNaN ? .nan : isNegative ? -.infinity : .infinity }
     return isZero && isNegative ? -0.0 : big.double
   }
 
   /// The whole number that this is; nil if there are decimals or it needs more than 64 bits.
-  var integer: Int64? {
+  package var integer: Int64? {
     guard let big, big.isInteger else { return nil }
     return big.int64
   }
@@ -140,7 +140,7 @@ package struct Decimal128: Hashable, Sendable {
 extension Decimal128 {
   /// Reads `1.50`, `-1E+3`, `NaN`, `Infinity`; nil for anything else. More than 34 digits are
   /// rounded.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     let word = text.lowercased()
     let unsigned = word.first == "-" || word.first == "+" ? word.dropFirst() : word[...]
     switch unsigned {
@@ -154,7 +154,7 @@ extension Decimal128 {
   }
 
   /// `1.50`, `1E+3`, `-Infinity`.
-  var text: String {
+  package var text: String {
     if isNaN { return "NaN" }
     let sign = isNegative ? "-" : ""
     if isInfinite { return sign + "Infinity" }

@@ -1,6 +1,6 @@
 import Core
 
-/// Writes a document from its first field to its last, with documents and arrays inside it.
+/// Encodes a document field by field, including embedded documents and arrays.
 ///
 ///     var writer = BSONWriter()
 ///     writer.append("a", .int32(1))
@@ -8,13 +8,13 @@ import Core
 ///     writer.append("0", .int32(2))
 ///     writer.end()
 ///     let document = writer.finish()                    // {a: 1, b: [2]}
-struct BSONWriter {
+package struct BSONWriter {
   /// What has been written; the sizes of what is still open are not yet right.
-  var bytes: [UInt8]
+  package var bytes: [UInt8]
   /// Where the open documents inside begin.
   private var starts: [Int] = []
 
-  init(capacity: Int = 64) {
+  package init(capacity: Int = 64) {
     bytes = []
     guard capacity > 0 else { return }
     bytes.reserveCapacity(capacity)
@@ -23,14 +23,14 @@ struct BSONWriter {
 
   /// Goes on behind the first fields of another document.
   /// - Parameter start: from its first byte on.
-  init(copying start: ArraySlice<UInt8>, capacity: Int) {
+  package init(copying start: ArraySlice<UInt8>, capacity: Int) {
     bytes = []
     bytes.reserveCapacity(capacity)
     bytes.append(contentsOf: start)
   }
 
   /// Ends the whole with the last fields of another document, its end among them.
-  mutating func finish(_ end: ArraySlice<UInt8>) -> BSONDocument {
+  package mutating func finish(_ end: ArraySlice<UInt8>) -> BSONDocument {
     bytes.append(contentsOf: end.dropLast())
     return finish()
   }
@@ -38,7 +38,7 @@ struct BSONWriter {
   private mutating func begin() { bytes.append(littleEndian: UInt32(0)) }
 
   /// Begins anew and keeps the memory.
-  mutating func clear() {
+  package mutating func clear() {
     bytes.removeAll(keepingCapacity: true)
     starts.removeAll(keepingCapacity: true)
     begin()
@@ -68,14 +68,14 @@ struct BSONWriter {
   }
 
   /// Begins a document or an array that stands under a name.
-  mutating func begin(_ name: String, _ type: BSONType) {
+  package mutating func begin(_ name: String, _ type: BSONType) {
     head(type, name)
     starts.append(bytes.count)
     begin()
   }
 
   /// The same, the name as bytes.
-  mutating func begin(_ name: UnsafeRawBufferPointer, _ type: BSONType) {
+  package mutating func begin(_ name: UnsafeRawBufferPointer, _ type: BSONType) {
     bytes.append(type.rawValue)
     bytes.append(contentsOf: name)
     bytes.append(0)
@@ -84,7 +84,7 @@ struct BSONWriter {
   }
 
   /// Ends what was begun last.
-  mutating func end() {
+  package mutating func end() {
     guard let start = starts.popLast() else { return }
     close(start)
   }
@@ -98,7 +98,7 @@ struct BSONWriter {
   }
 
   /// Ends the whole and gives it away.
-  mutating func finish() -> BSONDocument {
+  package mutating func finish() -> BSONDocument {
     while !starts.isEmpty { end() }
     close(0)
     var result: [UInt8] = []
@@ -107,7 +107,7 @@ struct BSONWriter {
   }
 
   /// Ends the whole and lets somebody look at it; then the writer can be cleared and used again.
-  mutating func finish<Result, Fault: Error>(
+  package mutating func finish<Result, Fault: Error>(
     _ body: (UnsafeRawPointer) throws(Fault) -> Result
   ) throws(Fault) -> Result {
     while !starts.isEmpty { end() }
@@ -120,33 +120,33 @@ struct BSONWriter {
 
   /// Takes back the last fields, and the end if there is one.
   /// - Parameter count: as many bytes as there were before them.
-  mutating func shorten(to count: Int) { bytes.removeLast(bytes.count - count) }
+  package mutating func shorten(to count: Int) { bytes.removeLast(bytes.count - count) }
 
   /// Copies a field as it is.
   @inline(__always)
-  mutating func append(_ element: BSONElement) { bytes.append(contentsOf: element.bytes) }
+  package mutating func append(_ element: BSONElement) { bytes.append(contentsOf: element.bytes) }
 
   /// Copies a value under another name.
   @inline(__always)
-  mutating func append(_ name: String, _ view: BSONView) {
+  package mutating func append(_ name: String, _ view: BSONView) {
     head(view.type, name)
     bytes.append(contentsOf: view.bytes)
   }
 
   @inline(__always)
-  mutating func append(_ name: UnsafeRawBufferPointer, _ view: BSONView) {
+  package mutating func append(_ name: UnsafeRawBufferPointer, _ view: BSONView) {
     bytes.append(view.type.rawValue)
     bytes.append(contentsOf: name)
     bytes.append(0)
     bytes.append(contentsOf: view.bytes)
   }
 
-  mutating func append(_ name: String, _ value: BSONValue) {
+  package mutating func append(_ name: String, _ value: BSONValue) {
     head(value.type, name)
     append(value)
   }
 
-  mutating func append(_ name: UnsafeRawBufferPointer, _ value: BSONValue) {
+  package mutating func append(_ name: UnsafeRawBufferPointer, _ value: BSONValue) {
     bytes.append(value.type.rawValue)
     bytes.append(contentsOf: name)
     bytes.append(0)
@@ -155,32 +155,32 @@ struct BSONWriter {
 
   /// Adds an element of an array.
   @inline(__always)
-  mutating func append(index: Int, _ view: BSONView) {
+  package mutating func append(index: Int, _ view: BSONView) {
     bytes.append(view.type.rawValue)
     Self.append(index: index, to: &bytes)
     bytes.append(contentsOf: view.bytes)
   }
 
   /// Adds bytes that are not validated yet. The caller must validate the finished document.
-  mutating func append(index: Int, encodedDocument: ArraySlice<UInt8>) {
+  package mutating func append(index: Int, encodedDocument: ArraySlice<UInt8>) {
     bytes.append(BSONType.document.rawValue)
     Self.append(index: index, to: &bytes)
     bytes.append(contentsOf: encodedDocument)
   }
 
-  mutating func append(index: Int, _ value: BSONValue) {
+  package mutating func append(index: Int, _ value: BSONValue) {
     bytes.append(value.type.rawValue)
     Self.append(index: index, to: &bytes)
     append(value)
   }
 
   /// Adds a field unless there is no value for it.
-  mutating func append(_ name: String, ifThere value: BSONValue?) {
+  package mutating func append(_ name: String, ifThere value: BSONValue?) {
     if let value { append(name, value) }
   }
 
   /// The bytes of a value alone.
-  mutating func append(_ value: BSONValue) {
+  package mutating func append(_ value: BSONValue) {
     switch value {
     case .int32(let number): bytes.append(littleEndian: number)
     case .double(let number): bytes.append(littleEndian: number.bitPattern)
@@ -239,7 +239,7 @@ struct BSONWriter {
 
   /// The name of an element of an array, with its zero.
   @inline(__always)
-  static func append(index: Int, to bytes: inout [UInt8]) {
+  package static func append(index: Int, to bytes: inout [UInt8]) {
     guard index >= 10 else {
       bytes.append(UInt8(truncatingIfNeeded: 48 &+ index))
       return bytes.append(0)

@@ -1,13 +1,13 @@
 import Core
 
-/// A number of any of the four types.
-enum BSONNumber {
+/// A value of one of the four numeric BSON types: int, long, double or decimal.
+package enum BSONNumber {
   case int32(Int32)
   case int64(Int64)
   case double(Double)
   case decimal(Decimal128)
 
-  var value: BSONValue {
+  package var value: BSONValue {
     switch self {
     case .int32(let number): .int32(number)
     case .int64(let number): .int64(number)
@@ -16,7 +16,7 @@ enum BSONNumber {
     }
   }
 
-  var isNaN: Bool {
+  package var isNaN: Bool {
     switch self {
     case .double(let number): number.isNaN
     case .decimal(let number): number.isNaN
@@ -24,7 +24,7 @@ enum BSONNumber {
     }
   }
 
-  var double: Double {
+  package var double: Double {
     switch self {
     case .int32(let number): Double(number)
     case .int64(let number): Double(number)
@@ -34,7 +34,7 @@ enum BSONNumber {
   }
 
   /// As MongoDB makes decimals of other numbers: doubles with 15 digits.
-  var decimal: Decimal128 {
+  package var decimal: Decimal128 {
     switch self {
     case .int32(let number): Decimal128(Int64(number))
     case .int64(let number): Decimal128(number)
@@ -44,7 +44,7 @@ enum BSONNumber {
   }
 
   /// By value, exactly; what is no number comes first.
-  static func compare(_ a: BSONNumber, _ b: BSONNumber) -> Int {
+  package static func compare(_ a: BSONNumber, _ b: BSONNumber) -> Int {
     switch (a, b) {
     case (.int32(let first), .int32(let second)): BSONOrder.order(first, second)
     case (.int32(let first), .int64(let second)): BSONOrder.order(Int64(first), second)
@@ -84,7 +84,7 @@ enum BSONNumber {
   }
 
   /// The number with all its decimals; nil if it is infinite or none.
-  var exact: BigDecimal? {
+  package var exact: BigDecimal? {
     switch self {
     case .int32(let number): BigDecimal(Int64(number))
     case .int64(let number): BigDecimal(number)
@@ -97,7 +97,7 @@ enum BSONNumber {
 extension BSONView {
   /// The number that this is; 0 where the type is none.
   @inline(__always)
-  var number: BSONNumber {
+  package var number: BSONNumber {
     switch type {
     case .int32: .int32(int32)
     case .int64: .int64(int64)
@@ -110,7 +110,7 @@ extension BSONView {
 
 extension BSONValue {
   /// The number that this is; nil if it is none.
-  var number: BSONNumber? {
+  package var number: BSONNumber? {
     switch self {
     case .int32(let number): .int32(number)
     case .int64(let number): .int64(number)
@@ -125,7 +125,7 @@ extension BigDecimal {
   /// All decimals of a double; nil if it is infinite or no number.
   ///
   /// `m · 2^-k` is `m · 5^k / 10^k`.
-  init?(exactly value: Double) {
+  package init?(exactly value: Double) {
     guard value.isFinite else { return nil }
     guard value != 0 else {
       self = .zero

@@ -1,35 +1,35 @@
-/// What a value is: the byte that stands before its name.
+/// The type of a value, encoded as the byte before its field name.
 ///
 /// **Source:** bsonspec.org, version 1.1; MongoDB 7.0, `$type` for the names and numbers.
-struct BSONType: Hashable, Sendable {
-  let rawValue: UInt8
+package struct BSONType: Hashable, Sendable {
+  package let rawValue: UInt8
 
-  init(_ rawValue: UInt8) { self.rawValue = rawValue }
+  package init(_ rawValue: UInt8) { self.rawValue = rawValue }
 
-  static let double = BSONType(0x01)
-  static let string = BSONType(0x02)
-  static let document = BSONType(0x03)
-  static let array = BSONType(0x04)
-  static let binary = BSONType(0x05)
-  static let undefined = BSONType(0x06)
-  static let objectID = BSONType(0x07)
-  static let bool = BSONType(0x08)
-  static let date = BSONType(0x09)
-  static let null = BSONType(0x0A)
-  static let regex = BSONType(0x0B)
-  static let dbPointer = BSONType(0x0C)
-  static let javascript = BSONType(0x0D)
-  static let symbol = BSONType(0x0E)
-  static let javascriptWithScope = BSONType(0x0F)
-  static let int32 = BSONType(0x10)
-  static let timestamp = BSONType(0x11)
-  static let int64 = BSONType(0x12)
-  static let decimal128 = BSONType(0x13)
-  static let maxKey = BSONType(0x7F)
-  static let minKey = BSONType(0xFF)
+  package static let double = BSONType(0x01)
+  package static let string = BSONType(0x02)
+  package static let document = BSONType(0x03)
+  package static let array = BSONType(0x04)
+  package static let binary = BSONType(0x05)
+  package static let undefined = BSONType(0x06)
+  package static let objectID = BSONType(0x07)
+  package static let bool = BSONType(0x08)
+  package static let date = BSONType(0x09)
+  package static let null = BSONType(0x0A)
+  package static let regex = BSONType(0x0B)
+  package static let dbPointer = BSONType(0x0C)
+  package static let javascript = BSONType(0x0D)
+  package static let symbol = BSONType(0x0E)
+  package static let javascriptWithScope = BSONType(0x0F)
+  package static let int32 = BSONType(0x10)
+  package static let timestamp = BSONType(0x11)
+  package static let int64 = BSONType(0x12)
+  package static let decimal128 = BSONType(0x13)
+  package static let maxKey = BSONType(0x7F)
+  package static let minKey = BSONType(0xFF)
 
   /// Every type with the name and the number by which `$type` knows it.
-  static let named: [(type: BSONType, name: String, number: Int)] = [
+  package static let named: [(type: BSONType, name: String, number: Int)] = [
     (.double, "double", 1), (.string, "string", 2), (.document, "object", 3),
     (.array, "array", 4), (.binary, "binData", 5), (.undefined, "undefined", 6),
     (.objectID, "objectId", 7), (.bool, "bool", 8), (.date, "date", 9), (.null, "null", 10),
@@ -40,9 +40,9 @@ struct BSONType: Hashable, Sendable {
   ]
 
   /// As `$type` writes it: `objectId`.
-  var name: String { Self.named.first { $0.type == self }?.name ?? "unknown" }
+  package var name: String { Self.named.first { $0.type == self }?.name ?? "unknown" }
 
-  var isNumber: Bool {
+  package var isNumber: Bool {
     self == .int32 || self == .double || self == .int64 || self == .decimal128
   }
 
@@ -50,7 +50,7 @@ struct BSONType: Hashable, Sendable {
   /// place. All are within 2 ... 253, so that they can begin a key (see ``KeyEncoder``).
   ///
   /// **Source:** MongoDB 7.0 manual, "Comparison/Sort Order"; its key_string.cpp has the numbers.
-  var order: UInt8 {
+  package var order: UInt8 {
     switch self {
     case .int32, .double, .int64, .decimal128: 30
     case .string, .symbol: 60

@@ -1,13 +1,13 @@
 import Core
 
-/// Twelve bytes that no other document has: seconds, five bytes of the process, a counter.
+/// A 12-byte unique ID: seconds since 1970, five random bytes per process, and a counter.
 package struct ObjectID: Hashable, Sendable, Comparable {
   /// The first eight bytes, big-endian.
-  var high: UInt64
+  package var high: UInt64
   /// The last four bytes, big-endian.
-  var low: UInt32
+  package var low: UInt32
 
-  static let sizeBytes = 12
+  package static let sizeBytes = 12
 
   package init(high: UInt64, low: UInt32) {
     self.high = high
@@ -16,13 +16,13 @@ package struct ObjectID: Hashable, Sendable, Comparable {
 
   /// Reads twelve bytes.
   @inline(__always)
-  init(at bytes: UnsafeRawPointer) {
+  package init(at bytes: UnsafeRawPointer) {
     high = UInt64(bigEndian: bytes.loadUnaligned(as: UInt64.self))
     low = UInt32(bigEndian: bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self))
   }
 
   /// - Returns: nil unless there are twelve bytes.
-  init?(bytes: [UInt8]) {
+  package init?(bytes: [UInt8]) {
     guard bytes.count == Self.sizeBytes else { return nil }
     self = bytes.withUnsafeBytes { bytes in
       bytes.baseAddress.map { ObjectID(at: $0) } ?? ObjectID(high: 0, low: 0)
@@ -30,7 +30,7 @@ package struct ObjectID: Hashable, Sendable, Comparable {
   }
 
   /// Reads 24 hexadecimal digits.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     guard text.utf8.count == 24, let bytes = Hexadecimal.bytes(of: Array(text.utf8)) else {
       return nil
     }
@@ -45,10 +45,10 @@ package struct ObjectID: Hashable, Sendable, Comparable {
   }
 
   /// 24 hexadecimal digits.
-  var text: String { Hexadecimal.text(of: bytes) }
+  package var text: String { Hexadecimal.text(of: bytes) }
 
   /// When it was made, in seconds since 1970.
-  var seconds: UInt32 { UInt32(high >> 32) }
+  package var seconds: UInt32 { UInt32(high >> 32) }
 
   package static func < (a: ObjectID, b: ObjectID) -> Bool {
     a.high != b.high ? a.high < b.high : a.low < b.low
@@ -58,20 +58,20 @@ package struct ObjectID: Hashable, Sendable, Comparable {
 /// Makes object ids and UUIDs from the environment's randomness.
 ///
 /// **Source:** MongoDB drivers, "ObjectID specification".
-struct IdentifierSource {
+package struct IdentifierSource {
   private var random: SeededRandom
   /// Five bytes that stand for the process.
   private let process: UInt64
   private var counter: UInt32
 
-  init(_ random: SeededRandom) {
+  package init(_ random: SeededRandom) {
     self.random = random
     process = self.random.next() & 0xFF_FFFF_FFFF
     counter = UInt32(truncatingIfNeeded: self.random.next()) & 0xFF_FFFF
   }
 
   /// - Parameter milliseconds: the time, since 1970.
-  mutating func objectID(atMilliseconds milliseconds: Int64) -> ObjectID {
+  package mutating func objectID(atMilliseconds milliseconds: Int64) -> ObjectID {
     counter = (counter &+ 1) & 0xFF_FFFF
     let seconds = UInt64(UInt32(truncatingIfNeeded: milliseconds / 1000))
     return ObjectID(
@@ -82,7 +82,7 @@ struct IdentifierSource {
   /// Sixteen bytes of version 4.
   ///
   /// **Source:** RFC 9562, section 5.4.
-  mutating func uuid() -> [UInt8] {
+  package mutating func uuid() -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(bigEndian: random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000)
     bytes.append(bigEndian: random.next() & 0x3FFF_FFFF_FFFF_FFFF | 1 << 63)

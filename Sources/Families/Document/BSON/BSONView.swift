@@ -1,14 +1,14 @@
-/// An encoded value where it lies. It must not outlive the bytes around it.
+/// A pointer to an encoded value. It must not outlive the buffer that contains the value.
 ///
-/// What scans millions of documents works on these: nothing is copied or counted until somebody
-/// asks for ``value``. The bytes have been checked when they came in (``BSONChecker``).
-struct BSONView {
-  let type: BSONType
+/// Scans use views, because a view needs no copy and no reference counting until ``value`` is read.
+/// The bytes must already be validated (``BSONChecker``).
+package struct BSONView {
+  package let type: BSONType
   /// The first byte of the value, behind the name.
-  let start: UnsafeRawPointer
+  package let start: UnsafeRawPointer
 
   @inline(__always)
-  init(_ type: BSONType, _ start: UnsafeRawPointer) {
+  package init(_ type: BSONType, _ start: UnsafeRawPointer) {
     self.type = type
     self.start = start
   }
@@ -22,27 +22,27 @@ struct BSONView {
 
   // What these read is only there if the type says so.
 
-  @inline(__always) var int32: Int32 { number(Int32.self) }
-  @inline(__always) var int64: Int64 { number(Int64.self) }
-  @inline(__always) var double: Double { Double(bitPattern: number(UInt64.self)) }
-  var timestamp: BSONTimestamp { BSONTimestamp(number(UInt64.self)) }
-  var decimal128: Decimal128 {
+  @inline(__always) package var int32: Int32 { number(Int32.self) }
+  @inline(__always) package var int64: Int64 { number(Int64.self) }
+  @inline(__always) package var double: Double { Double(bitPattern: number(UInt64.self)) }
+  package var timestamp: BSONTimestamp { BSONTimestamp(number(UInt64.self)) }
+  package var decimal128: Decimal128 {
     Decimal128(high: number(UInt64.self, at: 8), low: number(UInt64.self))
   }
-  var bool: Bool { start.load(as: UInt8.self) != 0 }
-  var objectID: ObjectID { ObjectID(at: start) }
+  package var bool: Bool { start.load(as: UInt8.self) != 0 }
+  package var objectID: ObjectID { ObjectID(at: start) }
 
   /// The bytes of a string, without the zero behind it.
   @inline(__always)
-  var utf8: UnsafeRawBufferPointer {
+  package var utf8: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: start + 4, count: Int(int32) - 1)
   }
 
-  var string: String { String(decoding: utf8, as: UTF8.self) }
+  package var string: String { String(decoding: utf8, as: UTF8.self) }
 
   /// How many bytes the value has.
   @inline(__always)
-  var sizeBytes: Int {
+  package var sizeBytes: Int {
     switch type {
     case .int32: 4
     case .double, .int64, .date, .timestamp: 8
@@ -69,19 +69,21 @@ struct BSONView {
 
   /// How many bytes stand before a zero.
   @inline(__always)
-  static func nameCount(at start: UnsafeRawPointer) -> Int {
+  package static func nameCount(at start: UnsafeRawPointer) -> Int {
     var count = 0
     while start.load(fromByteOffset: count, as: UInt8.self) != 0 { count &+= 1 }
     return count
   }
 
   /// All bytes of the value.
-  var bytes: UnsafeRawBufferPointer { UnsafeRawBufferPointer(start: start, count: sizeBytes) }
+  package var bytes: UnsafeRawBufferPointer {
+    UnsafeRawBufferPointer(start: start, count: sizeBytes)
+  }
 
   /// The elements of a document or an array.
-  var elements: BSONElements { BSONElements(start) }
+  package var elements: BSONElements { BSONElements(start) }
 
-  var elementCount: Int {
+  package var elementCount: Int {
     var elements = elements
     var count = 0
     while elements.next() != nil { count += 1 }
@@ -89,7 +91,7 @@ struct BSONView {
   }
 
   /// The first field of a name in a document; nil if there is none.
-  func field(_ name: String) -> BSONView? {
+  package func field(_ name: String) -> BSONView? {
     var name = name
     return name.withUTF8 { name in
       name.baseAddress.flatMap { FieldName.find($0, name.count, in: start) }
@@ -97,7 +99,7 @@ struct BSONView {
   }
 
   /// A copy that lives by itself.
-  var value: BSONValue {
+  package var value: BSONValue {
     switch type {
     case .int32: return .int32(int32)
     case .double: return .double(double)
@@ -146,46 +148,46 @@ struct BSONView {
   }
 }
 
-/// A named value where it lies.
-struct BSONElement {
-  let nameStart: UnsafeRawPointer
-  let nameCount: Int
-  let view: BSONView
+/// A view of a field: its name and its value.
+package struct BSONElement {
+  package let nameStart: UnsafeRawPointer
+  package let nameCount: Int
+  package let view: BSONView
 
-  var nameBytes: UnsafeRawBufferPointer {
+  package var nameBytes: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: nameStart, count: nameCount)
   }
 
-  var name: String { String(decoding: nameBytes, as: UTF8.self) }
+  package var name: String { String(decoding: nameBytes, as: UTF8.self) }
 
   /// Whether this is the field `_id`.
   @inline(__always)
-  var isID: Bool {
+  package var isID: Bool {
     nameCount == 3 && nameStart.load(as: UInt8.self) == UInt8(ascii: "_")
       && nameStart.load(fromByteOffset: 1, as: UInt8.self) == UInt8(ascii: "i")
       && nameStart.load(fromByteOffset: 2, as: UInt8.self) == UInt8(ascii: "d")
   }
 
   /// The type, the name and the value, as they follow each other.
-  var bytes: UnsafeRawBufferPointer {
+  package var bytes: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: nameStart - 1, count: 1 + nameCount + 1 + view.sizeBytes)
   }
 }
 
-/// Goes along the elements of an encoded document or array.
-struct BSONElements {
+/// Iterates over the elements of an encoded document or array.
+package struct BSONElements {
   private var place: UnsafeRawPointer
 
   /// - Parameter document: its first byte.
   @inline(__always)
-  init(_ document: UnsafeRawPointer) { place = document + 4 }
+  package init(_ document: UnsafeRawPointer) { place = document + 4 }
 
   /// - Parameter place: where an element begins, or the document ends.
   @inline(__always)
-  init(at place: UnsafeRawPointer) { self.place = place }
+  package init(at place: UnsafeRawPointer) { self.place = place }
 
   @inline(__always)
-  mutating func next() -> BSONElement? {
+  package mutating func next() -> BSONElement? {
     let type = place.load(as: UInt8.self)
     guard type != 0 else { return nil }
     let name = place + 1

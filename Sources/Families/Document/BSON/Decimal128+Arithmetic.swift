@@ -19,19 +19,19 @@ extension Decimal128 {
     return Decimal128(body(stand(a), stand(b)))
   }
 
-  static func + (a: Decimal128, b: Decimal128) -> Decimal128 {
+  package static func + (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big else { return special(a, b, +) ?? .notANumber }
     return Decimal128(first + second)
   }
 
-  static func - (a: Decimal128, b: Decimal128) -> Decimal128 { a + b.negated }
+  package static func - (a: Decimal128, b: Decimal128) -> Decimal128 { a + b.negated }
 
-  static func * (a: Decimal128, b: Decimal128) -> Decimal128 {
+  package static func * (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big else { return special(a, b, *) ?? .notANumber }
     return Decimal128(first * second)
   }
 
-  static func / (a: Decimal128, b: Decimal128) -> Decimal128 {
+  package static func / (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big, !b.isZero else {
       if let special = special(a, b, /) { return special }
       if a.isZero { return .notANumber }
@@ -48,7 +48,7 @@ extension Decimal128 {
   }
 
   /// What is left of a division cut off at the integer, with the sign of `a`.
-  static func remainder(_ a: Decimal128, _ b: Decimal128) -> Decimal128 {
+  package static func remainder(_ a: Decimal128, _ b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big, !b.isZero else {
       return a.isFinite && b.isInfinite ? a : .notANumber
     }
@@ -56,12 +56,12 @@ extension Decimal128 {
   }
 
   /// With so many decimals; a negative scale rounds before the point.
-  func cut(toScale scale: Int, _ rounding: BigDecimal.Rounding) -> Decimal128 {
+  package func cut(toScale scale: Int, _ rounding: BigDecimal.Rounding) -> Decimal128 {
     guard let big, big.displayScale > scale else { return self }
     return Decimal128(big.cut(toScale: scale, rounding))
   }
 
-  var squareRoot: Decimal128 {
+  package var squareRoot: Decimal128 {
     guard let big else { return isNegative ? .notANumber : self }
     if isNegative { return isZero ? self : .notANumber }
     // An even power of ten is set aside, so the work is the same for every exponent.
@@ -74,7 +74,7 @@ extension Decimal128 {
   }
 
   /// Works a function out in binary, which gives 16 digits.
-  func mapDouble(_ body: (Double) -> Double) -> Decimal128 {
+  package func mapDouble(_ body: (Double) -> Double) -> Decimal128 {
     let result = body(double)
     guard result.isFinite, let number = BigDecimal("\(result)".utf8) else {
       return Decimal128(result)

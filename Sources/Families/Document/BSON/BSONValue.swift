@@ -1,9 +1,9 @@
-/// A value of a document, decoded one level deep: documents in it stay encoded.
+/// A BSON value, decoded one level deep. Embedded documents stay encoded.
 ///
 ///     let total: BSONValue = .int32(3)
 ///     let user: BSONValue = ["name": "Ann", "tags": ["a", "b"]]
 ///
-/// `==` asks for the same type and the same bytes; ``BSONOrder`` compares as MongoDB does.
+/// `==` requires the same type and the same bytes; ``BSONOrder`` compares as MongoDB does.
 package enum BSONValue: Sendable {
   case double(Double)
   case string(String)
@@ -27,7 +27,7 @@ package enum BSONValue: Sendable {
   case decimal128(Decimal128)
   case minKey, maxKey
 
-  var type: BSONType {
+  package var type: BSONType {
     switch self {
     case .double: .double
     case .string: .string
@@ -54,10 +54,10 @@ package enum BSONValue: Sendable {
   }
 }
 
-/// A moment of the log of operations: seconds, and which operation of that second.
+/// An oplog timestamp: seconds since 1970, and an ordinal within that second.
 package struct BSONTimestamp: Hashable, Sendable, Comparable {
-  var seconds: UInt32
-  var increment: UInt32
+  package var seconds: UInt32
+  package var increment: UInt32
 
   package init(seconds: UInt32, increment: UInt32) {
     self.seconds = seconds
@@ -65,11 +65,11 @@ package struct BSONTimestamp: Hashable, Sendable, Comparable {
   }
 
   /// - Parameter word: as it is encoded.
-  init(_ word: UInt64) {
+  package init(_ word: UInt64) {
     self.init(seconds: UInt32(word >> 32), increment: UInt32(truncatingIfNeeded: word))
   }
 
-  var word: UInt64 { UInt64(seconds) << 32 | UInt64(increment) }
+  package var word: UInt64 { UInt64(seconds) << 32 | UInt64(increment) }
 
   package static func < (a: BSONTimestamp, b: BSONTimestamp) -> Bool { a.word < b.word }
 }
@@ -80,10 +80,10 @@ extension BSONValue {
     Int32(exactly: value).map { .int32($0) } ?? .int64(Int64(value))
   }
 
-  var isNumber: Bool { type.isNumber }
+  package var isNumber: Bool { type.isNumber }
 
   /// Null and undefined; a value that is missing is no value at all.
-  var isNull: Bool {
+  package var isNull: Bool {
     switch self {
     case .null, .undefined: true
     default: false

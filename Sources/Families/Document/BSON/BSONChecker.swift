@@ -1,20 +1,20 @@
 import Core
 
-/// Checks bytes that come from outside before anyone reads them as a document.
-struct BSONChecker {
+/// Validates untrusted bytes before they are read as a document.
+package struct BSONChecker {
   /// No document may be nested deeper, so that whoever goes down one has stack enough.
-  static let depthMax = 200
+  package static let depthMax = 200
 
   private let bytes: UnsafeRawBufferPointer
 
   /// Why some bytes are no document.
-  struct Fault: Error, Equatable {
-    var reason: String
-    var offset: Int
+  package struct Fault: Error, Equatable {
+    package var reason: String
+    package var offset: Int
   }
 
   /// - Throws: unless the bytes are one whole document.
-  static func check(_ bytes: UnsafeRawBufferPointer) throws(Fault) {
+  package static func check(_ bytes: UnsafeRawBufferPointer) throws(Fault) {
     let end = try BSONChecker(bytes: bytes).document(at: 0, limit: bytes.count, depth: 1)
     guard end == bytes.count else { throw Fault(reason: "bytes follow the document", offset: end) }
   }
@@ -97,7 +97,8 @@ extension BSONDocument {
       return nil
     }
     if let fault {
-      throw .server(.invalidBSON, "not a BSON document: \(fault.reason), at byte \(fault.offset)")
+      throw EngineError(
+        "InvalidBSON", .usage, "not a BSON document: \(fault.reason), at byte \(fault.offset)")
     }
     self.init(trusting: bytes)
   }

@@ -1,5 +1,4 @@
-/// A document as MongoDB stores it: encoded, its fields in their order, read without decoding more
-/// than is asked for.
+/// An encoded BSON document. Fields keep their order, and are decoded only when they are read.
 ///
 ///     var order: BSONDocument = ["_id": 1, "item": "pen"]
 ///     order.append("qty", .int32(5))
@@ -12,13 +11,13 @@
 /// | each element: type, name, zero, value | 1, n, 1, by type |
 /// | zero | 1 |
 ///
-/// Invariant: the bytes are well-formed, so readers need not check them. What comes from outside
-/// passes ``init(checking:)``.
+/// Invariant: the bytes are well-formed, so readers need not check them. Untrusted bytes must
+/// pass ``init(checking:)``.
 ///
 /// **Source:** bsonspec.org, version 1.1.
 package struct BSONDocument: Sendable, Hashable {
   /// No document that is stored may be larger.
-  static let sizeBytesMax = 16 << 20
+  package static let sizeBytesMax = 16 << 20
 
   package private(set) var bytes: [UInt8]
 
@@ -32,10 +31,10 @@ package struct BSONDocument: Sendable, Hashable {
   }
 
   /// - Parameter bytes: known to be a document.
-  init(trusting bytes: [UInt8]) { self.bytes = bytes }
+  package init(trusting bytes: [UInt8]) { self.bytes = bytes }
 
   /// Copies a document that lies somewhere else.
-  init(copying start: UnsafeRawPointer) {
+  package init(copying start: UnsafeRawPointer) {
     let count = Int(Int32(littleEndian: start.loadUnaligned(as: Int32.self)))
     bytes = Array(UnsafeRawBufferPointer(start: start, count: count))
   }
@@ -46,12 +45,12 @@ package struct BSONDocument: Sendable, Hashable {
       && a.bytes.withUnsafeBytes { a in b.bytes.withUnsafeBytes { BSONOrder.compare(a, $0) == 0 } }
   }
 
-  var sizeBytes: Int { bytes.count }
+  package var sizeBytes: Int { bytes.count }
 
   package var isEmpty: Bool { bytes.count <= 5 }
 
   /// - Complexity: O(fields), as all that asks for something in a document.
-  var count: Int { withView { $0.elementCount } }
+  package var count: Int { withView { $0.elementCount } }
 
   /// Adds a field behind all others. Whether there is one of that name is not looked at.
   package mutating func append(_ name: String, _ value: BSONValue) {
@@ -89,7 +88,7 @@ package struct BSONDocument: Sendable, Hashable {
   }
 
   /// Sets the value of a field, in its place if the new one takes as much room.
-  mutating func set(_ name: String, _ value: BSONValue) {
+  package mutating func set(_ name: String, _ value: BSONValue) {
     let place = withView { view -> Range<Int>? in
       guard let found = view.field(name), found.type == value.type else { return nil }
       let start = found.start - view.start
@@ -126,7 +125,7 @@ package struct BSONDocument: Sendable, Hashable {
     }
   }
 
-  var names: [String] { map(\.name) }
+  package var names: [String] { map(\.name) }
 
   package var firstName: String? {
     withView { view in
@@ -137,7 +136,8 @@ package struct BSONDocument: Sendable, Hashable {
 
   /// Lets somebody look at the encoded bytes.
   @inline(__always)
-  func withView<Result, Fault: Error>(_ body: (BSONView) throws(Fault) -> Result) throws(Fault)
+  package func withView<Result, Fault: Error>(_ body: (BSONView) throws(Fault) -> Result)
+    throws(Fault)
     -> Result
   {
     try bytes.withUnsafeBufferPointer { (buffer) throws(Fault) in
