@@ -10,7 +10,7 @@ import PackageDescription
 /// The list of families, in the order in which ports are listed. Scripts/run reads these lines.
 let families = [
   Family("sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"], uses: ["CPrefetch"]),
-  Family("doc", "Document", ["DocumentEngine", "MongoWire"], uses: ["JavaScript"]),
+  Family("doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["JavaScript"]),
   Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
   Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"]),
   Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
@@ -41,6 +41,11 @@ let rules: [SwiftSetting] = [
   // Debug builds, in which all tests run, keep these checks (docs/internals/performance.md).
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
+
+/// Modules that an engine calls for each value, and whose code a release build must therefore inline
+/// (docs/internals/performance.md).
+let inlinedModules = ["BSON"]
+let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
 
 /// Loading shared libraries takes half of the start-up time. So a release build is fully static
 /// where the system has the archives, and otherwise links only Swift's libraries statically.
@@ -87,7 +92,7 @@ func name(of path: String) -> String { path.split(separator: "/").last.map(Strin
 func module(_ path: String, uses: [String] = [], library: String? = nil) -> Target {
   .target(
     name: name(of: path), dependencies: uses.map { .byName(name: $0) }, path: "Sources/\(path)",
-    swiftSettings: rules,
+    swiftSettings: rules + (inlinedModules.contains(name(of: path)) ? [inlining] : []),
     linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
 }
 
