@@ -73,7 +73,7 @@ extension Binder {
     }
     return SourceTable(
       alias: alias, relation: relation.id, columns: columns,
-      rowType: session.rowType(of: relation))
+      rowType: session.names.rowType(of: relation))
   }
 
   func returning(_ items: [SelectItem], _ node: ModifyNode) throws(EngineError) -> BoundQuery {

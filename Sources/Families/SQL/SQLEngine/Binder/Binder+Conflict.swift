@@ -39,7 +39,7 @@ extension Binder {
   private func newRow(_ relation: Relation) -> (SourceTable, [ColumnID]) {
     var table = SourceTable(
       alias: relation.name, relation: relation.id, columns: [],
-      rowType: session.rowType(of: relation))
+      rowType: session.names.rowType(of: relation))
     var ids: [ColumnID] = []
     for (_, column) in relation.liveColumns {
       let id = newColumn()

@@ -170,7 +170,7 @@ extension Binder {
     table.version = version
     table.relation = relation.id
     if reference.alias == nil { table.schema = session.catalog.schemaName(relation.schema) }
-    table.rowType = session.rowType(of: relation)
+    table.rowType = session.names.rowType(of: relation)
     return FromItem(
       plan: .scan(
         TableScan(
@@ -208,7 +208,7 @@ extension Binder {
     var table = try named(
       columns, reference.alias, fallback: reference.name.name.text, kind: "table")
     table.relation = view.id
-    table.rowType = session.rowType(of: view)
+    table.rowType = session.names.rowType(of: view)
     if reference.alias == nil { table.schema = session.catalog.schemaName(view.schema) }
     return FromItem(plan: .project(query.plan, conversions), source: Source(table))
   }
@@ -220,7 +220,7 @@ extension Binder {
     let outerNames = keptNames
     let outerVariables = variables
     let outerRole = actingRole
-    actingRole = session.actingRole(within: view)
+    actingRole = session.privileges.actingRole(within: view)
     commonTables = []
     keptNames = definition.names
     variables = nil

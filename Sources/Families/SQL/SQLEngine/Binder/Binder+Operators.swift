@@ -33,7 +33,7 @@ extension Binder {
     do throws(EngineError) {
       let found = try OverloadResolution.binaryOperator(
         symbol, left: left?.type.id, right: right.type.id, catalog: session.access,
-        among: session.bundledOperators(named: symbol))
+        among: session.extensions.bundledOperators(named: symbol))
       let operands = left.map { [$0, right] } ?? [right]
       var arguments: [BoundExpression] = []
       for (operand, type) in zip(operands, found.argumentTypes) {

@@ -150,7 +150,8 @@ extension Binder {
     level.source = rows.source
     guard let filter else { return rows }
     if case .currentOf(let cursor) = filter.kind {
-      rows.plan = .filter(rows.plan, try session.currentRow(of: cursor, target, rows.version))
+      rows.plan = .filter(
+        rows.plan, try session.cursors.currentRow(of: cursor, target, rows.version))
       return rows
     }
     let condition = try inClause(.whereClause) { () throws(EngineError) in

@@ -65,7 +65,7 @@ final class Binder {
     self.parameterTypes = parameterTypes
     level = QueryLevel(parent: nil)
     nextColumn = firstColumn
-    actingRole = session.ruleOwner
+    actingRole = session.security.ruleOwner
     session.access.refreshCasts()
   }
 
@@ -148,7 +148,7 @@ final class Binder {
       }
       return relation
     }
-    let relation = try session.relation(named: name)
+    let relation = try session.names.relation(named: name)
     guard keptNames == nil else { return relation }
     dependencies.append(relation.id)
     foundNames.relations[key] = relation.id
@@ -171,7 +171,7 @@ final class Binder {
   /// The type that a name means here.
   func type(named name: TypeName) throws(EngineError) -> SQLType {
     let key = NameTable.key(name.name)
-    let type = try session.resolve(name, kept: keptNames?.types[key])
+    let type = try session.names.resolve(name, kept: keptNames?.types[key])
     if keptNames == nil, type.id >= .firstUserDefined {
       let element = typeInfo(type)?.elementID
       foundNames.types[key] = name.isArray ? element ?? type.id : type.id

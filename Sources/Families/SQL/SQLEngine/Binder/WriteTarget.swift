@@ -72,7 +72,7 @@ extension Binder {
       try lock(current.id, .rowExclusive)
     }
     // What the catalogs say is worked out from the objects themselves.
-    if current.view == nil { try session.refuseSystem(current) }
+    if current.view == nil { try session.names.refuseSystem(current) }
     switch current.kind {
     case .table: break
     case .materializedView:
@@ -194,7 +194,7 @@ extension Binder {
       var next = SourceTable(alias: level.view.name, columns: [])
       next.relation = level.view.id
       next.version = table.version
-      next.rowType = session.rowType(of: level.view)
+      next.rowType = session.names.rowType(of: level.view)
       for (index, column) in level.view.columns.enumerated() where index < columns.count {
         next.columns.append(
           SourceColumn(name: column.name, expression: columns[index].expression))

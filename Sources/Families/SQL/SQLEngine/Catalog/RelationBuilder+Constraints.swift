@@ -142,7 +142,7 @@ extension RelationBuilder {
   func constraintName(_ name: String?, _ parts: [String]) throws(EngineError) -> String {
     let taken = relation.constraints.map(\.name)
     guard let name else {
-      return session.freeName(parts, in: relation.schema, taken: taken)
+      return session.names.freeName(parts, in: relation.schema, taken: taken)
     }
     if taken.contains(name) {
       throw .sql(
@@ -171,7 +171,7 @@ extension RelationBuilder {
         index.name = name
       }
       index.isConstraint = true
-      session.put(.index(index))
+      session.catalogEditor.put(.index(index))
       id = existing
     } else {
       if session.catalog.find(.relation, name, in: relation.schema) != nil {
@@ -189,7 +189,7 @@ extension RelationBuilder {
       index.isNullsDistinct = key.isNullsDistinct
       index.included = key.included
       session.database.makeIndex(&index)
-      session.put(.index(index))
+      session.catalogEditor.put(.index(index))
       relation.indexes.append(index.id)
       id = index.id
     }

@@ -71,7 +71,8 @@ extension RelationBuilder {
   /// Plain values are no affair of GiST unless an extension makes them one.
   private func requireClass(_ type: SQLType) throws(EngineError) {
     let base = session.access.baseType(of: type)
-    guard let info = session.access.typeInfo(base.id), session.findExtension("btree_gist") == nil
+    guard let info = session.access.typeInfo(base.id),
+      session.extensions.findExtension("btree_gist") == nil
     else { return }
     let isPlain =
       [.numeric, .string, .dateTime, .timespan, .boolean, .enumeration].contains(info.category)
@@ -132,7 +133,7 @@ extension RelationBuilder {
     index.predicate = model.predicate
     index.isConstraint = true
     session.database.makeIndex(&index)
-    session.put(.index(index))
+    session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)
     var columns: [Int] = []
     let named = places.flatMap { index.keys[$0].bound.columns.sorted() }

@@ -4,13 +4,14 @@ import SQLSyntax
 /// LIKE in CREATE TABLE.
 extension RelationBuilder {
   func copyColumns(_ clause: LikeClause) throws(EngineError) {
-    let source = try session.relation(named: clause.table)
+    let source = try session.names.relation(named: clause.table)
     guard [.table, .view, .materializedView, .composite].contains(source.kind) else {
       throw .sql(
         "42809", "relation \"\(source.name)\" is invalid in LIKE clause", at: clause.table.span,
         detail: "This operation is not supported for sequences.")
     }
-    try session.require(source.kind == .composite ? .usage : .select, on: .relation(source))
+    try session.privileges.require(
+      source.kind == .composite ? .usage : .select, on: .relation(source))
     // Where each column of the source has come to stand.
     var places: [Int: Int] = [:]
     for (index, column) in source.liveColumns {
@@ -49,8 +50,8 @@ extension RelationBuilder {
         var sequence = session.catalog.relation(new)
       {
         sequence.sequence = old
-        session.put(.relation(sequence))
-        session.restart(
+        session.catalogEditor.put(.relation(sequence))
+        session.sequenceCommands.restart(
           sequence: new, SequenceState(last: old.start, isCalled: false))
       }
       return
@@ -111,16 +112,16 @@ extension RelationBuilder {
     }
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: relation.schema,
-      name: session.freeName([relation.name] + names + ["idx"], in: relation.schema),
+      name: session.names.freeName([relation.name] + names + ["idx"], in: relation.schema),
       relation: relation.id, keys: other.keys, isUnique: other.isUnique)
     index.isNullsDistinct = other.isNullsDistinct
     index.predicate = other.predicate
     index.included = other.included
     index.method = other.method
     session.database.makeIndex(&index)
-    session.put(.index(index))
+    session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)
-    session.put(.relation(relation))
+    session.catalogEditor.put(.relation(relation))
   }
 }
 

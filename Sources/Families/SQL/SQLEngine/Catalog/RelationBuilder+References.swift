@@ -8,8 +8,8 @@ extension RelationBuilder {
     let columns = pending.columns
     let target =
       reference.table.name.text == relation.name
-        && session.findRelation(reference.table)?.id == relation.id
-      ? relation : try session.relation(named: reference.table)
+        && session.names.findRelation(reference.table)?.id == relation.id
+      ? relation : try session.names.relation(named: reference.table)
     guard target.kind == .table else {
       throw .sql(
         "42809", "referenced relation \"\(target.name)\" is not a table", at: reference.table.span)
@@ -26,9 +26,9 @@ extension RelationBuilder {
         "42830", "number of referencing and referenced columns for foreign key disagree",
         at: reference.table.span)
     }
-    try session.require(
+    try session.privileges.require(
       AccessRequest(
-        relation: target.id, role: session.currentRole.id, privilege: .references,
+        relation: target.id, role: session.roles.current.id, privilege: .references,
         attributes: Set(targetColumns)))
     let name = try constraintName(
       pending.name, [relation.name] + columns.map { relation.columns[$0].name } + ["fkey"])

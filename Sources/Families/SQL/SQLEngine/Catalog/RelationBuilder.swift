@@ -97,7 +97,7 @@ final class RelationBuilder {
     if isSerial, typeName.isArray {
       throw .sql("0A000", "array of serial is not implemented", at: typeName.span)
     }
-    let type = try session.resolve(typeName)
+    let type = try session.names.resolve(typeName)
     try checkType(type, of: definition.name.text, at: typeName.span)
     try Binder(session: session).checkCollation(definition.collation, ofColumn: type)
     try append(RelationColumn(name: definition.name.text, type: type), at: definition.name.span)
@@ -113,7 +113,8 @@ final class RelationBuilder {
         "42P16",
         "column \"\(name)\" has pseudo-type \(session.access.displayName(of: type))", at: span)
     }
-    if let own = session.rowTypeDefinition(of: relation.id), session.holds(type.id, own.info.id) {
+    if let own = session.catalog.rowType(of: relation.id), session.types.holds(type.id, own.info.id)
+    {
       throw .sql(
         "42P16", "composite type \(relation.name) cannot be made a member of itself", at: span)
     }
@@ -221,7 +222,7 @@ final class RelationBuilder {
     for index: Int, options: [SequenceOption], identity: RelationColumn.Identity?
   ) throws(EngineError) {
     let column = relation.columns[index]
-    var name = session.freeName([relation.name, column.name, "seq"], in: relation.schema)
+    var name = session.names.freeName([relation.name, column.name, "seq"], in: relation.schema)
     var rest: [SequenceOption] = []
     for option in options {
       if case .sequenceName(let given) = option.kind {
@@ -234,7 +235,7 @@ final class RelationBuilder {
       throw .sql("22023", "identity column type must be smallint, integer, or bigint")
     }
     let type = [.int2, .int4].contains(column.type.id) ? column.type : .int8
-    let id = try session.makeSequence(
+    let id = try session.sequenceCommands.makeSequence(
       name, schema: relation.schema, type: type, options: rest,
       owner: (relation.id, index), isTemporary: relation.isTemporary)
     let binder = Binder(session: session)
@@ -258,7 +259,7 @@ final class RelationBuilder {
         SourceColumn(name: column.name, expression: .column(index, column.type))
       })
     table.relation = relation.id
-    table.rowType = session.rowType(of: relation)
+    table.rowType = session.names.rowType(of: relation)
     binder.level.source = Source(table)
     binder.level.clause = clause
     return try binder.bind(expression)
@@ -298,9 +299,9 @@ final class RelationBuilder {
     for check in checks { try addCheck(check) }
     for key in keys { try addKey(key) }
     for exclusion in exclusions { try addExclusion(exclusion) }
-    session.put(.relation(relation))
+    session.catalogEditor.put(.relation(relation))
     for reference in references { try addReference(reference) }
-    session.put(.relation(relation))
+    session.catalogEditor.put(.relation(relation))
     for index in copiedIndexes { try addCopy(of: index) }
     return relation
   }

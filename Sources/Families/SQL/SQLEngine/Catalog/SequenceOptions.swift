@@ -44,7 +44,7 @@ enum SequenceOptions {
       switch option.kind {
       case .type(let name):
         isTwice = given.type != nil
-        let type = try session.resolve(name)
+        let type = try session.names.resolve(name)
         guard [.int2, .int4, .int8].contains(type.id) else {
           throw .sql(
             "22023", "sequence type must be smallint, integer, or bigint", at: option.span)

@@ -11,7 +11,7 @@ extension SessionAccess {
   func use(_ request: SlotRequest, _ context: inout EvaluationContext) throws(EngineError)
     -> [[SQLValue]]
   {
-    guard session.isSuperuser || session.currentRole.has(.replication) else {
+    guard session.roles.isSuperuser || session.roles.current.has(.replication) else {
       throw .sql("42501", "must be superuser or replication role to use replication slots")
     }
     switch request {
@@ -200,26 +200,8 @@ extension Database {
   var oldestPositionWanted: UInt64 { slots.values.map(\.restart).min() ?? .max }
 }
 
-extension SQLSession {
-  /// Tells who follows the log what its other records do not say: the rows have not been deleted
-  /// one by one.
-  func noteTruncation(of relations: [Relation], _ statement: TruncateStatement) {
-    guard database.log.hasFollowers, let transaction, !relations.isEmpty else { return }
-    database.log.append(
-      .truncated(
-        relations.map(\.heap), restartsSequences: statement.restartsIdentity,
-        cascades: statement.behavior == .cascade, transaction.writer))
-  }
-
-  /// The rows of a table have been written to a new heap. Nothing has happened to them.
-  func noteCopied(_ relation: Relation) {
-    guard database.log.hasFollowers, !relation.isTemporary, let transaction else { return }
-    database.log.append(.copied(relation.heap, transaction.writer))
-  }
-}
-
 extension Transaction {
-  fileprivate var writer: LogRecord.Writer {
+  var writer: LogRecord.Writer {
     LogRecord.Writer(transaction: id, part: writerID)
   }
 }

@@ -45,7 +45,7 @@ extension TableAlteration {
       }
     }
     if !options.isEmpty {
-      try session.change(sequence: sequence, options, type: nil, owner: name)
+      try session.sequenceCommands.change(sequence: sequence, options, type: nil, owner: name)
     }
   }
 
@@ -61,9 +61,9 @@ extension TableAlteration {
     }
     builder.relation.columns[index].identity = nil
     builder.relation.columns[index].defaultValue = nil
-    session.change(sequence) { $0.owner = nil }
+    session.catalogEditor.change(sequence) { $0.owner = nil }
     try inCatalog { () throws(EngineError) in
-      try session.drop([.object(sequence)], isCascade: false)
+      try session.dropper.drop([.object(sequence)], isCascade: false)
     }
   }
 

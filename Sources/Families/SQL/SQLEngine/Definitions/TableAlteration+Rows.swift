@@ -18,7 +18,7 @@ extension TableAlteration {
     where !oldConstraints.contains(constraint.id) && constraint.isValidated {
       unproven.insert(constraint.id)
     }
-    session.refreshRowType(of: before.id)
+    session.types.refreshRowType(of: before.id)
     guard let relation = session.catalog.relation(before.id) else { return }
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
@@ -29,8 +29,8 @@ extension TableAlteration {
     for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
       guard var index = session.catalog.index(id) else { continue }
       session.database.makeIndex(&index)
-      try session.fill(index, builder.relation)
-      session.put(.index(index))
+      try session.indexBuilder.fill(index, builder.relation)
+      session.catalogEditor.put(.index(index))
     }
     try proveReferences()
   }
@@ -43,17 +43,17 @@ extension TableAlteration {
     try prove(rows)
     let heap = session.database.newHeap(isTemporary: before.isTemporary)
     builder.relation.heap = heap
-    session.put(.relation(builder.relation))
-    session.append(rows, to: builder.relation)
-    session.noteCopied(builder.relation)
+    session.catalogEditor.put(.relation(builder.relation))
+    session.rewriter.append(rows, to: builder.relation)
+    session.rewriter.noteCopied(builder.relation)
   }
 
   /// The rows as they are to be, one column an attribute.
   private func readRows() throws(EngineError) -> Batch {
     let relation = builder.relation
     // What lies in the heap still has the old types.
-    session.put(.relation(before))
-    defer { session.put(.relation(relation)) }
+    session.catalogEditor.put(.relation(before))
+    defer { session.catalogEditor.put(.relation(relation)) }
     let first = relation.columns.count + 1
     let binder = Binder(session: session, firstColumn: first)
     var outputs: [TableScan.Output] = []
@@ -128,51 +128,23 @@ extension TableAlteration {
     for relation in session.catalog.relations {
       for constraint in relation.constraints where unproven.contains(constraint.id) {
         guard case .foreignKey(let key) = constraint.kind else { continue }
-        try session.proveReference(constraint, key, of: relation)
+        try proveReference(constraint, key, of: relation)
       }
     }
-  }
-}
-
-extension SQLSession {
-  /// The rows of a plan whose columns are numbered from 0, as all who have committed and this
-  /// transaction have left them.
-  func collect(_ plan: LogicalPlan, _ columnCount: Int, _ binder: Binder) throws(EngineError)
-    -> Batch
-  {
-    let outputs = Array(0..<columnCount)
-    let planner = try Planner(binder: binder, for: plan, outputs: outputs)
-    let node = try planner.plan(plan)
-    let manager = database.transactions
-    let context = ExecutionContext(
-      session: self,
-      visibility: Visibility(
-        manager: manager, view: manager.readView(), own: transaction?.id ?? 0,
-        command: (transaction?.commandID ?? 0) + 1),
-      parameters: [], columnCount: max(planner.columnCount, columnCount + 1))
-    let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
-    var columns: [ColumnVector] = []
-    for id in outputs {
-      guard let place = node.outputs.firstIndex(of: id) else {
-        throw .internalError("the plan lost a column")
-      }
-      columns.append(rows.columns[place])
-    }
-    return Batch(columns: columns, count: rows.count)
   }
 
   /// Sees to it that the rows of a table have what a foreign key of theirs asks for.
   func proveReference(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation)
     throws(EngineError)
   {
-    let binder = Binder(session: self, firstColumn: relation.columns.count + 1)
+    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
     var outputs: [TableScan.Output] = []
     for index in relation.columns.indices {
       outputs.append(TableScan.Output(id: index, attribute: index))
     }
-    let rows = try collect(
+    let rows = try session.collect(
       .scan(TableScan(relation: relation.id, outputs: outputs)), relation.columns.count, binder)
-    let references = References(context: plainContext(), parent: relation, isAtCommit: true)
+    let references = References(context: session.plainContext(), parent: relation, isAtCommit: true)
     for row in 0..<rows.count {
       try references.checkPresent(
         constraint, key, constraint.columns.map { rows.columns[$0][row] })

@@ -25,7 +25,9 @@ extension TableAlteration {
         names.contains { line.hasPrefix($0 + "=") }
       }
     case .clusterOn(let name):
-      builder.relation.clusterIndex = try session.clusterIndex(named: name, of: before).id
+      builder.relation.clusterIndex = try ClusterCommand(session: session).clusterIndex(
+        named: name, of: before
+      ).id
     case .setWithoutCluster: builder.relation.clusterIndex = nil
     case .setWithoutOids: break
     case .attachPartition(let name, let bound): try attachPartition(name, bound)
@@ -43,8 +45,9 @@ extension TableAlteration {
         throw .sql("42704", "access method \"\(name.text)\" does not exist", at: name.span)
       }
     case .replicaIdentity(let identity): try checkReplicaIdentity(identity)
-    case .setOwner(let role): session.setOwner(of: before.id, to: try session.ownerID(role))
-    case .rowSecurity(let change): session.setRowSecurity(change, of: before.id)
+    case .setOwner(let role):
+      session.owners.setOwner(of: before.id, to: try session.owners.ownerID(role))
+    case .rowSecurity(let change): session.policies.setRowSecurity(change, of: before.id)
     case .ofType, .notOf: throw .unsupported("a typed table")
     default: throw .unsupported("this form of ALTER TABLE")
     }

@@ -16,11 +16,11 @@ extension TableAlteration {
       throw .syntax(
         "cannot specify USING when altering type of generated column", at: name.span)
     }
-    let type = try session.resolve(typeName)
+    let type = try session.names.resolve(typeName)
     try builder.checkType(type, of: name.text, at: typeName.span)
     try Binder(session: session).checkCollation(collation, ofColumn: type)
     try refuseDependents(of: index, name)
-    try session.refuseRowTypeUsers(of: before)
+    try session.types.refuseRowTypeUsers(of: before)
     if column.identity != nil, ![.int2, .int4, .int8].contains(type.id) {
       throw .sql("22023", "identity column type must be smallint, integer, or bigint")
     }
@@ -29,7 +29,7 @@ extension TableAlteration {
     builder.relation.columns[index].type = type
     retyped.insert(index)
     if column.identity != nil, let id = column.defaultValue?.sequence {
-      try session.change(sequence: id, [], type: type, owner: name)
+      try session.sequenceCommands.change(sequence: id, [], type: type, owner: name)
     }
   }
 
@@ -42,14 +42,16 @@ extension TableAlteration {
       else { continue }
       throw .sql(
         "0A000", "cannot alter type of a column used by a view or rule", at: name.span,
-        detail: "rule _RETURN on \(session.describe(.object(other.id))) depends on column "
+        detail:
+          "rule _RETURN on \(session.describer.describe(.object(other.id))) depends on column "
           + "\"\(name.text)\"")
     }
     for policy in session.catalog.entries(of: .policy) where policy.neededColumns.contains(address)
     {
       throw .sql(
         "0A000", "cannot alter type of a column used in a policy definition", at: name.span,
-        detail: "\(session.describe(.object(policy.id))) depends on column \"\(name.text)\"")
+        detail:
+          "\(session.describer.describe(.object(policy.id))) depends on column \"\(name.text)\"")
     }
     for (place, other) in builder.relation.liveColumns where place != index && other.isComputed {
       guard other.defaultValue?.bound.columns.contains(index) == true else { continue }
@@ -171,7 +173,7 @@ extension TableAlteration {
           predicate.syntax, try binder.asBoolean(bound, of: "WHERE", at: .none)
         )
       }
-      session.put(.index(index))
+      session.catalogEditor.put(.index(index))
     }
   }
 }

@@ -94,7 +94,7 @@ final class TableAlteration {
 
   /// Works on the catalog with the relation as it is by now.
   func inCatalog(_ work: () throws(EngineError) -> Void) throws(EngineError) {
-    session.put(.relation(builder.relation))
+    session.catalogEditor.put(.relation(builder.relation))
     try work()
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
@@ -116,9 +116,9 @@ final class TableAlteration {
       return
     }
     let index = builder.relation.columns.count
-    session.put(.relation(builder.relation))
+    session.catalogEditor.put(.relation(builder.relation))
     try builder.add(definition)
-    session.refreshRowType(of: before.id)
+    session.types.refreshRowType(of: before.id)
     let column = builder.relation.columns[index]
     if column.isNotNull { notNullColumns.insert(index) }
     let binder = Binder(session: session)
@@ -140,7 +140,7 @@ final class TableAlteration {
       return
     }
     try inCatalog { () throws(EngineError) in
-      try session.drop([.column(before.id, index)], isCascade: behavior == .cascade)
+      try session.dropper.drop([.column(before.id, index)], isCascade: behavior == .cascade)
     }
   }
 
@@ -220,7 +220,7 @@ final class TableAlteration {
     }
     let id = builder.relation.constraints[try constraint(name)].id
     try inCatalog { () throws(EngineError) in
-      try session.drop(
+      try session.dropper.drop(
         [.constraint(of: before.id, id)], isCascade: behavior == .cascade)
     }
   }

@@ -42,7 +42,7 @@ final class PulledRows: RowSource {
 
   /// - Parameters:
   ///   - first: the rows that have been made.
-  ///   - start: as ``SQLSession/runStart()`` told it.
+  ///   - start: from ``StatementRecorder/now(_:)``.
   init(
     _ plan: StatementPlan, _ session: SQLSession, _ context: ExecutionContext,
     _ stream: BatchStream, first: RowBatch, since start: Int64
@@ -55,7 +55,7 @@ final class PulledRows: RowSource {
     run = Run(context: context, stream: stream, transaction: session.transaction)
     made = [first]
     rowCount = first.rowCount
-    nanoseconds = session.runStart() - start
+    nanoseconds = session.recorder.now(session) - start
   }
 
   var isMadeWhileRead: Bool { true }
@@ -78,7 +78,7 @@ final class PulledRows: RowSource {
 
   private func makeBatch() {
     guard let run else { return }
-    let start = session.runStart()
+    let start = session.recorder.now(session)
     session.startTimer(after: nanoseconds)
     do throws(EngineError) {
       var rows = RowBatch(columnCount: columns.count)
@@ -95,16 +95,17 @@ final class PulledRows: RowSource {
       }
     }
     session.stopTimer()
-    nanoseconds += session.runStart() - start
+    nanoseconds += session.recorder.now(session) - start
   }
 
   private func end(_ run: Run) {
     self.run = nil
     tag = "SELECT \(rowCount)"
-    session.note(plan, run.context, rowCount: rowCount, since: session.runStart() - nanoseconds)
-    if session.isSlow {
+    session.recorder.note(
+      plan, run.context, rowCount: rowCount, since: session.recorder.now(session) - nanoseconds)
+    if session.recorder.isSlow {
       let text = text
-      session.keepSlow(text.span)
+      session.recorder.keepSlow(text.span, session)
     }
   }
 }

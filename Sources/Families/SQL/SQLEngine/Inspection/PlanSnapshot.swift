@@ -62,7 +62,7 @@ struct PlanSnapshot: Snapshot {
         engine.sessions.first { $0.number == engine.lastPlanned } ?? engine.sessions.first
     }
     self.session = session?.name ?? "main"
-    guard let session, let last = session.lastPlan else {
+    guard let session, let last = session.recorder.lastPlan else {
       run = nil
       nodes = []
       return
@@ -73,7 +73,9 @@ struct PlanSnapshot: Snapshot {
     let tree = last.tree(session)
     nodes = Self.nodes(of: tree, depth: 0, marks: [])
     misestimate = Misestimate(tree, session)
-    if last.step == session.last.step { repeatable = session.repeatable }
+    if last.step == session.recorder.last.step {
+      repeatable = session.recorder.last.repeatableText(in: session.engine)
+    }
     isCountedAlike = last.work.indexPages == 0 || !session.database.countsOtherwiseInCopies
   }
 

@@ -7,17 +7,21 @@ extension RelationDescription {
   /// Before the indexes.
   func partitionLines(_ relation: Relation) -> [String] {
     var lines: [String] = []
-    if let bound = session.partitionBound(of: relation), let parent = parents(of: relation).first {
+    if let bound = session.printer.partitionBound(of: relation),
+      let parent = parents(of: relation).first
+    {
       lines.append("Partition of: \(parent) \(bound)")
     }
-    if let key = session.partitionKey(of: relation) { lines.append("Partition key: \(key)") }
+    if let key = session.printer.partitionKey(of: relation) {
+      lines.append("Partition key: \(key)")
+    }
     return lines
   }
 
   /// Behind the constraints.
   func policyLines(_ relation: Relation) -> [String] {
-    let policies = session.policies(of: relation.id)
-    let rules = session.accessRules(of: relation.id)
+    let policies = session.policies.policies(of: relation.id)
+    let rules = session.privileges.accessRules(of: relation.id)
     let isOn = rules?.hasRowSecurity == true
     guard isOn || !policies.isEmpty else { return [] }
     let forced = rules?.isRowSecurityForced == true ? "forced " : ""
@@ -32,7 +36,9 @@ extension RelationDescription {
       if policy.isRestrictive { line += " AS RESTRICTIVE" }
       if policy.command != .all { line += " FOR \(policy.command.rawValue.uppercased())" }
       lines.append(line)
-      let roles = policy.roles.filter { $0 != Role.publicID }.compactMap { session.role($0)?.name }
+      let roles = policy.roles.filter { $0 != Role.publicID }.compactMap {
+        session.roles.role($0)?.name
+      }
       if !roles.isEmpty { lines.append("      TO \(roles.joined(separator: ","))") }
       if let filter = policy.filter { lines.append("      USING (\(filter))") }
       if let check = policy.check { lines.append("      WITH CHECK (\(check))") }
@@ -45,7 +51,7 @@ extension RelationDescription {
     guard !rules.isEmpty else { return [] }
     return ["Rules:"]
       + rules.flatMap { rule in
-        let text = session.ruleDefinition(of: rule, in: relation)
+        let text = session.printer.ruleDefinition(of: rule, in: relation)
         return ["    \(rule.name) AS", "    " + text.part(behind: " AS ")]
       }
   }
@@ -58,11 +64,11 @@ extension RelationDescription {
       guard !listed.isEmpty else { continue }
       lines.append(title)
       for trigger in listed {
-        let text = session.triggerDefinition(of: trigger, in: relation, isShort: true)
+        let text = session.printer.triggerDefinition(of: trigger, in: relation, isShort: true)
         let owner = trigger.parent.flatMap { id in
           session.catalog.relations.first { $0.triggers.contains { $0.id == id } }
         }
-        let place = owner.map { ", ON TABLE \(session.shownName(.relation($0)))" } ?? ""
+        let place = owner.map { ", ON TABLE \(session.describer.shownName(.relation($0)))" } ?? ""
         lines.append("    " + text.part(behind: "TRIGGER ") + place)
       }
     }
@@ -71,7 +77,7 @@ extension RelationDescription {
 
   private func parents(of relation: Relation) -> [String] {
     relation.parents.compactMap { id in
-      session.catalog.relation(id).map { session.shownName(.relation($0)) }
+      session.catalog.relation(id).map { session.describer.shownName(.relation($0)) }
     }
   }
 
@@ -89,8 +95,8 @@ extension RelationDescription {
     guard !heirs.isEmpty || isPartitioned else { return lines }
     if isLong, !heirs.isEmpty {
       let names = heirs.map { heir in
-        let bound = session.partitionBound(of: heir).map { " " + $0 } ?? ""
-        return session.shownName(.relation(heir)) + bound
+        let bound = session.printer.partitionBound(of: heir).map { " " + $0 } ?? ""
+        return session.describer.shownName(.relation(heir)) + bound
           + (heir.isPartitioned ? ", PARTITIONED" : "")
       }.sorted()
       let title = isPartitioned ? "Partitions: " : "Child tables: "

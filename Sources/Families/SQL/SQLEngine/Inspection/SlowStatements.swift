@@ -82,14 +82,3 @@ final class SlowStatements {
     return result
   }
 }
-
-extension SQLSession {
-  /// Keeps the statement that has just been slow.
-  func keepSlow(_ text: Span<UInt8>) {
-    isSlow = false
-    guard let lastPlan else { return }
-    let bytes = text.withUnsafeBufferPointer { Array($0.prefix(SlowStatements.textLengthMax)) }
-    let words = SlowStatements.normalized(String(decoding: bytes, as: UTF8.self))
-    engine.slowStatements.note(words, lastPlan, self)
-  }
-}

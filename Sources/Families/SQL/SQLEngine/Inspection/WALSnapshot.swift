@@ -101,9 +101,9 @@ extension WALSnapshot {
     durableLSN = log.durableLSN
     bufferedSizeBytes = log.bufferedSizeBytes
     durabilities = Durability.allCases.filter { level in
-      engine.sessions.contains { $0.durability == level }
+      engine.sessions.contains { $0.settings.durability == level }
     }
-    if durabilities.isEmpty { durabilities = [session.durability] }
+    if durabilities.isEmpty { durabilities = [session.settings.durability] }
     records = log.newestPayloads(Self.recordsShownMax).compactMap { written, payload in
       guard let record = try? LogRecord(payload) else { return nil }
       return Record(

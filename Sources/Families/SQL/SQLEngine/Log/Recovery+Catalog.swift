@@ -11,8 +11,8 @@ extension Recovery {
     if objects[Catalog.publicSchema] == nil { _ = database.catalog.remove(Catalog.publicSchema) }
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
-    if isUsed { session.discardOrphans() }
-    session.completePolicies()
+    if isUsed { session.dropper.discardOrphans() }
+    session.policies.completePolicies()
     try takeUpPrepared()
     try rebuild(session)
   }
@@ -69,7 +69,9 @@ extension Recovery {
     throws(StorageError)
   {
     database.openIndex(index)
-    do throws(EngineError) { try session.fill(index, relation, isRecovery: true) } catch {
+    do throws(EngineError) {
+      try session.indexBuilder.fill(index, relation, isRecovery: true)
+    } catch {
       throw .damaged(
         file: report.checkpointFile ?? TransactionLog.prefix, offset: 0,
         reason: "index \(index.name) can't be built: \(error.message)")

@@ -14,7 +14,7 @@ extension SQLEngine {
     guard log.isWriting(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
       return
     }
-    try append(.commit, transaction, of: session, session.durability)
+    try append(.commit, transaction, of: session, session.settings.durability)
     log.forget(transaction.id)
   }
 

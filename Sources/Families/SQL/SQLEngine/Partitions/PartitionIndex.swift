@@ -66,15 +66,3 @@ final class PartitionIndex {
     return low
   }
 }
-
-extension SQLSession {
-  /// What finds a table's partitions, kept until the catalog changes.
-  func partitionIndex(of relation: Relation, _ partitioning: Partitioning) -> PartitionIndex {
-    if let known = partitionIndexes[relation.id], known.catalogVersion == catalogVersion {
-      return known
-    }
-    let index = PartitionIndex(relation, partitioning, catalog)
-    partitionIndexes[relation.id] = index
-    return index
-  }
-}

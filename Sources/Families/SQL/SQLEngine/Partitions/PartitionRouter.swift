@@ -22,7 +22,7 @@ final class PartitionRouter {
       .compile(partitioning.keys.map(\.bound))
     let attributes = partitioning.keys.compactMap(\.attribute)
     places = attributes.count == partitioning.keys.count ? attributes : nil
-    partitions = session.partitionIndex(of: relation, partitioning)
+    partitions = session.writePlans.partitionIndex(of: relation, partitioning, session)
   }
 
   func key(of row: [SQLValue]) throws(EngineError) -> [SQLValue] {

@@ -71,7 +71,7 @@ extension RelationBuilder {
     }
     guard let typeName = definition.type else { return index }
     session.notices.append("merging column \"\(name)\" with inherited definition")
-    let type = try session.resolve(typeName)
+    let type = try session.names.resolve(typeName)
     guard type == relation.columns[index].type else {
       throw .sql(
         "42804", "column \"\(name)\" has a type conflict", at: typeName.span,

@@ -7,7 +7,7 @@ extension TableAlteration {
     guard builder.relation.isPartitioned else {
       throw .sql("42809", "table \"\(self.name)\" is not partitioned")
     }
-    var child = try session.relation(named: name)
+    var child = try session.names.relation(named: name)
     guard child.kind == .table else { throw .wrongObject(child.name, isNo: "table", at: name.span) }
     if child.isPartition {
       throw .sql("42809", "\"\(child.name)\" is already a partition", at: name.span)
@@ -23,7 +23,7 @@ extension TableAlteration {
         "42P07", "circular inheritance not allowed", at: name.span,
         detail: "\"\(self.name)\" is already a child of \"\(child.name)\".")
     }
-    session.put(.relation(builder.relation))
+    session.catalogEditor.put(.relation(builder.relation))
     let parent = builder.relation
     for (_, column) in child.liveColumns where parent.attribute(named: column.name) == nil {
       throw .sql(
@@ -33,16 +33,16 @@ extension TableAlteration {
         detail: "The new partition may contain only the columns present in parent.")
     }
     try checkColumns(of: child, against: parent)
-    let bound = try session.partitionBound(
+    let bound = try session.partitions.partitionBound(
       syntax ?? .isDefault, of: child.name, in: parent)
     child.parents = [parent.id]
     child.partitionBound = bound
-    session.put(.relation(child))
-    try session.checkRows(of: child.id) { member in
+    session.catalogEditor.put(.relation(child))
+    try session.partitions.checkRows(of: child.id) { member in
       "partition constraint of relation \"\(member.name)\" is violated by some row"
     }
-    try session.checkDefault(of: parent, except: child.id)
-    try session.equipPartition(child.id, from: parent.id)
+    try session.partitions.checkDefault(of: parent, except: child.id)
+    try session.partitions.equipPartition(child.id, from: parent.id)
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
 
@@ -75,7 +75,7 @@ extension TableAlteration {
     guard builder.relation.isPartitioned else {
       throw .sql("42809", "table \"\(self.name)\" is not partitioned")
     }
-    var child = try session.relation(named: name)
+    var child = try session.names.relation(named: name)
     guard child.isPartition, child.parents == [before.id] else {
       throw .sql(
         "42P01",
@@ -87,13 +87,13 @@ extension TableAlteration {
     for id in child.indexes {
       guard var index = session.catalog.index(id), index.parent != nil else { continue }
       index.parent = nil
-      session.put(.index(index))
+      session.catalogEditor.put(.index(index))
     }
-    session.put(.relation(child))
+    session.catalogEditor.put(.relation(child))
   }
 
   func inherit(_ name: QualifiedName) throws(EngineError) {
-    let parent = try session.relation(named: name)
+    let parent = try session.names.relation(named: name)
     if builder.relation.isPartition {
       throw .sql("42809", "cannot change inheritance of a partition")
     }
@@ -114,7 +114,7 @@ extension TableAlteration {
   }
 
   func noInherit(_ name: QualifiedName) throws(EngineError) {
-    let parent = try session.relation(named: name)
+    let parent = try session.names.relation(named: name)
     if builder.relation.isPartition {
       throw .sql("42809", "cannot change inheritance of a partition")
     }

@@ -169,5 +169,4 @@ final class Planner {
     PlanNode(
       "LockRows", input.outputs, inputs: [input], running: LockRows(input: input, locks: locks))
   }
-
 }

@@ -64,7 +64,7 @@ final class StatementPlan {
     write = PlannedWrite(statement, binder)
     catalogVersion = session.catalogVersion
     settings = session.settings
-    definers = session.definers
+    definers = session.security.definers
     sizes = node.heaps(session)
     self.parameterTypes = binder.parameterTypes
     var places: [Int] = []
@@ -78,7 +78,7 @@ final class StatementPlan {
     canBePulled = statement.isQuery && planner.onlyReads
     let sources = planner.origins
     shown = bound.columns.map { column in
-      session.column(
+      session.results.column(
         column.name, column.type,
         of: sources[column.id].map { ($0.relation, $0.attribute) })
     }
@@ -92,7 +92,7 @@ final class StatementPlan {
   func isCurrent(for session: SQLSession) -> Bool {
     let database = session.database
     guard catalogVersion == session.catalogVersion, settings == session.settings,
-      definers == session.definers
+      definers == session.security.definers
     else { return false }
     for (heap, count) in sizes {
       guard let now = database.heaps[heap]?.versionCount else { return false }
@@ -111,8 +111,8 @@ final class StatementPlan {
   func run(_ parameters: [SQLValue], _ session: SQLSession) throws(EngineError) -> Outcome {
     try write?.check(in: session)
     let context = context(parameters, session)
-    context.meter = session.meterIfMeasured()
-    let start = session.runStart()
+    context.meter = session.recorder.meterIfMeasured(session)
+    let start = session.recorder.now(session)
     let forms = session.resultForms
     var rows = RowBatch(columnCount: columns.count)
     let found = try keyed?.read(context) { (row) throws(EngineError) in
@@ -133,7 +133,7 @@ final class StatementPlan {
       }
     }
     let affected = isQuery ? count : context.affectedCount
-    session.note(self, context, rowCount: affected, since: start)
+    session.recorder.note(self, context, rowCount: affected, since: start)
     let tag = affected == 1 ? tagOfOne : "\(tagWord) \(affected)"
     if columns.isEmpty, !isQuery { return session.tag(tag) }
     return .rows(RowList(columns: shown, batch: rows, tag: tag))
@@ -161,7 +161,7 @@ final class StatementPlan {
     _ forms: ResultForms?
   ) throws(EngineError) {
     rows.append(
-      value.isNull ? nil : try session.cell(value, columns[column].type, at: column, forms))
+      value.isNull ? nil : try session.results.cell(value, columns[column].type, at: column, forms))
   }
 }
 

@@ -16,31 +16,32 @@ extension Binder {
     if let kept = keptNames?.objects {
       let known = routines.filter { kept.contains($0.id) }
       // One that was named with its schema is that one, whatever the library has.
-      let schema = name.schema.flatMap { session.schema(named: $0.text) }
+      let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
       let own = known.filter { $0.schema == schema }
       if let schema, !own.isEmpty {
-        return session.bundledFunctions(named: text, in: schema) + own.map { $0.definition }
+        return session.extensions.bundledFunctions(named: text, in: schema)
+          + own.map { $0.definition }
       }
       let found =
-        library + session.bundledFunctions(named: text) + known.map { $0.definition }
+        library + session.extensions.bundledFunctions(named: text) + known.map { $0.definition }
       if !found.isEmpty { return found }
     }
     if let schema = name.schema {
-      guard let id = session.schema(named: schema.text) else {
+      guard let id = session.names.schema(named: schema.text) else {
         throw .undefinedSchema(schema.text, at: schema.span)
       }
-      try session.requireUsage(of: schema)
+      try session.privileges.requireUsage(of: schema)
       let isLibrary =
         id == Catalog.systemSchema || id == Catalog.informationSchema && text.hasPrefix("_pg_")
       return (isLibrary ? library : [])
-        + session.bundledFunctions(named: text, in: id)
+        + session.extensions.bundledFunctions(named: text, in: id)
         + routines.filter { $0.schema == id }.map { $0.definition }
     }
-    let bundled = session.bundledFunctions(named: text, in: nil)
+    let bundled = session.extensions.bundledFunctions(named: text, in: nil)
     guard !routines.isEmpty else { return library + bundled }
     var found = library + bundled
     var seen: Set<String> = []
-    for schema in session.searchPath {
+    for schema in session.names.searchPath {
       for routine in routines
       where routine.schema == schema && seen.insert(routine.identity).inserted {
         found.append(routine.definition)
@@ -98,7 +99,7 @@ extension Routine {
         guard let access = context.catalog as? SessionAccess else {
           throw .internalError("an aggregate outside of a session")
         }
-        try access.session.require(.execute, on: .routine(self))
+        try access.session.privileges.require(.execute, on: .routine(self))
         return try UserAggregateStates(aggregate, types, access.session)
       })
   }

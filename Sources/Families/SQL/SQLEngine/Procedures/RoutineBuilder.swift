@@ -93,7 +93,7 @@ struct RoutineBuilder {
 
   private func type(_ name: TypeName) throws(EngineError) -> SQLType {
     // Modifiers of parameters are read and forgotten, as in PostgreSQL.
-    SQLType(try session.resolve(name).id)
+    SQLType(try session.names.resolve(name).id)
   }
 
   private func checkVariadic(
@@ -220,7 +220,9 @@ struct RoutineBuilder {
       do throws(EngineError) {
         routine.body = try Self.body(routine.language, parts[0])
       } catch {
-        guard !session.checksFunctionBodies, error.category != .limit else { throw error }
+        guard !session.routineCommands.checksFunctionBodies, error.category != .limit else {
+          throw error
+        }
         routine.body = .wrong(error)
       }
     }

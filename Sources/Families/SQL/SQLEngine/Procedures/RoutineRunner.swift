@@ -68,7 +68,7 @@ final class RoutineRunner {
     throws(EngineError) -> SQLValue
   {
     // DO has no name, and so nobody who may not call it.
-    if routine.id != 0 { try session.require(.execute, on: .routine(routine)) }
+    if routine.id != 0 { try session.privileges.require(.execute, on: .routine(routine)) }
     return try running(routine) { () throws(EngineError) in
       try compile(routine, types).value(arguments, session, nil)
     }
@@ -124,7 +124,7 @@ final class RoutineRunner {
       throw .sql("42883", "function with OID \(id) does not exist")
     }
     try caller.checkInterrupt()
-    try session.require(.execute, on: .routine(routine))
+    try session.privileges.require(.execute, on: .routine(routine))
     let before = mayEndTransaction
     mayEndTransaction = false
     defer { mayEndTransaction = before }
@@ -139,10 +139,10 @@ final class RoutineRunner {
   ) throws(EngineError) -> T {
     try checkDepth()
     depth += 1
-    let outer = (session.ruleOwner, session.onlyDefines)
-    (session.ruleOwner, session.onlyDefines) = (ruleOwner, false)
+    let outer = (session.security.ruleOwner, session.security.onlyDefines)
+    (session.security.ruleOwner, session.security.onlyDefines) = (ruleOwner, false)
     defer {
-      (session.ruleOwner, session.onlyDefines) = outer
+      (session.security.ruleOwner, session.security.onlyDefines) = outer
       depth -= 1
     }
     let before = session.settings
@@ -151,11 +151,11 @@ final class RoutineRunner {
     let wasReadOnly = setsMode && session.transaction?.isReadOnly == true
     defer { if setsMode { session.transaction?.isReadOnly = wasReadOnly } }
     if routine.isSecurityDefiner {
-      session.definers.append(session.owner(of: routine.id))
+      session.security.definers.append(session.privileges.owner(of: routine.id))
     }
-    defer { if routine.isSecurityDefiner { session.definers.removeLast() } }
+    defer { if routine.isSecurityDefiner { session.security.definers.removeLast() } }
     do throws(EngineError) {
-      for setting in routine.settings { _ = try session.set(setting) }
+      for setting in routine.settings { _ = try session.settingCommands.set(setting) }
       return try work()
     } catch {
       throw error.withoutPlace
@@ -171,7 +171,7 @@ final class RoutineRunner {
   func compile(_ routine: Routine, _ types: CallTypes) throws(EngineError)
     -> any CompiledRoutine
   {
-    if routine.id == 0 || session.onlyDefines { return try makeBody(routine, types) }
+    if routine.id == 0 || session.security.onlyDefines { return try makeBody(routine, types) }
     let path = session.settings.values["search_path"]
     if session.catalogVersion != catalogVersion || path != searchPath
       || compiled.count >= Self.compiledCountMax
@@ -182,7 +182,8 @@ final class RoutineRunner {
     }
     let key = Key(
       id: routine.id, types: routine.isPolymorphic ? types.arguments + [types.result] : [],
-      user: session.ruleOwner ?? (session.isSuperuser ? nil : session.currentRole.id))
+      user: session.security.ruleOwner
+        ?? (session.roles.isSuperuser ? nil : session.roles.current.id))
     if let found = compiled[key] { return found }
     let body = try makeBody(routine, types)
     // Compiling may itself have changed the catalog's version, as it may run what is constant.
@@ -269,27 +270,4 @@ protocol CompiledRoutine: AnyObject {
   /// All rows of a set, each as one value.
   func rows(_ arguments: [SQLValue], _ session: SQLSession, _ visibility: Visibility?)
     throws(EngineError) -> [SQLValue]
-}
-
-extension SQLSession {
-  /// What a statement inside of a routine sees, and the end of its command.
-  /// - Parameter shared: what the caller sees, if the routine may not write.
-  func nested<T>(
-    _ shared: Visibility?, _ work: (Visibility) throws(EngineError) -> T
-  ) throws(EngineError) -> T {
-    if let shared { return try work(shared) }
-    transaction?.commandID += 1
-    let result = try work(try freshVisibility())
-    transaction?.commandID += 1
-    return result
-  }
-
-  /// What a query of a volatile function sees: all that is committed by now, unless the transaction
-  /// keeps one view.
-  func freshVisibility() throws(EngineError) -> Visibility {
-    let seen = visibility()
-    guard transaction?.readView == nil else { return seen }
-    return Visibility(
-      manager: seen.manager, view: try freshView(), own: seen.own, command: seen.command)
-  }
 }

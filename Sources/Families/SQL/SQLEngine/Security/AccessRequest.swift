@@ -27,21 +27,3 @@ struct ReadMark {
   var request: Int
   var attribute: Int
 }
-
-extension SQLSession {
-  /// - Throws: 42501.
-  func require(_ request: AccessRequest) throws(EngineError) {
-    guard request.isCertain || !request.attributes.isEmpty,
-      let relation = catalog.relation(request.relation)
-    else { return }
-    func isGranted(_ column: Int?) -> Bool {
-      mayUse(request.privilege, relation.id, as: request.role, column: column)
-    }
-    if isGranted(nil) { return }
-    let isGrantedByColumn =
-      request.attributes.isEmpty
-      ? relation.liveColumns.contains { isGranted($0.index) }
-      : request.attributes.allSatisfy { isGranted($0) }
-    guard isGrantedByColumn else { throw denied(.relation(relation)) }
-  }
-}

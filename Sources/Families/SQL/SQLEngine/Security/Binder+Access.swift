@@ -4,18 +4,18 @@ import SQLSyntax
 /// What a statement asks to read and write. Every relation that a statement names passes here.
 extension Binder {
   /// Whose privileges count: within a view, those of its owner.
-  var role: ObjectID { actingRole ?? session.currentRole.id }
+  var role: ObjectID { actingRole ?? session.roles.current.id }
 
   /// Whether nothing is refused: what a superuser reads, and what the superuser's views do.
   var isUnguarded: Bool {
-    if session.onlyDefines { return true }
-    guard let actingRole else { return session.isSuperuser }
-    return actingRole == Role.superuserID || session.role(actingRole)?.has(.superuser) == true
+    if session.security.onlyDefines { return true }
+    guard let actingRole else { return session.roles.isSuperuser }
+    return actingRole == Role.superuserID || session.roles.role(actingRole)?.has(.superuser) == true
   }
 
   /// Grants all that has been asked for, or refuses the first thing that the role may not do.
   func settleRequests() throws(EngineError) {
-    for request in accessRequests { try session.require(request) }
+    for request in accessRequests { try session.privileges.require(request) }
   }
 
   // Reading.
@@ -32,7 +32,8 @@ extension Binder {
     guard let table = item.source.tables.first else { return item }
     var result = item
     result.source = Source(marked(table, relation, request))
-    guard relation.kind == .table, session.accessRules(of: relation.id)?.hasRowSecurity == true
+    guard relation.kind == .table,
+      session.privileges.accessRules(of: relation.id)?.hasRowSecurity == true
     else { return result }
     let (plan, row) = withAllColumns(item.plan, relation)
     if let condition = try rowCondition(relation, [.select], over: row, isCheck: false) {
@@ -75,7 +76,7 @@ extension Binder {
   {
     var row = SourceTable(
       alias: relation.name, relation: relation.id, columns: [],
-      rowType: session.rowType(of: relation))
+      rowType: session.names.rowType(of: relation))
     guard case .scan(var scan) = plan else { return (plan, row) }
     for (attribute, column) in relation.liveColumns {
       let known = scan.outputs.first { $0.attribute == attribute }?.id
@@ -125,7 +126,7 @@ extension Binder {
     for (place, level) in target.levels.enumerated() {
       let isLast = place + 1 == target.levels.count
       let below = isLast ? target.relation : target.levels[place + 1].view
-      let role = session.actingRole(within: level.view) ?? session.currentRole.id
+      let role = session.privileges.actingRole(within: level.view) ?? session.roles.current.id
       guard role != Role.superuserID else { continue }
       let read = level.view.view?.columns.filter { $0.relation == below.id }.map(\.attribute) ?? []
       let all = Set(below.liveColumns.map(\.index))
@@ -143,18 +144,8 @@ extension Binder {
   {
     guard let view = target.levels.last?.view else { return try work() }
     let outer = actingRole
-    actingRole = session.actingRole(within: view)
+    actingRole = session.privileges.actingRole(within: view)
     defer { actingRole = outer }
     return try work()
-  }
-}
-
-extension SQLSession {
-  /// Who reads what a view reads: its owner, or whoever asks if it says `security_invoker`.
-  func actingRole(within view: Relation) -> ObjectID? {
-    let isInvoker = view.options.contains { option in
-      ["true", "on", "yes", "1", "t", "y"].contains { option == "security_invoker=" + $0 }
-    }
-    return isInvoker ? nil : owner(of: view.id)
   }
 }

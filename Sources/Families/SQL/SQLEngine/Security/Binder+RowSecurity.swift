@@ -24,17 +24,17 @@ extension Binder {
     isCheck: Bool
   ) throws(EngineError) -> BoundExpression? {
     guard !isUnguarded, relation.kind == .table,
-      let rules = session.accessRules(of: relation.id), rules.hasRowSecurity,
-      let role = session.role(role), !role.has(.bypassrls)
+      let rules = session.privileges.accessRules(of: relation.id), rules.hasRowSecurity,
+      let role = session.roles.role(role), !role.has(.bypassrls)
     else { return nil }
-    let held = session.rolesHeld(by: role.id)
+    let held = session.roles.rolesHeld(by: role.id)
     if held.contains(rules.owner), !rules.isRowSecurityForced { return nil }
     if session.setting("row_security") == "off" {
       throw .sql(
         "42501",
         "query would be affected by row-level security policy for table \"\(relation.name)\"")
     }
-    let policies = session.policies(of: relation.id)
+    let policies = session.policies.policies(of: relation.id)
     var parts: [BoundExpression] = []
     for command in commands {
       // What is written may be read, too: nobody writes what is hidden then.

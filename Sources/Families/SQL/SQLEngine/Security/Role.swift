@@ -2,6 +2,8 @@
 ///
 /// **Source:** PostgreSQL 15, manual, "Database Roles".
 struct Role {
+  /// The one role that there is before others are made.
+  static let superuserName = "postgres"
   enum Attribute: String, CaseIterable {
     case superuser, inherit, createrole, createdb, login, replication, bypassrls
   }
@@ -32,7 +34,7 @@ struct Role {
   static let publicID: ObjectID = 0
 
   static let superuser: Role = {
-    var role = Role(id: superuserID, name: SQLSession.superuser)
+    var role = Role(id: superuserID, name: Role.superuserName)
     role.attributes = Set(Attribute.allCases)
     return role
   }()

@@ -42,34 +42,3 @@ struct SlowLimits: Equatable {
     return nanosecondsMin.map { nanoseconds >= $0 } ?? false
   }
 }
-
-extension SQLSession {
-  /// A meter for the statement that begins now, if its nodes are to be counted.
-  ///
-  /// What is typed is measured, and so is every plan that is made anew. A script that repeats a
-  /// statement is spared that: its plans come from the cache, and counting costs as much as they
-  /// do.
-  func meterIfMeasured() -> PlanMeter? {
-    measuresRun ? PlanMeter(engine.environment.time) : nil
-  }
-
-  /// When the run begins, for its duration; 0 if nobody asks for that.
-  func runStart() -> Int64 {
-    guard measuresRun || slowLimits.nanosecondsMin != nil else { return 0 }
-    return Int64(clamping: engine.environment.time.monotonicNanoseconds)
-  }
-
-  func note(
-    _ plan: StatementPlan, _ context: ExecutionContext, rowCount: Int, since start: Int64
-  ) {
-    context.work.written = context.affectedCount
-    let isTimed = measuresRun || slowLimits.nanosecondsMin != nil
-    let now = isTimed ? Int64(clamping: engine.environment.time.monotonicNanoseconds) : 0
-    let noted = LastPlan(
-      plan: plan, meter: context.meter, rowCount: rowCount, work: context.work,
-      nanoseconds: now - start, step: last.step)
-    lastPlan = noted
-    engine.lastPlanned = number
-    isSlow = slowLimits.isMet(work: noted.work, nanoseconds: noted.nanoseconds)
-  }
-}

@@ -16,6 +16,15 @@ struct LastStatement {
   var deed: Deed?
   /// It has waited for another session.
   var hasWaited = false
+
+  /// Its text, if the engine has done nothing since, so that it can be rerun from the prior state.
+  func typedText(in engine: SQLEngine) -> String? {
+    guard step == engine.stepCount, step > 0, !text.isEmpty else { return nil }
+    return String(decoding: text, as: UTF8.self)
+  }
+
+  /// The same, unless a rerun would wait for another session.
+  func repeatableText(in engine: SQLEngine) -> String? { hasWaited ? nil : typedText(in: engine) }
 }
 
 /// What a statement did that has no plan: a definition, a setting, the end of a transaction.
@@ -87,33 +96,6 @@ extension CatalogObject {
     if case .array = type.info.kind { return true }
     return type.relation != nil
   }
-}
-
-extension SQLSession {
-  /// Notes what came of the last statement.
-  func remember(_ result: Result<Outcome, EngineError>) {
-    switch result {
-    case .failure(let error): last.refusal = error
-    case .success(.blocked): last.hasWaited = true
-    case .success: break
-    }
-  }
-
-  /// Keeps the text of the last statement, so that it can be run again.
-  func keep(_ text: Span<UInt8>, _ parameters: Parameters) {
-    guard case .none = parameters, text.count <= LastStatement.textLengthMax else { return }
-    last.text = text.withUnsafeBufferPointer { Array($0) }
-  }
-
-  /// What was typed last, if nothing has been done to the engine since: then it can be done again
-  /// from the state before. Nil if that is not so.
-  var typedLast: String? {
-    guard last.step == engine.stepCount, last.step > 0, !last.text.isEmpty else { return nil }
-    return String(decoding: last.text, as: UTF8.self)
-  }
-
-  /// The same, if it would run through at once.
-  var repeatable: String? { last.hasWaited ? nil : typedLast }
 }
 
 extension Statement {

@@ -40,14 +40,14 @@ extension SQLEngine {
 
   /// A wait has ended: its answer is handed out, and the statements behind it get their turn.
   private func finish(_ session: SQLSession, _ result: Result<Outcome, EngineError>) {
-    session.remember(result)
+    session.recorder.remember(result)
     events.append(FinishedWait(session: session.name, result: result))
     while session.run == nil, !session.queue.isEmpty {
       let next = session.queue.removeFirst()
-      session.last = LastStatement()
+      session.recorder.last = LastStatement()
       pulledRows?.finish()
       let answer = session.start(next.text.span, next.parameters)
-      session.remember(answer)
+      session.recorder.remember(answer)
       if case .success(.blocked) = answer { return }
       events.append(FinishedWait(session: session.name, result: answer))
     }
@@ -91,7 +91,9 @@ extension SQLEngine {
   /// When a session's wait ends at the latest, and with what.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, run.wait != nil else { return nil }
-    let (lockTimeout, timeout) = (session.lockTimeoutMilliseconds, session.timeoutMilliseconds)
+    let (lockTimeout, timeout) = (
+      session.settings.lockTimeoutMilliseconds, session.settings.timeoutMilliseconds
+    )
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
       return (run.startMilliseconds + timeout, .statementTimeout)
@@ -130,24 +132,5 @@ extension SQLEngine {
     if waiting.contains(where: { if case .time? = $0.run?.wait { true } else { false } }) {
       settleWaits()
     }
-  }
-}
-
-extension SQLSession {
-  /// To which part of the transaction the lock belongs that the session stands in line for.
-  var lockRequestPart: TransactionID {
-    run?.isSessionLock == true
-      ? TransactionManager.none : run?.start?.writer ?? transaction?.id ?? TransactionManager.none
-  }
-
-  /// Waits for parts of other transactions that stand between it and a row.
-  func wait(forParts parts: [TransactionID], of row: RowLocks.Row) -> EngineError {
-    run?.awaitedRow = row
-    return wait(forParts: parts)
-  }
-
-  func cancelWait() {
-    engine.forget(self)
-    engine.settleWaits()
   }
 }

@@ -7,7 +7,7 @@ extension SQLSession {
   static let epochMicroseconds: Int64 = 946_684_800_000_000
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
-    guard let clientEncoding else {
+    guard let clientEncoding = settings.clientEncoding else {
       try ClientEncoding.requireUTF8(statement)
       return try executeDecoded(statement, parameters)
     }
@@ -28,11 +28,11 @@ extension SQLSession {
     }
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     engine.pulledRows?.finish()
-    last = LastStatement(step: engine.stepCount)
+    recorder.last = LastStatement(step: engine.stepCount)
     let result = start(statement, parameters)
-    remember(result)
-    if measuresRun || last.refusal != nil { keep(statement, parameters) }
-    if isSlow { keepSlow(statement) }
+    recorder.remember(result)
+    if recorder.measuresRun || recorder.last.refusal != nil { recorder.keep(statement, parameters) }
+    if recorder.isSlow { recorder.keepSlow(statement, self) }
     if let rows = engine.pulledRows {
       rows.text = statement.withUnsafeBufferPointer {
         Array($0.prefix(SlowStatements.textLengthMax))
@@ -50,20 +50,19 @@ extension SQLSession {
     evaluation.statementTime = engine.environment.time.nowMicroseconds - Self.epochMicroseconds
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
-    measuresRun = true
     engine.pace.note(atMicroseconds: evaluation.statementTime)
-    isAttended = engine.isAttended && !engine.pace.isRelentless
+    recorder.beginStatement(isAttended: engine.isAttended && !engine.pace.isRelentless)
     engine.isAttended = false
     do throws(EngineError) {
-      copyData = nil
+      copyInput.data = nil
       // A driver must not change its role without logging in.
-      if let words = Self.connectWords(statement), settings.values[Self.clientSetting] == nil {
-        return .success(try connect(to: words.first, as: words.dropFirst().first))
+      if let words = Self.connectWords(statement), settings.values[SettingNames.client] == nil {
+        return .success(try databases.connect(to: words.first, as: words.dropFirst().first))
       }
       if case .none = parameters,
         let known = statement.withUnsafeBufferPointer({ plans.find($0, self) })
       {
-        measuresRun = isAttended
+        recorder.noteCachedPlan()
         let begun = StatementRun(known.plan.statement, known.values, of: self, plan: known.plan)
         run = begun
         let result = proceed()
@@ -72,7 +71,7 @@ extension SQLSession {
         return result
       }
       if case .named(let members) = parameters {
-        guard let begun = try driverRun(statement, members) else {
+        guard let begun = try driver.bind(statement, members) else {
           return .success(.tag("", notices: []))
         }
         run = begun
@@ -111,7 +110,7 @@ extension SQLSession {
   private func parse(_ text: Span<UInt8>) throws(EngineError) -> Statement? {
     if let known = text.withUnsafeBufferPointer({ plans.control($0) }) { return known }
     if let (end, data) = CopyExtent.split(text) {
-      copyData = data
+      copyInput.data = data
       return try SQLText.parse(text.extracting(0..<end), for: self)?.statement
     }
     guard let statement = try SQLText.parse(text, for: self)?.statement else { return nil }
@@ -136,7 +135,7 @@ extension SQLSession {
     do throws(EngineError) {
       let outcome = try perform(run)
       self.run = nil
-      if isSlow, let text = run.text { keepSlow(text.span) }
+      if recorder.isSlow, let text = run.text { recorder.keepSlow(text.span, self) }
       return .success(outcome)
     } catch {
       guard error.isWait, let wait = run.wait else {
@@ -177,7 +176,7 @@ extension SQLSession {
     if case .transaction(let control) = run.statement {
       let before = transaction.map { Deed.Block($0, database.log) }
       let outcome = try runControl(control)
-      last.deed = Deed(statement: run.statement, before: before)
+      recorder.last.deed = Deed(statement: run.statement, before: before)
       return outcome
     }
     if transaction?.isFailed == true { throw .failedTransaction() }
@@ -193,10 +192,10 @@ extension SQLSession {
     pullsRows = run.statement.givesRowsOfQuery && transaction.serializable == nil
     defer { pullsRows = false }
     let outcome = try answer(run)
-    try readBackDefinitions(from: start.undo.catalogCount)
-    try awaitRivals(from: start.undo.catalogCount)
+    try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)
+    try catalogEditor.awaitRivals(from: start.undo.catalogCount)
     if run.plan == nil, !run.statement.isToldByPlan {
-      last.deed = Deed(
+      recorder.last.deed = Deed(
         statement: run.statement, before: Deed.Block(transaction, database.log),
         changes: transaction.catalogChanges[start.undo.catalogCount...])
     }
@@ -207,7 +206,9 @@ extension SQLSession {
   }
 
   private func answer(_ run: StatementRun) throws(EngineError) -> Outcome {
-    if let known = run.driven, run.statement.hasKeptPlan { return try self.run(known, run.values) }
+    if let known = run.driven, run.statement.hasKeptPlan {
+      return try self.driver.run(known, run.values)
+    }
     guard let plan = run.plan else { return try perform(run.statement, run.values) }
     for lock in plan.locks { try self.lock(lock.relation, lock.mode) }
     guard plan.catalogVersion != catalogVersion, let text = run.text else {
@@ -307,5 +308,24 @@ extension SQLSession {
 
   func tag(_ text: String) -> Outcome {
     .tag(text, notices: evaluation.notices.isEmpty ? notices : notices + evaluation.notices)
+  }
+
+  /// Has the statement interrupted when `statement_timeout` is over.
+  /// - Parameter passed: the nanoseconds that it has had already.
+  func startTimer(after passed: @autoclosure () -> Int64) {
+    guard settings.timeoutMilliseconds > 0 else { return }
+    evaluation.budget.startTimer(milliseconds: settings.timeoutMilliseconds - passed() / 1_000_000)
+  }
+
+  func stopTimer() {
+    if settings.timeoutMilliseconds > 0 { evaluation.budget.stopTimer() }
+  }
+
+  /// The types of a statement's parameters, where whoever sent it has told them.
+  func parameterTypes(of values: [SQLValue]) -> [SQLType?] {
+    guard let types = run?.driven?.types, types.count == values.count else {
+      return Array(repeating: nil, count: values.count)
+    }
+    return types
   }
 }

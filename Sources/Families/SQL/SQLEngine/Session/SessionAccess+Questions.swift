@@ -10,31 +10,31 @@ extension SessionAccess {
     switch question {
     case .viewDefinition(let id, let style):
       return CatalogReader.optional(
-        catalog.relation(id).flatMap { session.viewDefinition(of: $0, style: style) })
+        catalog.relation(id).flatMap { session.printer.viewDefinition(of: $0, style: style) })
     case .indexDefinition(let id, let column, let style): return indexText(id, column, style)
     case .constraintDefinition(let id, let style): return constraintText(id, style)
     case .serialSequence(let table, let column): return try serialSequence(table, column)
     case .comment(let id, let place): return comment(id, place)
     case .isVisible(let id):
-      return catalog.objects[id].map { .bool(session.isVisible($0)) } ?? .null
+      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .typeIsVisible(let id):
       if BuiltinTypes.byID[TypeID(id)] != nil { return .bool(true) }
-      return catalog.objects[id].map { .bool(session.isVisible($0)) } ?? .null
+      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .functionIsVisible(let id):
       if SystemTables.builtinFunctions.indices.contains(Int(id) - 1) { return .bool(true) }
-      return catalog.objects[id].map { .bool(session.isVisible($0)) } ?? .null
+      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .roleName(let id):
-      return .text(session.role(id)?.name ?? "unknown (OID=\(id))")
+      return .text(session.roles.role(id)?.name ?? "unknown (OID=\(id))")
     case .relationSize(let id):
       guard let relation = catalog.relation(id) else { return .null }
       let pages = session.database.heaps[relation.heap]?.pages.count ?? 0
       return .int(pages * 8192)
     case .schema(let name):
-      return session.schema(named: Self.folded(name)).map { CatalogReader.id($0) } ?? .null
+      return session.names.schema(named: Self.folded(name)).map { CatalogReader.id($0) } ?? .null
     case .role(let name):
-      return session.role(named: Self.folded(name)).map { CatalogReader.id($0.id) } ?? .null
+      return session.roles.role(named: Self.folded(name)).map { CatalogReader.id($0.id) } ?? .null
     case .schemas(let withImplicit):
-      let path = withImplicit ? session.searchPath : session.listedSchemas
+      let path = withImplicit ? session.names.searchPath : session.names.listedSchemas
       let found = path.filter { catalog.objects[$0] != nil }.map { catalog.schemaName($0) }
       return .array(SQLArray(found.map { .text($0) }, of: .name))
     case .functionArguments, .functionResult, .functionDefinition:
@@ -45,7 +45,8 @@ extension SessionAccess {
       return CatalogReader.optional(routineName(id, withTypes: withTypes))
     case .hasSession(let number):
       return .bool(session.engine.sessions.contains { $0.number == Int(number) })
-    case .privilege(let question): return try session.answer(question, &context)
+    case .privilege(let question):
+      return try PrivilegeInquiry(session: session).answer(question, &context)
     case .triggerDefinition(let id, let style):
       return triggerText(id, isRule: false, style)
     case .ruleDefinition(let id): return triggerText(id, isRule: true, .catalog)
@@ -58,7 +59,8 @@ extension SessionAccess {
     case .databaseSize:
       return .int(session.database.heaps.values.reduce(0) { $0 + $1.pages.count * 8192 })
     case .partitionKey(let id):
-      return CatalogReader.optional(catalog.relation(id).flatMap { session.partitionKey(of: $0) })
+      return CatalogReader.optional(
+        catalog.relation(id).flatMap { session.printer.partitionKey(of: $0) })
     }
   }
 
@@ -68,13 +70,13 @@ extension SessionAccess {
   }
 
   private static func folded(_ name: String) -> String {
-    SQLSession.names(inList: name).first ?? name
+    NameResolver.names(inList: name).first ?? name
   }
 
   private func indexText(_ id: UInt32, _ column: Int, _ style: Deparser.Style) -> SQLValue {
     guard let index = session.catalog.index(id) else { return .null }
     guard column > 0 else {
-      return CatalogReader.optional(session.indexDefinition(of: index, style: style))
+      return CatalogReader.optional(session.printer.indexDefinition(of: index, style: style))
     }
     guard column <= index.keys.count else { return .text("") }
     let key = index.keys[column - 1]
@@ -92,8 +94,8 @@ extension SessionAccess {
       for trigger in relation.triggers where trigger.id == id && (trigger.rule != nil) == isRule {
         return .text(
           isRule
-            ? session.ruleDefinition(of: trigger, in: relation)
-            : session.triggerDefinition(
+            ? session.printer.ruleDefinition(of: trigger, in: relation)
+            : session.printer.triggerDefinition(
               of: trigger, in: relation, isShort: style == .pretty))
       }
     }
@@ -107,7 +109,8 @@ extension SessionAccess {
     }
     for relation in session.catalog.relations {
       if let constraint = relation.constraints.first(where: { $0.id == id }) {
-        return .text(session.constraintDefinition(of: constraint, in: relation, style: style))
+        return .text(
+          session.printer.constraintDefinition(of: constraint, in: relation, style: style))
       }
     }
     return .null
@@ -164,10 +167,10 @@ extension SessionAccess {
       return .text(parts.joined(separator: ", "))
     case .functionResult(let id):
       guard let routine = session.catalog.routine(id) else { return .null }
-      return routine.kind == .procedure ? .null : .text(session.resultText(of: routine))
+      return routine.kind == .procedure ? .null : .text(session.printer.resultText(of: routine))
     case .functionDefinition(let id):
       guard let routine = session.catalog.routine(id) else { return .null }
-      return .text(session.functionDefinition(of: routine))
+      return .text(session.printer.functionDefinition(of: routine))
     default: return .null
     }
   }

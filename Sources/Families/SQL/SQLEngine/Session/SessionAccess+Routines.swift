@@ -7,7 +7,7 @@ extension SessionAccess {
   /// - Throws: 42883 if there is none, 42725 if a name alone means several.
   func routineID(of text: String, withTypes: Bool) throws(EngineError) -> UInt32 {
     let name = text.prefix { $0 != "(" }
-    let parts = SQLSession.names(inList: String(name), separatedBy: ".")
+    let parts = NameResolver.names(inList: String(name), separatedBy: ".")
     var types: [TypeID]?
     if withTypes {
       guard let end = text.lastIndex(of: ")"), name.endIndex < end else {
@@ -34,7 +34,8 @@ extension SessionAccess {
   /// The functions that a name can mean, those of the library among them.
   private func routines(_ path: [String]) -> [(id: UInt32, types: [TypeID])] {
     guard let name = path.last else { return [] }
-    let schemas = path.count > 1 ? [session.schema(named: path[0]) ?? 0] : session.searchPath
+    let schemas =
+      path.count > 1 ? [session.names.schema(named: path[0]) ?? 0] : session.names.searchPath
     var found: [(id: UInt32, types: [TypeID])] = []
     if schemas.contains(Catalog.systemSchema) || path.count == 1 {
       for (index, definition) in SystemTables.builtinFunctions.enumerated()
@@ -52,8 +53,9 @@ extension SessionAccess {
     let name: String
     let types: [SQLType]
     if let routine = session.catalog.routine(id) {
-      let isVisible = session.isVisible(.routine(routine))
-      name = isVisible ? Deparser.quoted(routine.name) : session.qualifiedName(.routine(routine))
+      let isVisible = session.describer.isVisible(.routine(routine))
+      name =
+        isVisible ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
       types = routine.arguments.map(\.type)
     } else {
       let index = Int(id) - 1

@@ -15,7 +15,7 @@ final class SessionAccess: CatalogAccess {
 
   func refreshCasts() {
     guard casts.catalogVersion != session.catalogVersion else { return }
-    let known = session.casts.map { (UserCast.name($0.source, $0.target), $0) }
+    let known = session.casts.all.map { (UserCast.name($0.source, $0.target), $0) }
     casts = (
       session.catalogVersion, Dictionary(known, uniquingKeysWith: { first, _ in first })
     )
@@ -37,14 +37,16 @@ final class SessionAccess: CatalogAccess {
 
   func typeID(named name: String, schema: String?) -> TypeID? {
     if let schema {
-      if let builtin = session.builtinType(named: name, schema: schema) { return builtin }
-      guard let id = session.schema(named: schema),
+      if let builtin = session.extensions.builtinType(named: name, schema: schema) {
+        return builtin
+      }
+      guard let id = session.names.schema(named: schema),
         case .type(let type)? = catalog.find(.type, name, in: id)
       else { return nil }
       return type.info.id
     }
-    if let builtin = session.builtinType(named: name, schema: nil) { return builtin }
-    for id in session.searchPath {
+    if let builtin = session.extensions.builtinType(named: name, schema: nil) { return builtin }
+    for id in session.names.searchPath {
       if case .type(let type)? = catalog.find(.type, name, in: id) { return type.info.id }
     }
     return nil
@@ -52,8 +54,8 @@ final class SessionAccess: CatalogAccess {
 
   func shownName(of type: TypeInfo) -> String {
     guard let object = catalog.objects[type.id.rawValue] else { return type.displayName }
-    return session.isVisible(object)
-      ? Deparser.quoted(object.name) : session.qualifiedName(object)
+    return session.describer.isVisible(object)
+      ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }
 
   /// As PostgreSQL prints a type, with its modifier left out.
@@ -98,12 +100,12 @@ final class SessionAccess: CatalogAccess {
   }
 
   func relationID(named name: String) throws(EngineError) -> UInt32? {
-    let parts = SQLSession.names(inList: name, separatedBy: ".")
+    let parts = NameResolver.names(inList: name, separatedBy: ".")
     guard let last = parts.last else { return nil }
-    if parts.count > 1 { try session.requireUsage(of: Identifier(parts[0])) }
+    if parts.count > 1 { try session.privileges.requireUsage(of: Identifier(parts[0])) }
     let schemas =
       parts.count > 1
-      ? session.schema(named: parts[0]).map { [$0] } ?? [] : session.searchPath
+      ? session.names.schema(named: parts[0]).map { [$0] } ?? [] : session.names.searchPath
     for schema in schemas {
       if let found = catalog.find(.relation, last, in: schema) { return found.id }
     }
@@ -112,8 +114,8 @@ final class SessionAccess: CatalogAccess {
 
   func relationName(_ id: UInt32) -> String? {
     guard let object = catalog.objects[id] else { return nil }
-    return session.isVisible(object)
-      ? Deparser.quoted(object.name) : session.qualifiedName(object)
+    return session.describer.isVisible(object)
+      ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }
 
   /// Refuses a sequence to who has none of some privileges. That of an identity column is the
@@ -121,25 +123,27 @@ final class SessionAccess: CatalogAccess {
   private func require(_ privileges: AccessRules.Privilege..., on sequence: Relation)
     throws(EngineError)
   {
-    guard !session.isSuperuser else { return }
+    guard !session.roles.isSuperuser else { return }
     let isIdentity = sequence.owner.map { owner in
       catalog.relation(owner.relation)?.columns[owner.attribute].identity != nil
     }
-    let role = session.currentRole.id
-    let isAllowed = privileges.contains { session.mayUse($0, sequence.id, as: role) }
-    guard isIdentity == true || isAllowed else { throw session.denied(.relation(sequence)) }
+    let role = session.roles.current.id
+    let isAllowed = privileges.contains { session.privileges.mayUse($0, sequence.id, as: role) }
+    guard isIdentity == true || isAllowed else {
+      throw session.privileges.denied(.relation(sequence))
+    }
   }
 
   func nextSequenceValue(_ id: UInt32) throws(EngineError) -> Int64 {
     if let relation = catalog.relation(id), relation.sequence != nil {
       try require(.usage, .update, on: relation)
-      if !session.isTemporary(id) { try session.requireReadWrite("nextval()") }
+      if !session.temporaryTables.contains(id) { try session.requireReadWrite("nextval()") }
     }
     try session.lock(id, .rowExclusive)
     let entry = try session.once { () throws(EngineError) in .number(try advanceSequence(id)) }
     guard case .number(let value) = entry else { return 0 }
-    session.sequenceValues[id] = value
-    session.lastSequence = id
+    session.sequences.values[id] = value
+    session.sequences.last = id
     return value
   }
 
@@ -181,7 +185,7 @@ final class SessionAccess: CatalogAccess {
       throw notSequence(id)
     }
     try require(.select, .usage, on: relation)
-    guard let value = session.sequenceValues[id] else {
+    guard let value = session.sequences.values[id] else {
       throw .sql(
         "55000",
         "currval of sequence \"\(relation.name)\" is not yet defined in this session")
@@ -190,7 +194,7 @@ final class SessionAccess: CatalogAccess {
   }
 
   func lastSequenceValue() throws(EngineError) -> Int64 {
-    guard let id = session.lastSequence, let value = session.sequenceValues[id] else {
+    guard let id = session.sequences.last, let value = session.sequences.values[id] else {
       throw .sql("55000", "lastval is not yet defined in this session")
     }
     if let relation = catalog.relation(id) { try require(.select, .usage, on: relation) }
@@ -202,7 +206,7 @@ final class SessionAccess: CatalogAccess {
       throw notSequence(id)
     }
     try require(.update, on: relation)
-    if !session.isTemporary(id) { try session.requireReadWrite("setval()") }
+    if !session.temporaryTables.contains(id) { try session.requireReadWrite("setval()") }
     guard value >= parameters.minimum, value <= parameters.maximum else {
       throw .sql(
         "22003",
@@ -215,23 +219,23 @@ final class SessionAccess: CatalogAccess {
         isTemporary: relation.isTemporary)
       return .done
     }
-    if isCalled { session.sequenceValues[id] = value }
+    if isCalled { session.sequences.values[id] = value }
   }
 
   func sessionFact(_ name: String) -> String? {
     switch name {
-    case "current_user", "user", "current_role": session.currentUser
-    case "session_user": session.sessionUser
+    case "current_user", "user", "current_role": session.roles.currentUser
+    case "session_user": session.roles.sessionUser
     case "current_database", "current_catalog": session.databaseName
     case "trigger_depth": "\(session.routines.triggerDepth)"
     case "current_schema":
-      session.listedSchemas.first { !Catalog.isTemporary($0) }.map { catalog.schemaName($0) }
+      session.names.listedSchemas.first { !Catalog.isTemporary($0) }.map { catalog.schemaName($0) }
     default: nil
     }
   }
 
   func setting(_ name: String) -> String? {
-    session.transactionMode(named: name) ?? session.setting(name)
+    session.settingCommands.transactionMode(named: name) ?? session.setting(name)
   }
 
   func changeSetting(_ name: String, to value: String, isLocal: Bool) throws(EngineError)

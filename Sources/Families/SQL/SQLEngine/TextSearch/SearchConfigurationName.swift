@@ -10,7 +10,7 @@ struct SearchConfigurationName {
 
   /// - Throws: 42704.
   init(_ name: String, _ catalog: any CatalogAccess) throws(EngineError) {
-    let parts = SQLSession.names(inList: name.split(separator: ".").joined(separator: ","))
+    let parts = NameResolver.names(inList: name.split(separator: ".").joined(separator: ","))
     let isSystem = parts.count < 2 || parts[0] == "pg_catalog"
     if isSystem, let last = parts.last, SearchConfiguration.names.contains(last) {
       text = last

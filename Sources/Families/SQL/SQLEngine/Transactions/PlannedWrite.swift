@@ -15,7 +15,9 @@ struct PlannedWrite {
   init?(_ statement: Statement, _ binder: Binder) {
     let session = binder.session
     guard
-      binder.locks.contains(where: { $0.mode >= .rowShare && !session.isTemporary($0.relation) })
+      binder.locks.contains(where: {
+        $0.mode >= .rowShare && !session.temporaryTables.contains($0.relation)
+      })
     else { return nil }
     if statement.isQuery, let strength = binder.firstRowLockStrength {
       command = "SELECT \(strength.words)"
@@ -26,20 +28,4 @@ struct PlannedWrite {
 
   /// - Throws: 25006 in a read-only transaction.
   func check(in session: SQLSession) throws(EngineError) { try session.requireReadWrite(command) }
-}
-
-extension SQLSession {
-  /// - Throws: 25006 for a kind of statement that a read-only transaction never runs.
-  func refuseIfReadOnly(_ statement: Statement) throws(EngineError) {
-    guard transaction?.isReadOnly == true, let command = statement.commandRefusedIfReadOnly else {
-      return
-    }
-    try requireReadWrite(command)
-  }
-
-  /// - Throws: 25006 in a read-only transaction.
-  func requireReadWrite(_ command: String) throws(EngineError) {
-    guard transaction?.isReadOnly == true else { return }
-    throw .sql("25006", "cannot execute \(command) in a read-only transaction")
-  }
 }

@@ -65,11 +65,6 @@ struct PreparedTransaction {
   }
 }
 
-extension SQLSession {
-  /// It stands for a prepared transaction.
-  var isHolder: Bool { number < 0 }
-}
-
 extension SQLEngine {
   /// All that may have a transaction: sessions, and what stands for prepared ones.
   var holders: [SQLSession] { prepared.isEmpty ? sessions : sessions + prepared.map(\.holder) }

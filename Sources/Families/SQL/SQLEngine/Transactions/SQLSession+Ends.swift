@@ -1,3 +1,4 @@
+import SQLSyntax
 import Core
 
 /// How transactions, and parts of them, begin and end.
@@ -28,13 +29,11 @@ extension SQLSession {
     engine.log(end: ended, of: transaction)
     database.transactions.end(ended, as: .aborted)
     transaction.liveIDs.removeLast(ended.count)
-    cursors = cursors.filter { _, cursor in
-      cursor.transaction != transaction.id || cursor.liveCount <= undo.liveCount
-    }
+    cursors.removeAll { $0.transaction == transaction.id && $0.liveCount > undo.liveCount }
     transaction.heldLock = nil
     database.rowLocks.release(parts: ended, owner: transaction.id)
     database.locks.releaseAll(owner: number) { _, holder in ended.contains(holder.part) }
-    undoDefinitions(of: transaction, downTo: undo.catalogCount)
+    catalogEditor.undoDefinitions(of: transaction, downTo: undo.catalogCount)
     if transaction.deferredChecks.count > undo.deferredCount {
       transaction.deferredChecks.removeLast(
         transaction.deferredChecks.count - undo.deferredCount)
@@ -76,10 +75,10 @@ extension SQLSession {
     let id = database.transactions.begin()
     settingsAtBegin = settings
     let begun = Transaction(
-      id: id, isolation: usualModes.isolation, isExplicit: isExplicit,
+      id: id, isolation: settings.defaultModes.isolation, isExplicit: isExplicit,
       startMicroseconds: evaluation.statementTime)
-    begun.isReadOnly = usualModes.isReadOnly
-    begun.isDeferrable = usualModes.isDeferrable
+    begun.isReadOnly = settings.defaultModes.isReadOnly
+    begun.isDeferrable = settings.defaultModes.isDeferrable
     transaction = begun
   }
 
@@ -87,15 +86,15 @@ extension SQLSession {
     guard let transaction else { return }
     do throws(EngineError) {
       try runDeferredChecks(transaction)
-      try awaitRivals()
+      try catalogEditor.awaitRivals()
       if let tracked = transaction.serializable { try database.serializable.prepare(tracked) }
     } catch {
       if !error.isWait { rollBack() }
       throw error
     }
     do throws(EngineError) {
-      try endCursors(isCommitted: true, of: transaction.id)
-      try endTemporaryTables()
+      try cursors.commit(transaction.id)
+      try temporaryTables.runCommitActions()
     } catch {
       if !error.isWait { rollBack() }
       throw error
@@ -110,23 +109,23 @@ extension SQLSession {
   /// Commits a transaction in whose way nothing stands but the disk.
   func complete(_ transaction: Transaction) throws(EngineError) {
     try engine.makeDurable(transaction, of: self)
-    publishDefinitions(of: transaction)
+    catalogEditor.publishDefinitions(of: transaction)
     if transaction.hasWritten { database.changeCount += 1 }
     database.transactions.end(transaction.liveIDs, as: .committed)
     if settings.hasLocal { settings.endTransaction() }
     if let tracked = transaction.serializable { database.serializable.commit(tracked) }
-    if !transaction.notifications.isEmpty { deliverNotifications(of: transaction) }
+    if !transaction.notifications.isEmpty { notifications.deliver(of: transaction) }
     finish(transaction)
   }
 
   func rollBack() {
     guard let transaction else { return }
     if transaction.hasWritten { noteRollback() }
-    undoDefinitions(of: transaction, downTo: 0)
+    catalogEditor.undoDefinitions(of: transaction, downTo: 0)
     settings = settingsAtBegin
     engine.log(end: transaction.liveIDs, of: transaction)
     database.transactions.end(transaction.liveIDs, as: .aborted)
-    cursors = cursors.filter { $0.value.transaction != transaction.id }
+    cursors.removeAll { $0.transaction == transaction.id }
     if let tracked = transaction.serializable { database.serializable.rollBack(tracked) }
     finish(transaction)
   }
@@ -143,4 +142,50 @@ extension SQLSession {
     else { return }
     database.transactions.giveBack(transaction.id)
   }
+
+  /// Checks what was put off until now.
+  func runDeferredChecks(_ transaction: Transaction) throws(EngineError) {
+    // What a trigger writes may itself put something off.
+    while !transaction.deferredChecks.isEmpty {
+      let due = transaction.deferredChecks
+      transaction.deferredChecks = []
+      do throws(EngineError) {
+        try References.run(due, plainContext(), isAtCommit: true)
+      } catch {
+        // After a wait all of it is due again.
+        if error.isWait { transaction.deferredChecks = due + transaction.deferredChecks }
+        throw error
+      }
+    }
+  }
+
+  /// Checks what was put off but is to be checked at once from now on.
+  func runImmediateChecks(_ transaction: Transaction) throws(EngineError) {
+    let due = transaction.deferredChecks.filter { !$0.check.isDeferred(in: transaction) }
+    try References.run(due, plainContext(), isAtCommit: true)
+    transaction.deferredChecks.removeAll { !$0.check.isDeferred(in: transaction) }
+  }
+
+  /// Ends the transaction that the session stands for. It stays prepared if the disk refuses.
+  func endHeld(isCommitted: Bool) throws(EngineError) {
+    guard let transaction else { return }
+    if isCommitted { return try complete(transaction) }
+    try engine.makeRolledBack(transaction, of: self)
+    rollBack()
+  }
+
+  /// The transaction is gone, and the database that it was of; a block waits for its ROLLBACK.
+  func loseTransaction() {
+    let isExplicit = transaction?.isExplicit == true
+    transaction = nil
+    guard isExplicit else { return }
+    let empty = Transaction(
+      id: database.transactions.begin(), isolation: .readCommitted, isExplicit: true,
+      startMicroseconds: evaluation.statementTime)
+    empty.isFailed = true
+    transaction = empty
+  }
+
+  /// A commit failed, and its transaction is over.
+  func forgetTransaction() { transaction = nil }
 }

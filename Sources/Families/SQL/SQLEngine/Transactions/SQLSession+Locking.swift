@@ -54,4 +54,21 @@ extension SQLSession {
     guard case .view(let view) = entry else { throw .internalError("the journal is out of step") }
     return view
   }
+
+  /// To which part of the transaction the lock belongs that the session stands in line for.
+  var lockRequestPart: TransactionID {
+    run?.isSessionLock == true
+      ? TransactionManager.none : run?.start?.writer ?? transaction?.id ?? TransactionManager.none
+  }
+
+  /// Waits for parts of other transactions that stand between it and a row.
+  func wait(forParts parts: [TransactionID], of row: RowLocks.Row) -> EngineError {
+    run?.awaitedRow = row
+    return wait(forParts: parts)
+  }
+
+  func cancelWait() {
+    engine.forget(self)
+    engine.settleWaits()
+  }
 }

@@ -67,42 +67,24 @@ struct SessionMemory {
   private let random: SeededRandom
   fileprivate let statementTime: Int64
   private let settings: Settings
-  private let sequenceValues: [ObjectID: Int64]
-  private let lastSequence: ObjectID?
-  /// Each with where it stood; nil if there was none.
-  private let cursors: [String: (cursor: Cursor, position: Int)]?
+  private let sequences: SessionSequences
+  private let cursors: SessionCursors.Positions?
 
   init(of session: SQLSession) {
     random = session.evaluation.random
     statementTime = session.evaluation.statementTime
     settings = session.settings
-    sequenceValues = session.sequenceValues
-    lastSequence = session.lastSequence
-    cursors = session.cursors.isEmpty ? nil : session.cursors.mapValues { ($0, $0.position) }
+    sequences = session.sequences
+    cursors = session.cursors.positions
   }
 
   func restore(to session: SQLSession) {
     session.evaluation.random = random
     session.evaluation.statementTime = statementTime
     session.settings = settings
-    session.sequenceValues = sequenceValues
-    session.lastSequence = lastSequence
-    session.cursors = cursors?.mapValues(\.cursor) ?? [:]
-    for (cursor, position) in (cursors ?? [:]).values { cursor.position = position }
+    session.sequences = sequences
+    session.cursors.restore(cursors ?? [:])
     session.evaluation.notices = []
     session.notices = []
-  }
-}
-
-extension SQLSession {
-  /// Has the statement interrupted when `statement_timeout` is over.
-  /// - Parameter passed: the nanoseconds that it has had already.
-  func startTimer(after passed: @autoclosure () -> Int64) {
-    guard timeoutMilliseconds > 0 else { return }
-    evaluation.budget.startTimer(milliseconds: timeoutMilliseconds - passed() / 1_000_000)
-  }
-
-  func stopTimer() {
-    if timeoutMilliseconds > 0 { evaluation.budget.stopTimer() }
   }
 }

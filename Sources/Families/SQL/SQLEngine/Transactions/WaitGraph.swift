@@ -104,7 +104,7 @@ extension SQLEngine {
   }
 
   private func patience(of session: SQLSession) -> Int64 {
-    session.milliseconds(of: "deadlock_timeout")
+    session.settings.milliseconds(of: "deadlock_timeout")
   }
 
   /// Tries to do without a victim: lets one of the cycle pass another in line.

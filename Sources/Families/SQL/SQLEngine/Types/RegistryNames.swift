@@ -87,7 +87,8 @@ enum RegistryNames {
       case .regnamespace:
         context.catalog.schemaName(UInt32(truncatingIfNeeded: number))
       case .regrole:
-        (context.catalog as? SessionAccess)?.session.role(UInt32(truncatingIfNeeded: number))?.name
+        (context.catalog as? SessionAccess)?.session.roles.role(UInt32(truncatingIfNeeded: number))?
+          .name
       default:
         routineName(
           UInt32(truncatingIfNeeded: number), withTypes: type == .regprocedure, &context)

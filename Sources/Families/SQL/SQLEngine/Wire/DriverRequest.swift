@@ -45,7 +45,7 @@ extension SQLSession {
     switch request {
     case .connect(let database, let user, let settings):
       try connect(driverTo: database, as: user, settings)
-    case .prepare(let name, let text, let types): try prepare(name, text, types)
+    case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
     case .deallocate(let name): prepared[name] = nil
     case .group: isGrouping = true
     case .end(let commits):
@@ -63,29 +63,16 @@ extension SQLSession {
     driverTo database: String, as user: String, _ given: [(name: String, value: String)]
   ) throws(EngineError) {
     let isOwnName = database == user && catalog.find(.entry(.database), database, in: 0) == nil
-    let role = try loginRole(named: user)
-    _ = try connect(to: isOwnName ? Self.databaseName : database, as: role.name)
-    try requireConnectPrivilege(of: role)
-    settings.put(Self.clientSetting, "on", isLocal: false)
+    let role = try login.loginRole(named: user)
+    _ = try databases.connect(to: isOwnName ? Catalog.defaultDatabaseName : database, as: role.name)
+    try login.requireConnectPrivilege(of: role)
+    settings.put(SettingNames.client, "on", isLocal: false)
     for (name, value) in given {
       let key = name.lowercased()
       guard SettingNames.defaults[key] != nil || key.contains(".") else {
         throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")
       }
-      try change(key, [value], isLocal: false)
+      try settingCommands.change(key, [value], isLocal: false)
     }
-  }
-
-  /// Set where a driver has connected.
-  static let clientSetting = "loupe.client"
-
-  private func prepare(_ name: String, _ text: [UInt8], _ types: [UInt32]) throws(EngineError) {
-    guard prepared[name] == nil else {
-      throw .sql("42P05", "prepared statement \"\(name)\" already exists")
-    }
-    let known = try driverStatement(text.span, types)
-    guard let statement = known.statement else { return }
-    prepared[name] = PreparedStatement(
-      statement: statement, types: known.types, text: text, isFromSQL: false)
   }
 }

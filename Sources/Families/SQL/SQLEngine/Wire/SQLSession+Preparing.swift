@@ -14,17 +14,17 @@ extension SQLSession: Preparing {
       }
     case .blank, .incomplete: return []
     }
-    if clientEncoding == nil { try ClientEncoding.requireUTF8(text) }
+    if settings.clientEncoding == nil { try ClientEncoding.requireUTF8(text) }
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     return try SQLText.statements(text, for: self).map { Int($0.span.start)..<Int($0.span.end) }
   }
 
   func outline(of statement: Span<UInt8>, parameterTypes: [UInt32]) throws(EngineError)
     -> StatementOutline
-  { try driverStatement(statement, parameterTypes).outline }
+  { try driver.describe(statement, parameterTypes).outline }
 
   func columns(ofCursor name: String) -> [Column]? {
-    cursors[name].map { $0.columns.map { column($0.name, $0.type) } }
+    cursors[name].map { $0.columns.map { results.column($0.name, $0.type) } }
   }
 
   func preparedStatement(named name: String) -> PreparedText? {
@@ -55,7 +55,7 @@ extension SQLSession: Preparing {
 
   /// A text of the client's in UTF-8.
   func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
-    if let clientEncoding { return clientEncoding.decoded(text) }
+    if let clientEncoding = settings.clientEncoding { return clientEncoding.decoded(text) }
     try ClientEncoding.requireUTF8(text)
     return text.withUnsafeBufferPointer { Array($0) }
   }
@@ -68,40 +68,6 @@ extension SQLSession: Preparing {
   var processNumber: Int { number }
 
   var givenSettings: [String: String] { settings.values }
-
-  // Results.
-
-  /// A column of a result, as people and as drivers are told of it.
-  /// - Parameter source: the column of a table that it shows.
-  func column(_ name: String, _ type: SQLType, of source: (ObjectID, Int)? = nil) -> Column {
-    var base = access.baseType(of: type)
-    if base.id == .unknown { base = .text }
-    var numbers = ColumnNumbers(
-      type: base.id.rawValue, sizeBytes: access.typeInfo(base.id)?.length ?? -1,
-      modifier: base.modifier)
-    if let source, source.1 >= 0 {
-      (numbers.table, numbers.place) = (source.0, source.1 + 1)
-    }
-    return Column(
-      name, type: access.displayName(of: type), kind: kind(of: type), numbers: numbers)
-  }
-
-  /// A value of a result that is not null, as whoever asked wants it.
-  func cell(_ value: SQLValue, _ type: SQLType, at column: Int, _ forms: ResultForms?)
-    throws(EngineError) -> [UInt8]
-  {
-    guard let forms else { return try TextForm.printed(value, as: type, &evaluation) }
-    let isBinary = forms.isBinary(at: column)
-    let bytes =
-      isBinary
-      ? try BinaryForm.printed(value, as: type, &evaluation)
-      : try TextForm.printed(value, as: type, &evaluation)
-    guard let clientEncoding else { return bytes }
-    if isBinary, access.typeInfo(access.baseType(of: type).id)?.category != .string {
-      return bytes
-    }
-    return try clientEncoding.encoded(bytes)
-  }
 }
 
 extension Column {

@@ -64,7 +64,8 @@ final class KeyedRow {
     throws(EngineError) -> Int?
   {
     guard context.meter == nil, context.session.transaction?.serializable == nil,
-      let plan = try context.session.writePlan(relation), let tree = tree(in: plan)
+      let plan = try context.session.writePlans.plan(relation, context.session),
+      let tree = tree(in: plan)
     else { return nil }
     let heap = plan.heap
     var count = 0

@@ -20,7 +20,7 @@ struct ColumnwiseInsert: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let plan = try context.session.writePlan(node.relation),
+    guard let plan = try context.session.writePlans.plan(node.relation, context.session),
       RowWriter.takesColumns(plan, context.session)
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)

@@ -152,7 +152,7 @@ extension IndexDefinition {
     }.joined(separator: ", ")
   }
 
-  fileprivate func writtenTexts(_ key: [SQLValue], _ context: ExecutionContext)
+  func writtenTexts(_ key: [SQLValue], _ context: ExecutionContext)
     throws(EngineError) -> String
   {
     var texts: [String] = []
@@ -160,44 +160,5 @@ extension IndexDefinition {
       texts.append(try RowWriter.shown(key[place], keys[place].bound.type, context))
     }
     return texts.joined(separator: ", ")
-  }
-}
-
-extension SQLSession {
-  /// Sees that the rows that are there live side by side.
-  /// - Throws: 23P01.
-  func requireExclusion(_ definition: IndexDefinition, _ relation: Relation, _ heap: Heap)
-    throws(EngineError)
-  {
-    guard let tree = database.indexes[definition.storage],
-      let exclusion = try Exclusion(definition, isHeld: true, self)
-    else { return }
-    let context = plainContext()
-    let compiler = ExpressionCompiler(Array(relation.columns.indices), plainPlanner())
-    let index = WritePlan.Index(
-      definition, tree, of: relation, keys: try compiler.compile(definition.keys.map(\.bound)),
-      predicate: try compiler.compile(ifAny: definition.predicate?.bound), exclusion: exclusion)
-    func values(_ version: Int) -> [SQLValue] {
-      let row = heap.row(version)
-      let missing = max(0, relation.columns.count - row.count)
-      return row + [SQLValue](repeating: .null, count: missing)
-    }
-    func isLive(_ version: Int) -> Bool {
-      context.visibility.state(of: heap.version(version), index: version) == .live
-    }
-    let rows = Exclusion.Rows(
-      values: values, isThere: { (version) throws(EngineError) in isLive(version) },
-      isSurelyThere: isLive)
-    for entry in tree.entries where isLive(entry.version) {
-      guard let key = try index.key(values(entry.version), context),
-        let rival = try exclusion.rival(of: key, index, except: entry.version, rows, context),
-        let other = try index.key(values(rival), context)
-      else { continue }
-      let names = definition.writtenNames(of: relation)
-      throw .sql(
-        "23P01", "could not create exclusion constraint \"\(definition.name)\"",
-        detail: "Key (\(names))=(\(try definition.writtenTexts(key, context))) conflicts with key "
-          + "(\(names))=(\(try definition.writtenTexts(other, context))).")
-    }
   }
 }

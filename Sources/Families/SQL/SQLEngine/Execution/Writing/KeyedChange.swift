@@ -34,7 +34,7 @@ final class KeyedChange: PlanOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard context.meter == nil, context.session.transaction?.serializable == nil,
-      let plan = try context.session.writePlan(node.relation), plan.isPlain,
+      let plan = try context.session.writePlans.plan(node.relation, context.session), plan.isPlain,
       let tree = row.tree(in: plan)
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)

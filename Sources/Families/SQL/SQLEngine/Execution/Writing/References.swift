@@ -85,7 +85,7 @@ struct References {
       if action == .noAction, postpones(constraint, check) { return }
       try release(constraint, key, child, old, new, action, &queue)
     case .trigger(let trigger, let event):
-      _ = try session.fire(trigger, event, parent)
+      _ = try session.triggers.fire(trigger, event, parent)
     }
   }
 
@@ -318,31 +318,6 @@ struct References {
               value, as: relation.columns[column].type, &session.evaluation), as: UTF8.self))
     }
     return parts.joined(separator: ", ")
-  }
-}
-
-extension SQLSession {
-  /// Checks what was put off until now.
-  func runDeferredChecks(_ transaction: Transaction) throws(EngineError) {
-    // What a trigger writes may itself put something off.
-    while !transaction.deferredChecks.isEmpty {
-      let due = transaction.deferredChecks
-      transaction.deferredChecks = []
-      do throws(EngineError) {
-        try References.run(due, plainContext(), isAtCommit: true)
-      } catch {
-        // After a wait all of it is due again.
-        if error.isWait { transaction.deferredChecks = due + transaction.deferredChecks }
-        throw error
-      }
-    }
-  }
-
-  /// Checks what was put off but is to be checked at once from now on.
-  func runImmediateChecks(_ transaction: Transaction) throws(EngineError) {
-    let due = transaction.deferredChecks.filter { !$0.check.isDeferred(in: transaction) }
-    try References.run(due, plainContext(), isAtCommit: true)
-    transaction.deferredChecks.removeAll { !$0.check.isDeferred(in: transaction) }
   }
 }
 

@@ -34,7 +34,7 @@ extension RowWriter {
   func finish() throws(EngineError) {
     database.noteEnds(in: heap, of: plan.relationID)
     if references.isEmpty, pending.isEmpty, plan.isPlain { return }
-    if context.session.trustsReferences(of: plan.relation) {
+    if trustsReferences {
       references = []
       pending.removeAll(where: \.isOfReference)
     }
@@ -55,12 +55,18 @@ extension RowWriter {
   /// As ``finish()``, for a change within the checks of another: leaves its own checks to them.
   func finish(into queue: inout [DeferredCheck]) throws(EngineError) {
     let relation = plan.relation.id
-    if context.session.trustsReferences(of: plan.relation) {
+    if trustsReferences {
       pending.removeAll(where: \.isOfReference)
     }
     queue += pending.map { DeferredCheck(check: $0, relation: relation) }
     pending = []
     try finish()
+  }
+
+  /// Whether foreign keys go unchecked, by DISABLE TRIGGER ALL or `session_replication_role`.
+  private var trustsReferences: Bool {
+    plan.relation.skipsReferences
+      || context.session.settings.values["session_replication_role"] == "replica"
   }
 }
 
@@ -71,13 +77,5 @@ extension ReferenceCheck {
     case .present, .released: true
     case .unique, .excluded, .trigger: false
     }
-  }
-}
-
-extension SQLSession {
-  /// Whoever loads rows in any order says so, and vouches for them: by `session_replication_role =
-  /// replica`, or by DISABLE TRIGGER ALL.
-  func trustsReferences(of table: Relation) -> Bool {
-    table.skipsReferences || settings.values["session_replication_role"] == "replica"
   }
 }

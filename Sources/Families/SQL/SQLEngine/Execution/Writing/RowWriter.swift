@@ -29,7 +29,7 @@ final class RowWriter {
   var isRouted = false
 
   convenience init(_ relationID: ObjectID, _ context: ExecutionContext) throws(EngineError) {
-    guard let plan = try context.session.writePlan(relationID) else {
+    guard let plan = try context.session.writePlans.plan(relationID, context.session) else {
       throw .internalError("a table without rows")
     }
     try self.init(plan, context)

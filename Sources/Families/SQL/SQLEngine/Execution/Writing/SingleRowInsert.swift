@@ -22,7 +22,9 @@ final class SingleRowInsert: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let plan = try context.session.writePlan(node.relation), plan.isPlain else {
+    guard let plan = try context.session.writePlans.plan(node.relation, context.session),
+      plan.isPlain
+    else {
       return try general.open(context)
     }
     let writer = try RowWriter(plan, context)

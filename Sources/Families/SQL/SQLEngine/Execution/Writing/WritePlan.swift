@@ -191,23 +191,3 @@ final class WritePlan {
     return references
   }
 }
-
-extension SQLSession {
-  func writePlan(_ id: ObjectID) throws(EngineError) -> WritePlan? {
-    // No two catalogs have one version, not even those of a database that was read anew.
-    let version = catalogVersion
-    if let last = lastWritePlan, last.relationID == id, last.catalogVersion == version {
-      return last
-    }
-    if let known = writePlans[id], known.catalogVersion == version {
-      lastWritePlan = known
-      return known
-    }
-    guard let relation = catalog.relation(id), database.heaps[relation.heap] != nil else {
-      return nil
-    }
-    let plan = try WritePlan(relation, self)
-    writePlans[id] = plan
-    return plan
-  }
-}

@@ -4,7 +4,7 @@ import SQLSyntax
 /// Whose things are, who may do what with them, and which rows.
 extension DumpScript {
   mutating func access(to object: CatalogObject) {
-    guard let rules = session.accessRules(of: object.id) else { return }
+    guard let rules = session.privileges.accessRules(of: object.id) else { return }
     let place: String
     /// Everybody may use it unless something else is said.
     var isOpen = false
@@ -16,10 +16,10 @@ extension DumpScript {
       isOpen = true
     case .schema(let schema): place = "SCHEMA " + Deparser.quoted(schema.name)
     case .type(let type):
-      place = (type.info.isDomain ? "DOMAIN " : "TYPE ") + session.qualifiedName(object)
+      place = (type.info.isDomain ? "DOMAIN " : "TYPE ") + session.printer.qualifiedName(object)
       isOpen = true
     case .entry(let entry):
-      place = entry.kind.rawValue.uppercased() + " " + session.qualifiedName(object)
+      place = entry.kind.rawValue.uppercased() + " " + session.printer.qualifiedName(object)
     case .index, .extension: return
     }
     if isOpen, rules.grants?.contains(where: { $0.grantee == Role.publicID }) == false {
@@ -32,7 +32,7 @@ extension DumpScript {
     }
     if rules.hasRowSecurity { add("ALTER \(place) ENABLE ROW LEVEL SECURITY") }
     if rules.isRowSecurityForced { add("ALTER \(place) FORCE ROW LEVEL SECURITY") }
-    for policy in session.policies(of: object.id) { add(text(of: policy, on: place)) }
+    for policy in session.policies.policies(of: object.id) { add(text(of: policy, on: place)) }
     for privilege in AccessRules.Privilege.allCases where rules.withheld.contains(privilege) {
       add("REVOKE \(privilege.rawValue.uppercased()) ON \(place) FROM \(role(rules.owner))")
     }
@@ -49,7 +49,7 @@ extension DumpScript {
   }
 
   func role(_ id: ObjectID) -> String {
-    id == Role.publicID ? "PUBLIC" : Deparser.quoted(session.role(id)?.name ?? "")
+    id == Role.publicID ? "PUBLIC" : Deparser.quoted(session.roles.role(id)?.name ?? "")
   }
 
   private func text(of policy: Policy, on place: String) -> String {
@@ -58,10 +58,10 @@ extension DumpScript {
     if policy.isRestrictive { text += " AS RESTRICTIVE" }
     if policy.command != .all { text += " FOR \(policy.command.rawValue.uppercased())" }
     text += " TO \(policy.roles.map(role).joined(separator: ", "))"
-    if let filter = session.shownText(of: policy.filter, of: policy.table) {
+    if let filter = session.policies.shownText(of: policy.filter, of: policy.table) {
       text += " USING (\(filter))"
     }
-    if let check = session.shownText(of: policy.check, of: policy.table) {
+    if let check = session.policies.shownText(of: policy.check, of: policy.table) {
       text += " WITH CHECK (\(check))"
     }
     return text

@@ -9,7 +9,7 @@ extension DumpScript {
       guard case .entry(let entry) = object, entry.isInSchema, entry.home == schema else {
         return []
       }
-      let name = session.qualifiedName(object)
+      let name = session.printer.qualifiedName(object)
       let language = entry["language"] ?? "simple"
       let isSimple = language == "simple"
       guard entry.kind == .searchConfiguration else {

@@ -30,7 +30,7 @@ struct DumpScript {
     for schema in schemas {
       for statement in searchObjects(in: schema.id) { add(statement) }
     }
-    var casts = session.casts
+    var casts = session.casts.all
     var defined: Set<ObjectID> = []
     for object in objects {
       define(object)
@@ -53,7 +53,7 @@ struct DumpScript {
     for relation in relations { finish(relation) }
     for relation in relations { references(of: relation) }
     for relation in relations where relation.kind == .materializedView && relation.isPopulated {
-      add("REFRESH MATERIALIZED VIEW \(session.qualifiedName(.relation(relation)))")
+      add("REFRESH MATERIALIZED VIEW \(session.printer.qualifiedName(.relation(relation)))")
     }
     let inSchemas = catalog.sorted.filter { object in
       guard case .entry(let entry) = object, entry.isInSchema else { return false }
@@ -67,7 +67,7 @@ struct DumpScript {
 
   mutating func add(_ statement: String) { parts.append(.text(statement + ";\n")) }
 
-  func name(_ relation: Relation) -> String { session.qualifiedName(.relation(relation)) }
+  func name(_ relation: Relation) -> String { session.printer.qualifiedName(.relation(relation)) }
 
   // Before all.
 
@@ -87,7 +87,7 @@ struct DumpScript {
         SET row_security = off;
 
         """))
-    let made = session.roles.filter { $0.id >= Catalog.firstUserID }
+    let made = session.roles.all.filter { $0.id >= Catalog.firstUserID }
     for role in made {
       let words = role.attributes.map(\.rawValue).sorted().joined(separator: " ").uppercased()
       let attributes = words.isEmpty ? "" : " WITH " + words
@@ -128,7 +128,7 @@ struct DumpScript {
     enter(object.schemaID)
     switch object {
     case .type(let type): define(type)
-    case .routine(let routine): add(session.functionDefinition(of: routine).trimmingLineEnd)
+    case .routine(let routine): add(session.printer.functionDefinition(of: routine).trimmingLineEnd)
     case .relation(let relation):
       switch relation.kind {
       case .table: define(relation)
@@ -159,7 +159,7 @@ struct DumpScript {
       }
     add("CREATE VIEW \(name(view))\(options(of: view)) AS\(query(of: view))\(check)")
     for (_, column) in view.liveColumns {
-      guard let value = session.defaultText(of: column, in: view) else { continue }
+      guard let value = session.printer.defaultText(of: column, in: view) else { continue }
       add(
         "ALTER VIEW \(name(view)) ALTER COLUMN \(Deparser.quoted(column.name)) SET DEFAULT "
           + value)
@@ -167,11 +167,11 @@ struct DumpScript {
   }
 
   private func query(of relation: Relation) -> String {
-    String((session.viewDefinition(of: relation) ?? " SELECT NULL;").dropLast())
+    String((session.printer.viewDefinition(of: relation) ?? " SELECT NULL;").dropLast())
   }
 
   private mutating func define(_ type: UserType) {
-    let name = session.qualifiedName(.type(type))
+    let name = session.printer.qualifiedName(.type(type))
     switch type.info.kind {
     case .enumeration:
       let labels = type.labels.map { "\n    " + Deparser.literal($0.name) }
@@ -217,7 +217,7 @@ struct DumpScript {
     for constraint in relation.constraints where constraint.words == "CHECK" {
       lines.append(
         "    CONSTRAINT \(Deparser.quoted(constraint.name)) "
-          + session.constraintDefinition(of: constraint, in: relation))
+          + session.printer.constraintDefinition(of: constraint, in: relation))
     }
     let body = lines.isEmpty ? "" : "\n\(lines.joined(separator: ",\n"))\n"
     var text = "CREATE TABLE \(name(relation)) (\(body))"
@@ -225,9 +225,9 @@ struct DumpScript {
     if !parents.isEmpty, !relation.isPartition {
       text += "\nINHERITS (\(parents.map(name).joined(separator: ", ")))"
     }
-    if let key = session.partitionKey(of: relation) { text += "\nPARTITION BY \(key)" }
+    if let key = session.printer.partitionKey(of: relation) { text += "\nPARTITION BY \(key)" }
     add(text + options(of: relation))
-    if let parent = parents.first, let bound = session.partitionBound(of: relation) {
+    if let parent = parents.first, let bound = session.printer.partitionBound(of: relation) {
       add("ALTER TABLE ONLY \(name(parent)) ATTACH PARTITION \(name(relation)) \(bound)")
     }
   }
@@ -241,7 +241,7 @@ struct DumpScript {
       if let sequence, let parameters = sequence.sequence {
         text += " (SEQUENCE NAME \(name(sequence)) \(options(parameters)))"
       }
-    } else if let value = session.defaultText(of: column, in: relation) {
+    } else if let value = session.printer.defaultText(of: column, in: relation) {
       text += column.isComputed ? " GENERATED ALWAYS AS (\(value)) STORED" : " DEFAULT \(value)"
     }
     return column.isNotNull ? text + " NOT NULL" : text
@@ -272,11 +272,11 @@ struct DumpScript {
       add(
         "ALTER TABLE \(relation.isPartitioned ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) "
-          + session.constraintDefinition(of: constraint, in: relation))
+          + session.printer.constraintDefinition(of: constraint, in: relation))
     }
     for index in relation.indexes.compactMap({ catalog.index($0) })
     where index.parent == nil && !index.isConstraint {
-      if let text = session.indexDefinition(of: index) { add(text) }
+      if let text = session.printer.indexDefinition(of: index) { add(text) }
     }
     if let index = relation.clusterIndex.flatMap({ catalog.index($0) }) {
       add("ALTER TABLE \(name(relation)) CLUSTER ON \(Deparser.quoted(index.name))")
@@ -284,8 +284,8 @@ struct DumpScript {
     for trigger in relation.triggers where trigger.parent == nil {
       add(
         trigger.rule == nil
-          ? session.triggerDefinition(of: trigger, in: relation)
-          : session.ruleDefinition(of: trigger, in: relation))
+          ? session.printer.triggerDefinition(of: trigger, in: relation)
+          : session.printer.ruleDefinition(of: trigger, in: relation))
       if trigger.state == .disabled {
         let word = trigger.rule == nil ? "TRIGGER" : "RULE"
         add("ALTER TABLE \(name(relation)) DISABLE \(word) \(Deparser.quoted(trigger.name))")
@@ -302,7 +302,7 @@ struct DumpScript {
       add(
         "ALTER TABLE \(relation.isPartitioned ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) "
-          + session.constraintDefinition(of: constraint, in: relation))
+          + session.printer.constraintDefinition(of: constraint, in: relation))
     }
   }
 
@@ -322,7 +322,8 @@ struct DumpScript {
       }
     case .type(let type):
       add(
-        "\(type.info.isDomain ? "DOMAIN" : "TYPE") \(session.qualifiedName(object))", type.comment)
+        "\(type.info.isDomain ? "DOMAIN" : "TYPE") \(session.printer.qualifiedName(object))",
+        type.comment)
     case .routine(let routine):
       add("\(routine.kind.words.uppercased()) \(signature(of: routine))", routine.comment)
     default: break
@@ -333,7 +334,7 @@ struct DumpScript {
     let types = routine.parameters.filter(\.isInput).map {
       session.access.displayName(of: $0.type)
     }
-    return "\(session.qualifiedName(.routine(routine)))(\(types.joined(separator: ", ")))"
+    return "\(session.printer.qualifiedName(.routine(routine)))(\(types.joined(separator: ", ")))"
   }
 }
 

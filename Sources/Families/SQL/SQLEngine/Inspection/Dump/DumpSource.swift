@@ -62,7 +62,7 @@ final class DumpSource: RowSource {
         Deparser.quoted($0.column.name)
       }
       let list = names.isEmpty ? "" : " (\(names.joined(separator: ", ")))"
-      let target = session.qualifiedName(.relation(relation)) + list
+      let target = session.printer.qualifiedName(.relation(relation)) + list
       guard case .rows(let source) = try session.execute("COPY \(target) TO STDOUT") else {
         throw .internalError("COPY without rows")
       }

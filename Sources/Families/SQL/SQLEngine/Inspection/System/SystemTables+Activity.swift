@@ -36,7 +36,8 @@ extension SystemTables {
         let database = reader.catalog.objects[slot.database]
         return [
           .text(slot.name), .text(slot.plugin.rawValue), CatalogReader.id(database?.id ?? 5),
-          .text(database?.name ?? SQLSession.databaseName), LogSequenceNumber.value(slot.restart),
+          .text(database?.name ?? Catalog.defaultDatabaseName),
+          LogSequenceNumber.value(slot.restart),
           LogSequenceNumber.value(slot.confirmed),
         ]
       }
@@ -46,7 +47,7 @@ extension SystemTables {
       "name text, statement text, is_holdable bool, is_binary bool, is_scrollable bool,"
         + " creation_time timestamptz"
     ) { reader in
-      reader.session.cursors.sorted { $0.key < $1.key }.map { name, cursor in
+      reader.session.cursors.sorted.map { name, cursor in
         [
           .text(name), .text(cursor.text), .bool(cursor.isHeld), .bool(cursor.isBinary),
           .bool(cursor.isScrollable), .int(cursor.createdAt),
@@ -58,7 +59,7 @@ extension SystemTables {
       "name text, statement text, prepare_time timestamptz=null, parameter_types _regtype,"
         + " from_sql bool, generic_plans int8=0, custom_plans int8=0"
     ) { reader in
-      reader.session.prepared.sorted { $0.key < $1.key }.map { name, prepared in
+      reader.session.prepared.sorted.map { name, prepared in
         let types = prepared.types.map { CatalogReader.id(($0 ?? .text).id.rawValue) }
         return [
           .text(name), .text(prepared.text), .array(SQLArray(types, of: .regtype)),
@@ -69,11 +70,11 @@ extension SystemTables {
   ]
 
   private static func users(_ reader: CatalogReader, password: (Role) -> SQLValue) -> [[SQLValue]] {
-    reader.session.roles.filter { $0.has(.login) }.map { role in
+    reader.session.roles.all.filter { $0.has(.login) }.map { role in
       [
         .text(role.name), CatalogReader.id(role.id), .bool(role.has(.createdb)),
         .bool(role.has(.superuser)), .bool(role.has(.replication)), .bool(role.has(.bypassrls)),
-        password(role), reader.session.validUntil(of: role),
+        password(role), reader.session.login.validUntil(of: role),
       ]
     }
   }
@@ -89,10 +90,10 @@ extension SystemTables {
         let session = reader.session
         return [
           reader.schemaName(relation.schema), .text(relation.name),
-          .text(session.role(session.owner(of: relation.id))?.name ?? ""), .null,
+          .text(session.roles.role(session.privileges.owner(of: relation.id))?.name ?? ""), .null,
           .bool(!relation.indexes.isEmpty), .bool(relation.triggers.contains { $0.rule != nil }),
           .bool(relation.triggers.contains { $0.rule == nil }),
-          .bool(session.accessRules(of: relation.id)?.hasRowSecurity == true),
+          .bool(session.privileges.accessRules(of: relation.id)?.hasRowSecurity == true),
         ]
       }
     },
@@ -102,8 +103,8 @@ extension SystemTables {
     ) { reader in
       reader.relations.filter { $0.kind == .view }.map { relation in
         [
-          reader.schemaName(relation.schema), .text(relation.name), .text(SQLSession.superuser),
-          CatalogReader.optional(reader.session.viewDefinition(of: relation)),
+          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
+          CatalogReader.optional(reader.session.printer.viewDefinition(of: relation)),
         ]
       }
     },
@@ -114,9 +115,9 @@ extension SystemTables {
     ) { reader in
       reader.relations.filter { $0.kind == .materializedView }.map { relation in
         [
-          reader.schemaName(relation.schema), .text(relation.name), .text(SQLSession.superuser),
+          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
           .null, .bool(!relation.indexes.isEmpty), .bool(relation.isPopulated),
-          CatalogReader.optional(reader.session.viewDefinition(of: relation)),
+          CatalogReader.optional(reader.session.printer.viewDefinition(of: relation)),
         ]
       }
     },
@@ -129,7 +130,7 @@ extension SystemTables {
           reader.schemaName(index.schema),
           CatalogReader.optional(reader.catalog.relation(index.relation)?.name),
           .text(index.name), .null,
-          CatalogReader.optional(reader.session.indexDefinition(of: index)),
+          CatalogReader.optional(reader.session.printer.indexDefinition(of: index)),
         ]
       }
     },
@@ -143,7 +144,7 @@ extension SystemTables {
         guard let sequence = relation.sequence else { return nil }
         let state = reader.session.database.sequences[relation.heap]
         return [
-          reader.schemaName(relation.schema), .text(relation.name), .text(SQLSession.superuser),
+          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
           CatalogReader.id(sequence.type.id.rawValue), .int(sequence.start),
           .int(sequence.minimum), .int(sequence.maximum), .int(sequence.increment),
           .bool(sequence.cycles), .int(sequence.cache),
@@ -160,10 +161,10 @@ extension SystemTables {
       12_026, "pg_shadow", isView: true,
       "usename name, usesysid oid, usecreatedb bool, usesuper bool, userepl bool,"
         + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text=null"
-    ) { reader in users(reader, password: reader.session.shownPassword(of:)) },
+    ) { reader in users(reader, password: reader.session.login.shownPassword(of:)) },
     SystemTable(12_027, "pg_group", isView: true, "groname name, grosysid oid, grolist _oid") {
       reader in
-      let roles = reader.session.roles
+      let roles = reader.session.roles.all
       return roles.filter { !$0.has(.login) }.map { group in
         let members = roles.filter { $0.memberships.contains { $0.role == group.id } }
         return [

@@ -69,7 +69,9 @@ extension SystemTables {
     SystemTable(2604, "pg_attrdef", "oid oid, adrelid oid, adnum int2, adbin text") { reader in
       reader.relations.flatMap { relation in
         relation.liveColumns.compactMap { index, column -> [SQLValue]? in
-          guard let text = reader.session.defaultText(of: column, in: relation) else { return nil }
+          guard let text = reader.session.printer.defaultText(of: column, in: relation) else {
+            return nil
+          }
           return [
             CatalogReader.id(CatalogReader.defaultID(relation.id, index)),
             CatalogReader.id(relation.id), .int(index + 1),
@@ -103,7 +105,7 @@ extension SystemTables {
   ]
 
   private static func classRow(_ reader: CatalogReader, _ relation: Relation) -> [SQLValue] {
-    let type = reader.session.rowTypeDefinition(of: relation.id)?.id ?? 0
+    let type = reader.session.catalog.rowType(of: relation.id)?.id ?? 0
     var row = classRow(
       reader, id: relation.id, name: relation.name, schema: relation.schema, type: type,
       kind: relation.kindLetter, heap: relation.heap, attributes: relation.columns.count,
@@ -120,13 +122,13 @@ extension SystemTables {
         || relation.constraints.contains { if case .foreignKey = $0.kind { true } else { false } })
     row[23] = .text(relation.kind == .table || relation.kind == .materializedView ? "d" : "n")
     row[19] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
-    let rules = reader.session.accessRules(of: relation.id)
+    let rules = reader.session.privileges.accessRules(of: relation.id)
     row[20] = .bool(rules?.hasRowSecurity == true)
     row[21] = .bool(rules?.isRowSecurityForced == true)
     row[22] = .bool(relation.isPopulated)
     row[24] = .bool(relation.isPartition)
     row[25] = reader.accessList(relation.id)
-    row[27] = CatalogReader.optional(reader.session.partitionBound(of: relation))
+    row[27] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
     return row
   }
 

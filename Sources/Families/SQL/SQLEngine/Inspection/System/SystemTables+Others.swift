@@ -20,9 +20,10 @@ extension SystemTables {
         + " daticulocale text=null, datcollversion text=null, datacl _text"
     ) { reader in
       let others = reader.catalog.entries(of: .database).map { ($0.id, $0.name) }
-      return ([(5, SQLSession.databaseName)] + others).map { id, name in
+      return ([(5, Catalog.defaultDatabaseName)] + others).map { id, name in
         [
-          CatalogReader.id(id), .text(name), CatalogReader.id(reader.session.owner(of: id)),
+          CatalogReader.id(id), .text(name),
+          CatalogReader.id(reader.session.privileges.owner(of: id)),
           .int(6),
           .bool(false), .bool(true), .int(-1), .text("C"), .text("C"), .null,
         ]
@@ -33,7 +34,7 @@ extension SystemTables {
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
         + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"
         + " rolpassword text, rolvaliduntil timestamptz"
-    ) { reader in roles(reader, password: reader.session.shownPassword(of:)) },
+    ) { reader in roles(reader, password: reader.session.login.shownPassword(of:)) },
     SystemTable(
       12_001, "pg_roles", isView: true,
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
@@ -42,7 +43,7 @@ extension SystemTables {
     ) { reader in roles(reader) { _ in .text("********") } },
     SystemTable(1261, "pg_auth_members", "roleid oid, member oid, grantor oid, admin_option bool") {
       reader in
-      reader.session.roles.flatMap { role in
+      reader.session.roles.all.flatMap { role in
         role.memberships.map {
           [
             CatalogReader.id($0.role), CatalogReader.id(role.id), CatalogReader.ownerID,
@@ -130,12 +131,12 @@ extension SystemTables {
   ]
 
   private static func roles(_ reader: CatalogReader, password: (Role) -> SQLValue) -> [[SQLValue]] {
-    reader.session.roles.map { role in
+    reader.session.roles.all.map { role in
       [
         CatalogReader.id(role.id), .text(role.name), .bool(role.has(.superuser)),
         .bool(role.has(.inherit)), .bool(role.has(.createrole)), .bool(role.has(.createdb)),
         .bool(role.has(.login)), .bool(role.has(.replication)), .bool(role.has(.bypassrls)),
-        .int(role.connectionLimit), password(role), reader.session.validUntil(of: role),
+        .int(role.connectionLimit), password(role), reader.session.login.validUntil(of: role),
       ]
     }
   }

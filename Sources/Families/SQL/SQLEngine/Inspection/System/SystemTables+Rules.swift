@@ -47,7 +47,7 @@ extension SystemTables {
         relation.triggers.filter { $0.rule != nil }.map { rule in
           [
             reader.schemaName(relation.schema), .text(relation.name), .text(rule.name),
-            .text(reader.session.ruleDefinition(of: rule, in: relation)),
+            .text(reader.session.printer.ruleDefinition(of: rule, in: relation)),
           ]
         }
       }
@@ -94,7 +94,7 @@ extension SystemTables {
       reader.catalog.entries(of: .policy).map(Policy.init).compactMap { policy in
         guard let relation = reader.catalog.relation(policy.table) else { return nil }
         let roles = policy.roles.map { id -> SQLValue in
-          .text(id == Role.publicID ? "public" : reader.session.role(id)?.name ?? "")
+          .text(id == Role.publicID ? "public" : reader.session.roles.role(id)?.name ?? "")
         }
         return [
           reader.schemaName(relation.schema), .text(relation.name), .text(policy.name),
@@ -137,7 +137,7 @@ extension SystemTables {
   private static func text(
     _ condition: PolicyCondition?, _ policy: Policy, _ reader: CatalogReader
   ) -> SQLValue {
-    CatalogReader.optional(reader.session.shownText(of: condition, of: policy.table))
+    CatalogReader.optional(reader.session.policies.shownText(of: condition, of: policy.table))
   }
 
   private static func triggerRow(_ trigger: Trigger, _ relation: Relation) -> [SQLValue] {
@@ -185,7 +185,7 @@ extension SystemTables {
           case .after: "AFTER"
           case .insteadOf: "INSTEAD OF"
           }
-        let text = reader.session.triggerDefinition(of: trigger, in: relation)
+        let text = reader.session.printer.triggerDefinition(of: trigger, in: relation)
         return [
           database, schema, .text(trigger.name), .text(operation.rawValue), database, schema,
           .text(relation.name),
@@ -200,18 +200,18 @@ extension SystemTables {
   @Sendable private static func privileges(_ reader: CatalogReader) -> [[SQLValue]] {
     let session = reader.session
     func name(_ id: ObjectID) -> SQLValue {
-      .text(id == Role.publicID ? "PUBLIC" : session.role(id)?.name ?? "")
+      .text(id == Role.publicID ? "PUBLIC" : session.roles.role(id)?.name ?? "")
     }
     let ofTables: [AccessRules.Privilege] = [
       .insert, .select, .update, .delete, .truncate, .references, .trigger,
     ]
     return reader.relations.filter { $0.kind == .table || $0.kind == .view }.flatMap { relation in
-      let owner = session.owner(of: relation.id)
+      let owner = session.privileges.owner(of: relation.id)
       let own = ofTables.map {
         AccessRules.Grant(grantee: owner, grantor: owner, privilege: $0, isGrantable: true)
       }
-      let withheld = session.accessRules(of: relation.id)?.withheld ?? []
-      let others = session.grants(on: relation.id).filter {
+      let withheld = session.privileges.accessRules(of: relation.id)?.withheld ?? []
+      let others = session.privileges.grants(on: relation.id).filter {
         $0.column == nil && $0.grantee != owner
       }
       return (own.filter { !withheld.contains($0.privilege) } + others).map { grant in

@@ -2,7 +2,7 @@ import SQLSyntax
 
 /// information_schema: the SQL standard's view of the catalog.
 extension SystemTables {
-  private static let catalogName: SQLValue = .text(SQLSession.databaseName)
+  private static let catalogName: SQLValue = .text(Catalog.defaultDatabaseName)
 
   private static func view(
     _ id: ObjectID, _ name: String, _ columns: String,
@@ -24,7 +24,8 @@ extension SystemTables {
       reader.schemas.map {
         [
           catalogName, .text($0.name),
-          .text(reader.session.role(reader.session.owner(of: $0.id))?.name ?? ""), .null,
+          .text(reader.session.roles.role(reader.session.privileges.owner(of: $0.id))?.name ?? ""),
+          .null,
         ]
       }
     },
@@ -39,7 +40,8 @@ extension SystemTables {
         return [
           catalogName, reader.schemaName(relation.schema), .text(relation.name),
           .text(isView ? "VIEW" : isTemporary ? "LOCAL TEMPORARY" : "BASE TABLE"),
-          CatalogReader.yesNo(!isView || reader.session.isUpdatable(relation)), CatalogReader.no,
+          CatalogReader.yesNo(!isView || reader.session.printer.isUpdatable(relation)),
+          CatalogReader.no,
           isTemporary ? .text("PRESERVE") : .null,
         ]
       }
@@ -125,7 +127,7 @@ extension SystemTables {
         + " check_option text, is_updatable text, is_insertable_into text"
     ) { reader in
       reader.relations.filter { $0.kind == .view }.map { relation in
-        let isUpdatable = CatalogReader.yesNo(reader.session.isUpdatable(relation))
+        let isUpdatable = CatalogReader.yesNo(reader.session.printer.isUpdatable(relation))
         let option: String =
           switch relation.view?.checkOption {
           case .local: "LOCAL"
@@ -134,7 +136,8 @@ extension SystemTables {
           }
         return [
           catalogName, reader.schemaName(relation.schema), .text(relation.name),
-          CatalogReader.optional(reader.session.viewDefinition(of: relation)), .text(option),
+          CatalogReader.optional(reader.session.printer.viewDefinition(of: relation)),
+          .text(option),
           isUpdatable, isUpdatable,
         ]
       }
@@ -192,7 +195,7 @@ extension SystemTables {
       scale = .int(Int64((type.modifier - 4) & 0x7ff))
     }
     let times: Set<TypeID> = [.timestamp, .timestamptz, .time, .timetz, .interval]
-    let text = reader.session.defaultText(of: column, in: relation)
+    let text = reader.session.printer.defaultText(of: column, in: relation)
     return [
       catalogName, reader.schemaName(relation.schema), .text(relation.name), .text(column.name),
       .int(index + 1), CatalogReader.optional(column.isComputed ? nil : text),

@@ -64,11 +64,11 @@ extension SystemTables {
         let transaction = part.holder.transaction
         let database =
           part.state.database == 0
-          ? SQLSession.databaseName : reader.catalog.objects[part.state.database]?.name ?? ""
+          ? Catalog.defaultDatabaseName : reader.catalog.objects[part.state.database]?.name ?? ""
         return [
           .int(Int64(transaction?.id ?? 0)), .text(part.state.name),
           .int(transaction?.startMicroseconds ?? 0),
-          .text(reader.session.role(part.state.owner)?.name ?? "\(part.state.owner)"),
+          .text(reader.session.roles.role(part.state.owner)?.name ?? "\(part.state.owner)"),
           .text(database),
         ]
       }
@@ -124,10 +124,10 @@ extension SystemTables {
     } else {
       state = "idle"
     }
-    let statement = session.run?.statement ?? session.lastPlan?.plan.statement
+    let statement = session.run?.statement ?? session.recorder.lastPlan?.plan.statement
     return [
-      .int(5), .text(SQLSession.databaseName), .int(session.number), CatalogReader.ownerID,
-      .text(session.currentUser), CatalogReader.optional(session.setting("application_name")),
+      .int(5), .text(Catalog.defaultDatabaseName), .int(session.number), CatalogReader.ownerID,
+      .text(session.roles.currentUser), CatalogReader.optional(session.setting("application_name")),
       transaction.map { .int($0.startMicroseconds) } ?? .null,
       .int(session.evaluation.statementTime), isWaiting ? .text("Lock") : .null,
       CatalogReader.optional(session.run?.wait?.eventName), .text(state),

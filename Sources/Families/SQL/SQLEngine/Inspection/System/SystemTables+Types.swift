@@ -75,7 +75,7 @@ extension SystemTables {
           UserCast(
             id: ObjectID(index + 1), source: cast.source, target: cast.target,
             context: cast.context, method: .function(0)))
-      } + reader.session.casts.map(castRow)
+      } + reader.session.casts.all.map(castRow)
     },
     SystemTable(
       2612, "pg_language",

@@ -194,7 +194,7 @@ struct CatalogReader {
     return schema.database == database || Catalog.isTemporary(id)
   }
 
-  func owner(of object: ObjectID) -> SQLValue { Self.id(session.owner(of: object)) }
+  func owner(of object: ObjectID) -> SQLValue { Self.id(session.privileges.owner(of: object)) }
 
   func schemaName(_ id: ObjectID) -> SQLValue { .text(catalog.schemaName(id)) }
 

@@ -63,7 +63,8 @@ struct Refusal: Equatable, Sendable {
     case "55P03":
       self = Refusal(
         "another session has locked it, and it was told not to wait", .statements([]))
-    case "57014" where error.message.contains("statement timeout") && session.last.hasWaited:
+    case "57014"
+    where error.message.contains("statement timeout") && session.recorder.last.hasWaited:
       self = Refusal(
         "statement_timeout (\(session.setting("statement_timeout") ?? "")) ended its wait: without "
           + "it, it waits on", .patience("statement_timeout"))
@@ -139,7 +140,7 @@ struct Refusal: Equatable, Sendable {
     case .primaryKey, .unique: return "\(name) refuses it as long as another row has \(key)"
     case .exclude: return "\(name) refuses it as long as another row is in its way"
     case .check:
-      let definition = session.constraintDefinition(of: constraint, in: relation)
+      let definition = session.printer.constraintDefinition(of: constraint, in: relation)
       return "\(name) refuses it: \(definition) does not hold"
     case .foreignKey(let reference):
       let parent = session.catalog.relation(reference.target)?.name ?? "its table"

@@ -26,17 +26,17 @@ struct RefusalSnapshot: Snapshot {
 
   /// Nil if the last statement did not fail.
   init?(_ session: SQLSession) {
-    guard let error = session.last.refusal else { return nil }
+    guard let error = session.recorder.last.refusal else { return nil }
     self.session = session.name
-    statement = Excerpt.line(of: session.last.text[...], lengthMax: Self.excerptLengthMax)
+    statement = Excerpt.line(of: session.recorder.last.text[...], lengthMax: Self.excerptLengthMax)
     code = error.code
     message = error.message
     detail = error.detail
     hint = error.hint
     context = error.context
-    if let span = error.span, span.start < span.end, span.end <= session.last.text.count {
+    if let span = error.span, span.start < span.end, span.end <= session.recorder.last.text.count {
       place = Excerpt.line(
-        of: session.last.text[span.start..<span.end], lengthMax: Self.excerptLengthMax)
+        of: session.recorder.last.text[span.start..<span.end], lengthMax: Self.excerptLengthMax)
     }
     refusal = Refusal(error, session)
     refusedBy = .object(
@@ -45,7 +45,7 @@ struct RefusalSnapshot: Snapshot {
       failedTransaction = transaction.id
       savepoint = transaction.savepoints.last?.name
     }
-    repeatable = session.typedLast
+    repeatable = session.recorder.last.typedText(in: session.engine)
     others = session.engine.holders.filter { other in
       other !== session && (other.transaction != nil || other.run != nil)
     }.map(\.name)

@@ -33,13 +33,13 @@ struct UtilitySnapshot: Snapshot {
 
   /// Nil if the last statement has a plan.
   init?(_ session: SQLSession) {
-    guard let deed = session.last.deed else { return nil }
+    guard let deed = session.recorder.last.deed else { return nil }
     self.session = session.name
-    statement = Excerpt.line(of: session.last.text[...], lengthMax: 70)
+    statement = Excerpt.line(of: session.recorder.last.text[...], lengthMax: 70)
     transaction = (deed.before?.id ?? session.transaction?.id).map { "T\($0)" } ?? ""
     changes = deed.changes
     changeCount = deed.changeCount
-    repeatable = session.repeatable
+    repeatable = session.recorder.last.repeatableText(in: session.engine)
     effect = Self.effect(of: deed, session)
   }
 
@@ -50,19 +50,19 @@ struct UtilitySnapshot: Snapshot {
     case .set(let statement):
       guard case .variable(let name, _) = statement.target,
         let usual = SettingNames.defaults[name.text.lowercased()],
-        session.transactionMode(named: name.text.lowercased()) == nil,
+        session.settingCommands.transactionMode(named: name.text.lowercased()) == nil,
         let value = session.setting(name.text.lowercased())
       else { return .other }
       return .set(name: name.text.lowercased(), value: value, usual: usual)
     case .truncate(let statement):
       guard let table = statement.tables.first,
-        case .relation(let relation)? = session.findRelation(table.name),
+        case .relation(let relation)? = session.names.findRelation(table.name),
         !Catalog.isTemporary(relation.schema)
       else { return .other }
       return .truncated(ProofTable(relation, session.engine), isOpen: isOpen)
     case .lock(let statement):
       guard let table = statement.tables.first,
-        case .relation(let relation)? = session.findRelation(table.name)
+        case .relation(let relation)? = session.names.findRelation(table.name)
       else { return .other }
       return .locked(ProofTable(relation, session.engine))
     default:

@@ -46,7 +46,7 @@ struct WhySnapshot: Snapshot {
   }
 
   init?(_ session: SQLSession) {
-    guard let last = session.lastPlan else { return nil }
+    guard let last = session.recorder.lastPlan else { return nil }
     let tree = last.tree(session)
     let reasons = PlanReasons(last, session).steps
     self.session = session.name
@@ -58,7 +58,9 @@ struct WhySnapshot: Snapshot {
     misestimate = Misestimate(tree, session)
     spared = Self.spared(last, session)
     missing = Self.onlyScan(last).flatMap { PlanReasons(last, session).missingIndex(for: $0) }
-    if last.step == session.last.step { repeatable = session.repeatable }
+    if last.step == session.recorder.last.step {
+      repeatable = session.recorder.last.repeatableText(in: session.engine)
+    }
     isCountedAlike = last.work.indexPages == 0 || !session.database.countsOtherwiseInCopies
     let isQuery = last.plan.statement.isQuery
     emptiness =

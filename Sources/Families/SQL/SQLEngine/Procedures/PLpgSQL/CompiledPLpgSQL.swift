@@ -31,7 +31,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     triggerVariables = compiler.triggerVariables
     result = compiler.result
     conflict = compiler.conflict
-    name = routine.id == 0 ? "inline_code_block" : session.signature(of: routine)
+    name = routine.id == 0 ? "inline_code_block" : session.routineCommands.signature(of: routine)
   }
 
   /// The value of CASE has the type of its expression, which is known when that first runs.

@@ -144,7 +144,7 @@ extension PLpgSQLFrame {
     guard case .record(let record) = value else {
       throw .mismatch("cannot return non-composite value from function returning composite type")
     }
-    return .record(try session.record(record, as: type))
+    return .record(try session.converter.record(record, as: type))
   }
 }
 

@@ -154,7 +154,7 @@ final class OpenStep: PLpgSQLStep {
     ) { () throws(EngineError) in try rows.row().map { [$0] } }
     cursor.isScrollable =
       isScrollable ?? frame.code.variables[variable].cursor?.isScrollable ?? rows.readsBackward
-    session.adopt(cursor)
+    session.cursors.adopt(cursor)
     session.transaction?.heldViews.append(rows.view)
     session.cursors[name] = cursor
     frame[variable] = .text(name)

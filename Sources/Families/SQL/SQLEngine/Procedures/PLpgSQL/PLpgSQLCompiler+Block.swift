@@ -100,7 +100,7 @@ extension PLpgSQLCompiler {
     try inNamespace(name) { () throws(EngineError) in
       var parameters: [(name: String, variable: Int)] = []
       for parameter in cursor.parameters {
-        let type = try session.resolve(parameter.type)
+        let type = try session.names.resolve(parameter.type)
         let index = add(
           PLpgSQLVariable(
             name: parameter.name.text, type: type, isComposite: isComposite(type)))

@@ -183,7 +183,7 @@ final class PLpgSQLCompiler {
   func type(_ type: PLpgSQLDeclaration.VariableType) throws(EngineError) -> SQLType {
     switch type {
     case .named(let name): return try plainType(name)
-    case .row(let name): return session.rowType(of: try session.relation(named: name))
+    case .row(let name): return session.names.rowType(of: try session.names.relation(named: name))
     case .like(let path, let isArray):
       let single = try self.type(like: path)
       guard isArray else { return single }
@@ -193,7 +193,7 @@ final class PLpgSQLCompiler {
   }
 
   private func plainType(_ name: TypeName) throws(EngineError) -> SQLType {
-    let type = try session.resolve(name)
+    let type = try session.names.resolve(name)
     if session.access.typeInfo(type.id)?.kind.isPseudo == true, type.id != .record {
       throw .sql(
         "0A000",
@@ -218,7 +218,7 @@ final class PLpgSQLCompiler {
       throw .sql("42704", "type \"\(path.map(\.text).joined(separator: "."))\" does not exist")
     }
     let schema = path.count > 2 ? path[path.count - 3] : nil
-    let relation = try session.relation(
+    let relation = try session.names.relation(
       named: QualifiedName(schema: schema, path[path.count - 2]))
     let column = path[path.count - 1].text
     guard let index = relation.attribute(named: column) else {

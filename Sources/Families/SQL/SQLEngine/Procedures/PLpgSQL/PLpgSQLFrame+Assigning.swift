@@ -7,7 +7,7 @@ extension PLpgSQLFrame {
   func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
     throws(EngineError) -> SQLValue
   {
-    try session.converted(value, from: source, to: target)
+    try session.converter.converted(value, from: source, to: target)
   }
 
   /// Sets a whole variable.
@@ -42,7 +42,7 @@ extension PLpgSQLFrame {
       throw .mismatch("cannot assign non-composite value to a record variable")
     }
     if variable.type.id == .record { return value }
-    return .record(try session.record(record, as: variable.type))
+    return .record(try session.converter.record(record, as: variable.type))
   }
 
   /// Sets variables to the columns of a row; nil stands for no row at all.
@@ -85,72 +85,13 @@ extension PLpgSQLFrame {
       return
     }
     self[index] = .record(
-      try session.record(
+      try session.converter.record(
         SQLRecord(type: .record, fields: fields, values: row), as: variable.type, isLoose: true))
   }
 }
 
 extension SQLValue {
   var isRecord: Bool { if case .record = self { true } else { false } }
-}
-
-extension SQLSession {
-  /// A value as one of another type: by a cast if there is one, else by way of its text.
-  func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
-    throws(EngineError) -> SQLValue
-  {
-    if source == target || target.id == .any { return value }
-    if value.isNull, access.typeInfo(target.id)?.isDomain != true { return .null }
-    let base = access.baseType(of: target)
-    var result = value
-    if case .record(let record) = value, case .composite? = access.typeInfo(base.id)?.kind {
-      result = .record(try self.record(record, as: base))
-    } else if !value.isNull, source.id != base.id || base.modifier != SQLType.noModifier {
-      let path = CastRegistry.path(
-        from: source.id, to: base.id, in: .assignment, catalog: access)
-      if source.id != base.id, case .routine(let id)? = path {
-        result = try routines.value(
-          of: id, CallTypes(arguments: [SQLType(source.id)], result: SQLType(base.id)), [value],
-          plainContext())
-      } else if source.id == base.id || path != nil {
-        result = try CastRegistry.cast(
-          value, from: source, to: base, isExplicit: false, &evaluation)
-      } else {
-        let text = try TextForm.printed(value, as: source, &evaluation)
-        result = try TextForm.parse(text, as: base, &evaluation)
-      }
-    }
-    if base != target {
-      var copy = evaluation
-      try access.checkDomain(result, type: target.id, &copy)
-    }
-    return result
-  }
-
-  /// A record as one of a composite type, field by field.
-  /// - Parameter isLoose: too few columns are filled with NULL and too many left out, as INTO does.
-  func record(_ record: SQLRecord, as type: SQLType, isLoose: Bool = false) throws(EngineError)
-    -> SQLRecord
-  {
-    if record.type == type.id { return record }
-    let fields = PLpgSQLScope.fields(of: type, self)
-    if !isLoose, fields.count != record.values.count {
-      throw .mismatch("returned record type does not match expected record type")
-        .withDetail(
-          "Number of returned columns (\(record.values.count)) does not match expected column "
-            + "count (\(fields.count)).")
-    }
-    var values: [SQLValue] = []
-    for (index, field) in fields.enumerated() {
-      guard index < record.values.count else {
-        values.append(.null)
-        continue
-      }
-      let source = index < record.fields.count ? record.fields[index].type : SQLType.unknown
-      values.append(try converted(record.values[index], from: source, to: field.type))
-    }
-    return SQLRecord(type: access.baseType(of: type).id, fields: fields, values: values)
-  }
 }
 
 extension EngineError {

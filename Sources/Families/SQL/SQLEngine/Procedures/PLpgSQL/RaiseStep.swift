@@ -94,8 +94,7 @@ final class RaiseStep: PLpgSQLStep {
     _ frame: PLpgSQLFrame
   ) throws(EngineError) {
     guard syntax.level == .exception else {
-      frame.session.announce(message, syntax.level, detail: texts[.detail], hint: texts[.hint])
-      return
+      return addNotice(message, detail: texts[.detail], hint: texts[.hint], to: frame.session)
     }
     let error = EngineError.sql(code, message, hint: texts[.hint], detail: texts[.detail])
     var fields: [String: String] = [:]
@@ -104,6 +103,22 @@ final class RaiseStep: PLpgSQLStep {
     }
     frame.session.routines.noteFields(fields, of: error)
     throw error
+  }
+
+  /// Sends a notice, unless its level is below `client_min_messages`.
+  private func addNotice(_ message: String, detail: String?, hint: String?, to session: SQLSession)
+  {
+    let order: [String: Int] = [
+      "debug5": 0, "debug4": 0, "debug3": 0, "debug2": 0, "debug1": 0, "debug": 0, "log": 1,
+      "notice": 2, "warning": 3, "error": 4,
+    ]
+    let level = syntax.level
+    let threshold = order[(session.setting("client_min_messages") ?? "notice").lowercased()] ?? 2
+    guard level == .info || (order[level.rawValue] ?? 2) >= threshold else { return }
+    var text = level == .notice ? message : "\(level.rawValue.uppercased()):  \(message)"
+    if let detail { text += "\nDETAIL:  \(detail)" }
+    if let hint { text += "\nHINT:  \(hint)" }
+    session.notices.append(text)
   }
 
   private static let diagnosticItems: [(PLpgSQLStatement.Raise.Option, String)] = [
@@ -137,24 +152,5 @@ final class RaiseStep: PLpgSQLStep {
         : try TextForm.printed(value, as: type, &frame.session.evaluation)
     }
     return String(decoding: result, as: UTF8.self)
-  }
-}
-
-extension SQLSession {
-  /// A message to the client, if it is loud enough.
-  func announce(
-    _ message: String, _ level: PLpgSQLStatement.Raise.Level, detail: String? = nil,
-    hint: String? = nil
-  ) {
-    let order: [String: Int] = [
-      "debug5": 0, "debug4": 0, "debug3": 0, "debug2": 0, "debug1": 0, "debug": 0, "log": 1,
-      "notice": 2, "warning": 3, "error": 4,
-    ]
-    let threshold = order[(setting("client_min_messages") ?? "notice").lowercased()] ?? 2
-    guard level == .info || (order[level.rawValue] ?? 2) >= threshold else { return }
-    var text = level == .notice ? message : "\(level.rawValue.uppercased()):  \(message)"
-    if let detail { text += "\nDETAIL:  \(detail)" }
-    if let hint { text += "\nHINT:  \(hint)" }
-    notices.append(text)
   }
 }

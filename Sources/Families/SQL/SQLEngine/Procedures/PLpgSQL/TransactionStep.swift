@@ -21,7 +21,7 @@ final class TransactionStep: PLpgSQLStep {
         "cannot \(isCommit ? "commit" : "roll back") while a subtransaction is active")
     }
     if isCommit {
-      try session.readBackDefinitions()
+      try session.catalogEditor.readBackDefinitions()
       try session.commit()
     } else {
       session.rollBack()

@@ -31,7 +31,7 @@ final class TriggerSet {
     var conditions: [ObjectID: any Evaluator] = [:]
     for trigger in active {
       guard let condition = trigger.condition else { continue }
-      let bound = try context.session.bindTriggerCondition(condition, relation)
+      let bound = try context.session.triggers.bindCondition(condition, relation)
       let layout = Array(0..<relation.columns.count * 2)
       conditions[trigger.id] = try ExpressionCompiler(
         layout, context.session.plainPlanner()
@@ -69,7 +69,7 @@ final class TriggerSet {
     for trigger in matching(timing, operation, isForEachRow: true) {
       guard trigger.concerns(operation, changed), try passes(trigger, old, row) else { continue }
       let event = TriggerEvent(operation: operation, relation: relation.id, old: old, new: row)
-      let result = try context.session.fire(trigger, event, relation)
+      let result = try context.session.triggers.fire(trigger, event, relation)
       guard case .record(let record) = result else { return nil }
       if operation != .delete { row = try values(of: record) }
     }
@@ -89,7 +89,7 @@ final class TriggerSet {
     }
     for (place, (index, column)) in live.enumerated() {
       let source = place < record.fields.count ? record.fields[place].type : column.type
-      row[index] = try context.session.converted(
+      row[index] = try context.session.converter.converted(
         record.values[place], from: source, to: column.type)
     }
     return row
@@ -146,7 +146,7 @@ final class TriggerSet {
     _ trigger: Trigger, _ event: TriggerEvent, _ operation: Trigger.Operation
   ) throws(EngineError) {
     guard trigger.hasTransitionTables else {
-      _ = try context.session.fire(trigger, event, relation)
+      _ = try context.session.triggers.fire(trigger, event, relation)
       return
     }
     let rows = events.filter { $0.operation == operation }
@@ -162,7 +162,7 @@ final class TriggerSet {
           name: name, isNew: true, relation: relation, rows: rows.compactMap(\.new)))
     }
     try context.session.routines.withTransitionTables(tables) { () throws(EngineError) in
-      _ = try context.session.fire(trigger, event, relation)
+      _ = try context.session.triggers.fire(trigger, event, relation)
     }
   }
 }
@@ -179,72 +179,5 @@ extension Transaction {
   func defers(_ trigger: Trigger) -> Bool {
     guard trigger.isDeferrable else { return false }
     return constraintModes[trigger.id] ?? allConstraintsDeferred ?? trigger.isInitiallyDeferred
-  }
-}
-
-extension SQLSession {
-  /// Runs a trigger's function.
-  /// - Returns: what it returns: a record, or NULL.
-  func fire(_ trigger: Trigger, _ event: TriggerEvent, _ relation: Relation)
-    throws(EngineError) -> SQLValue
-  {
-    let routine =
-      trigger.rule == nil
-      ? catalog.routine(trigger.routine) : try RuleDefinition.routine(of: trigger)
-    guard let routine else {
-      throw .sql("42883", "function with OID \(trigger.routine) does not exist")
-    }
-    let type = rowType(of: relation).id
-    let fields = relation.liveColumns.map {
-      TypeInfo.Field(name: $0.column.name, type: $0.column.type)
-    }
-    func record(_ row: [SQLValue]?) -> SQLValue {
-      guard let row else { return .null }
-      return .record(
-        SQLRecord(type: type, fields: fields, values: relation.liveColumns.map { row[$0.index] }))
-    }
-    let when =
-      switch trigger.timing {
-      case .before: "BEFORE"
-      case .after: "AFTER"
-      case .insteadOf: "INSTEAD OF"
-      }
-    let arguments = trigger.arguments.map { SQLValue.text($0) }
-    let list = SQLArray(
-      arguments,
-      dimensions: arguments.isEmpty
-        ? [] : [SQLArray.Dimension(lowerBound: 0, count: arguments.count)], of: .text)
-    let call = TriggerCall(
-      fields: fields,
-      variables: [
-        ("new", record(event.new)), ("old", record(event.old)), ("tg_name", .text(trigger.name)),
-        ("tg_when", .text(when)), ("tg_level", .text(trigger.isForEachRow ? "ROW" : "STATEMENT")),
-        ("tg_op", .text(event.operation.rawValue)), ("tg_relid", .int(Int64(relation.id))),
-        ("tg_relname", .text(relation.name)), ("tg_table_name", .text(relation.name)),
-        ("tg_table_schema", .text(catalog.schemaName(relation.schema))),
-        ("tg_nargs", .int(arguments.count)), ("tg_argv", .array(list)),
-      ])
-    return try routines.fire(
-      routine, call, ruleOwner: trigger.rule == nil ? nil : owner(of: relation.id))
-  }
-
-  /// The condition of WHEN: OLD is the first row of columns, NEW the second.
-  func bindTriggerCondition(_ condition: Expression, _ relation: Relation)
-    throws(EngineError) -> BoundExpression
-  {
-    let count = relation.columns.count
-    func table(_ alias: String, from first: Int) -> SourceTable {
-      var table = SourceTable(
-        alias: alias,
-        columns: relation.liveColumns.map { index, column in
-          SourceColumn(name: column.name, expression: .column(first + index, column.type))
-        })
-      table.rowType = rowType(of: relation)
-      return table
-    }
-    let binder = Binder(session: self, firstColumn: count * 2)
-    binder.level.clause = Clause(name: "trigger WHEN conditions")
-    binder.level.source = Source(tables: [table("old", from: 0), table("new", from: count)])
-    return try binder.asBoolean(try binder.bind(condition), of: "WHEN", at: condition.span)
   }
 }

@@ -1,0 +1,193 @@
+import Core
+import SQLSyntax
+
+/// Changes the catalog transactionally: other sessions see a definition only after it commits.
+///
+///     committed catalog   v7 ────────────────► v9 ─────────► v9 and t2    Database.catalog
+///     session A             └ create t2: v8 ··► v10 (v9, t2) ┘ commit     Transaction.catalog
+///     session B             └── create t3: v9 ┘ commit
+///
+/// A transaction that runs DDL works on a private copy of the catalog, whose cost is proportional
+/// to its changes (``LayeredTable``). When another transaction commits, the copy is rebuilt from
+/// the committed catalog and the transaction's own changes, so it always shows the state that
+/// COMMIT would produce.
+///
+/// Invariants:
+/// 1. If two open transactions change the same object or claim the same name, or one drops an
+///    object that the other's objects need, the second waits for the first to end. Table locks
+///    protect the rows separately.
+/// 2. A session that has not changed the catalog sees the committed one.
+///
+/// **Source:** PostgreSQL 15. **Differs:** it versions each catalog row, and detects conflicts
+/// through the unique indexes and row locks of its catalog tables.
+struct CatalogEditor {
+  let session: SQLSession
+
+  /// Adds or replaces an object so that a rollback undoes it. A new one belongs to the role as
+  /// which the session acts.
+  func put(_ object: CatalogObject) {
+    let change = change { $0.put(object) }
+    if change.before == nil { session.owners.settleOwner(of: object) }
+  }
+
+  func remove(_ id: ObjectID) { change { $0.remove(id) } }
+
+  @discardableResult
+  private func change(_ body: (inout Catalog) -> CatalogChange) -> CatalogChange {
+    guard let transaction = session.transaction else {
+      let change = body(&session.database.catalog)
+      session.engine.rebaseCatalogs()
+      return change
+    }
+    var own = transaction.catalog ?? session.database.catalog
+    // Else the copy would be shared, and copied with each change.
+    transaction.catalog = nil
+    var change = body(&own)
+    transaction.catalog = own
+    change.writer = transaction.writerID
+    transaction.catalogChanges.append(change)
+    for case let object? in [change.before, change.after] {
+      if let storage = object.storageID { transaction.storages[storage] = change.id }
+    }
+    transaction.hasWritten = true
+    session.engine.log(change, of: transaction)
+    return change
+  }
+
+  /// Takes back all but the first changes of the catalog.
+  func undoDefinitions(of transaction: Transaction, downTo count: Int) {
+    guard transaction.catalogChanges.count > count else { return }
+    if count == 0 {
+      transaction.catalog = nil
+      transaction.catalogChanges = []
+      return
+    }
+    var own = transaction.catalog ?? session.database.catalog
+    transaction.catalog = nil
+    while transaction.catalogChanges.count > count {
+      own.undo(transaction.catalogChanges.removeLast())
+    }
+    transaction.catalog = own
+  }
+
+  /// Shows everybody what the transaction has defined: it is committed.
+  func publishDefinitions(of transaction: Transaction) {
+    guard transaction.catalog != nil else { return }
+    if let own = transaction.catalog { session.database.catalog = own }
+    transaction.catalog = nil
+    transaction.catalogChanges = []
+    session.engine.rebaseCatalogs()
+  }
+
+  /// Reads what a statement has defined as recovery will, with half of its stack: what can't be
+  /// read would keep the database from being opened.
+  /// - Parameter first: the statement's first change.
+  func readBackDefinitions(from first: Int = 0) throws(EngineError) {
+    guard let transaction = session.transaction, let catalog = transaction.catalog,
+      transaction.catalogChanges.count > first
+    else { return }
+    let before = session.stack
+    defer { session.stack = before }
+    session.stack = StackMeter(sizeBytes: session.engine.environment.stackSizeBytes / 2)
+    for id in Set(transaction.catalogChanges[first...].map(\.id)).sorted() {
+      guard let object = catalog.objects[id], object.isLogged else { continue }
+      let bytes = ObjectCodec.encoded(object)
+      guard bytes.count > Self.shallowSizeBytes else { continue }
+      do throws(RecordFault) { _ = try ObjectReader.object(bytes, session) } catch {
+        throw .sql(
+          "54001", "stack depth limit exceeded",
+          detail: "The definition could not be read again: \(error.reason)")
+      }
+    }
+  }
+
+  /// What is no longer than this can't be nested deeper than any stack allows.
+  private static let shallowSizeBytes = 1000
+
+  /// Waits for transactions with whose definitions those of the session's transaction do not agree.
+  /// - Parameter first: from which change on they have not been looked at.
+  func awaitRivals(from first: Int = 0) throws(EngineError) {
+    guard let transaction = session.transaction, transaction.catalogChanges.count > first else {
+      return
+    }
+    let changes = transaction.catalogChanges[first...]
+    var parts: [TransactionID] = []
+    for other in session.engine.holders where other !== session {
+      guard let rival = other.transaction, let theirs = rival.catalog,
+        let mine = transaction.catalog
+      else { continue }
+      let clash = DefinitionClash(
+        changes: changes, catalog: mine, rivals: rival.catalogChanges, rivalCatalog: theirs)
+      parts += clash.writers
+    }
+    if !parts.isEmpty { throw session.wait(forParts: parts) }
+  }
+
+  /// Changes a relation, if it is still there.
+  func change(_ id: ObjectID, _ edit: (inout Relation) -> Void) {
+    guard var relation = session.catalog.relation(id) else { return }
+    edit(&relation)
+    put(.relation(relation))
+  }
+}
+
+extension SQLEngine {
+  /// Makes the copies of transactions that have defined something anew from what is committed now.
+  func rebaseCatalogs() {
+    let open = holders.compactMap(\.transaction).filter { $0.catalog != nil }
+    // Without copies the committed catalog can be changed where it is.
+    for transaction in open { transaction.catalog = nil }
+    database.catalog.settle()
+    for transaction in open {
+      var own = database.catalog
+      for change in transaction.catalogChanges { own.redo(change) }
+      transaction.catalog = own
+    }
+  }
+
+  /// The catalog as it would be if all that run committed now: what the log's records have led to.
+  var loggedCatalog: Catalog {
+    var catalog = database.catalog
+    for session in holders {
+      for change in session.transaction?.catalogChanges ?? [] { catalog.redo(change) }
+    }
+    return catalog
+  }
+}
+
+/// Where definitions of two transactions can't both come true.
+private struct DefinitionClash {
+  /// Parts of the rival that stand in the way.
+  private(set) var writers: [TransactionID] = []
+
+  init(
+    changes: ArraySlice<CatalogChange>, catalog: Catalog, rivals: [CatalogChange],
+    rivalCatalog: Catalog
+  ) {
+    let ids = Set(changes.map(\.id))
+    let names = Set(changes.compactMap { $0.after?.scopedName })
+    let needs = Self.needs(of: ids, in: catalog)
+    let dropped = ids.filter { catalog.objects[$0] == nil }
+    for rival in rivals {
+      let isSame = ids.contains(rival.id)
+      let isNamesake = rival.after.map { names.contains($0.scopedName) } ?? false
+      let isNeeded = needs.contains(rival.id) && rivalCatalog.objects[rival.id] == nil
+      let needsDropped =
+        !dropped.isEmpty
+        && !Self.needs(of: [rival.id], in: rivalCatalog).isDisjoint(with: dropped)
+      if isSame || isNamesake || isNeeded || needsDropped { writers.append(rival.writer) }
+    }
+  }
+
+  /// What objects can't be without.
+  private static func needs(of ids: Set<ObjectID>, in catalog: Catalog) -> Set<ObjectID> {
+    var needs: Set<ObjectID> = []
+    for id in ids {
+      guard let object = catalog.objects[id] else { continue }
+      for dependency in catalog.dependencies(of: object) {
+        needs.insert(dependency.referenced.object)
+      }
+    }
+    return needs
+  }
+}

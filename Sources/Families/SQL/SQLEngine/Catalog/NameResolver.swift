@@ -1,0 +1,366 @@
+import Core
+import SQLSyntax
+
+/// Resolves the names of schemas, relations and types through a session's search path, and chooses
+/// the schema and the default name of a new object.
+///
+/// A schema on which the current role lacks USAGE is left out of the search path.
+///
+/// **Source:** PostgreSQL 15, namespace.c.
+struct NameResolver {
+  let session: SQLSession
+
+  /// Schemas in the order in which names are looked up: the session's own temporary one, then
+  /// `pg_catalog`, then what `search_path` says, unless that names them elsewhere.
+  var searchPath: [ObjectID] {
+    let listed = listedSchemas
+    var path: [ObjectID] = []
+    if !listed.contains(session.temporarySchema) { path.append(session.temporarySchema) }
+    if !listed.contains(Catalog.systemSchema) { path.append(Catalog.systemSchema) }
+    return path + listed
+  }
+
+  /// The schemas of `search_path` that exist, and in which the role may look names up.
+  var listedSchemas: [ObjectID] {
+    var found: [ObjectID] = []
+    for name in Self.names(inList: session.setting("search_path") ?? "public") {
+      guard let id = schema(named: name == "$user" ? session.roles.currentUser : name),
+        !found.contains(id),
+        session.privileges.maySee(id)
+      else { continue }
+      found.append(id)
+    }
+    return found
+  }
+
+  /// `a, "B c"` as names: folded to lower case unless quoted.
+  /// - Parameter separator: a full stop for the parts of one name.
+  static func names(inList text: String, separatedBy separator: Unicode.Scalar = ",") -> [String] {
+    var names: [String] = []
+    var current: [UInt8] = []
+    var isQuoted = false
+    var wasQuoted = false
+    func finished() -> String {
+      var bytes = current
+      if !wasQuoted {
+        while bytes.first == UInt8(ascii: " ") { bytes.removeFirst() }
+        while bytes.last == UInt8(ascii: " ") { bytes.removeLast() }
+        bytes = bytes.map { $0 &- 65 < 26 ? $0 + 32 : $0 }
+      }
+      return String(decoding: bytes, as: UTF8.self)
+    }
+    for byte in text.utf8 {
+      if byte == UInt8(ascii: "\"") {
+        if !isQuoted, !wasQuoted { current = [] }
+        if !isQuoted, wasQuoted { current.append(byte) }
+        isQuoted.toggle()
+        wasQuoted = true
+      } else if byte == UInt8(ascii: separator), !isQuoted {
+        names.append(finished())
+        current = []
+        wasQuoted = false
+      } else if isQuoted || !wasQuoted {
+        current.append(byte)
+      }
+    }
+    names.append(finished())
+    return names.filter { !$0.isEmpty }
+  }
+
+  /// A schema by its name; `pg_temp` is the session's own.
+  func schema(named name: String) -> ObjectID? {
+    if name == "pg_temp" { return session.temporarySchema }
+    let database = session.databaseID
+    guard database != 0 else { return session.catalog.schema(named: name) }
+    if let own = session.catalog.schema(named: name, in: database) { return own }
+    // Those of the system are everybody's.
+    return session.catalog.schema(named: name).flatMap {
+      $0 < Catalog.firstUserID && $0 != Catalog.publicSchema || Catalog.isTemporary($0) ? $0 : nil
+    }
+  }
+
+  private func makeTemporarySchema() {
+    guard session.catalog.objects[session.temporarySchema] == nil else { return }
+    _ = session.database.catalog.put(
+      .schema(SchemaDefinition(id: session.temporarySchema, name: "pg_temp_\(session.number)")))
+    session.engine.rebaseCatalogs()
+  }
+
+  /// Where new objects go.
+  func creationSchema(_ name: QualifiedName, isTemporary: Bool) throws(EngineError) -> ObjectID {
+    try refuseOtherDatabase(name)
+    guard let schema = name.schema else {
+      if isTemporary {
+        guard
+          session.roles.isSuperuser
+            || session.privileges.mayUse(
+              .temporary, session.databaseID, as: session.roles.current.id)
+        else {
+          throw .sql(
+            "42501",
+            "permission denied to create temporary tables in database \"\(session.databaseName)\"")
+        }
+        makeTemporarySchema()
+        return session.temporarySchema
+      }
+      guard let first = listedSchemas.first else {
+        throw .sql("3F000", "no schema has been selected to create in", at: name.span)
+      }
+      if first == session.temporarySchema { makeTemporarySchema() }
+      try refuseSystemSchema(first, name)
+      try session.privileges.requireCreation(in: first)
+      return first
+    }
+    guard let id = self.schema(named: schema.text) else {
+      throw .undefinedSchema(schema.text, at: schema.span)
+    }
+    if isTemporary, !Catalog.isTemporary(id) {
+      throw .sql(
+        "42P16", "cannot create temporary relation in non-temporary schema", at: schema.span)
+    }
+    if id == session.temporarySchema { makeTemporarySchema() }
+    try refuseSystemSchema(id, name)
+    try session.privileges.requireCreation(in: id)
+    return id
+  }
+
+  private func refuseSystemSchema(_ schema: ObjectID, _ name: QualifiedName) throws(EngineError) {
+    guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return }
+    throw .sql(
+      "42501",
+      "permission denied to create \"\(session.catalog.schemaName(schema)).\(name.name.text)\"",
+      at: name.span, detail: "System catalog modifications are currently disallowed.")
+  }
+
+  /// Names reach no further than the database that the session is connected to.
+  func refuseOtherDatabase(_ name: QualifiedName) throws(EngineError) {
+    guard let database = name.catalog, database.text != session.databaseName else { return }
+    let parts = [name.catalog, name.schema, name.name].compactMap { $0?.text }
+    throw .sql(
+      "0A000",
+      "cross-database references are not implemented: \"\(parts.joined(separator: "."))\"",
+      at: name.span)
+  }
+
+  func findRelation(_ name: QualifiedName) -> CatalogObject? {
+    if let database = name.catalog, database.text != session.databaseName { return nil }
+    if let schema = name.schema {
+      return self.schema(named: schema.text).flatMap {
+        session.catalog.find(.relation, name.name.text, in: $0)
+      }
+    }
+    for schema in searchPath {
+      if let found = session.catalog.find(.relation, name.name.text, in: schema) { return found }
+    }
+    return nil
+  }
+
+  func relation(named name: QualifiedName) throws(EngineError) -> Relation {
+    try refuseOtherDatabase(name)
+    try session.privileges.requireUsage(of: name.schema)
+    switch findRelation(name) {
+    case .relation(let relation): return relation
+    case .index(let index):
+      throw .sql("42809", "\"\(index.name)\" is an index", at: name.span)
+    default:
+      let shown = name.schema.map { "\($0.text).\(name.name.text)" } ?? name.name.text
+      let names = session.catalog.relations.filter { searchPath.contains($0.schema) }.map(\.name)
+      throw .undefinedTable(
+        shown, at: name.span, hint: NearestName.hint(name.name.text, among: names))
+    }
+  }
+
+  /// - Parameter kept: what the name is known to mean, whatever is called so now.
+  func resolve(_ name: TypeName, kept: TypeID? = nil) throws(EngineError) -> SQLType {
+    if let column = name.columnOfTable { return try columnType(name, column) }
+    let serial = TypeName.serials
+    let text = serial[name.serialWord] ?? name.name.name.text
+    if let schema = name.name.schema, self.schema(named: schema.text) == nil {
+      throw .undefinedSchema(schema.text, at: schema.span)
+    }
+    if kept == nil { try session.privileges.requireUsage(of: name.name.schema) }
+    guard var id = kept ?? session.access.typeID(named: text, schema: name.name.schema?.text) else {
+      throw .undefinedType(NameTable.key(name.name), at: name.name.span)
+    }
+    let modifier = try typeModifier(name, id)
+    if name.isArray, session.access.typeInfo(id)?.elementID == nil {
+      guard let array = session.access.typeInfo(id)?.arrayID, array != .none else {
+        throw .undefinedType("\(text)[]", at: name.span)
+      }
+      id = array
+    }
+    return SQLType(id, modifier: modifier)
+  }
+
+  /// `table.column%TYPE`.
+  private func columnType(_ name: TypeName, _ column: Identifier) throws(EngineError) -> SQLType {
+    let relation = try relation(named: name.name)
+    guard let index = relation.attribute(named: column.text) else {
+      throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+    }
+    let type = relation.columns[index].type
+    session.notices.append(
+      "type reference \(NameTable.key(name.name)).\(column.text)%TYPE converted to "
+        + session.access.displayName(of: type))
+    return type
+  }
+
+  private func typeModifier(_ name: TypeName, _ id: TypeID) throws(EngineError) -> Int32 {
+    var numbers: [Int] = []
+    for modifier in name.modifiers {
+      guard case .literal(.integer(let number)) = modifier.kind else {
+        throw .sql("42601", "type modifiers must be simple constants or identifiers", at: name.span)
+      }
+      numbers.append(Int(max(min(number, 1 << 30), -(1 << 30))))
+    }
+    if id == .interval, let fields = name.intervalFields,
+      let mask = IntervalFields.mask(named: fields.rawValue)
+    {
+      return mask << 16 | Int32(numbers.first.map { max(0, min($0, 6)) } ?? 0xFFFF)
+    }
+    return try TypeModifiers.encode(
+      numbers, id, typeName: session.access.displayName(of: SQLType(id)), at: name.span)
+  }
+
+  func rowType(of relation: Relation) -> SQLType {
+    if case .type(let type)? = session.catalog.find(.type, relation.name, in: relation.schema),
+      type.relation == relation.id
+    {
+      return SQLType(type.info.id)
+    }
+    return .record
+  }
+
+  /// Whether an object is in the database that the session is connected to, or in none: databases
+  /// and roles are everybody's, and so is 0, which stands for the first database.
+  func isHere(_ id: ObjectID) -> Bool {
+    guard let object = session.catalog.objects[id] else { return id == 0 }
+    switch object {
+    case .schema where Catalog.isTemporary(id):
+      return session.engine.sessions.contains {
+        $0.temporarySchema == id && $0.databaseName == session.databaseName
+      }
+    case .schema, .extension: return object.schemaID == session.databaseID
+    default: return object.schemaID == 0 || isHere(object.schemaID)
+    }
+  }
+
+  /// What a name means; nil, with a notice, if there is nothing and that is allowed.
+  func target(_ name: QualifiedName, ifExists: Bool) throws(EngineError) -> CatalogObject? {
+    try refuseOtherDatabase(name)
+    try session.privileges.requireUsage(of: name.schema)
+    if let found = findRelation(name) { return found }
+    let shown = NameTable.key(name)
+    if let schema = name.schema, self.schema(named: schema.text) == nil, !ifExists {
+      throw .undefinedSchema(schema.text, at: schema.span)
+    }
+    guard ifExists else { throw .undefinedTable(shown, at: name.span) }
+    session.notices.append("relation \"\(shown)\" does not exist, skipping")
+    return nil
+  }
+
+  func refuseSystem(_ relation: Relation) throws(EngineError) {
+    guard [Catalog.systemSchema, Catalog.informationSchema].contains(relation.schema) else {
+      return
+    }
+    throw .sql("42501", "permission denied: \"\(relation.name)\" is a system catalog")
+  }
+
+  func wrongKind(_ name: String, _ kind: ObjectKind, at span: SyntaxSpan) -> EngineError {
+    let word = kind == .type ? "composite type" : kind.rawValue
+    return .sql(
+      "42809", "\"\(name)\" is not \("aeiou".contains(word.prefix(1)) ? "an" : "a") \(word)",
+      at: span)
+  }
+
+  /// ALTER TABLE does for all kinds; the others for their own only.
+  func checkKind(_ relation: Relation, _ kind: ObjectKind, at span: SyntaxSpan)
+    throws(EngineError)
+  {
+    if kind == .table {
+      if relation.kind == .composite {
+        throw .sql(
+          "42809", "\"\(relation.name)\" is a composite type", at: span,
+          hint: "Use ALTER TYPE instead.")
+      }
+      return
+    }
+    if relation.kind.objectKind != kind { throw wrongKind(relation.name, kind, at: span) }
+  }
+
+  /// A type that a user made.
+  func userType(_ name: QualifiedName) throws(EngineError) -> UserType {
+    guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
+      throw .undefinedType(NameTable.key(name), at: name.span)
+    }
+    guard let type = session.access.userType(id) else {
+      throw .sql("42501", "must be owner of type \(session.access.displayName(of: SQLType(id)))")
+    }
+    return type
+  }
+
+  /// A name for a constraint, index or sequence that is not taken: `t_a_key`, `t_a_key1`.
+  /// - Parameter parts: the table's name, names of columns, and a word for what it is.
+  func freeName(_ parts: [String], in schema: ObjectID, taken: [String] = []) -> String {
+    var number = 0
+    while true {
+      let name = Self.joined(parts, number == 0 ? "" : String(number))
+      if session.catalog.find(.relation, name, in: schema) == nil, !taken.contains(name) {
+        return name
+      }
+      number += 1
+    }
+  }
+
+  /// Joins parts with `_` so that the result is a name: of the table's and the columns' names,
+  /// the longer one is cut.
+  private static func joined(_ parts: [String], _ suffix: String) -> String {
+    guard parts.count > 1, let label = parts.last else { return parts.joined(separator: "_") }
+    var first = Array((parts.first ?? "").utf8)
+    var second = Array(parts.dropFirst().dropLast().joined(separator: "_").utf8)
+    let available =
+      Catalog.nameByteCountMax - label.utf8.count - suffix.utf8.count - (second.isEmpty ? 1 : 2)
+    while first.count + second.count > available {
+      if first.count > second.count { first.removeLast() } else { second.removeLast() }
+    }
+    let pieces = [first, second].filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
+    return (pieces + [label + suffix]).joined(separator: "_")
+  }
+}
+
+extension AlterTableAction {
+  /// How errors call the action.
+  var words: String {
+    switch self {
+    case .addColumn: "ADD COLUMN"
+    case .dropColumn: "DROP COLUMN"
+    case .alterType: "ALTER COLUMN ... SET DATA TYPE"
+    case .setDefault, .dropDefault: "ALTER COLUMN ... SET DEFAULT"
+    case .setNotNull: "ALTER COLUMN ... SET NOT NULL"
+    case .dropNotNull: "ALTER COLUMN ... DROP NOT NULL"
+    case .dropExpression: "ALTER COLUMN ... DROP EXPRESSION"
+    case .setStatistics: "ALTER COLUMN ... SET STATISTICS"
+    case .setColumnOptions: "ALTER COLUMN ... SET"
+    case .resetColumnOptions: "ALTER COLUMN ... RESET"
+    case .setStorage: "ALTER COLUMN ... SET STORAGE"
+    case .setCompression: "ALTER COLUMN ... SET COMPRESSION"
+    case .addIdentity: "ALTER COLUMN ... ADD IDENTITY"
+    case .setIdentity: "ALTER COLUMN ... SET"
+    case .dropIdentity: "ALTER COLUMN ... DROP IDENTITY"
+    case .addConstraint: "ADD CONSTRAINT"
+    case .alterConstraint: "ALTER CONSTRAINT"
+    case .validateConstraint: "VALIDATE CONSTRAINT"
+    case .dropConstraint: "DROP CONSTRAINT"
+    case .setOptions: "SET"
+    case .resetOptions: "RESET"
+    case .clusterOn: "CLUSTER ON"
+    case .setWithoutCluster: "SET WITHOUT CLUSTER"
+    case .setTablespace: "SET TABLESPACE"
+    case .inherit: "INHERIT"
+    case .noInherit: "NO INHERIT"
+    case .setLogged(true): "SET LOGGED"
+    case .setLogged(false): "SET UNLOGGED"
+    default: "of this form"
+    }
+  }
+}

@@ -1,0 +1,232 @@
+import Core
+import SQLSyntax
+
+/// Runs COPY, and describes it to a driver before it runs.
+///
+/// The lines after `COPY … FROM STDIN;`, up to `\.`, are part of the statement. Engines open no
+/// files, so the shell handles those; see ``ClientCopy``.
+struct CopyCommand {
+  /// The input of the session's current COPY FROM.
+  struct Input {
+    /// The lines that follow the statement.
+    var data: [UInt8]?
+    /// Set while the rows are being inserted.
+    var source: CopySource?
+  }
+
+  let session: SQLSession
+
+  func copy(_ statement: CopyStatement) throws(EngineError) -> Outcome {
+    switch statement.endpoint {
+    case .standard: break
+    case .file:
+      throw .sql(
+        "0A000", "COPY with a file is not supported",
+        hint:
+          "An engine opens no file: \\copy of the workbench reads and writes them.")
+    case .program: throw .sql("0A000", "COPY with a program is not supported")
+    }
+    let format = try CopyText(statement.options)
+    switch statement.direction {
+    case .to: return try copyOut(statement, format)
+    case .from: return try copyIn(statement, format)
+    }
+  }
+
+  /// The table that COPY names.
+  private func copiedRelation(_ name: QualifiedName, isIntoServer: Bool) throws(EngineError)
+    -> Relation
+  {
+    let relation = try session.names.relation(named: name)
+    guard relation.kind != .table else { return relation }
+    throw .sql(
+      "42809",
+      "cannot copy \(isIntoServer ? "to" : "from") \(relation.kind.objectKind.rawValue) "
+        + "\"\(relation.name)\"", at: name.span,
+      hint: isIntoServer || relation.kind == .sequence
+        ? nil : "Try the COPY (SELECT ...) TO variant.")
+  }
+
+  private func copiedColumns(_ relation: Relation, _ names: [Identifier]) throws(EngineError)
+    -> [String]
+  {
+    guard !names.isEmpty else {
+      return relation.liveColumns.filter { !$0.column.isComputed }.map(\.column.name)
+    }
+    var result: [String] = []
+    for name in names {
+      guard let index = relation.attribute(named: name.text) else {
+        throw .undefinedColumn(name.text, of: relation.name, at: name.span)
+      }
+      if result.contains(name.text) {
+        throw .sql("42701", "column \"\(name.text)\" specified more than once", at: name.span)
+      }
+      if relation.columns[index].isComputed {
+        throw .sql(
+          "42P10", "column \"\(name.text)\" is a generated column", at: name.span,
+          detail: "Generated columns cannot be used in COPY.")
+      }
+      result.append(name.text)
+    }
+    return result
+  }
+
+  private func parsed(_ text: String) throws(EngineError) -> Statement {
+    guard let statement = try SQLParser.parse(text).first?.statement else {
+      throw .internalError("an empty statement")
+    }
+    return statement
+  }
+
+  // Out.
+
+  private func copyOut(_ statement: CopyStatement, _ format: CopyText) throws(EngineError)
+    -> Outcome
+  {
+    let source: Statement
+    switch statement.source {
+    case .statement(let inner): source = inner
+    case .table(let name, let names):
+      let relation = try copiedRelation(name, isIntoServer: false)
+      let columns = try copiedColumns(relation, names).map { Deparser.quoted($0) }
+      source = try parsed(
+        "SELECT \(columns.joined(separator: ", ")) FROM ONLY \(Deparser.text(name))")
+    }
+    guard case .rows(let rows) = try session.performPlan(source, []) else {
+      throw .sql("0A000", "COPY query must have a RETURNING clause")
+    }
+    return .rows(CopiedLines(rows, format))
+  }
+
+  // In.
+
+  private func copyIn(_ statement: CopyStatement, _ format: CopyText) throws(EngineError)
+    -> Outcome
+  {
+    guard case .table(let name, let names) = statement.source else {
+      throw .syntax("COPY FROM needs a table")
+    }
+    let relation = try copiedRelation(name, isIntoServer: true)
+    let columns = try copiedColumns(relation, names)
+    if !session.temporaryTables.contains(relation.id) { try session.requireReadWrite("COPY FROM") }
+    guard let data = session.copyInput.data else {
+      throw .sql(
+        "0A000", "COPY FROM STDIN found no data",
+        hint: "The rows follow the statement line by line, and a line \\. ends them.")
+    }
+    let types = columns.compactMap { name in
+      relation.attribute(named: name).map { relation.columns[$0].type }
+    }
+    let source = CopySource(data, format, columns, types, table: relation.name)
+    session.copyInput.source = source
+    defer { session.copyInput.source = nil }
+    let list = columns.map { Deparser.quoted($0) }.joined(separator: ", ")
+    // A table without columns has rows, too.
+    var text =
+      "INSERT INTO \(Deparser.text(name)) "
+      + (columns.isEmpty ? "SELECT FROM " : "(\(list)) OVERRIDING SYSTEM VALUE SELECT * FROM ")
+      + "\(Deparser.quoted(CopySource.name)) AS \(Deparser.quoted(relation.name))"
+    if let filter = statement.filter { text += " WHERE \(Deparser.text(filter))" }
+    guard case .tag(let tag, _) = try session.performPlan(try parsed(text), []) else {
+      throw .internalError("an INSERT without a tag")
+    }
+    return session.tag("COPY \(tag.split(separator: " ").last ?? "0")")
+  }
+
+  /// - Parameter text: of the statement alone.
+  func transfer(_ statement: Statement, _ text: [UInt8]) throws(EngineError) -> DataTransfer? {
+    guard case .copy(let copy) = statement, case .standard = copy.endpoint else { return nil }
+    let isIntoServer = copy.direction == .from
+    var isBinary = false
+    for option in copy.options where option.name.text == "format" {
+      isBinary = option.value?.text == "binary"
+    }
+    if !isBinary { _ = try CopyText(copy.options) }
+    switch copy.source {
+    case .statement(let inner):
+      let bound = try Binder(session: session).bindStatement(inner)
+      return DataTransfer(
+        isIntoServer: false, isBinary: isBinary,
+        types: bound.columns.map { session.access.baseType(of: $0.type).id.rawValue },
+        statement: isBinary ? Array((Deparser.text(inner) ?? "").utf8) : text)
+    case .table(let name, let columns):
+      let relation = try copiedRelation(name, isIntoServer: isIntoServer)
+      let names = try copiedColumns(relation, columns)
+      let list = names.map { Deparser.quoted($0) }.joined(separator: ", ")
+      var plain = "SELECT \(list) FROM ONLY \(Deparser.text(name))"
+      if isIntoServer {
+        plain = "COPY \(Deparser.text(name)) \(names.isEmpty ? "" : "(\(list)) ")FROM STDIN"
+        if let filter = copy.filter { plain += " WHERE \(Deparser.text(filter))" }
+      }
+      let types = names.compactMap { name in
+        relation.attribute(named: name).map { relation.columns[$0].type }
+      }
+      return DataTransfer(
+        isIntoServer: isIntoServer, isBinary: isBinary,
+        types: types.map { session.access.baseType(of: $0).id.rawValue },
+        statement: isBinary ? Array(plain.utf8) : text)
+    }
+  }
+}
+
+/// A statement that data may follow.
+enum CopyExtent {
+  /// Where the data behind a statement ends, if it is one that reads data; nil if it is not.
+  /// - Parameter end: of the statement itself.
+  static func end(of text: Span<UInt8>, after end: Int, isAtEnd: Bool) -> StatementExtent? {
+    guard readsData(text, end) else { return nil }
+    var place = end
+    while place < text.count, text[place] != 10 { place += 1 }
+    guard place < text.count else { return isAtEnd ? .statement(byteCount: end) : .incomplete }
+    place += 1
+    let end = text.withUnsafeBytes { Self.markedEnd(of: $0, from: place) }
+    if let end { return .statement(byteCount: end) }
+    return isAtEnd ? .statement(byteCount: text.count) : .incomplete
+  }
+
+  /// Where a statement that reads data ends, and the data behind it; nil for other statements.
+  static func split(_ text: Span<UInt8>) -> (end: Int, data: [UInt8])? {
+    guard readsData(text, text.count),
+      case .statement(let end) = SQLStatementScanner.extent(of: text, isAtEnd: true),
+      end < text.count, readsData(text, end)
+    else { return nil }
+    var start = end
+    while start < text.count, text[start] != 10 { start += 1 }
+    let data = text.extracting(min(start + 1, text.count)..<text.count)
+    return (end, data.withUnsafeBufferPointer { Array($0) })
+  }
+
+  /// What is behind the line that begins with `\.`.
+  private static func markedEnd(of text: UnsafeRawBufferPointer, from start: Int) -> Int? {
+    var place = start
+    while let mark = ByteSearch.firstIndex(of: UInt8(ascii: "\\"), in: text, from: place) {
+      place = mark + 1
+      guard mark == start || text[mark - 1] == 10, place < text.count,
+        text[place] == UInt8(ascii: ".")
+      else { continue }
+      return ByteSearch.firstIndex(of: 10, in: text, from: place).map { $0 + 1 } ?? text.count
+    }
+    return nil
+  }
+
+  /// `COPY … FROM STDIN …;`
+  static func readsData(_ text: Span<UInt8>, _ end: Int) -> Bool {
+    var place = 0
+    while place < end, text[place] == 32 || text[place] == 10 || text[place] == 9 { place += 1 }
+    guard matches("copy", text, place, end) else { return false }
+    while place < end {
+      if matches("stdin", text, place, end) { return true }
+      place += 1
+    }
+    return false
+  }
+
+  private static func matches(_ word: StaticString, _ text: Span<UInt8>, _ place: Int, _ end: Int)
+    -> Bool
+  {
+    guard place + word.utf8CodeUnitCount <= end else { return false }
+    return word.withUTF8Buffer { bytes in
+      bytes.indices.allSatisfy { text[place + $0] | 32 == bytes[$0] }
+    }
+  }
+}

@@ -1,0 +1,147 @@
+import Core
+import SQLSyntax
+
+/// The rows that COPY … FROM reads, as something that INSERT … SELECT can read from: so defaults,
+/// triggers, partitions and WHERE are those of every INSERT.
+///
+/// In plans it stands as a common table of a number of its own. Rows are read as they are asked
+/// for, a batch at a time.
+final class CopySource {
+  /// Under which its plan finds it; negative, as no common table is.
+  static let number = -3
+  /// A name that no text can mean, as it is bound only while COPY runs.
+  static let name = "\u{1}copy"
+  /// An error shows so much of a value, as in PostgreSQL.
+  private static let shownSizeBytesMax = 100
+
+  private let data: [UInt8]
+  private let table: String
+  private let names: [String]
+  private let types: [SQLType]
+  private let format: CopyText
+
+  init(
+    _ data: [UInt8], _ format: CopyText, _ names: [String], _ types: [SQLType], table: String
+  ) {
+    self.data = data
+    self.format = format
+    self.names = names
+    self.types = types
+    self.table = table
+  }
+
+  var columns: [(name: String, type: SQLType)] { Array(zip(names, types)) }
+
+  /// The rows from the first on.
+  func rows(_ context: ExecutionContext) -> BatchStream {
+    var scanner = CopyScanner(format, names)
+    var columns = self.columns.map { CopyColumn(name: $0.name, type: $0.type) }
+    var isDone = false
+    return BatchStream { () throws(EngineError) in
+      guard !isDone else { return nil }
+      try context.checkInterrupt()
+      var count = 0
+      // Checks of domains work on the session's own.
+      var evaluation = context.session.evaluation
+      evaluation.notices = []
+      try self.reading { (text) throws(EngineError) in
+        count = try self.readBatch(text, &scanner, into: &columns, &evaluation)
+      }
+      isDone = count < ColumnVector.batchRowCountMax
+      context.session.evaluation.notices += evaluation.notices
+      guard count > 0 else { return nil }
+      return Batch(columns: columns.indices.map { columns[$0].taken() }, count: count)
+    }
+  }
+
+  /// In a closure that captures them, the scanner would be copied for every cell.
+  /// - Returns: how many rows were read.
+  @inline(never)
+  private func readBatch(
+    _ text: UnsafeBufferPointer<UInt8>, _ scanner: inout CopyScanner,
+    into columns: inout [CopyColumn], _ evaluation: inout EvaluationContext
+  ) throws(EngineError) -> Int {
+    var count = 0
+    while count < ColumnVector.batchRowCountMax, try scanner.next(text) {
+      if scanner.row.count != names.count { try check(scanner) }
+      let line = scanner.line
+      for index in columns.indices {
+        try scanner.read(index, in: text) { (cell) throws(EngineError) in
+          do throws(EngineError) { try columns[index].append(cell, &evaluation) } catch {
+            throw placed(error, of: cell, line: line, column: index)
+          }
+        }
+      }
+      count += 1
+    }
+    return count
+  }
+
+  private func reading(_ work: (UnsafeBufferPointer<UInt8>) throws(EngineError) -> Void)
+    throws(EngineError)
+  {
+    let result = data.withUnsafeBufferPointer { bytes -> Result<Void, EngineError> in
+      Result { () throws(EngineError) in try work(bytes) }
+    }
+    try result.get()
+  }
+
+  private func check(_ scanner: CopyScanner) throws(EngineError) {
+    let count = scanner.row.count
+    if count < names.count {
+      throw error("missing data for column \"\(names[count])\"", scanner.line)
+    }
+    if names.isEmpty, scanner.isEmpty { return }
+    if count > names.count { throw error("extra data after last expected column", scanner.line) }
+  }
+
+  /// An error of a value, with where the value stands.
+  private func placed(_ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int)
+    -> EngineError
+  {
+    let text = cell.map { String(decoding: $0.prefix(Self.shownSizeBytesMax), as: UTF8.self) } ?? ""
+    let shown = text + (cell?.count ?? 0 > Self.shownSizeBytesMax ? "..." : "")
+    var placed = error
+    placed.context =
+      error.context ?? "COPY \(table), line \(line), column \(names[column])"
+      // What is no text can't be shown.
+      + (error.code == "22021" ? "" : ": \"\(shown)\"")
+    return placed
+  }
+
+  private func error(_ message: String, _ line: Int) -> EngineError {
+    .sql("22P04", message, detail: "COPY \(table), line \(line)")
+  }
+}
+
+extension Binder {
+  /// The rows of the COPY that runs, if the name means them.
+  func bindCopySource(_ reference: TableReference) throws(EngineError) -> FromItem? {
+    guard let source = session.copyInput.source, reference.name.schema == nil,
+      reference.name.name.text == CopySource.name
+    else { return nil }
+    let columns = source.columns.map {
+      PlanColumn(id: newColumn(), name: $0.name, type: $0.type)
+    }
+    let table = try named(columns, reference.alias, fallback: CopySource.name, kind: "table")
+    return FromItem(
+      plan: .commonTable(index: CopySource.number, columns: columns.map(\.id)),
+      source: Source(table))
+  }
+}
+
+extension Planner {
+  func planCopySource(_ columns: [ColumnID]) -> PlanNode {
+    PlanNode("Copy", columns, running: CopyScan())
+  }
+}
+
+/// Reads the rows of the COPY that runs.
+private struct CopyScan: PlanOperator {
+  func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    guard let source = context.session.copyInput.source else {
+      throw .internalError("a COPY that does not run")
+    }
+    return source.rows(context)
+  }
+}

@@ -1,0 +1,136 @@
+import Core
+import SQLSyntax
+
+/// Rows of a file on their way into a table: COPY within one transaction.
+///
+/// A table that is there takes them if it has a column for each of theirs; its types say how the
+/// cells are read then.
+final class SQLLoader: BulkLoader {
+  private static let savepoint = "import"
+
+  let target: String
+  let columns: [TableShape.Column]
+  private(set) var assumptions: [Assumption] = []
+  private var creation: String?
+  private let copy: String
+  /// An open transaction is the user's: the rows become a part of it.
+  private let isInTransaction: Bool
+
+  init(_ table: TableShape, in session: SQLSession) throws(EngineError) {
+    let name = Self.qualified(table.name)
+    let shown = Deparser.text(name)
+    isInTransaction = session.transaction?.isExplicit == true
+    target = "table \(shown)"
+    let names = table.columns.map { Self.folded($0.name) }
+    if let found = session.names.findRelation(name) {
+      guard case .relation(let relation) = found, relation.kind == .table else {
+        throw .sql(
+          "42809", "\"\(shown)\" is there, and is no table",
+          hint: "`into NAME` makes a table of another name.")
+      }
+      columns = try Self.columns(of: relation, for: table, names, shown)
+      assumptions = [Assumption("added to the rows that \(shown) has", otherwise: "into NAME")]
+    } else {
+      columns = zip(names, table.columns).map { TableShape.Column($0, $1.type) }
+      let parts = columns.map { "\(Deparser.quoted($0.name)) \(Self.typeName($0.type))" }
+      creation = "CREATE TABLE \(shown) (\(parts.joined(separator: ", ")))"
+    }
+    let list = columns.map { Deparser.quoted($0.name) }.joined(separator: ", ")
+    copy = "COPY \(shown) (\(list)) FROM STDIN;\n"
+  }
+
+  /// `schema.table`
+  private static func qualified(_ name: String) -> QualifiedName {
+    let parts = name.split(separator: ".", maxSplits: 1).map { Identifier(folded(String($0))) }
+    guard parts.count == 2 else { return QualifiedName(Identifier(folded(name))) }
+    return QualifiedName(schema: parts[0], parts[1])
+  }
+
+  /// A name as SQL reads it without quotes; names that need quotes stay as they are.
+  private static func folded(_ name: String) -> String {
+    guard name.utf8.allSatisfy({ ASCII.isWord($0) || $0 >= 0x80 }) else { return name }
+    return String(decoding: name.utf8.map(ASCII.lowercased), as: UTF8.self)
+  }
+
+  private static func columns(
+    of relation: Relation, for table: TableShape, _ names: [String], _ shown: String
+  ) throws(EngineError) -> [TableShape.Column] {
+    var columns: [TableShape.Column] = []
+    for (name, wanted) in zip(names, table.columns) {
+      guard let index = relation.attribute(named: name) ?? relation.attribute(named: wanted.name),
+        !relation.columns[index].isComputed
+      else {
+        let known = relation.liveColumns.map(\.column.name).joined(separator: ", ")
+        throw .sql(
+          "42703", "table \(shown) is there and has no column \"\(name)\", which the file has",
+          hint: "`into NAME` makes a new table; DROP TABLE \(shown) makes room for this one.",
+          detail: "Its columns are \(known).")
+      }
+      let column = relation.columns[index]
+      columns.append(TableShape.Column(column.name, valueType(of: column.type, wanted.type)))
+    }
+    return columns
+  }
+
+  private static func typeName(_ type: ValueType) -> String {
+    switch type {
+    case .boolean: "boolean"
+    case .integer: "bigint"
+    case .decimal: "numeric"
+    case .real: "double precision"
+    case .date: "date"
+    case .time: "time"
+    case .timestamp: "timestamp"
+    case .instant: "timestamptz"
+    case .json: "jsonb"
+    case .text: "text"
+    }
+  }
+
+  /// How cells for a column are written. Types without a counterpart read texts themselves.
+  private static func valueType(of type: SQLType, _ found: ValueType) -> ValueType {
+    switch type.id {
+    case .bool: .boolean
+    case .int2, .int4, .int8: .integer
+    case .numeric: .decimal
+    case .float4, .float8: found == .integer || found == .decimal ? found : .real
+    case .date: .date
+    case .time: .time
+    case .timestamp: .timestamp
+    case .timestamptz: found == .timestamp || found == .date ? found : .instant
+    case .json, .jsonb: .json
+    default: .text
+    }
+  }
+
+  var opening: [IntakeStatement] {
+    let begin = isInTransaction ? "SAVEPOINT \(Self.savepoint)" : "BEGIN"
+    return ([begin] + (creation.map { [$0] } ?? [])).map { .text($0) }
+  }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+    var text = Array(copy.utf8)
+    for row in 0..<batch.rowCount {
+      for column in columns.indices {
+        if column > 0 { text.append(9) }
+        if let cell = batch.cell(row: row, column: column) {
+          CopyText.append(cell, to: &text)
+        } else {
+          text.append(contentsOf: "\\N".utf8)
+        }
+      }
+      text.append(10)
+    }
+    text.append(contentsOf: "\\.\n".utf8)
+    return [.text(text)]
+  }
+
+  var closing: [IntakeStatement] {
+    [.text(isInTransaction ? "RELEASE SAVEPOINT \(Self.savepoint)" : "COMMIT")]
+  }
+
+  var abandoning: [IntakeStatement] {
+    isInTransaction
+      ? [.text("ROLLBACK TO SAVEPOINT \(Self.savepoint)")] + closing : [.text("ROLLBACK")]
+  }
+}

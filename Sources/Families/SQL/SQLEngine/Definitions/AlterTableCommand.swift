@@ -1,0 +1,118 @@
+import Core
+import SQLSyntax
+
+/// Runs ALTER TABLE and its forms for indexes, views and composite types. It checks that each
+/// action suits the relation, and ``TableAlteration`` applies the actions.
+struct AlterTableCommand {
+  let session: SQLSession
+
+  func alter(_ statement: AlterTableStatement) throws(EngineError) -> Outcome {
+    let name = statement.table.name
+    let tagText = "ALTER \(statement.kind.rawValue.uppercased())"
+    if statement.kind == .type { return try alterComposite(statement) }
+    guard let found = try session.names.target(name, ifExists: statement.ifExists) else {
+      return session.tag(tagText)
+    }
+    switch found {
+    case .index(let index):
+      guard [.index, .table].contains(statement.kind) else {
+        throw session.names.wrongKind(index.name, statement.kind, at: name.span)
+      }
+      try session.indexes.alter(index, statement.actions)
+    case .relation(let relation):
+      try session.names.checkKind(relation, statement.kind, at: name.span)
+      try session.names.refuseSystem(relation)
+      for action in statement.actions { try refuse(action, on: relation) }
+      try session.inheritance.refuseInherited(statement, relation)
+      let alteration = TableAlteration(session: session, relation: relation)
+      try alteration.run(statement.actions)
+      if !statement.table.isOnly {
+        try session.inheritance.alterChildren(of: relation, statement.actions)
+      }
+    default: break
+    }
+    return session.tag(tagText)
+  }
+
+  /// Refuses what a kind of relation cannot have.
+  private func refuse(_ action: AlterTableAction, on relation: Relation) throws(EngineError) {
+    let allowed: Bool
+    switch (relation.kind, action) {
+    case (.table, _): allowed = true
+    case (_, .setOwner): allowed = true
+    case (.view, .setDefault), (.view, .dropDefault), (.view, .setOptions), (.view, .resetOptions):
+      allowed = true
+    case (.materializedView, .setStatistics), (.materializedView, .setStorage),
+      (.materializedView, .setOptions), (.materializedView, .resetOptions),
+      (.materializedView, .clusterOn), (.materializedView, .setWithoutCluster),
+      (.materializedView, .setColumnOptions), (.materializedView, .setTablespace),
+      (.materializedView, .setAccessMethod), (.materializedView, .setCompression):
+      allowed = true
+    default: allowed = false
+    }
+    guard !allowed else { return }
+    let plural: String =
+      switch relation.kind {
+      case .view: "views"
+      case .materializedView: "materialized views"
+      case .sequence: "sequences"
+      default: "this kind of relation"
+      }
+    throw .sql(
+      "42809",
+      "ALTER action \(action.words) cannot be performed on relation \"\(relation.name)\"",
+      detail: "This operation is not supported for \(plural).")
+  }
+
+  // Composite types.
+
+  /// ALTER TYPE … ADD, DROP and ALTER ATTRIBUTE.
+  private func alterComposite(_ statement: AlterTableStatement) throws(EngineError) -> Outcome {
+    let name = statement.table.name
+    guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
+      throw .undefinedTable(NameTable.key(name), at: name.span)
+    }
+    guard var type = session.access.userType(id), case .composite(var fields) = type.info.kind,
+      type.relation == nil
+    else { throw session.names.wrongKind(name.name.text, .type, at: name.span) }
+    func place(_ name: Identifier) throws(EngineError) -> Int {
+      guard let index = fields.firstIndex(where: { $0.name == name.text }) else {
+        throw .undefinedColumn(name.text, of: type.name, at: name.span)
+      }
+      return index
+    }
+    for action in statement.actions {
+      switch action {
+      case .addAttribute(let column, _):
+        if fields.contains(where: { $0.name == column.name.text }) {
+          throw .sql(
+            "42701",
+            "column \"\(column.name.text)\" of relation \"\(type.name)\" already exists",
+            at: column.name.span)
+        }
+        try session.types.refuseUsers(of: type)
+        fields.append(
+          TypeInfo.Field(name: column.name.text, type: try session.names.resolve(column.type)))
+      case .dropAttribute(let column, let ifExists, _):
+        if ifExists, !fields.contains(where: { $0.name == column.text }) {
+          session.notices.append(
+            "column \"\(column.text)\" of relation \"\(type.name)\" does not exist, skipping")
+          continue
+        }
+        let index = try place(column)
+        try session.types.refuseUsers(of: type)
+        fields.remove(at: index)
+      case .alterAttribute(let column, let typeName, _, _):
+        let index = try place(column)
+        try session.types.refuseUsers(of: type)
+        fields[index].type = try session.names.resolve(typeName)
+      case .setOwner(let role):
+        session.owners.setOwner(of: type.id, to: try session.owners.ownerID(role))
+      default: throw .unsupported("this form of ALTER TYPE")
+      }
+    }
+    type.info.kind = .composite(fields: fields)
+    session.catalogEditor.put(.type(type))
+    return session.tag("ALTER TYPE")
+  }
+}

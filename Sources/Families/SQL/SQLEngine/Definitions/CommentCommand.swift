@@ -1,0 +1,163 @@
+import Core
+import SQLSyntax
+
+/// Runs COMMENT ON.
+struct CommentCommand {
+  let session: SQLSession
+
+  func comment(_ statement: CommentStatement) throws(EngineError) -> Outcome {
+    let text = statement.text.flatMap { $0.isEmpty ? nil : $0 }
+    switch (statement.kind, statement.object) {
+    case (.column, .column(let name, let column)):
+      try commentOnColumn(column, of: name, text)
+    case (.constraint, .on(let name, let table)): try commentOnConstraint(name, of: table, text)
+    case (.constraint, .constraintOnDomain(let name, let domain)):
+      let type = try session.names.userType(domain.name)
+      guard type.domain?.checks.contains(where: { $0.name == name.text }) == true else {
+        throw .sql(
+          "42704", "constraint \"\(name.text)\" for domain \(type.name) does not exist",
+          at: name.span)
+      }
+      throw .unsupported("a comment on a constraint of a domain", at: name.span)
+    case (.type, .type(let name)), (.domain, .type(let name)):
+      var type = try session.names.userType(name.name)
+      if statement.kind == .domain, !type.info.isDomain {
+        throw session.names.wrongKind(type.name, .domain, at: name.span)
+      }
+      type.comment = text
+      session.catalogEditor.put(.type(type))
+    case (.schema, .name(let name)):
+      guard let id = session.names.schema(named: name.name.text),
+        case .schema(var schema)? = session.catalog.objects[id]
+      else { throw .undefinedSchema(name.name.text, at: name.span) }
+      schema.comment = text
+      session.catalogEditor.put(.schema(schema))
+    case (.function, .function(let signature)), (.procedure, .function(let signature)),
+      (.routine, .function(let signature)), (.aggregate, .function(let signature)):
+      guard var routine = try session.routineCommands.findRoutine(signature, statement.kind) else {
+        throw session.routineCommands.missingRoutine(signature, statement.kind)
+      }
+      routine.comment = text
+      session.catalogEditor.put(.routine(routine))
+    case (.extension, .name(let name)):
+      guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
+        throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)
+      }
+      found.comment = text
+      session.catalogEditor.put(.extension(found))
+    case (.language, .name): break
+    case (.trigger, .on(let name, let table)), (.policy, .on(let name, let table)):
+      try commentOnRule(statement.kind, name, of: table, text)
+    case (.role, _), (.database, _), (.cast, _):
+      try commentOnEntry(statement.object, statement.kind, text)
+    case (_, .name(let name)): try commentOnRelation(name, statement.kind, text)
+    default:
+      throw .unsupported("COMMENT ON \(statement.kind.rawValue.uppercased())")
+    }
+    return session.tag("COMMENT")
+  }
+
+  /// A role, a database or a cast.
+  private func commentOnEntry(_ object: ObjectAddress, _ kind: ObjectKind, _ text: String?)
+    throws(EngineError)
+  {
+    switch (kind, object) {
+    case (.role, .name(let name)):
+      let role = try session.roles.requireRole(name.name)
+      guard
+        session.roles.isSuperuser || !role.has(.superuser) && session.roles.current.has(.createrole)
+      else {
+        throw .sql(
+          "42501", role.has(.superuser) ? "must be superuser" : "must have CREATEROLE privilege")
+      }
+      if role.id >= Catalog.firstUserID { try commentOnEntry(.role, name.name, in: 0, text) }
+    case (.database, .name(let name)):
+      if try session.databases.databaseObject(named: name.name).id != 0 {
+        try commentOnEntry(.database, name.name, in: 0, text)
+      }
+    case (.cast, .cast(let source, let target)):
+      var cast = try session.casts.findCast(source, target)
+      cast.comment = text
+      session.catalogEditor.put(.entry(cast))
+    default: throw .unsupported("COMMENT ON \(kind.rawValue.uppercased())")
+    }
+  }
+
+  private func commentOnConstraint(
+    _ name: Identifier, of table: QualifiedName, _ text: String?
+  ) throws(EngineError) {
+    let relation = try session.names.relation(named: table)
+    guard let place = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
+      throw .sql(
+        "42704", "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        at: name.span)
+    }
+    session.catalogEditor.change(relation.id) { $0.constraints[place].comment = text }
+  }
+
+  /// A trigger or a policy.
+  private func commentOnRule(
+    _ kind: ObjectKind, _ name: Identifier, of table: QualifiedName, _ text: String?
+  ) throws(EngineError) {
+    let relation = try session.names.relation(named: table)
+    if kind == .policy { return try commentOnEntry(.policy, name, in: relation.id, text) }
+    guard let place = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
+      throw .sql(
+        "42704", "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        at: name.span)
+    }
+    session.catalogEditor.change(relation.id) { $0.triggers[place].comment = text }
+  }
+
+  private func commentOnEntry(
+    _ kind: CatalogEntry.Kind, _ name: Identifier, in home: ObjectID, _ text: String?
+  ) throws(EngineError) {
+    guard case .entry(var entry)? = session.catalog.find(.entry(kind), name.text, in: home) else {
+      throw .sql("42704", "\(kind.rawValue) \"\(name.text)\" does not exist", at: name.span)
+    }
+    entry.comment = text
+    session.catalogEditor.put(.entry(entry))
+  }
+
+  private func commentOnColumn(_ column: Identifier, of name: QualifiedName, _ text: String?)
+    throws(EngineError)
+  {
+    let relation = try session.names.relation(named: name)
+    guard [.table, .view, .materializedView, .composite].contains(relation.kind) else {
+      throw .sql(
+        "42809",
+        "cannot set comment on relation \"\(relation.name)\"", at: name.span,
+        detail: "This operation is not supported for sequences.")
+    }
+    guard let index = relation.attribute(named: column.text) else {
+      throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+    }
+    session.catalogEditor.change(relation.id) { $0.columns[index].comment = text }
+  }
+
+  private func commentOnRelation(_ name: QualifiedName, _ kind: ObjectKind, _ text: String?)
+    throws(EngineError)
+  {
+    guard [.table, .view, .materializedView, .index, .sequence].contains(kind) else {
+      throw .unsupported("COMMENT ON \(kind.rawValue.uppercased())", at: name.span)
+    }
+    switch try session.names.target(name, ifExists: false) {
+    case .index(var index):
+      guard kind == .index else { throw session.names.wrongKind(index.name, kind, at: name.span) }
+      index.comment = text
+      session.catalogEditor.put(.index(index))
+    case .relation(let relation):
+      try checkOwnKind(relation, kind, at: name.span)
+      session.catalogEditor.change(relation.id) { $0.comment = text }
+    default: break
+    }
+  }
+
+  private func checkOwnKind(_ relation: Relation, _ kind: ObjectKind, at span: SyntaxSpan)
+    throws(EngineError)
+  {
+    if relation.kind.objectKind != kind {
+      throw session.names.wrongKind(relation.name, kind, at: span)
+    }
+  }
+}

@@ -1,0 +1,126 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE EXTENSION, and finds the functions, operators and types that installed extensions
+/// make visible.
+struct ExtensionCommands {
+  let session: SQLSession
+
+  func createExtension(_ statement: CreateExtensionStatement) throws(EngineError) -> Outcome {
+    let name = statement.name.text
+    guard
+      session.roles.isSuperuser
+        || session.privileges.mayUse(.create, session.databaseID, as: session.roles.current.id)
+    else {
+      throw .sql(
+        "42501", "permission denied to create extension \"\(name)\"", at: statement.name.span,
+        hint: "Must have CREATE privilege on current database to create this extension.")
+    }
+    guard findExtension(name) == nil else {
+      guard statement.ifNotExists else {
+        throw .sql("42710", "extension \"\(name)\" already exists", at: statement.name.span)
+      }
+      session.notices.append("extension \"\(name)\" already exists, skipping")
+      return session.tag("CREATE EXTENSION")
+    }
+    guard let bundle = ExtensionLibrary.named(name) else {
+      throw .sql(
+        "0A000", "extension \"\(name)\" is not available", at: statement.name.span,
+        hint: ExtensionLibrary.hint(for: name))
+    }
+    let schema = try extensionSchema(statement)
+    session.catalogEditor.put(
+      .extension(
+        ExtensionDefinition(
+          id: session.database.newObjectID(), schema: schema, name: name, version: bundle.version,
+          comment: bundle.comment, database: session.databaseID)))
+    if let remark = bundle.remark { session.notices.append(remark) }
+    return session.tag("CREATE EXTENSION")
+  }
+
+  private func extensionSchema(_ statement: CreateExtensionStatement) throws(EngineError)
+    -> ObjectID
+  {
+    for option in statement.options where option.name.text == "schema" {
+      let name = option.value?.text ?? ""
+      guard let id = session.names.schema(named: name) else { throw .undefinedSchema(name) }
+      return id
+    }
+    guard let first = session.names.listedSchemas.first else {
+      throw .sql("3F000", "no schema has been selected to create in")
+    }
+    return first
+  }
+
+  /// DROP EXTENSION: columns of its types are in the way, or go with CASCADE.
+  func droppedExtension(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
+    -> CatalogPart?
+  {
+    guard let found = findExtension(name.text) else {
+      let message = "extension \"\(name.text)\" does not exist"
+      guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
+      session.notices.append(message + ", skipping")
+      return nil
+    }
+    guard found.id != Catalog.proceduralLanguage else {
+      throw .unsupported("DROP EXTENSION plpgsql", at: name.span)
+    }
+    return .object(found.id)
+  }
+
+  /// The schema in which what an extension brings has its names; nil if it was not created.
+  private func schema(ofExtension name: String) -> ObjectID? { findExtension(name)?.homeSchema }
+
+  /// An extension of the session's database, or the one that every database has.
+  func findExtension(_ name: String) -> CatalogObject? {
+    session.catalog.find(.extension, name, in: session.databaseID)
+      ?? (name == "plpgsql" ? session.catalog.find(.extension, name, in: 0) : nil)
+  }
+
+  /// Functions of extensions that a name means.
+  /// - Parameter schema: nil for any on the search path.
+  func bundledFunctions(named name: String, in schema: ObjectID?) -> [FunctionDefinition] {
+    let parts = ExtensionLibrary.functions(named: name)
+    guard !parts.isEmpty else { return [] }
+    let path = schema.map { [$0] } ?? session.names.searchPath
+    return parts.compactMap { part in
+      self.schema(ofExtension: part.owner).flatMap {
+        path.contains($0) ? part.definition : nil
+      }
+    }
+  }
+
+  /// Functions of extensions, wherever their schemas are.
+  func bundledFunctions(named name: String) -> [FunctionDefinition] {
+    ExtensionLibrary.functions(named: name).compactMap { part in
+      schema(ofExtension: part.owner) == nil ? nil : part.definition
+    }
+  }
+
+  /// Operators of extensions, wherever their schemas are: dumps write `OPERATOR(public.%)`.
+  func bundledOperators(named name: String) -> [OperatorDefinition] {
+    ExtensionLibrary.operators(named: name).compactMap { part in
+      schema(ofExtension: part.owner) == nil ? nil : part.definition
+    }
+  }
+
+  /// A type of PostgreSQL's own, or of an extension that is there.
+  func builtinType(named name: String, schema: String?) -> TypeID? {
+    guard let id = BuiltinTypes.byName[name] else { return nil }
+    guard let owner = ExtensionLibrary.owner(of: id) else {
+      return schema == nil || schema == "pg_catalog" ? id : nil
+    }
+    guard let home = self.schema(ofExtension: owner) else { return nil }
+    let isMeant =
+      schema.map { session.names.schema(named: $0) == home }
+      ?? session.names.searchPath.contains(home)
+    return isMeant ? id : nil
+  }
+}
+
+extension CatalogObject {
+  /// Where what an extension brings has its names.
+  fileprivate var homeSchema: ObjectID? {
+    if case .extension(let found) = self { found.schema } else { nil }
+  }
+}

@@ -1,0 +1,114 @@
+import Core
+import SQLSyntax
+
+/// Builds an index from a table's rows, and checks its unique or exclusion constraint.
+struct IndexBuilder {
+  let session: SQLSession
+
+  /// Makes an index hold every row of its table: all keys are sorted first, and the tree is built
+  /// from them at once.
+  /// - Parameter isRecovery: rows were let in when they were written. What a function refuses or
+  ///   gives by now can't keep the database from being opened: a row whose key can't be computed
+  ///   any more is left out, as no query can ask for it by that key either.
+  func fill(_ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false)
+    throws(EngineError)
+  {
+    guard let heap = session.database.heaps[relation.heap],
+      let tree = session.database.indexes[index.storage]
+    else { return }
+    let context = session.plainContext()
+    let keys = try IndexKeys(index, relation, session)
+    var entries: [TreeKey] = []
+    entries.reserveCapacity(heap.liveCount)
+    for (number, page) in heap.pages.enumerated() {
+      try context.checkInterrupt()
+      let first = number * HeapPage.rowCountMax
+      let places = page.versions.indices.filter { place in
+        context.visibility.state(of: page.versions[place], index: first + place) != .dead
+      }
+      do throws(EngineError) {
+        try keys.append(places, ofPage: number, of: heap, context, to: &entries)
+      } catch {
+        guard isRecovery, ![.limit, .interrupted].contains(error.category) else { throw error }
+        for place in places {
+          do throws(EngineError) {
+            try keys.append([place], ofPage: number, of: heap, context, to: &entries)
+          } catch { continue }
+        }
+      }
+    }
+    try entries.sortEntries(polling: context.budget)
+    if index.isUnique, !isRecovery {
+      try refuseDuplicates(in: entries, keys, heap, relation, context)
+    }
+    tree.build(sorted: entries)
+    if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
+  }
+
+  /// - Parameter entries: sorted.
+  private func refuseDuplicates(
+    in entries: [TreeKey], _ keys: IndexKeys, _ heap: Heap, _ relation: Relation,
+    _ context: ExecutionContext
+  ) throws(EngineError) {
+    func isLive(_ entry: TreeKey) -> Bool {
+      context.visibility.state(of: heap.version(entry.version), index: entry.version) == .live
+    }
+    var start = 0
+    for place in entries.indices.dropFirst() {
+      guard entries[place].hasKey(of: entries[start]) else {
+        start = place
+        continue
+      }
+      guard isLive(entries[place]), entries[start..<place].contains(where: isLive),
+        let key = try keys.key(of: heap.row(entries[place].version), context)
+      else { continue }
+      if key.contains(where: \.isNull), keys.definition.isNullsDistinct { continue }
+      let index = keys.definition
+      var shown: [String] = []
+      for (value, part) in zip(key, index.keys) {
+        shown.append(try RowWriter.shown(value, part.bound.type, context))
+      }
+      throw .sql(
+        "23505", "could not create unique index \"\(index.name)\"",
+        detail: "Key (\(index.columnNames(of: relation)))=(\(shown.joined(separator: ", ")))"
+          + " is duplicated.")
+    }
+  }
+
+  /// Sees that the rows that are there live side by side.
+  /// - Throws: 23P01.
+  private func requireExclusion(_ definition: IndexDefinition, _ relation: Relation, _ heap: Heap)
+    throws(EngineError)
+  {
+    guard let tree = session.database.indexes[definition.storage],
+      let exclusion = try Exclusion(definition, isHeld: true, session)
+    else { return }
+    let context = session.plainContext()
+    let compiler = ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
+    let index = WritePlan.Index(
+      definition, tree, of: relation, keys: try compiler.compile(definition.keys.map(\.bound)),
+      predicate: try compiler.compile(ifAny: definition.predicate?.bound), exclusion: exclusion)
+    func values(_ version: Int) -> [SQLValue] {
+      let row = heap.row(version)
+      let missing = max(0, relation.columns.count - row.count)
+      return row + [SQLValue](repeating: .null, count: missing)
+    }
+    func isLive(_ version: Int) -> Bool {
+      context.visibility.state(of: heap.version(version), index: version) == .live
+    }
+    let rows = Exclusion.Rows(
+      values: values, isThere: { (version) throws(EngineError) in isLive(version) },
+      isSurelyThere: isLive)
+    for entry in tree.entries where isLive(entry.version) {
+      guard let key = try index.key(values(entry.version), context),
+        let rival = try exclusion.rival(of: key, index, except: entry.version, rows, context),
+        let other = try index.key(values(rival), context)
+      else { continue }
+      let names = definition.writtenNames(of: relation)
+      throw .sql(
+        "23P01", "could not create exclusion constraint \"\(definition.name)\"",
+        detail: "Key (\(names))=(\(try definition.writtenTexts(key, context))) conflicts with key "
+          + "(\(names))=(\(try definition.writtenTexts(other, context))).")
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE SCHEMA and the statements nested in it.
+struct SchemaCommands {
+  let session: SQLSession
+
+  func createSchema(_ statement: CreateSchemaStatement, _ values: [SQLValue])
+    throws(EngineError) -> Outcome
+  {
+    let owner = try statement.authorization.map { (role) throws(EngineError) in
+      try session.owners.ownerID(role)
+    }
+    let name =
+      statement.name?.text ?? owner.flatMap { session.roles.role($0)?.name }
+      ?? session.roles.currentUser
+    guard
+      session.roles.isSuperuser
+        || session.privileges.mayUse(.create, session.databaseID, as: session.roles.current.id)
+    else {
+      throw .sql("42501", "permission denied for database \(session.databaseName)")
+    }
+    if session.names.schema(named: name) != nil {
+      guard statement.ifNotExists else {
+        throw .sql("42P06", "schema \"\(name)\" already exists")
+      }
+      session.notices.append("schema \"\(name)\" already exists, skipping")
+      return session.tag("CREATE SCHEMA")
+    }
+    let id = session.database.newObjectID()
+    session.catalogEditor.put(
+      .schema(SchemaDefinition(id: id, name: name, database: session.databaseID)))
+    if let owner { session.owners.setOwner(of: id, to: owner) }
+    let before = session.settings
+    session.settings.values["search_path"] =
+      name + ", " + (session.setting("search_path") ?? "public")
+    if let owner { session.security.definers.append(owner) }
+    defer {
+      if owner != nil { session.security.definers.removeLast() }
+      session.settings = before
+    }
+    for element in statement.elements.sorted(by: { $0.definitionRank < $1.definitionRank }) {
+      _ = try session.perform(element, values)
+    }
+    return session.tag("CREATE SCHEMA")
+  }
+}

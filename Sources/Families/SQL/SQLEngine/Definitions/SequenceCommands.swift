@@ -1,0 +1,119 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE and ALTER SEQUENCE, and manages the sequences of serial and identity columns.
+struct SequenceCommands {
+  let session: SQLSession
+
+  func createSequence(_ statement: CreateSequenceStatement) throws(EngineError) -> Outcome {
+    let schema = try session.names.creationSchema(
+      statement.name, isTemporary: statement.persistence == .temporary)
+    let name = statement.name.name.text
+    if session.catalog.find(.relation, name, in: schema) != nil {
+      guard statement.ifNotExists else { throw .duplicateRelation(name) }
+      session.notices.append("relation \"\(name)\" already exists, skipping")
+      return session.tag("CREATE SEQUENCE")
+    }
+    _ = try makeSequence(
+      name, schema: schema, type: .int8, options: statement.options, owner: nil,
+      isTemporary: statement.persistence == .temporary)
+    return session.tag("CREATE SEQUENCE")
+  }
+
+  func makeSequence(
+    _ name: String, schema: ObjectID, type: SQLType, options: [SequenceOption],
+    owner: (ObjectID, Int)?, isTemporary: Bool
+  ) throws(EngineError) -> ObjectID {
+    let parameters = try SequenceOptions.parameters(options, type: type, session: session)
+    var relation = Relation(
+      id: session.database.newObjectID(), schema: schema, name: name, kind: .sequence)
+    relation.columns = [
+      RelationColumn(name: "last_value", type: .int8),
+      RelationColumn(name: "log_cnt", type: .int8),
+      RelationColumn(name: "is_called", type: .bool),
+    ]
+    relation.sequence = parameters
+    relation.isTemporary = isTemporary
+    relation.owner = owner.map { (relation: $0.0, attribute: $0.1) }
+    session.catalogEditor.put(.relation(relation))
+    restart(
+      sequence: relation.id, SequenceState(last: parameters.start, isCalled: false))
+    return relation.id
+  }
+
+  func alter(_ statement: AlterSequenceStatement) throws(EngineError) -> Outcome {
+    guard let found = try session.names.target(statement.name, ifExists: statement.ifExists) else {
+      return session.tag("ALTER SEQUENCE")
+    }
+    guard case .relation(let relation) = found, relation.kind == .sequence else {
+      throw session.names.wrongKind(found.name, .sequence, at: statement.name.span)
+    }
+    for option in statement.options {
+      if case .ownedBy(let column) = option.kind { try setOwner(of: relation, column) }
+    }
+    try change(
+      sequence: relation.id, statement.options, type: nil, owner: statement.name.name)
+    return session.tag("ALTER SEQUENCE")
+  }
+
+  /// OWNED BY.
+  private func setOwner(of sequence: Relation, _ column: ColumnReference?) throws(EngineError) {
+    if let owner = sequence.owner,
+      session.catalog.relation(owner.relation)?.columns[owner.attribute].identity != nil
+    {
+      throw .sql(
+        "0A000", "cannot change ownership of identity sequence",
+        detail: "Sequence \"\(sequence.name)\" is linked to table "
+          + "\"\(session.catalog.relation(owner.relation)?.name ?? "")\".")
+    }
+    guard let column else { return session.catalogEditor.change(sequence.id) { $0.owner = nil } }
+    guard let table = column.table else {
+      throw .sql(
+        "42601", "invalid OWNED BY option", at: column.span,
+        hint: "Specify OWNED BY table.column or OWNED BY NONE.")
+    }
+    let relation = try session.names.relation(named: table)
+    guard relation.kind == .table || relation.kind == .view else {
+      throw .sql(
+        "42809", "sequence cannot be owned by relation \"\(relation.name)\"", at: table.span)
+    }
+    guard session.privileges.owner(of: relation.id) == session.privileges.owner(of: sequence.id)
+    else {
+      throw .sql("55000", "sequence must have same owner as table it is linked to")
+    }
+    guard relation.schema == sequence.schema else {
+      throw .sql("55000", "sequence must be in same schema as table it is linked to")
+    }
+    guard let index = relation.attribute(named: column.column.text) else {
+      throw .undefinedColumn(column.column.text, of: relation.name, at: column.column.span)
+    }
+    session.catalogEditor.change(sequence.id) {
+      $0.owner = (relation: relation.id, attribute: index)
+    }
+  }
+
+  /// Applies options to a sequence; a new type moves limits that were the old type's.
+  func change(
+    sequence id: ObjectID, _ options: [SequenceOption], type: SQLType?, owner: Identifier
+  ) throws(EngineError) {
+    guard let relation = session.catalog.relation(id), let parameters = relation.sequence else {
+      return
+    }
+    var state =
+      session.database.sequences[relation.heap]
+      ?? SequenceState(last: parameters.start, isCalled: false)
+    let changed = try SequenceOptions.changed(
+      parameters, options, type: type, state: &state, session: session)
+    session.catalogEditor.change(id) { $0.sequence = changed }
+    restart(sequence: id, state)
+  }
+
+  /// Gives a sequence a new place to stand in, so that a rollback finds the old one: unlike
+  /// nextval, ALTER SEQUENCE and TRUNCATE … RESTART IDENTITY are part of their transaction.
+  func restart(sequence id: ObjectID, _ state: SequenceState) {
+    let storage = session.database.newObjectID()
+    session.database.setSequence(
+      storage, state, isTemporary: session.catalog.relation(id)?.isTemporary == true)
+    session.catalogEditor.change(id) { $0.heap = storage }
+  }
+}

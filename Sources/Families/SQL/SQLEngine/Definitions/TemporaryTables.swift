@@ -1,0 +1,80 @@
+import Core
+import SQLSyntax
+
+/// Manages the lifetime of a session's temporary objects: ON COMMIT actions, DISCARD TEMP and the
+/// cleanup when the session closes.
+struct TemporaryTables {
+  let session: SQLSession
+
+  /// ON COMMIT.
+  func setCommitAction(_ action: CreateTableStatement.OnCommit?, of relation: inout Relation)
+    throws(EngineError)
+  {
+    guard let action else { return }
+    guard relation.isTemporary else {
+      throw .sql("42P16", "ON COMMIT can only be used on temporary tables")
+    }
+    relation.onCommit =
+      switch action {
+      case .preserveRows: .preserve
+      case .deleteRows: .deleteRows
+      case .drop: .drop
+      }
+    if relation.onCommit != .preserve { session.hasCommitActions = true }
+  }
+
+  /// Drops everything temporary of the session: DISCARD TEMP, and its end.
+  func dropAll() throws(EngineError) {
+    let parts = session.catalog.sorted.filter { object in
+      guard object.schemaID == session.temporarySchema else { return false }
+      if case .type(let type) = object {
+        if case .array = type.info.kind { return false }
+        return type.relation == nil
+      }
+      if case .index = object { return false }
+      return true
+    }.map { CatalogPart.object($0.id) }
+    let before = session.notices
+    try session.dropper.drop(parts, isCascade: true)
+    session.notices = before
+  }
+
+  /// ON COMMIT of the session's temporary tables.
+  func runCommitActions() throws(EngineError) {
+    guard session.hasCommitActions else { return }
+    for relation in session.catalog.relations where relation.schema == session.temporarySchema {
+      switch relation.onCommit {
+      case .preserve: break
+      case .drop:
+        let before = session.notices
+        try session.dropper.drop([.object(relation.id)], isCascade: true)
+        session.notices = before
+      case .deleteRows:
+        try refuseMixedCommit(relation)
+        var emptied = relation
+        emptied.heap = session.database.newHeap(isTemporary: true)
+        session.catalogEditor.put(.relation(emptied))
+        try session.rewriter.replaceIndexes(of: emptied)
+      }
+    }
+  }
+
+  private func refuseMixedCommit(_ relation: Relation) throws(EngineError) {
+    for other in session.catalog.relations where other.onCommit != .deleteRows {
+      let refers = other.constraints.contains { constraint in
+        if case .foreignKey(let key) = constraint.kind { return key.target == relation.id }
+        return false
+      }
+      guard refers else { continue }
+      throw .sql(
+        "0A000", "unsupported ON COMMIT and foreign key combination",
+        detail: "Table \"\(other.name)\" references \"\(relation.name)\", but they do not have the "
+          + "same ON COMMIT setting.")
+    }
+  }
+
+  func contains(_ relation: ObjectID) -> Bool {
+    session.catalog.relation(relation).map { $0.isTemporary || Catalog.isTemporary($0.schema) }
+      ?? false
+  }
+}

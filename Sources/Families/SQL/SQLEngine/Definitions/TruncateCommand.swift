@@ -1,0 +1,87 @@
+import Core
+import SQLSyntax
+import Storage
+
+/// Runs TRUNCATE by giving each table a new, empty heap, so that a rollback restores the old one.
+struct TruncateCommand {
+  let session: SQLSession
+
+  func truncate(_ statement: TruncateStatement) throws(EngineError) -> Outcome {
+    var targets: [Relation] = []
+    for reference in statement.tables {
+      let relation = try session.names.relation(named: reference.name)
+      guard relation.kind == .table else {
+        throw .wrongObject(relation.name, isNo: "table", at: reference.span)
+      }
+      try session.names.refuseSystem(relation)
+      try session.privileges.require(.truncate, on: .relation(relation))
+      if reference.isOnly, relation.isPartitioned {
+        throw .sql("42809", "cannot truncate only a partitioned table").withHint(
+          "Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly.")
+      }
+      let family = reference.isOnly ? [relation] : session.catalog.family(of: relation.id)
+      for member in family where !targets.contains(where: { $0.id == member.id }) {
+        targets.append(member)
+      }
+    }
+    try addReferring(statement, to: &targets)
+    var triggers: [TriggerSet] = []
+    for relation in targets {
+      guard let set = try TriggerSet(relation, session.plainContext()) else { continue }
+      try set.fireStatement(.before, .truncate)
+      triggers.append(set)
+    }
+    noteTruncation(of: targets.filter { !$0.isPartitioned && !$0.isTemporary }, statement)
+    for var relation in targets where !relation.isPartitioned {
+      relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
+      session.catalogEditor.put(.relation(relation))
+      if statement.restartsIdentity {
+        for other in session.catalog.relations where other.owner?.relation == relation.id {
+          guard let start = other.sequence?.start else { continue }
+          session.sequenceCommands.restart(
+            sequence: other.id, SequenceState(last: start, isCalled: false))
+        }
+      }
+      try session.rewriter.replaceIndexes(of: relation)
+    }
+    for set in triggers { try set.fireStatement(.after, .truncate) }
+    return session.tag("TRUNCATE TABLE")
+  }
+
+  /// Tables that refer to those that are emptied must be emptied, too.
+  private func addReferring(_ statement: TruncateStatement, to targets: inout [Relation])
+    throws(EngineError)
+  {
+    var index = 0
+    while index < targets.count {
+      for other in session.catalog.relations where !targets.contains(where: { $0.id == other.id }) {
+        let refers = other.constraints.contains { constraint in
+          if case .foreignKey(let key) = constraint.kind { return key.target == targets[index].id }
+          return false
+        }
+        guard refers else { continue }
+        guard statement.behavior == .cascade else {
+          throw .sql(
+            "0A000", "cannot truncate a table referenced in a foreign key constraint",
+            hint: "Truncate table \"\(other.name)\" at the same time, or use TRUNCATE ... CASCADE.",
+            detail: "Table \"\(other.name)\" references \"\(targets[index].name)\".")
+        }
+        try session.privileges.require(.truncate, on: .relation(other))
+        targets.append(other)
+      }
+      index += 1
+    }
+  }
+
+  /// Tells who follows the log what its other records do not say: the rows have not been deleted
+  /// one by one.
+  private func noteTruncation(of relations: [Relation], _ statement: TruncateStatement) {
+    guard session.database.log.hasFollowers, let transaction = session.transaction,
+      !relations.isEmpty
+    else { return }
+    session.database.log.append(
+      .truncated(
+        relations.map(\.heap), restartsSequences: statement.restartsIdentity,
+        cascades: statement.behavior == .cascade, transaction.writer))
+  }
+}

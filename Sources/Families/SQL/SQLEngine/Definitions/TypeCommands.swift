@@ -1,0 +1,209 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE TYPE and ALTER TYPE for enums, and maintains the row type of each relation and the
+/// array type of each type.
+struct TypeCommands {
+  let session: SQLSession
+
+  func createType(_ statement: CreateTypeStatement) throws(EngineError) -> Outcome {
+    let schema = try session.names.creationSchema(statement.name, isTemporary: false)
+    let name = statement.name.name.text
+    if session.catalog.find(.type, name, in: schema) != nil {
+      throw .sql("42710", "type \"\(name)\" already exists")
+    }
+    let id = TypeID(session.database.newObjectID())
+    let arrayID = TypeID(session.database.newObjectID())
+    switch statement.kind {
+    case .enumeration(let labels):
+      var result: [UserType.Label] = []
+      for (index, label) in labels.enumerated() {
+        if result.contains(where: { $0.name == label.text }) {
+          throw .sql("23505", "enum label \"\(label.text)\" used more than once")
+        }
+        result.append(UserType.Label(value: Int64(index + 1) * UserType.labelGap, name: label.text))
+      }
+      putType(
+        name: name, schema: schema, id: id, arrayID: arrayID, kind: .enumeration,
+        category: .enumeration, labels: result)
+    case .composite(let columns):
+      var fields: [TypeInfo.Field] = []
+      for column in columns {
+        fields.append(
+          TypeInfo.Field(name: column.name.text, type: try session.names.resolve(column.type)))
+      }
+      putType(
+        name: name, schema: schema, id: id, arrayID: arrayID, kind: .composite(fields: fields),
+        category: .composite)
+    case .shell, .range, .base: throw .unsupported("this form of CREATE TYPE")
+    }
+    return session.tag("CREATE TYPE")
+  }
+
+  // Enums.
+
+  func alter(_ statement: AlterEnumStatement) throws(EngineError) -> Outcome {
+    var type = try session.names.userType(statement.name)
+    guard type.info.isEnumeration else {
+      throw .sql(
+        "42809", "\(NameTable.key(statement.name)) is not an enum", at: statement.name.span)
+    }
+    switch statement.action {
+    case .rename(let old, let new):
+      guard let place = type.labels.firstIndex(where: { $0.name == old.text }) else {
+        throw .sql("22023", "\"\(old.text)\" is not an existing enum label", at: old.span)
+      }
+      if type.labels.contains(where: { $0.name == new.text }) {
+        throw .sql("42710", "enum label \"\(new.text)\" already exists", at: new.span)
+      }
+      type.labels[place].name = new.text
+    case .add(let label, let ifNotExists, let place):
+      if type.labels.contains(where: { $0.name == label.text }) {
+        let message = "enum label \"\(label.text)\" already exists"
+        guard ifNotExists else { throw .sql("42710", message, at: label.span) }
+        session.notices.append(message + ", skipping")
+        return session.tag("ALTER TYPE")
+      }
+      guard label.text.utf8.count <= Catalog.nameByteCountMax else {
+        throw .sql(
+          "42602", "invalid enum label \"\(label.text)\"", at: label.span,
+          detail: "Labels must be \(Catalog.nameByteCountMax) bytes or less.")
+      }
+      try add(label, at: place, to: &type)
+    }
+    session.catalogEditor.put(.type(type))
+    return session.tag("ALTER TYPE")
+  }
+
+  private func add(
+    _ label: EnumLabel, at place: AlterEnumStatement.Place, to type: inout UserType
+  ) throws(EngineError) {
+    func index(of neighbor: EnumLabel) throws(EngineError) -> Int {
+      guard let found = type.labels.firstIndex(where: { $0.name == neighbor.text }) else {
+        throw .sql(
+          "22023", "\"\(neighbor.text)\" is not an existing enum label", at: neighbor.span)
+      }
+      return found
+    }
+    let position: Int =
+      switch place {
+      case .last: type.labels.count
+      case .before(let neighbor): try index(of: neighbor)
+      case .after(let neighbor): try index(of: neighbor) + 1
+      }
+    // Values that are stored keep their numbers: the new one lies between its neighbours.
+    let low = position > 0 ? type.labels[position - 1].value : 0
+    let high =
+      position < type.labels.count ? type.labels[position].value : low + UserType.labelGap * 2
+    let value = low + (high - low) / 2
+    guard value > low else {
+      throw .sql("54000", "there is no room between the neighbours of label \"\(label.text)\"")
+    }
+    type.labels.insert(UserType.Label(value: value, name: label.text), at: position)
+  }
+
+  /// The composite type that a table's rows have.
+  func makeRowType(_ relation: Relation) {
+    let id = TypeID(session.database.newObjectID())
+    let arrayID = TypeID(session.database.newObjectID())
+    let fields = relation.liveColumns.map {
+      TypeInfo.Field(name: $0.column.name, type: $0.column.type)
+    }
+    putType(
+      name: relation.name, schema: relation.schema, id: id, arrayID: arrayID,
+      kind: .composite(fields: fields), category: .composite, relation: relation.id)
+  }
+
+  /// Brings the type of a relation's rows to what the relation is now: name, schema, columns.
+  func refreshRowType(of id: ObjectID) {
+    guard let relation = session.catalog.relation(id), var type = session.catalog.rowType(of: id)
+    else { return }
+    type.info.kind = .composite(
+      fields: relation.liveColumns.map {
+        TypeInfo.Field(name: $0.column.name, type: $0.column.type)
+      })
+    rename(&type, to: relation.name, schema: relation.schema)
+  }
+
+  /// Gives a type, and the type of its arrays, a name and a schema.
+  func rename(_ type: inout UserType, to name: String, schema: ObjectID) {
+    if case .type(var array)? = session.catalog.objects[type.info.arrayID.rawValue] {
+      array.schema = schema
+      if type.info.name != name {
+        array.info.name = freeTypeName("_" + name, in: schema)
+        array.info.displayName = name + "[]"
+      }
+      session.catalogEditor.put(.type(array))
+    }
+    type.schema = schema
+    type.info.name = name
+    type.info.displayName = name
+    session.catalogEditor.put(.type(type))
+  }
+
+  /// A name for the type of arrays: with as many underscores in front as it takes.
+  func freeTypeName(_ name: String, in schema: ObjectID) -> String {
+    var result = name
+    while session.catalog.find(.type, result, in: schema) != nil { result = "_" + result }
+    return result
+  }
+
+  /// Adds a type and the type of its arrays.
+  func putType(
+    name: String, schema: ObjectID, id: TypeID, arrayID: TypeID, kind: TypeInfo.Kind,
+    category: TypeInfo.Category, relation: ObjectID? = nil, labels: [UserType.Label] = [],
+    domain: UserType.Domain? = nil
+  ) {
+    let info = TypeInfo(
+      id: id, name: name, displayName: name, category: category, isPreferred: false, kind: kind,
+      arrayID: arrayID, length: -1)
+    var type = UserType(schema: schema, info: info)
+    type.relation = relation
+    type.labels = labels
+    type.domain = domain
+    session.catalogEditor.put(.type(type))
+    let array = TypeInfo(
+      id: arrayID, name: freeTypeName("_" + name, in: schema), displayName: name + "[]",
+      category: .array,
+      isPreferred: false, kind: .array(element: id), arrayID: .none, length: -1)
+    session.catalogEditor.put(.type(UserType(schema: schema, info: array)))
+  }
+
+  /// Rows of a table that lie in another have the fields that the table had then.
+  func refuseRowTypeUsers(of relation: Relation) throws(EngineError) {
+    guard let type = session.catalog.rowType(of: relation.id) else { return }
+    for other in session.catalog.relations where other.heap != 0 && other.kind != .sequence {
+      for (_, column) in other.liveColumns where holds(column.type.id, type.info.id) {
+        throw .sql(
+          "0A000",
+          "cannot alter table \"\(relation.name)\" because column \"\(other.name).\(column.name)\" "
+            + "uses its row type")
+      }
+    }
+  }
+
+  /// Whether values of a type hold values of another, at any depth.
+  func holds(_ id: TypeID, _ part: TypeID) -> Bool {
+    if id == part { return true }
+    guard id >= .firstUserDefined, let info = session.access.typeInfo(id) else { return false }
+    switch info.kind {
+    case .array(let element): return holds(element, part)
+    case .domain(let base): return holds(base.id, part)
+    case .composite(let fields): return fields.contains { holds($0.type.id, part) }
+    default: return false
+    }
+  }
+
+  /// Values that lie in tables have the fields that their type had when they were written.
+  func refuseUsers(of type: UserType) throws(EngineError) {
+    for relation in session.catalog.relations {
+      for (_, column) in relation.liveColumns
+      where column.type.id == type.info.id || column.type.id == type.info.arrayID {
+        throw .sql(
+          "0A000",
+          "cannot alter type \"\(type.name)\" because column \"\(relation.name).\(column.name)\" "
+            + "uses it")
+      }
+    }
+  }
+}

@@ -1,0 +1,38 @@
+import Core
+
+/// A session's ``WritePlan`` and ``PartitionIndex`` for each table, valid until the catalog changes.
+final class WritePlanCache {
+  private var plans: [ObjectID: WritePlan] = [:]
+  /// The most recent hit, which saves a hash lookup per statement.
+  private var last: WritePlan?
+  private var partitionIndexes: [ObjectID: PartitionIndex] = [:]
+
+  func plan(_ id: ObjectID, _ session: SQLSession) throws(EngineError) -> WritePlan? {
+    // Catalog versions are unique, even across a recovery.
+    let version = session.catalogVersion
+    if let last, last.relationID == id, last.catalogVersion == version { return last }
+    if let known = plans[id], known.catalogVersion == version {
+      last = known
+      return known
+    }
+    guard let relation = session.catalog.relation(id), session.database.heaps[relation.heap] != nil
+    else { return nil }
+    let plan = try WritePlan(relation, session)
+    plans[id] = plan
+    last = nil
+    return plan
+  }
+
+  func partitionIndex(of relation: Relation, _ partitioning: Partitioning, _ session: SQLSession)
+    -> PartitionIndex
+  {
+    if let known = partitionIndexes[relation.id], known.catalogVersion == session.catalogVersion {
+      return known
+    }
+    let index = PartitionIndex(relation, partitioning, session.catalog)
+    partitionIndexes[relation.id] = index
+    return index
+  }
+
+  func removeAll() { (plans, last, partitionIndexes) = ([:], nil, [:]) }
+}

@@ -1,0 +1,52 @@
+import Core
+import SQLSyntax
+
+/// Runs ANALYZE, which samples tables for the planner's statistics.
+struct AnalyzeCommand {
+  let session: SQLSession
+
+  /// Draws samples of the tables named, or of all.
+  func analyze(_ statement: AnalyzeStatement) throws(EngineError) {
+    guard !statement.tables.isEmpty else {
+      for relation in session.catalog.relations
+      where session.database.heaps[relation.heap] != nil
+        && VacuumCommand(session: session).mayMaintain(relation, "analyze")
+      {
+        sample(relation, of: nil)
+      }
+      return
+    }
+    for target in statement.tables {
+      let relation = try session.names.relation(named: target.table)
+      guard VacuumCommand(session: session).mayMaintain(relation, "analyze") else { continue }
+      var attributes: Set<Int>?
+      for column in target.columns {
+        guard let attribute = relation.attribute(named: column.text) else {
+          throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+        }
+        attributes = (attributes ?? []).union([attribute])
+      }
+      sample(relation, of: attributes)
+    }
+  }
+
+  /// - Parameter attributes: the columns whose figures are replaced; nil for all.
+  private func sample(_ relation: Relation, of attributes: Set<Int>?) {
+    guard let heap = session.database.heaps[relation.heap] else { return }
+    let fresh = TableSampler(
+      relation: relation, heap: heap, visibility: session.visibility(),
+      now: session.evaluation.statementTime
+    ).statistics(rowCountMax: TableSampler.rowCountMax, isRequested: true)
+    guard let attributes else { return keep(fresh, of: relation) }
+    let before = session.database.statistics.known(heap.id)?.columns ?? [:]
+    keep(
+      fresh.replacingColumns(
+        by: fresh.columns.filter { attributes.contains($0.key) }.merging(before) { new, _ in new }),
+      of: relation)
+  }
+
+  private func keep(_ found: TableStatistics, of relation: Relation) {
+    session.database.statistics.put(found)
+    if !relation.isTemporary { session.database.log.statistics(found) }
+  }
+}

@@ -1,0 +1,166 @@
+import Core
+import SQLSyntax
+
+/// Runs CLUSTER, which rewrites a table in the order of an index and records that index.
+///
+/// The rows are copied to a new heap, which replaces the old one at commit. Transactions with an
+/// older snapshot still see the same rows.
+///
+/// **Source:** PostgreSQL 15, cluster.c.
+struct ClusterCommand {
+  let session: SQLSession
+
+  func cluster(_ statement: ClusterStatement) throws(EngineError) -> Outcome {
+    var isVerbose = false
+    for option in statement.options {
+      guard option.name.text == "verbose" else {
+        throw .syntax(
+          "unrecognized CLUSTER option \"\(option.name.text)\"", at: option.name.span)
+      }
+      isVerbose = try option.flag()
+    }
+    var targets: [(relation: ObjectID, index: ObjectID)] = []
+    if let name = statement.table {
+      let relation = try ReindexCommand(session: session).maintained(name)
+      let index = try clusterIndex(statement.index, of: relation)
+      if relation.isPartitioned { try session.refuseBlock("CLUSTER") }
+      targets = session.catalog.branch(of: index.id).map { ($0.relation, $0.id) }
+    } else {
+      try session.refuseBlock("CLUSTER")
+      targets = session.catalog.relations.compactMap { relation in
+        guard let index = relation.clusterIndex, session.names.isHere(relation.id),
+          session.privileges.owns(.relation(relation))
+        else { return nil }
+        return (relation.id, index)
+      }
+    }
+    for target in targets { try session.lock(target.relation, .accessExclusive) }
+    for target in targets {
+      guard let relation = session.catalog.relation(target.relation), !relation.isPartitioned,
+        let index = session.catalog.index(target.index)
+      else { continue }
+      try cluster(relation, by: index, isVerbose: isVerbose)
+    }
+    return session.tag("CLUSTER")
+  }
+
+  private func clusterIndex(_ name: Identifier?, of relation: Relation) throws(EngineError)
+    -> IndexDefinition
+  {
+    if let name { return try clusterIndex(named: name, of: relation) }
+    guard let index = relation.clusterIndex.flatMap({ session.catalog.index($0) }) else {
+      throw .sql(
+        "42704", "there is no previously clustered index for table \"\(relation.name)\"")
+    }
+    return index
+  }
+
+  /// An index by which a table can be ordered.
+  func clusterIndex(named name: Identifier, of relation: Relation) throws(EngineError)
+    -> IndexDefinition
+  {
+    guard case .index(let index)? = session.catalog.find(.relation, name.text, in: relation.schema)
+    else {
+      throw .sql(
+        "42704", "index \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        at: name.span)
+    }
+    guard index.relation == relation.id else {
+      throw .sql(
+        "42809", "\"\(name.text)\" is not an index for table \"\(relation.name)\"", at: name.span)
+    }
+    guard index.method == "btree" else {
+      throw .sql(
+        "0A000",
+        "cannot cluster on index \"\(name.text)\" because access method does not support "
+          + "clustering", at: name.span)
+    }
+    if index.predicate != nil {
+      throw .sql("0A000", "cannot cluster on partial index \"\(name.text)\"", at: name.span)
+    }
+    return index
+  }
+
+  private func cluster(_ relation: Relation, by index: IndexDefinition, isVerbose: Bool)
+    throws(EngineError)
+  {
+    guard let old = session.database.heaps[relation.heap],
+      let tree = session.database.indexes[index.storage],
+      let transaction = session.transaction
+    else { return }
+    let limits = session.engine.vacuumLimits
+    let manager = session.database.transactions
+    let kept = (0..<old.versionCount).filter { place in
+      let version = old.version(place)
+      // What was rolled back would be there again once the log is read.
+      return !version.isRemoved && manager.status(of: version.xmin) != .aborted
+        && !limits.allowRemoval(of: version, manager)
+    }
+    let order = Self.ordered(kept, by: tree)
+    var ordered = relation
+    ordered.heap = session.database.newHeap(isTemporary: relation.isTemporary)
+    ordered.clusterIndex = index.id
+    guard let new = session.database.heaps[ordered.heap] else { return }
+    let outputs = relation.columns.indices.map { TableScan.Output(id: $0, attribute: $0) }
+    let reader = HeapReader(old, outputs, relation.id)
+    let context = session.plainContext()
+    for start in stride(from: 0, to: order.count, by: ColumnVector.batchRowCountMax) {
+      try context.checkInterrupt()
+      let part = Array(order[start..<min(start + ColumnVector.batchRowCountMax, order.count)])
+      let places = new.insert(
+        reader.batch(of: part).columns, count: part.count, by: transaction.writerID,
+        command: transaction.commandID)
+      for (place, version) in zip(places, part) {
+        new.takeOver(old.version(version), from: version, at: place, by: transaction, manager)
+      }
+    }
+    session.catalogEditor.put(.relation(ordered))
+    session.rewriter.noteCopied(ordered)
+    try session.rewriter.replaceIndexes(of: ordered)
+    keepStatistics(of: old, for: new, isTemporary: relation.isTemporary)
+    guard isVerbose else { return }
+    let name = "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\""
+    session.notices.append("INFO:  clustering \(name) using index scan on \"\(index.name)\"")
+    session.notices.append(
+      "INFO:  \(name): found \(old.versionCount - kept.count) removable, "
+        + "\(kept.count) nonremovable row versions in \(old.pages.count) pages")
+  }
+
+  /// Versions as an index has them. Those that it has not come last: their keys can't be computed
+  /// any more.
+  private static func ordered(_ versions: [Int], by tree: BTreeIndex) -> [Int] {
+    var left = Set(versions)
+    let found = tree.entries.map(\.version).filter { left.remove($0) != nil }
+    return found + left.sorted()
+  }
+
+  /// What ANALYZE has found is true in any order.
+  private func keepStatistics(of old: Heap, for new: Heap, isTemporary: Bool) {
+    guard let known = session.database.statistics.requested(old.id)?.moved(to: new) else { return }
+    session.database.statistics.put(known)
+    if !isTemporary { session.database.log.statistics(known) }
+  }
+}
+
+extension Heap {
+  /// Gives a version that was copied from another heap the maker and the end that it has there.
+  ///
+  /// The log has the copy as its transaction's work: when it is read no older view is left.
+  fileprivate func takeOver(
+    _ version: RowVersion, from old: Int, at place: Int, by transaction: Transaction,
+    _ manager: TransactionManager
+  ) {
+    var copy = version
+    copy.next = place
+    if version.xmax != TransactionManager.none {
+      if manager.status(of: version.xmax) == .aborted {
+        copy.xmax = TransactionManager.none
+      } else {
+        end(place, by: transaction.writerID, command: transaction.commandID)
+        // Its successor may stand before it now.
+        if version.next != old { copy.next = RowVersion.elsewhere }
+      }
+    }
+    replace(place, copy)
+  }
+}

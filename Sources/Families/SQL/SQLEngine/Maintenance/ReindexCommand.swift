@@ -1,0 +1,147 @@
+import Core
+import SQLSyntax
+
+/// Runs REINDEX, which rebuilds indexes from the rows and rechecks uniqueness.
+///
+/// **Source:** PostgreSQL 15, indexcmds.c (ExecReindex, ReindexMultipleTables).
+struct ReindexCommand {
+  let session: SQLSession
+
+  func reindex(_ statement: ReindexStatement) throws(EngineError) -> Outcome {
+    let options = try ReindexOptions(statement)
+    if options.isConcurrent { try session.refuseBlock("REINDEX CONCURRENTLY") }
+    switch statement.target {
+    case .index(let name):
+      guard let found = try session.names.target(name, ifExists: false) else { break }
+      guard case .index(let index) = found else {
+        throw .sql("42809", "\"\(found.name)\" is not an index", at: name.span)
+      }
+      if session.catalog.relation(index.relation)?.isPartitioned == true {
+        try session.refuseBlock("REINDEX INDEX")
+      }
+      try rebuild(session.catalog.branch(of: index.id), options)
+    case .table(let name):
+      let relation = try maintained(name)
+      if relation.isPartitioned { try session.refuseBlock("REINDEX TABLE") }
+      let members = relation.isPartitioned ? session.catalog.family(of: relation.id) : [relation]
+      let indexes = members.flatMap(\.indexes).compactMap { session.catalog.index($0) }
+      if indexes.isEmpty {
+        session.notices.append(
+          "table \"\(relation.name)\" has no indexes "
+            + (options.isConcurrent ? "that can be reindexed concurrently" : "to reindex"))
+      }
+      try rebuild(indexes, options)
+    case .schema(let name):
+      try session.refuseBlock("REINDEX SCHEMA")
+      guard let schema = session.names.schema(named: name.text) else {
+        throw .undefinedSchema(name.text, at: name.span)
+      }
+      try reindexTables(options) { $0.schema == schema }
+    case .database(let name), .system(let name):
+      var isSystem = false
+      if case .system = statement.target { isSystem = true }
+      try session.refuseBlock("REINDEX \(isSystem ? "SYSTEM" : "DATABASE")")
+      if let name, name.text != session.databaseName {
+        throw .sql("0A000", "can only reindex the currently open database", at: name.span)
+      }
+      if isSystem, options.isConcurrent {
+        throw .sql("0A000", "cannot reindex system catalogs concurrently")
+      }
+      // The system's tables are computed, and have no indexes to build.
+      if !isSystem { try reindexTables(options) { session.names.isHere($0.id) } }
+    }
+    return session.tag("REINDEX")
+  }
+
+  private func reindexTables(_ options: ReindexOptions, _ isMeant: (Relation) -> Bool)
+    throws(EngineError)
+  {
+    for relation in session.catalog.relations
+    where isMeant(relation) && !relation.indexes.isEmpty
+      && session.privileges.owns(.relation(relation))
+    {
+      try rebuild(relation.indexes.compactMap { session.catalog.index($0) }, options)
+      if options.isVerbose {
+        session.notices.append("INFO:  table \"\(qualified(relation))\" was reindexed")
+      }
+    }
+  }
+
+  private func qualified(_ relation: Relation) -> String {
+    "\(session.catalog.schemaName(relation.schema)).\(relation.name)"
+  }
+
+  private func rebuild(_ indexes: [IndexDefinition], _ options: ReindexOptions)
+    throws(EngineError)
+  {
+    for index in indexes {
+      try session.lock(index.relation, options.isConcurrent ? .shareUpdateExclusive : .share)
+      try session.lock(index.id, options.isConcurrent ? .shareUpdateExclusive : .accessExclusive)
+    }
+    for var index in indexes {
+      guard let relation = session.catalog.relation(index.relation), !relation.isPartitioned else {
+        continue
+      }
+      if options.isConcurrent, !index.exclusion.isEmpty {
+        session.notices.append(
+          "WARNING:  cannot reindex exclusion constraint index "
+            + "\"\(session.catalog.schemaName(index.schema)).\(index.name)\" concurrently, skipping"
+        )
+        continue
+      }
+      session.database.makeIndex(&index)
+      session.catalogEditor.put(.index(index))
+      try session.indexBuilder.fill(index, relation)
+      if options.isVerbose {
+        session.notices.append("INFO:  index \"\(index.name)\" was reindexed")
+      }
+    }
+  }
+
+  /// A table or materialized view that REINDEX or CLUSTER names.
+  func maintained(_ name: QualifiedName) throws(EngineError) -> Relation {
+    guard case .relation(let relation)? = try session.names.target(name, ifExists: false),
+      relation.kind == .table || relation.kind == .materializedView
+    else {
+      throw .wrongObject(name.name.text, isNo: "table or materialized view", at: name.span)
+    }
+    try session.names.refuseSystem(relation)
+    return relation
+  }
+}
+
+/// What stands in the parentheses of REINDEX.
+private struct ReindexOptions {
+  var isConcurrent: Bool
+  var isVerbose = false
+
+  init(_ statement: ReindexStatement) throws(EngineError) {
+    isConcurrent = statement.isConcurrent
+    for option in statement.options {
+      switch option.name.text {
+      case "concurrently": isConcurrent = try option.flag()
+      case "verbose": isVerbose = try option.flag()
+      case "tablespace":
+        let name = option.value?.text ?? ""
+        guard name == "pg_default" else {
+          throw .sql("42704", "tablespace \"\(name)\" does not exist", at: option.name.span)
+        }
+      default:
+        throw .syntax(
+          "unrecognized REINDEX option \"\(option.name.text)\"", at: option.name.span)
+      }
+    }
+  }
+}
+
+extension Catalog {
+  /// An index with its parts in partitions.
+  func branch(of id: ObjectID) -> [IndexDefinition] {
+    guard let index = index(id) else { return [] }
+    return [index]
+      + children(of: index.relation).flatMap { child in
+        (relation(child)?.indexes ?? []).filter { self.index($0)?.parent == id }
+          .flatMap { branch(of: $0) }
+      }
+  }
+}

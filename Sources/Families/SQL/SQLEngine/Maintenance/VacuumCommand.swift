@@ -1,0 +1,119 @@
+import Core
+import SQLSyntax
+
+/// Runs the VACUUM statement. ``Vacuum`` removes the dead row versions of each table.
+struct VacuumCommand {
+  let session: SQLSession
+
+  func vacuum(_ statement: VacuumStatement) throws(EngineError) -> Outcome {
+    try session.refuseBlock("VACUUM")
+    var targets: [Relation] = []
+    for target in statement.tables {
+      let relation = try session.names.relation(named: target.table)
+      guard session.database.heaps[relation.heap] != nil else {
+        session.notices.append(
+          "WARNING:  skipping \"\(relation.name)\" --- cannot vacuum non-tables or special "
+            + "system tables"
+        )
+        continue
+      }
+      guard mayMaintain(relation, "vacuum") else { continue }
+      for column in target.columns where relation.attribute(named: column.text) == nil {
+        throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+      }
+      targets.append(relation)
+    }
+    if statement.tables.isEmpty {
+      targets = session.catalog.relations.filter {
+        session.database.heaps[$0.heap] != nil && $0.heap != 0 && mayMaintain($0, "vacuum")
+      }
+    }
+    let isVerbose = statement.options.contains { $0.name.text == "verbose" }
+    for relation in targets {
+      try session.lock(relation.id, .shareUpdateExclusive)
+      guard var vacuum = Vacuum(relation, session.database) else { continue }
+      vacuum.run(session.engine)
+      if isVerbose { session.notices.append(vacuum.report.text) }
+    }
+    return session.tag("VACUUM")
+  }
+
+  /// Whether VACUUM or ANALYZE is for the session's role to ask of a table; a remark if it is not.
+  func mayMaintain(_ relation: Relation, _ word: String) -> Bool {
+    let isOwner =
+      session.privileges.owns(.relation(relation))
+      || session.roles.rolesHeld(by: session.roles.current.id).contains(
+        session.privileges.owner(of: session.databaseID))
+    if !isOwner {
+      session.notices.append(
+        "WARNING:  skipping \"\(relation.name)\" --- only table or database owner can \(word) it")
+    }
+    return isOwner
+  }
+
+  /// Sees to it that what VACUUM and ANALYZE name is there.
+  func check(_ tables: [VacuumTarget]) throws(EngineError) {
+    for table in tables {
+      let relation = try session.names.relation(named: table.table)
+      var seen: Set<String> = []
+      for column in table.columns {
+        guard relation.attribute(named: column.text) != nil else {
+          throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+        }
+        if !seen.insert(column.text).inserted {
+          throw .sql(
+            "42701",
+            "column \"\(column.text)\" of relation \"\(relation.name)\" appears more than once",
+            at: column.span)
+        }
+      }
+    }
+  }
+}
+
+extension Vacuum.Report {
+  var text: String {
+    "finished vacuuming \"\(table)\": \(counted(pageCount, "page")), "
+      + "\(counted(removedCount, "version")) removed, "
+      + "\(counted(keptCount + heldCount, "remains", "remain")), "
+      + "\(counted(heldCount, "is", "are")) dead but not yet removable"
+  }
+}
+
+extension SQLEngine {
+  /// `\compact`: VACUUM over all tables, or over a page more. It passes over tables whose locks it
+  /// would have to wait for.
+  func compact(oneStep: Bool) -> Outcome {
+    guard oneStep else {
+      database.vacuum = nil
+      database.vacuumQueue = []
+      let reports = vacuumable.compactMap { relation -> String? in
+        guard var vacuum = nextVacuum(of: relation.id) else { return nil }
+        vacuum.run(self)
+        return vacuum.report.text
+      }
+      return .tag("VACUUM", notices: reports)
+    }
+    if database.vacuum == nil, database.vacuumQueue.isEmpty {
+      database.vacuumQueue = vacuumable.map(\.id)
+    }
+    if database.vacuum?.isCurrent(in: database) != true { database.vacuum = nil }
+    while database.vacuum == nil, !database.vacuumQueue.isEmpty {
+      database.vacuum = nextVacuum(of: database.vacuumQueue.removeFirst())
+    }
+    guard var vacuum = database.vacuum else { return .tag("VACUUM", notices: []) }
+    vacuum.step(self)
+    database.vacuum = vacuum.isDone ? nil : vacuum
+    return .tag("VACUUM", notices: [vacuum.report.text])
+  }
+
+  private var vacuumable: [Relation] {
+    database.catalog.relations.filter { $0.heap != 0 && database.heaps[$0.heap] != nil }
+  }
+
+  private func nextVacuum(of id: ObjectID) -> Vacuum? {
+    guard !isLocked(id, for: .shareUpdateExclusive), let relation = database.catalog.relation(id)
+    else { return nil }
+    return Vacuum(relation, database)
+  }
+}

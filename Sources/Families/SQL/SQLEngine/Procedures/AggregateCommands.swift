@@ -1,0 +1,117 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE AGGREGATE.
+struct AggregateCommands {
+  let session: SQLSession
+
+  func createAggregate(_ statement: DefineStatement) throws(EngineError) -> Outcome {
+    guard case .function(let signature) = statement.object else {
+      throw .internalError("an aggregate without a name")
+    }
+    var options: [String: OptionValue] = [:]
+    for option in statement.options { options[option.name.text.lowercased()] = option.value }
+    var parameters: [Routine.Parameter] = []
+    for parameter in signature.parameters ?? [] {
+      parameters.append(
+        Routine.Parameter(
+          name: parameter.name?.text ?? "", mode: parameter.mode == .variadic ? .variadic : .input,
+          type: SQLType(try session.names.resolve(parameter.type).id)))
+    }
+    // The old form names the type of its one argument among the settings.
+    if signature.parameters == nil, let base = options["basetype"], base.text.lowercased() != "any"
+    {
+      parameters = [Routine.Parameter(name: "", mode: .input, type: try type(base))]
+    }
+    guard signature.orderedParameters.isEmpty else {
+      throw .unsupported("an aggregate with WITHIN GROUP", at: signature.name.span)
+    }
+    guard let step = options["sfunc"] ?? options["sfunc1"] else {
+      throw .sql("42P13", "aggregate sfunc must be specified")
+    }
+    guard let state = options["stype"] ?? options["stype1"] else {
+      throw .sql("42P13", "aggregate stype must be specified")
+    }
+    let stateType = try type(state)
+    let transition = try functionName(step)
+    let final = try options["finalfunc"].map { (value) throws(EngineError) in
+      try functionName(value)
+    }
+    let aggregate = UserAggregate(
+      stateType: stateType, initial: (options["initcond"] ?? options["initcond1"])?.text,
+      transition: transition, final: final)
+    let types = CallTypes(arguments: parameters.map(\.type), result: stateType)
+    let result = try resultType(aggregate, types, isPolymorphic: stateType.id.isPolymorphic)
+    let schema = try session.names.creationSchema(signature.name, isTemporary: false)
+    var routine = Routine(
+      id: 0, schema: schema, name: signature.name.name.text, kind: .aggregate,
+      parameters: parameters, result: result, language: .internal, body: .aggregate(aggregate),
+      source: "aggregate_dummy")
+    for name in [transition, final].compactMap({ $0 }) {
+      let functions = session.catalog.routines(named: name.name.text)
+        .filter { session.catalog.schemaName($0.schema) == name.schema?.text }
+      routine.named.formUnion(functions.map(\.id))
+    }
+    if case .routine(let old)? = session.catalog.find(.function, routine.identity, in: schema) {
+      guard statement.orReplace, old.kind == .aggregate else {
+        throw .sql(
+          "42723", "function \"\(routine.name)\" already exists with same argument types")
+      }
+      try session.privileges.requireOwner(of: .routine(old), as: "function")
+      routine.id = old.id
+    } else {
+      routine.id = session.database.newObjectID()
+    }
+    session.catalogEditor.put(.routine(routine))
+    return session.tag("CREATE AGGREGATE")
+  }
+
+  private func type(_ value: OptionValue) throws(EngineError) -> SQLType {
+    let name: TypeName
+    if case .type(let given) = value {
+      name = given
+    } else {
+      name = TypeName(QualifiedName(Identifier(value.text)))
+    }
+    return SQLType(try session.names.resolve(name).id)
+  }
+
+  /// The function's name with its schema, so that no search path changes what it means.
+  private func functionName(_ value: OptionValue) throws(EngineError) -> QualifiedName {
+    var name: QualifiedName
+    if case .type(let given) = value {
+      name = given.name
+    } else {
+      name = QualifiedName(Identifier(value.text))
+    }
+    if name.schema == nil,
+      let routine = session.catalog.routines(named: name.name.text).first(where: {
+        session.names.searchPath.contains($0.schema)
+      })
+    {
+      name.schema = Identifier(session.catalog.schemaName(routine.schema))
+    }
+    guard try !Binder(session: session).functions(named: name).isEmpty else {
+      throw .sql("42883", "function \(NameTable.key(name)) does not exist", at: name.span)
+    }
+    return name
+  }
+
+  private func resultType(
+    _ aggregate: UserAggregate, _ types: CallTypes, isPolymorphic: Bool
+  ) throws(EngineError) -> SQLType {
+    if isPolymorphic { return aggregate.stateType }
+    let binder = Binder(session: session)
+    let arguments = types.arguments.enumerated().map { BoundExpression.column($0 + 1, $1) }
+    let state = BoundExpression.column(0, aggregate.stateType)
+    if !types.arguments.contains(where: \.id.isPolymorphic) {
+      let name = aggregate.transition
+      _ = try binder.resolve(
+        name.name.text, try binder.functions(named: name), [state] + arguments, at: name.span)
+    }
+    guard let final = aggregate.final else { return aggregate.stateType }
+    return try binder.resolve(
+      final.name.text, try binder.functions(named: final), [state], at: final.span
+    ).call.types.result
+  }
+}

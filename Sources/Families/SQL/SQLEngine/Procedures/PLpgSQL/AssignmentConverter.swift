@@ -1,0 +1,64 @@
+import Core
+import SQLSyntax
+
+/// Converts values and records to a target type by the assignment rules of PL/pgSQL.
+struct AssignmentConverter {
+  let session: SQLSession
+
+  /// A value as one of another type: by a cast if there is one, else by way of its text.
+  func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
+    throws(EngineError) -> SQLValue
+  {
+    if source == target || target.id == .any { return value }
+    if value.isNull, session.access.typeInfo(target.id)?.isDomain != true { return .null }
+    let base = session.access.baseType(of: target)
+    var result = value
+    if case .record(let record) = value, case .composite? = session.access.typeInfo(base.id)?.kind {
+      result = .record(try self.record(record, as: base))
+    } else if !value.isNull, source.id != base.id || base.modifier != SQLType.noModifier {
+      let path = CastRegistry.path(
+        from: source.id, to: base.id, in: .assignment, catalog: session.access)
+      if source.id != base.id, case .routine(let id)? = path {
+        result = try session.routines.value(
+          of: id, CallTypes(arguments: [SQLType(source.id)], result: SQLType(base.id)), [value],
+          session.plainContext())
+      } else if source.id == base.id || path != nil {
+        result = try CastRegistry.cast(
+          value, from: source, to: base, isExplicit: false, &session.evaluation)
+      } else {
+        let text = try TextForm.printed(value, as: source, &session.evaluation)
+        result = try TextForm.parse(text, as: base, &session.evaluation)
+      }
+    }
+    if base != target {
+      var copy = session.evaluation
+      try session.access.checkDomain(result, type: target.id, &copy)
+    }
+    return result
+  }
+
+  /// A record as one of a composite type, field by field.
+  /// - Parameter isLoose: too few columns are filled with NULL and too many left out, as INTO does.
+  func record(_ record: SQLRecord, as type: SQLType, isLoose: Bool = false) throws(EngineError)
+    -> SQLRecord
+  {
+    if record.type == type.id { return record }
+    let fields = PLpgSQLScope.fields(of: type, session)
+    if !isLoose, fields.count != record.values.count {
+      throw .mismatch("returned record type does not match expected record type")
+        .withDetail(
+          "Number of returned columns (\(record.values.count)) does not match expected column "
+            + "count (\(fields.count)).")
+    }
+    var values: [SQLValue] = []
+    for (index, field) in fields.enumerated() {
+      guard index < record.values.count else {
+        values.append(.null)
+        continue
+      }
+      let source = index < record.fields.count ? record.fields[index].type : SQLType.unknown
+      values.append(try converted(record.values[index], from: source, to: field.type))
+    }
+    return SQLRecord(type: session.access.baseType(of: type).id, fields: fields, values: values)
+  }
+}

@@ -1,0 +1,67 @@
+import Core
+import SQLSyntax
+
+/// Runs CREATE RULE and DROP RULE. A rule is stored as a trigger; see ``RuleDefinition``.
+struct RuleCommands {
+  let session: SQLSession
+
+  func createRule(_ statement: CreateRuleStatement) throws(EngineError) -> Outcome {
+    var relation = try session.names.relation(named: statement.table)
+    guard relation.kind == .table || relation.kind == .view else {
+      throw .sql(
+        "42809", "relation \"\(relation.name)\" cannot have rules", at: statement.table.span)
+    }
+    let operation: Trigger.Operation
+    switch statement.event {
+    case .insert: operation = .insert
+    case .update: operation = .update
+    case .delete: operation = .delete
+    case .select: throw .unsupported("a rule ON SELECT, which is a view", at: statement.name.span)
+    }
+    let name = statement.name.text
+    let existing = relation.triggers.firstIndex { $0.rule != nil && $0.name == name }
+    if existing != nil, !statement.orReplace {
+      throw .sql(
+        "42710", "rule \"\(name)\" for relation \"\(relation.name)\" already exists",
+        at: statement.name.span)
+    }
+    let isView = relation.kind == .view
+    var trigger = Trigger(
+      id: existing.map { relation.triggers[$0].id } ?? session.database.newObjectID(), name: name,
+      timing: isView && statement.isInstead ? .insteadOf : statement.isInstead ? .before : .after,
+      operations: [operation], isForEachRow: true, routine: 0)
+    if let condition = statement.condition {
+      _ = try session.triggers.bindCondition(condition, relation)
+      trigger.condition = condition
+    }
+    trigger.rule = try RuleDefinition.text(of: statement.actions)
+    _ = try RuleDefinition.routine(of: trigger)
+    if let existing {
+      relation.triggers[existing] = trigger
+    } else {
+      relation.triggers.append(trigger)
+    }
+    session.catalogEditor.put(.relation(relation))
+    return session.tag("CREATE RULE")
+  }
+
+  func dropRules(_ statement: DropStatement) throws(EngineError) -> Outcome {
+    for case .on(let name, let table) in statement.objects {
+      guard case .relation(let relation)? = session.names.findRelation(table) else {
+        guard statement.ifExists else { throw .undefinedTable(table.name.text, at: table.span) }
+        session.notices.append("relation \"\(table.name.text)\" does not exist, skipping")
+        continue
+      }
+      guard relation.triggers.contains(where: { $0.rule != nil && $0.name == name.text }) else {
+        let message = "rule \"\(name.text)\" for relation \"\(relation.name)\" does not exist"
+        guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
+        session.notices.append(message + ", skipping")
+        continue
+      }
+      session.catalogEditor.change(relation.id) {
+        $0.triggers.removeAll { $0.rule != nil && $0.name == name.text }
+      }
+    }
+    return session.tag("DROP RULE")
+  }
+}

@@ -1,0 +1,237 @@
+import Core
+import SQLSyntax
+
+/// Checks privileges and ownership against each object's access control list (``AccessRules``).
+///
+/// **Source:** PostgreSQL 15, manual, "Privileges"; aclchk.c.
+struct AccessControl {
+  let session: SQLSession
+
+  /// Whose an object is, and what has been granted on it.
+  func accessRules(of object: ObjectID) -> AccessRules? {
+    guard case .entry(let entry)? = session.catalog.find(.entry(.access), "access", in: object)
+    else {
+      return nil
+    }
+    return AccessRules(entry)
+  }
+
+  /// What holds for an object of which nobody has said anything.
+  private func usualGrants(on object: ObjectID) -> [AccessRules.Grant] {
+    func everybody(_ privileges: AccessRules.Privilege...) -> [AccessRules.Grant] {
+      privileges.map {
+        AccessRules.Grant(grantee: Role.publicID, grantor: owner(of: object), privilege: $0)
+      }
+    }
+    // The first database is no object of the catalog.
+    if object == 0 { return everybody(.temporary, .connect) }
+    switch session.catalog.objects[object] {
+    case .routine: return everybody(.execute)
+    case .type: return everybody(.usage)
+    case .schema(let schema) where schema.name == "public" || schema.id < Catalog.firstUserID:
+      return everybody(.usage)
+    case .relation(let relation) where SystemTables.isSystem(relation): return everybody(.select)
+    case .entry(let entry) where entry.kind == .database: return everybody(.temporary, .connect)
+    default: return []
+    }
+  }
+
+  func grants(on object: ObjectID) -> [AccessRules.Grant] {
+    accessRules(of: object)?.grants ?? usualGrants(on: object)
+  }
+
+  /// Whether a role has a privilege.
+  /// - Parameter column: an attribute index; a privilege on the whole table does, too.
+  func mayUse(
+    _ privilege: AccessRules.Privilege, _ object: ObjectID, as id: ObjectID, column: Int? = nil,
+    grantable: Bool = false
+  ) -> Bool {
+    if session.roles.role(id)?.has(.superuser) == true { return true }
+    let held = session.roles.rolesHeld(by: id)
+    if held.contains(owner(of: object)),
+      grantable || accessRules(of: object)?.withheld.contains(privilege) != true
+    {
+      return true
+    }
+    if !grantable, Self.isImplied(privilege, by: held) { return true }
+    return grants(on: object).contains { grant in
+      grant.privilege == privilege && (grant.column == nil || grant.column == column)
+        && (grant.isGrantable || !grantable)
+        && (grant.grantee == Role.publicID || held.contains(grant.grantee))
+    }
+  }
+
+  /// `pg_read_all_data` and `pg_write_all_data`.
+  private static func isImplied(_ privilege: AccessRules.Privilege, by held: Set<ObjectID>) -> Bool
+  {
+    switch privilege {
+    case .select: held.contains(6181)
+    case .insert, .update, .delete: held.contains(6182)
+    case .usage: held.contains(6181) || held.contains(6182)
+    default: false
+    }
+  }
+
+  /// Refuses what the session's role may not do.
+  /// - Parameter privileges: one of them is enough.
+  /// - Throws: 42501.
+  func require(_ privileges: AccessRules.Privilege..., on object: CatalogObject)
+    throws(EngineError)
+  {
+    guard !session.roles.isSuperuser else { return }
+    let role = session.roles.current.id
+    guard privileges.contains(where: { mayUse($0, object.id, as: role) }) else {
+      throw denied(object)
+    }
+  }
+
+  func denied(_ object: CatalogObject) -> EngineError {
+    .sql("42501", "permission denied for \(accessWord(object)) \(accessName(object))")
+  }
+
+  /// How an object is called where it is refused.
+  func accessWord(_ object: CatalogObject) -> String {
+    switch object {
+    case .relation(let relation):
+      relation.kind == .composite ? "type" : relation.kind.objectKind.rawValue
+    case .routine(let routine): routine.kind.words
+    case .schema: "schema"
+    case .type: "type"
+    case .index: "index"
+    case .extension: "extension"
+    case .entry(let entry): entry.kind.rawValue
+    }
+  }
+
+  /// The catalog knows a function by its name and its types.
+  func accessName(_ object: CatalogObject) -> String {
+    if case .routine(let routine) = object { routine.name } else { object.name }
+  }
+
+  // Schemas.
+
+  /// Whether names may be looked up in a schema.
+  func maySee(_ schema: ObjectID) -> Bool {
+    session.roles.isSuperuser || schema < Catalog.firstUserID && schema != Catalog.publicSchema
+      || Catalog.isTemporary(schema) || mayUse(.usage, schema, as: session.roles.current.id)
+  }
+
+  /// Refuses a name that is written with a schema in which the role may look nothing up.
+  func requireUsage(of schema: Identifier?) throws(EngineError) {
+    guard let schema, let id = session.names.schema(named: schema.text), !maySee(id) else { return }
+    throw .sql("42501", "permission denied for schema \(schema.text)", at: schema.span)
+  }
+
+  /// Refuses to make something where the role may not.
+  func requireCreation(in schema: ObjectID, as role: ObjectID? = nil) throws(EngineError) {
+    guard !session.roles.isSuperuser, !Catalog.isTemporary(schema),
+      !mayUse(.create, schema, as: role ?? session.roles.current.id)
+    else { return }
+    throw .sql("42501", "permission denied for schema \(session.catalog.schemaName(schema))")
+  }
+
+  /// Changes the rules of an object, which are made if there are none.
+  func changeAccess(of object: ObjectID, _ edit: (inout AccessRules) -> Void) {
+    var rules =
+      accessRules(of: object) ?? AccessRules(id: session.database.newObjectID(), object: object)
+    edit(&rules)
+    session.catalogEditor.put(.entry(rules.entry))
+  }
+
+  func owner(of object: ObjectID) -> ObjectID {
+    // An index is whose its table is.
+    if case .index(let index)? = session.catalog.objects[object] {
+      return owner(of: index.relation)
+    }
+    return accessRules(of: object)?.owner ?? Role.superuserID
+  }
+
+  /// As whom a SECURITY DEFINER function runs, and whoever has all of a role's privileges acts.
+  func owns(_ object: CatalogObject) -> Bool {
+    session.roles.isSuperuser
+      || session.roles.rolesHeld(by: session.roles.current.id).contains(owner(of: object.id))
+  }
+
+  /// Only the owner, and whoever has its privileges, may change or drop a thing.
+  /// - Parameter word: how the error calls it; nil for what it is.
+  func requireOwner(of object: CatalogObject, as word: String? = nil) throws(EngineError) {
+    guard !owns(object) else { return }
+    throw .sql("42501", "must be owner of \(word ?? accessWord(object)) \(accessName(object))")
+  }
+
+  /// - Throws: 42501.
+  func require(_ request: AccessRequest) throws(EngineError) {
+    guard request.isCertain || !request.attributes.isEmpty,
+      let relation = session.catalog.relation(request.relation)
+    else { return }
+    func isGranted(_ column: Int?) -> Bool {
+      mayUse(request.privilege, relation.id, as: request.role, column: column)
+    }
+    if isGranted(nil) { return }
+    let isGrantedByColumn =
+      request.attributes.isEmpty
+      ? relation.liveColumns.contains { isGranted($0.index) }
+      : request.attributes.allSatisfy { isGranted($0) }
+    guard isGrantedByColumn else { throw denied(.relation(relation)) }
+  }
+
+  /// Who reads what a view reads: its owner, or whoever asks if it says `security_invoker`.
+  func actingRole(within view: Relation) -> ObjectID? {
+    let isInvoker = view.options.contains { option in
+      ["true", "on", "yes", "1", "t", "y"].contains { option == "security_invoker=" + $0 }
+    }
+    return isInvoker ? nil : owner(of: view.id)
+  }
+
+  /// `ann=arwdDxt/ann`, `bob=r*/ann`, `=r/ann`: who has what, from whom, and `*` for what he may
+  /// hand on.
+  /// - Parameter column: nil for the object as a whole.
+  /// - Returns: nil if nobody has said anything.
+  func accessList(of object: CatalogObject, column: Int? = nil) -> [String]? {
+    guard let rules = accessRules(of: object.id), rules.grants != nil || !rules.withheld.isEmpty
+    else { return nil }
+    typealias Line = (grantee: ObjectID, grantor: ObjectID, letters: [Character: Bool])
+    var lines: [Line] = []
+    if column == nil {
+      let own = Self.possible(on: object).filter { !rules.withheld.contains($0) }
+      lines.append(
+        (rules.owner, rules.owner, Dictionary(uniqueKeysWithValues: own.map { ($0.letter, false) }))
+      )
+    }
+    for grant in grants(on: object.id) where grant.column == column {
+      let place = lines.firstIndex { $0.grantee == grant.grantee && $0.grantor == grant.grantor }
+      if place == nil { lines.append((grant.grantee, grant.grantor, [:])) }
+      lines[place ?? lines.count - 1].letters[grant.privilege.letter] = grant.isGrantable
+    }
+    func name(_ id: ObjectID) -> String {
+      id == Role.publicID ? "" : session.roles.role(id)?.name ?? "\(id)"
+    }
+    let texts = lines.filter { !$0.letters.isEmpty }.map { line in
+      let letters = AccessRules.Privilege.printed.map(\.letter).compactMap { letter in
+        line.letters[letter].map { "\(letter)\($0 ? "*" : "")" }
+      }
+      return "\(name(line.grantee))=\(letters.joined())/\(name(line.grantor))"
+    }
+    return column != nil && texts.isEmpty ? nil : texts
+  }
+
+  static func possible(on object: CatalogObject) -> [AccessRules.Privilege] {
+    switch object {
+    case .relation(let relation) where relation.kind == .sequence: [.usage, .select, .update]
+    case .relation, .index: [.select, .insert, .update, .delete, .truncate, .references, .trigger]
+    case .schema: [.usage, .create]
+    case .routine: [.execute]
+    case .type, .extension: [.usage]
+    case .entry: [.create, .connect, .temporary]
+    }
+  }
+}
+
+extension CatalogReader {
+  func accessList(_ object: ObjectID, column: Int? = nil) -> SQLValue {
+    let texts = catalog.objects[object].flatMap {
+      session.privileges.accessList(of: $0, column: column)
+    }
+    return texts.map { .array(SQLArray($0.map { .text($0) }, of: .text)) } ?? .null
+  }
+}

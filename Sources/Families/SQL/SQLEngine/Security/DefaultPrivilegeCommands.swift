@@ -1,0 +1,86 @@
+import Core
+import SQLSyntax
+
+/// Runs ALTER DEFAULT PRIVILEGES.
+struct DefaultPrivilegeCommands {
+  let session: SQLSession
+
+  func alter(_ statement: DefaultPrivilegesStatement) throws(EngineError) -> Outcome {
+    var owners: [ObjectID] = []
+    for role in statement.roles { owners.append(try session.owners.ownerID(role)) }
+    if owners.isEmpty { owners = [session.roles.current.id] }
+    var schemas: [ObjectID] = []
+    for name in statement.schemas {
+      guard let id = session.names.schema(named: name.text) else {
+        throw .undefinedSchema(name.text, at: name.span)
+      }
+      schemas.append(id)
+    }
+    if schemas.isEmpty { schemas = [0] }
+    let grant = statement.grant
+    let kind = grant.kind == .routine || grant.kind == .procedure ? .function : grant.kind
+    let wanted = try privileges(grant, onNew: kind)
+    for owner in owners {
+      for schema in schemas {
+        let name = "\(owner) \(schema) \(kind.rawValue)"
+        var rules = DefaultPrivileges(
+          id: session.database.newObjectID(), owner: owner, schema: schema, kind: kind)
+        if case .entry(let entry)? = session.catalog.find(.entry(.defaultPrivileges), name, in: 0) {
+          rules = DefaultPrivileges(entry)
+        }
+        for grantee in grant.grantees {
+          try apply(grant, wanted, to: try session.roles.roleID(grantee), &rules)
+        }
+        if !rules.isEmpty {
+          session.catalogEditor.put(.entry(rules.entry))
+        } else if session.catalog.objects[rules.id] != nil {
+          session.catalogEditor.remove(rules.id)
+        }
+      }
+    }
+    return session.tag("ALTER DEFAULT PRIVILEGES")
+  }
+
+  private func privileges(_ grant: GrantStatement, onNew kind: ObjectKind) throws(EngineError)
+    -> [AccessRules.Privilege]
+  {
+    let possible: [AccessRules.Privilege] =
+      switch kind {
+      case .table: [.select, .insert, .update, .delete, .truncate, .references, .trigger]
+      case .sequence: [.usage, .select, .update]
+      case .function: [.execute]
+      case .schema: [.usage, .create]
+      default: [.usage]
+      }
+    let names = grant.privileges.map(\.name)
+    if let wrong = names.first(where: { name in !possible.contains { $0.rawValue == name } }) {
+      let word = kind == .table ? "relation" : kind.rawValue
+      throw .sql("0LP01", "invalid privilege type \(wrong.uppercased()) for \(word)")
+    }
+    return names.isEmpty ? possible : possible.filter { names.contains($0.rawValue) }
+  }
+
+  /// What everybody has on new functions and types is no grant that could be found: it is noted
+  /// that it has gone. In one schema alone it can't be taken away.
+  private func apply(
+    _ grant: GrantStatement, _ wanted: [AccessRules.Privilege], to grantee: ObjectID,
+    _ rules: inout DefaultPrivileges
+  ) throws(EngineError) {
+    if grantee == Role.publicID, rules.schema == 0, [.function, .type].contains(rules.kind) {
+      rules.isWithoutPublic = !grant.isGrant
+      return
+    }
+    for privilege in wanted {
+      if grant.isGrant {
+        rules.grants.grant(
+          AccessRules.Grant(
+            grantee: grantee, grantor: rules.owner, privilege: privilege,
+            isGrantable: grant.withGrantOption))
+      } else {
+        try rules.grants.revoke(
+          AccessRules.Grant(grantee: grantee, grantor: rules.owner, privilege: privilege),
+          optionOnly: grant.withGrantOption, isCascade: true)
+      }
+    }
+  }
+}

@@ -1,0 +1,216 @@
+import Core
+import SQLSyntax
+
+/// Runs GRANT and REVOKE of privileges on objects.
+///
+/// **Source:** PostgreSQL 15, aclchk.c (ExecuteGrantStmt, restrict_and_check_grant).
+struct GrantCommands {
+  let session: SQLSession
+
+  /// A privilege on an object, or on one column of it.
+  private typealias Wanted = (privilege: AccessRules.Privilege, column: Int?)
+
+  func grant(_ statement: GrantStatement) throws(EngineError) -> Outcome {
+    var grantees: [ObjectID] = []
+    for grantee in statement.grantees { grantees.append(try session.roles.roleID(grantee)) }
+    if let grantor = statement.grantor,
+      try session.roles.roleID(grantor) != session.roles.current.id
+    {
+      throw .sql("0A000", "grantor must be current user")
+    }
+    if statement.isGrant, statement.withGrantOption, grantees.contains(Role.publicID) {
+      throw .sql("0LP01", "grant options can only be granted to roles")
+    }
+    // GRANT SET ON PARAMETER: every role may change every setting here.
+    let objects = statement.kind == .constraint ? [] : try targets(of: statement)
+    for object in objects {
+      let wanted = try privileges(statement, on: object)
+      let grantor = grantor(of: wanted, on: object)
+      let allowed = try allowed(wanted, statement, by: grantor, on: object)
+      guard !allowed.isEmpty else { continue }
+      try change(statement, allowed, on: object, by: grantor, grantees)
+    }
+    return session.tag(statement.isGrant ? "GRANT" : "REVOKE")
+  }
+
+  private func change(
+    _ statement: GrantStatement, _ wanted: [Wanted], on object: CatalogObject,
+    by grantor: ObjectID, _ grantees: [ObjectID]
+  ) throws(EngineError) {
+    var grants = session.privileges.grants(on: object.id)
+    let owner = session.privileges.owner(of: object.id)
+    var withheld = session.privileges.accessRules(of: object.id)?.withheld ?? []
+    for grantee in grantees {
+      for (privilege, column) in wanted {
+        // The owner has everything without being given it.
+        if grantee == owner {
+          if statement.isGrant {
+            withheld.remove(privilege)
+          } else if column == nil, !statement.withGrantOption {
+            withheld.insert(privilege)
+          }
+          continue
+        }
+        let grant = AccessRules.Grant(
+          grantee: grantee, grantor: grantor, privilege: privilege, column: column,
+          isGrantable: statement.withGrantOption)
+        if statement.isGrant {
+          grants.grant(grant)
+        } else {
+          try grants.revoke(
+            grant, optionOnly: statement.withGrantOption,
+            isCascade: statement.behavior == .cascade)
+        }
+      }
+    }
+    session.privileges.changeAccess(of: object.id) { rules in
+      rules.grants = grants
+      rules.withheld = withheld
+    }
+  }
+
+  /// In whose name something is granted: the owner's, or that of the role whose member the current
+  /// one is and that may hand on the most.
+  private func grantor(of wanted: [Wanted], on object: CatalogObject) -> ObjectID {
+    let owner = session.privileges.owner(of: object.id)
+    let own = session.roles.current.id
+    let held = session.roles.rolesHeld(by: own)
+    if session.roles.isSuperuser || held.contains(owner) { return owner }
+    func count(_ role: ObjectID) -> Int {
+      wanted.count { mayHandOn($0, on: object, role) }
+    }
+    let best = held.sorted().max { count($0) < count($1) } ?? own
+    return count(best) > count(own) ? best : own
+  }
+
+  private func mayHandOn(_ wanted: Wanted, on object: CatalogObject, _ role: ObjectID) -> Bool {
+    role == session.privileges.owner(of: object.id)
+      || session.privileges.grants(on: object.id).contains { grant in
+        grant.grantee == role && grant.isGrantable && grant.privilege == wanted.privilege
+          && (grant.column == nil || grant.column == wanted.column)
+      }
+  }
+
+  /// What of it the grantor may hand on, with a remark if that is not all.
+  /// - Throws: 42501 for one that may do nothing with the object at all.
+  private func allowed(
+    _ wanted: [Wanted], _ statement: GrantStatement, by grantor: ObjectID, on object: CatalogObject
+  ) throws(EngineError) -> [Wanted] {
+    let allowed = wanted.filter { mayHandOn($0, on: object, grantor) }
+    guard allowed.count < wanted.count else { return allowed }
+    let mayAnything = session.privileges.grants(on: object.id).contains { grant in
+      (grant.grantee == grantor || grant.grantee == Role.publicID)
+        && (grant.column == nil || wanted.contains { $0.column == grant.column })
+    }
+    if allowed.isEmpty, !mayAnything { throw session.privileges.denied(object) }
+    let (amount, verb) =
+      statement.isGrant
+      ? ("privileges were", "granted") : ("privileges could be", "revoked")
+    session.notices.append(
+      "\(allowed.isEmpty ? "no" : "not all") \(amount) \(verb) for \"\(session.privileges.accessName(object))\""
+    )
+    return allowed
+  }
+
+  // What is meant.
+
+  private func targets(of statement: GrantStatement) throws(EngineError) -> [CatalogObject] {
+    var found: [CatalogObject] = []
+    for object in statement.objects {
+      guard statement.isAllInSchema, case .name(let name) = object else {
+        if let target = try grantTarget(object, statement.kind) { found.append(target) }
+        continue
+      }
+      guard let schema = session.names.schema(named: name.name.text) else {
+        throw .undefinedSchema(name.name.text, at: name.span)
+      }
+      found += session.catalog.sorted.filter {
+        $0.schemaID == schema && Self.isOf($0, statement.kind)
+      }
+    }
+    return found
+  }
+
+  private static func isOf(_ object: CatalogObject, _ kind: ObjectKind) -> Bool {
+    switch (object, kind) {
+    case (.relation(let relation), .sequence): relation.kind == .sequence
+    case (.relation(let relation), .table):
+      relation.kind != .sequence && relation.kind != .composite
+    case (.routine(let routine), _): kind.isRoutine && routine.isA(kind)
+    default: false
+    }
+  }
+
+  func grantTarget(_ object: ObjectAddress, _ kind: ObjectKind) throws(EngineError)
+    -> CatalogObject?
+  {
+    switch (kind, object) {
+    case (.table, .name(let name)), (.sequence, .name(let name)):
+      let relation = try session.names.relation(named: name)
+      if kind == .sequence, relation.kind != .sequence {
+        throw .sql("42809", "\"\(relation.name)\" is not a sequence", at: name.span)
+      }
+      return .relation(relation)
+    case (.schema, .name(let name)):
+      guard let id = session.names.schema(named: name.name.text),
+        let schema = session.catalog.objects[id]
+      else {
+        throw .undefinedSchema(name.name.text, at: name.span)
+      }
+      return schema
+    case (.type, .name(let name)), (.domain, .name(let name)):
+      return .type(try session.names.userType(name))
+    case (.database, .name(let name)): return try session.databases.databaseObject(named: name.name)
+    case (_, .function(let signature)):
+      if let routine = try session.routineCommands.findRoutine(signature, kind) {
+        return .routine(routine)
+      }
+      // Functions of the library may be called by everybody, whatever a dump says.
+      if !ExtensionLibrary.functions(named: signature.name.name.text).isEmpty
+        || !FunctionRegistry.overloads(of: signature.name.name.text).isEmpty
+      {
+        return nil
+      }
+      throw session.routineCommands.missingRoutine(signature, kind)
+    case (.language, _), (.tablespace, _): return nil
+    default: throw .unsupported("GRANT ON \(kind.rawValue.uppercased())")
+    }
+  }
+
+  private func privileges(_ statement: GrantStatement, on object: CatalogObject)
+    throws(EngineError) -> [Wanted]
+  {
+    let possible = AccessControl.possible(on: object)
+    if statement.privileges.isEmpty { return possible.map { ($0, nil) } }
+    var found: [Wanted] = []
+    for named in statement.privileges {
+      let name = named.name == "temp" ? "temporary" : named.name
+      guard name == "all" || AccessRules.Privilege(rawValue: name) != nil else {
+        throw .sql("42601", "unrecognized privilege type \"\(named.name)\"")
+      }
+      let usable =
+        named.columns.isEmpty
+        ? possible
+        : possible.filter { [.select, .insert, .update, .references].contains($0) }
+      let meant = name == "all" ? usable : usable.filter { $0.rawValue == name }
+      guard !meant.isEmpty else {
+        var word = named.columns.isEmpty ? session.privileges.accessWord(object) : "column"
+        if word == "table" || word == "view" { word = "relation" }
+        throw .sql("0LP01", "invalid privilege type \(name.uppercased()) for \(word)")
+      }
+      for privilege in meant {
+        guard !named.columns.isEmpty, case .relation(let relation) = object else {
+          found.append((privilege, nil))
+          continue
+        }
+        for column in named.columns {
+          guard let index = relation.attribute(named: column.text) else {
+            throw .undefinedColumn(column.text, of: relation.name, at: column.span)
+          }
+          found.append((privilege, index))
+        }
+      }
+    }
+    return found
+  }
+}

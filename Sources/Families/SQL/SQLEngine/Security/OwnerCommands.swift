@@ -1,0 +1,194 @@
+import Core
+import SQLSyntax
+
+/// Assigns the owner of each new object, and runs ALTER … OWNER TO, REASSIGN OWNED and DROP OWNED.
+struct OwnerCommands {
+  let session: SQLSession
+
+  /// Who is named as an owner: only somebody as whom the role may act, or a function that runs as
+  /// its owner would do anything for anybody.
+  func ownerID(_ name: RoleName) throws(EngineError) -> ObjectID {
+    let id = try session.roles.roleID(name)
+    guard
+      session.roles.isSuperuser
+        || session.roles.rolesHeld(by: session.roles.current.id, all: true).contains(id)
+    else {
+      throw .sql("42501", "must be member of role \"\(session.roles.role(id)?.name ?? "public")\"")
+    }
+    return id
+  }
+
+  func setOwner(of object: ObjectID, to owner: ObjectID) {
+    // Who owns nothing in particular needs no entry.
+    guard owner != session.privileges.owner(of: object) else { return }
+    session.privileges.changeAccess(of: object) { rules in
+      let before = rules.owner
+      rules.owner = owner
+      rules.grants = rules.grants?.map { grant in
+        var grant = grant
+        if grant.grantee == before { grant.grantee = owner }
+        if grant.grantor == before { grant.grantor = owner }
+        return grant
+      }
+      // The owner has everything without being given it.
+      rules.grants?.removeAll { $0.grantee == owner }
+    }
+    // What draws a table's numbers goes with it.
+    for other in session.catalog.relations where other.owner?.relation == object {
+      setOwner(of: other.id, to: owner)
+    }
+  }
+
+  /// What is made belongs to whoever makes it, with the privileges that ALTER DEFAULT PRIVILEGES
+  /// has promised. What draws the numbers of a column belongs to whoever has the table.
+  func settleOwner(of object: CatalogObject) {
+    guard object.isOwned else { return }
+    var owner = session.roles.current.id
+    if case .relation(let relation) = object, let table = relation.owner?.relation,
+      session.catalog.objects[table] != nil
+    {
+      owner = session.privileges.owner(of: table)
+    }
+    if owner != Role.superuserID { setOwner(of: object.id, to: owner) }
+    guard let kind = object.defaultPrivilegeKind else { return }
+    let defaults = session.catalog.entries(of: .defaultPrivileges).map(DefaultPrivileges.init)
+      .filter {
+        $0.owner == owner && $0.kind == kind && ($0.schema == 0 || $0.schema == object.schemaID)
+      }
+    guard !defaults.isEmpty else { return }
+    var grants = session.privileges.grants(on: object.id)
+    if defaults.contains(where: \.isWithoutPublic) {
+      grants.removeAll { $0.grantee == Role.publicID }
+    }
+    for grant in defaults.flatMap(\.grants) where !grants.contains(grant) { grants.append(grant) }
+    session.privileges.changeAccess(of: object.id) { $0.grants = grants }
+  }
+
+  // OWNER TO.
+
+  /// ALTER … OWNER TO, but for relations.
+  func setOwner(_ statement: SetOwnerStatement) throws(EngineError) -> Outcome {
+    let owner = try ownerID(statement.owner)
+    let result = session.tag("ALTER \(statement.kind.rawValue.uppercased())")
+    let object: CatalogObject?
+    switch (statement.kind, statement.object) {
+    case (.type, .type(let name)), (.domain, .type(let name)):
+      object = .type(try session.names.userType(name.name))
+    case (.textSearchConfiguration, .name(let name)):
+      object = session.textSearch.findSearchObject(name, .searchConfiguration).map { .entry($0) }
+    case (.textSearchDictionary, .name(let name)):
+      object = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
+    case (.schema, .name), (.database, .name), (_, .function):
+      object = try session.grants.grantTarget(statement.object, statement.kind)
+    default: object = nil
+    }
+    guard let object else { return result }
+    if object.schemaID != 0 {
+      try session.privileges.requireCreation(in: object.schemaID, as: owner)
+    }
+    setOwner(of: object.id, to: owner)
+    return result
+  }
+
+  func reassignOwned(from roles: [RoleName], to role: RoleName) throws(EngineError) -> Outcome {
+    var from: [ObjectID] = []
+    for name in roles + [role] {
+      let id = try session.roles.roleID(name)
+      guard
+        session.roles.isSuperuser
+          || session.roles.rolesHeld(by: session.roles.current.id).contains(id)
+      else {
+        throw .sql("42501", "permission denied to reassign objects")
+      }
+      from.append(id)
+    }
+    let owner = from.removeLast()
+    try refusePinned(from, "reassign ownership of")
+    for rules in session.catalog.entries(of: .access).map(AccessRules.init)
+    where from.contains(rules.owner) && session.names.isHere(rules.object) {
+      setOwner(of: rules.object, to: owner)
+    }
+    return session.tag("REASSIGN OWNED")
+  }
+
+  private func refusePinned(_ roles: [ObjectID], _ verb: String) throws(EngineError) {
+    guard roles.contains(Role.superuserID) else { return }
+    throw .sql(
+      "2BP01",
+      "cannot \(verb) objects owned by role postgres because they are required by the database "
+        + "system")
+  }
+
+  func dropOwned(by roles: [RoleName], _ behavior: DropBehavior?) throws(EngineError) -> Outcome {
+    var ids: [ObjectID] = []
+    for role in roles {
+      let id = try session.roles.roleID(role)
+      guard
+        session.roles.isSuperuser
+          || session.roles.rolesHeld(by: session.roles.current.id).contains(id)
+      else {
+        throw .sql("42501", "permission denied to drop objects")
+      }
+      ids.append(id)
+    }
+    try refusePinned(ids, "drop")
+    let rules = session.catalog.entries(of: .access).map(AccessRules.init)
+    let databases = Set(session.catalog.entries(of: .database).map(\.id))
+    let owned = rules.filter {
+      ids.contains($0.owner) && $0.object != 0 && !databases.contains($0.object)
+        && session.names.isHere($0.object)
+    }.map { CatalogPart.object($0.object) }
+    try session.dropper.drop(owned, isCascade: behavior == .cascade)
+    for rule in rules
+    where session.catalog.objects[rule.id] != nil && rule.grants != nil
+      && session.names.isHere(rule.object)
+    {
+      session.privileges.changeAccess(of: rule.object) {
+        $0.grants?.removeAll { ids.contains($0.grantee) }
+      }
+    }
+    for var policy in session.catalog.entries(of: .policy).map(Policy.init)
+    where policy.roles.contains(where: ids.contains) && session.names.isHere(policy.table) {
+      policy.roles.removeAll(where: ids.contains)
+      if policy.roles.isEmpty {
+        session.catalogEditor.remove(policy.id)
+      } else {
+        session.catalogEditor.put(.entry(policy.entry))
+      }
+    }
+    for entry in session.catalog.entries(of: .defaultPrivileges)
+    where session.names.isHere(DefaultPrivileges(entry).schema) {
+      var rules = DefaultPrivileges(entry)
+      rules.grants.removeAll { ids.contains($0.grantee) }
+      if ids.contains(rules.owner) || rules.isEmpty {
+        session.catalogEditor.remove(entry.id)
+      } else {
+        session.catalogEditor.put(.entry(rules.entry))
+      }
+    }
+    return session.tag("DROP OWNED")
+  }
+}
+
+extension CatalogObject {
+  /// Whether it has an owner of its own, and is no part of another thing.
+  var isOwned: Bool {
+    switch self {
+    case .relation, .routine, .schema, .extension: true
+    case .type(let type): type.relation == nil && !type.info.isArray
+    case .index: false
+    case .entry(let entry): entry.kind == .database || entry.isInSchema
+    }
+  }
+
+  /// Under which word ALTER DEFAULT PRIVILEGES speaks of it; nil if it does not.
+  fileprivate var defaultPrivilegeKind: ObjectKind? {
+    switch self {
+    case .relation(let relation): relation.kind == .sequence ? .sequence : .table
+    case .routine: .function
+    case .schema: .schema
+    case .type: .type
+    case .index, .extension, .entry: nil
+    }
+  }
+}

@@ -1,0 +1,195 @@
+import Core
+import SQLSyntax
+
+/// Creates, alters, drops and looks up row-level security policies.
+struct PolicyCommands {
+  let session: SQLSession
+
+  func policies(of table: ObjectID) -> [Policy] {
+    session.catalog.entries(of: .policy).filter { $0.home == table }.map(Policy.init)
+      .sorted { $0.name < $1.name }
+  }
+
+  func policy(_ statement: PolicyStatement) throws(EngineError) -> Outcome {
+    let relation = try session.names.relation(named: statement.table)
+    guard relation.kind == .table else {
+      throw .wrongObject(relation.name, isNo: "table", at: statement.table.span)
+    }
+    var roles: [ObjectID] = []
+    for role in statement.roles { roles.append(try session.roles.roleID(role)) }
+    let existing = session.catalog.find(.entry(.policy), statement.name.text, in: relation.id)
+    var policy: Policy
+    if statement.isAlter {
+      guard case .entry(let entry)? = existing else {
+        throw missingPolicy(statement.name, relation)
+      }
+      policy = Policy(entry)
+      if !roles.isEmpty { policy.roles = roles }
+    } else {
+      guard existing == nil else {
+        throw .sql(
+          "42710",
+          "policy \"\(statement.name.text)\" for table \"\(relation.name)\" already exists",
+          at: statement.name.span)
+      }
+      policy = Policy(
+        id: session.database.newObjectID(), table: relation.id, statement,
+        roles: roles.isEmpty ? [Role.publicID] : roles)
+    }
+    if let filter = statement.filter { policy.filter = try condition(filter, relation) }
+    if let check = statement.check { policy.check = try condition(check, relation) }
+    try refuseSides(of: policy)
+    policy.columns = namedColumns(of: policy)
+    session.catalogEditor.put(.entry(policy.entry))
+    return session.tag(statement.isAlter ? "ALTER POLICY" : "CREATE POLICY")
+  }
+
+  private func refuseSides(of policy: Policy) throws(EngineError) {
+    if policy.command == .insert, policy.filter != nil {
+      throw .sql("42601", "only WITH CHECK expression allowed for INSERT")
+    }
+    if [.select, .delete].contains(policy.command), policy.check != nil {
+      throw .sql("42601", "WITH CHECK cannot be applied to SELECT or DELETE")
+    }
+  }
+
+  private func missingPolicy(_ name: Identifier, _ relation: Relation) -> EngineError {
+    .sql(
+      "42704", "policy \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+      at: name.span)
+  }
+
+  /// Sees to it that an expression can be asked of a row, and notes what it names.
+  private func condition(_ expression: Expression, _ relation: Relation) throws(EngineError)
+    -> PolicyCondition
+  {
+    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
+    var table = SourceTable(
+      alias: relation.name,
+      columns: relation.liveColumns.map { index, column in
+        SourceColumn(name: column.name, expression: .column(index, column.type))
+      })
+    table.relation = relation.id
+    table.rowType = session.names.rowType(of: relation)
+    binder.level.source = Source(table)
+    binder.level.clause = Clause(name: "policy expressions")
+    _ = try binder.asBoolean(try binder.bind(expression), of: "POLICY", at: expression.span)
+    return PolicyCondition(expression, binder.foundNames, on: relation)
+  }
+
+  /// Binds a condition so that the binder knows what its names stand for now.
+  private func resolving(_ condition: PolicyCondition, _ relation: Relation)
+    -> (binder: Binder, bound: BoundExpression)?
+  {
+    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
+    binder.resolved = [:]
+    binder.actingRole = Role.superuserID
+    let row = SourceTable(
+      alias: relation.name,
+      columns: relation.liveColumns.map { index, column in
+        binder.note(index, relation.id, index)
+        return SourceColumn(name: column.name, expression: .column(index, column.type))
+      })
+    return (try? binder.bind(condition, relation, over: row)).map { (binder, $0) }
+  }
+
+  /// The columns that a policy can't be without.
+  private func namedColumns(of policy: Policy) -> Set<ColumnAddress> {
+    guard let relation = session.catalog.relation(policy.table) else { return [] }
+    return [policy.filter, policy.check].compactMap { $0 }.reduce(into: []) { columns, condition in
+      guard let (binder, bound) = resolving(condition, relation) else { return }
+      columns.formUnion(binder.namedColumns(in: bound))
+    }
+  }
+
+  /// Finds out which columns policies name that earlier versions have written.
+  func completePolicies() {
+    for var policy in session.catalog.entries(of: .policy).map(Policy.init)
+    where policy.columns.isEmpty {
+      policy.columns = namedColumns(of: policy)
+      if !policy.columns.isEmpty { session.catalogEditor.put(.entry(policy.entry)) }
+    }
+  }
+
+  /// A condition with the names that things have now.
+  func shownText(of condition: PolicyCondition?, of table: ObjectID) -> String? {
+    guard let condition, let names = condition.names,
+      let relation = session.catalog.relation(table),
+      let binder = resolving(condition, relation)?.binder,
+      let syntax = try? SQLText.expression(condition.text, for: session)
+    else { return condition?.text }
+    var mapping = session.printer.tableNames(names)
+    mapping.expression = { node in
+      guard case .column(var reference) = node.kind,
+        let now = binder.resolved?[reference.span.start]
+      else { return nil }
+      reference.column = now.column
+      if reference.table != nil { reference.table = now.table }
+      return Expression(.column(reference), span: node.span)
+    }
+    return Deparser.text(mapping.map(syntax))
+  }
+
+  func dropPolicies(_ statement: DropStatement) throws(EngineError) -> Outcome {
+    for case .on(let name, let table) in statement.objects {
+      guard case .relation(let relation)? = session.names.findRelation(table) else {
+        guard statement.ifExists else { throw .undefinedTable(table.name.text, at: table.span) }
+        session.notices.append("relation \"\(table.name.text)\" does not exist, skipping")
+        continue
+      }
+      guard
+        case .entry(let entry)? = session.catalog.find(.entry(.policy), name.text, in: relation.id)
+      else {
+        let error = missingPolicy(name, relation)
+        guard statement.ifExists else { throw error }
+        session.notices.append(error.message + ", skipping")
+        continue
+      }
+      session.catalogEditor.remove(entry.id)
+    }
+    return session.tag("DROP POLICY")
+  }
+
+  func renamePolicy(_ name: Identifier, on table: QualifiedName, to new: String)
+    throws(EngineError)
+  {
+    let relation = try session.names.relation(named: table)
+    guard
+      case .entry(var entry)? = session.catalog.find(.entry(.policy), name.text, in: relation.id)
+    else {
+      throw missingPolicy(name, relation)
+    }
+    if session.catalog.find(.entry(.policy), new, in: relation.id) != nil {
+      throw .sql("42710", "policy \"\(new)\" for table \"\(relation.name)\" already exists")
+    }
+    entry.name = new
+    session.catalogEditor.put(.entry(entry))
+  }
+
+  func setRowSecurity(_ change: AlterTableAction.RowSecurity, of table: ObjectID) {
+    session.privileges.changeAccess(of: table) { rules in
+      switch change {
+      case .enable: rules.hasRowSecurity = true
+      case .disable: rules.hasRowSecurity = false
+      case .force: rules.isRowSecurityForced = true
+      case .noForce: rules.isRowSecurityForced = false
+      }
+    }
+  }
+
+  /// Follows a renamed column in what policies say that know no other names than those of now.
+  func renameInPolicies(of relation: Relation, _ old: String, to new: String) {
+    let mapping = SyntaxMapping.renaming(old, to: new, of: relation.name)
+    func rename(_ condition: inout PolicyCondition?) {
+      guard let text = condition?.text, condition?.names == nil,
+        let syntax = try? SQLText.expression(text, for: session)
+      else { return }
+      condition?.text = Deparser.text(mapping.map(syntax))
+    }
+    for var policy in policies(of: relation.id) {
+      rename(&policy.filter)
+      rename(&policy.check)
+      session.catalogEditor.put(.entry(policy.entry))
+    }
+  }
+}

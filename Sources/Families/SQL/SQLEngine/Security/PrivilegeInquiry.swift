@@ -1,0 +1,112 @@
+import Core
+import SQLSyntax
+
+/// Evaluates the privilege inquiry functions, such as `has_table_privilege`.
+struct PrivilegeInquiry {
+  let session: SQLSession
+
+  /// - Parameter context: of the expression that asks, which holds the session's own.
+  func answer(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
+    throws(EngineError) -> SQLValue
+  {
+    let role =
+      try question.role.map { (value) throws(EngineError) in
+        try roleID(value)
+      } ?? session.roles.current.id
+    let texts = Self.words(of: question.privileges)
+    if question.kind == .role {
+      let held = session.roles.rolesHeld(by: role, all: true)
+      let other = try roleID(question.object)
+      return .bool(session.roles.role(role)?.has(.superuser) == true || held.contains(other))
+    }
+    guard let object = try objectID(question, &context) else { return .null }
+    var column: Int?
+    if let asked = question.column {
+      guard let relation = session.catalog.relation(object) else { return .null }
+      if case .int(let number) = asked {
+        guard relation.columns.indices.contains(Int(number) - 1) else { return .null }
+        column = Int(number) - 1
+      } else {
+        column = relation.attribute(named: Self.string(asked))
+        guard column != nil else {
+          throw .undefinedColumn(Self.string(asked), of: relation.name)
+        }
+      }
+    }
+    var isHeld = false
+    for text in texts {
+      var name = text.lowercased()
+      let ending = " with grant option"
+      let needsOption = name.hasSuffix(ending)
+      if needsOption { name = String(name.dropLast(ending.count)) }
+      guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
+      else { throw .sql("22023", "unrecognized privilege type: \"\(text)\"") }
+      if object == 0, question.kind != .database {
+        isHeld = true
+      } else if question.kind == .anyColumn, let relation = session.catalog.relation(object) {
+        isHeld =
+          isHeld
+          || relation.liveColumns.contains {
+            session.privileges.mayUse(
+              privilege, object, as: role, column: $0.index, grantable: needsOption)
+          }
+      } else {
+        isHeld =
+          isHeld
+          || session.privileges.mayUse(
+            privilege, object, as: role, column: column, grantable: needsOption)
+      }
+    }
+    return .bool(isHeld)
+  }
+
+  private static func string(_ value: SQLValue) -> String {
+    if case .text(let bytes) = value { return String(decoding: bytes, as: UTF8.self) }
+    return ""
+  }
+
+  private static func words(of value: SQLValue) -> [String] {
+    string(value).split(separator: ",").map {
+      $0.split(separator: " ").joined(separator: " ")
+    }
+  }
+
+  private func roleID(_ value: SQLValue) throws(EngineError) -> ObjectID {
+    if case .int(let number) = value { return ObjectID(truncatingIfNeeded: number) }
+    let name = Self.string(value)
+    if name == "public" { return Role.publicID }
+    guard let role = session.roles.role(named: name) else {
+      throw .sql("42704", "role \"\(name)\" does not exist")
+    }
+    return role.id
+  }
+
+  /// - Returns: nil for a number that nothing has; 0 for what everybody may use.
+  private func objectID(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
+    throws(EngineError) -> ObjectID?
+  {
+    if case .int(let number) = question.object {
+      let id = ObjectID(truncatingIfNeeded: number)
+      return session.catalog.objects[id] == nil ? nil : id
+    }
+    let name = Self.string(question.object)
+    let type: TypeID
+    switch question.kind {
+    case .table, .column, .anyColumn, .sequence: type = .regclass
+    case .schema: type = .regnamespace
+    case .function: type = .regprocedure
+    case .type: type = .regtype
+    case .database:
+      return try session.databases.databaseObject(named: Identifier(name)).id
+    case .language, .tablespace, .role: return 0
+    }
+    let id = ObjectID(
+      truncatingIfNeeded: try RegistryNames.parse(Array(name.utf8), as: type, &context))
+    if question.kind == .sequence, let relation = session.catalog.relation(id),
+      relation.sequence == nil
+    {
+      throw .sql("42809", "\"\(name)\" is not a sequence")
+    }
+    return session.catalog.objects[id] == nil ? 0 : id
+  }
+}

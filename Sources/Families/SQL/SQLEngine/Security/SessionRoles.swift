@@ -1,0 +1,140 @@
+import Core
+import SQLSyntax
+
+/// Looks up roles and their memberships, and determines the session user and the current user.
+///
+/// The chosen roles are stored as settings, so a rollback also undoes SET ROLE.
+struct SessionRoles {
+  let session: SQLSession
+
+  /// Who has connected: SET SESSION AUTHORIZATION says otherwise.
+  var sessionRole: Role { chosenRole("session_authorization") ?? Role.superuser }
+
+  /// As whom `\connect` has connected, whatever SET SESSION AUTHORIZATION says; nil for the
+  /// superuser.
+  var connectedRole: Role? {
+    session.settings.values["loupe.user"].flatMap { ObjectID($0) }.map {
+      role($0) ?? Role(id: $0, name: "")
+    }
+  }
+
+  /// Who the session acts as: the owner of a SECURITY DEFINER function while that runs, then SET
+  /// ROLE, then who has connected.
+  var current: Role {
+    if let definer = session.security.definers.last {
+      return role(definer) ?? Role(id: definer, name: "")
+    }
+    return chosenRole("role") ?? sessionRole
+  }
+
+  var sessionUser: String { sessionRole.name }
+  var currentUser: String { current.name }
+
+  /// The role that a setting names, by its number: its name may have changed, or mean another role
+  /// by now. One that is gone may do nothing.
+  private func chosenRole(_ setting: String) -> Role? {
+    guard let name = session.settings.values[setting], name != "none" else { return nil }
+    guard let id = session.settings.values["loupe." + setting].flatMap({ ObjectID($0) }) else {
+      return role(named: name) ?? Role(id: .max, name: name)
+    }
+    return role(id) ?? Role(id: id, name: name)
+  }
+
+  /// Lets the session act, or be connected, as a role; nil for the usual one.
+  func choose(_ role: Role?, _ setting: String, isLocal: Bool) {
+    session.settings.put(setting, role?.name, isLocal: isLocal)
+    session.settings.put("loupe." + setting, role.map { String($0.id) }, isLocal: isLocal)
+    session.settings.put("is_superuser", isSuperuser ? nil : "off", isLocal: isLocal)
+  }
+
+  /// Nothing is refused to it: most sessions, so it costs one comparison.
+  var isSuperuser: Bool {
+    if session.security.definers.isEmpty, session.settings.values["role"] == nil,
+      session.settings.values["session_authorization"] == nil
+    {
+      return true
+    }
+    return current.has(.superuser)
+  }
+
+  /// ``Role/superuser`` with its password, which is in the catalog once it has been set.
+  var storedSuperuser: Role { role(named: Role.superuserName) ?? Role.superuser }
+
+  var all: [Role] {
+    [storedSuperuser] + Role.predefined
+      + session.catalog.entries(of: .role).map(Role.init).filter { $0.id != Role.superuserID }
+  }
+
+  func role(named name: String) -> Role? {
+    if case .entry(let entry)? = session.catalog.find(.entry(.role), name, in: 0) {
+      return Role(entry)
+    }
+    if name == Role.superuserName { return Role.superuser }
+    return Role.predefined.first { $0.name == name }
+  }
+
+  func role(_ id: ObjectID) -> Role? {
+    if id == Role.superuserID { return Role.superuser }
+    if case .entry(let entry)? = session.catalog.objects[id], entry.kind == .role {
+      return Role(entry)
+    }
+    return Role.predefined.first { $0.id == id }
+  }
+
+  func requireRole(_ name: Identifier) throws(EngineError) -> Role {
+    guard let role = role(named: name.text) else {
+      let names = all.map(\.name)
+      throw .sql(
+        "42704", "role \"\(name.text)\" does not exist", at: name.span,
+        hint: NearestName.hint(name.text, among: names)
+          ?? "CREATE ROLE \(Deparser.quoted(name.text)) makes it.")
+    }
+    return role
+  }
+
+  /// The number of a role as a statement names it; ``Role/publicID`` for PUBLIC.
+  func roleID(_ name: RoleName) throws(EngineError) -> ObjectID {
+    switch name {
+    case .named(let name): try requireRole(name).id
+    case .currentRole, .currentUser: current.id
+    case .sessionUser: sessionRole.id
+    case .isPublic: Role.publicID
+    }
+  }
+
+  /// A role with all whose privileges it has.
+  /// - Parameter all: those, too, whose privileges it gets by SET ROLE only.
+  func rolesHeld(by id: ObjectID, all: Bool = false) -> Set<ObjectID> {
+    var held: Set<ObjectID> = [id]
+    var open = [id]
+    while let next = open.popLast() {
+      guard let role = role(next), all || role.has(.inherit) else { continue }
+      for membership in role.memberships where held.insert(membership.role).inserted {
+        open.append(membership.role)
+      }
+    }
+    return held
+  }
+
+  /// SET ROLE and SET SESSION AUTHORIZATION.
+  /// - Parameter name: nil, or `none` for the role, for the usual one.
+  func changeRole(_ setting: String, to name: String?, isLocal: Bool) throws(EngineError) {
+    let isRole = setting == "role"
+    guard let name, name != "none" || !isRole else {
+      return choose(isRole ? nil : connectedRole, setting, isLocal: isLocal)
+    }
+    guard let role = role(named: name) else {
+      throw .sql("22023", "role \"\(name)\" does not exist")
+    }
+    let own = isRole ? sessionRole : connectedRole ?? Role.superuser
+    let isAllowed =
+      own.has(.superuser) || own.id == role.id
+      || isRole && rolesHeld(by: own.id, all: true).contains(role.id)
+    guard isAllowed else {
+      throw .sql(
+        "42501",
+        "permission denied to set " + (isRole ? "role \"\(name)\"" : "session authorization"))
+    }
+    choose(role, setting, isLocal: isLocal)
+  }
+}

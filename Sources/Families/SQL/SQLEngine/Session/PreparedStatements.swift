@@ -1,0 +1,121 @@
+import Core
+import SQLSyntax
+
+/// A session's named prepared statements, from PREPARE or from a driver's Parse message. EXECUTE
+/// plans a statement on first use and keeps the plan while it is valid.
+final class PreparedStatements {
+  struct Entry {
+    var statement: Statement
+    var types: [SQLType?]
+    /// As it was sent, in UTF-8.
+    var text: [UInt8]
+    /// By PREPARE, and not by a driver.
+    var isFromSQL = true
+    /// From the first EXECUTE on.
+    var plan: StatementPlan?
+  }
+
+  private unowned let session: SQLSession
+  private var byName: [String: Entry] = [:]
+
+  init(session: SQLSession) { self.session = session }
+
+  subscript(name: String) -> Entry? {
+    get { byName[name] }
+    set { byName[name] = newValue }
+  }
+
+  /// All statements, ordered by name.
+  var sorted: [(key: String, value: Entry)] { byName.sorted { $0.key < $1.key } }
+
+  func removeAll() { byName = [:] }
+
+  func forgetPlans() { for name in byName.keys { byName[name]?.plan = nil } }
+
+  func prepare(_ statement: PrepareStatement) throws(EngineError) -> Outcome {
+    guard byName[statement.name.text] == nil else {
+      throw .sql(
+        "42P05", "prepared statement \"\(statement.name.text)\" already exists",
+        at: statement.name.span)
+    }
+    var types: [SQLType?] = []
+    for type in statement.types { types.append(try session.names.resolve(type)) }
+    let binder = Binder(session: session, parameterTypes: types)
+    binder.infersParameters = true
+    _ = try binder.bindStatement(statement.statement)
+    for (index, type) in binder.parameterTypes.enumerated() where type == nil {
+      throw .sql("42P18", "could not determine data type of parameter $\(index + 1)")
+    }
+    byName[statement.name.text] = Entry(
+      statement: statement.statement, types: binder.parameterTypes,
+      text: Array((Deparser.text(statement.statement, style: .pretty) ?? "").utf8))
+    return session.tag("PREPARE")
+  }
+
+  func execute(_ statement: ExecuteStatement) throws(EngineError) -> Outcome {
+    let (found, values) = try resolve(statement)
+    if let plan = found.plan {
+      for lock in plan.locks { try session.lock(lock.relation, lock.mode) }
+      if plan.isCurrent(for: session) {
+        session.recorder.noteCachedPlan()
+        return try plan.run(values, session)
+      }
+    }
+    let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
+    byName[statement.name.text]?.plan = plan
+    return try plan.run(values, session)
+  }
+
+  /// A prepared statement, with the values that EXECUTE gives it.
+  func resolve(_ statement: ExecuteStatement) throws(EngineError)
+    -> (Entry, [SQLValue])
+  {
+    guard let found = byName[statement.name.text] else {
+      throw .sql(
+        "26000", "prepared statement \"\(statement.name.text)\" does not exist",
+        at: statement.name.span)
+    }
+    guard found.types.count == statement.arguments.count else {
+      throw .sql(
+        "42601", "wrong number of parameters for prepared statement \"\(statement.name.text)\"",
+        at: statement.name.span,
+        detail: "Expected \(found.types.count) parameters but got \(statement.arguments.count).")
+    }
+    let binder = Binder(session: session)
+    binder.level.clause = .execute
+    var values: [SQLValue] = []
+    for (index, (argument, type)) in zip(statement.arguments, found.types).enumerated() {
+      let bound = try binder.bind(argument)
+      guard let value = try binder.coerced(bound, to: type ?? .text, in: .assignment) else {
+        throw .mismatch(
+          "parameter $\(index + 1) of type \(session.access.displayName(of: bound.type)) cannot be "
+            + "coerced to the expected type \(session.access.displayName(of: type ?? .text))",
+          at: argument.span, hint: "You will need to rewrite or cast the expression.")
+      }
+      values.append(try session.evaluate(value))
+    }
+    return (found, values)
+  }
+
+  func deallocate(_ name: Identifier?) throws(EngineError) -> Outcome {
+    guard let name else {
+      byName = [:]
+      return session.tag("DEALLOCATE ALL")
+    }
+    guard byName.removeValue(forKey: name.text) != nil else {
+      throw .sql(
+        "26000", "prepared statement \"\(name.text)\" does not exist", at: name.span)
+    }
+    return session.tag("DEALLOCATE")
+  }
+
+  func prepare(_ name: String, _ text: [UInt8], _ types: [UInt32]) throws(EngineError) {
+    guard byName[name] == nil else {
+      throw .sql("42P05", "prepared statement \"\(name)\" already exists")
+    }
+    let known = try session.driver.describe(text.span, types)
+    guard let statement = known.statement else { return }
+    byName[name] = Entry(
+      statement: statement, types: known.types, text: text, isFromSQL: false)
+  }
+}

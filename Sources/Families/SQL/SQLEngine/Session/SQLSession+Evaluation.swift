@@ -1,0 +1,47 @@
+import Core
+import SQLSyntax
+
+/// Evaluates expressions and internal queries that have no statement of their own.
+extension SQLSession {
+  /// For expressions outside of any plan: defaults, checks.
+  func plainPlanner() -> Planner { Planner(session: self, needed: [], columnTypes: [:]) }
+
+  func plainContext(_ parameters: [SQLValue] = []) -> ExecutionContext {
+    ExecutionContext(
+      session: self, visibility: visibility(), parameters: parameters, columnCount: 0)
+  }
+
+  /// The value of an expression that names no columns.
+  func evaluate(_ expression: BoundExpression, parameters: [SQLValue] = []) throws(EngineError)
+    -> SQLValue
+  {
+    let evaluator = try ExpressionCompiler([], plainPlanner()).compile(expression)
+    return try evaluator.evaluate(.single, plainContext(parameters))[0]
+  }
+
+  /// The rows of a plan whose columns are numbered from 0, as all who have committed and this
+  /// transaction have left them.
+  func collect(_ plan: LogicalPlan, _ columnCount: Int, _ binder: Binder) throws(EngineError)
+    -> Batch
+  {
+    let outputs = Array(0..<columnCount)
+    let planner = try Planner(binder: binder, for: plan, outputs: outputs)
+    let node = try planner.plan(plan)
+    let manager = database.transactions
+    let context = ExecutionContext(
+      session: self,
+      visibility: Visibility(
+        manager: manager, view: manager.readView(), own: transaction?.id ?? 0,
+        command: (transaction?.commandID ?? 0) + 1),
+      parameters: [], columnCount: max(planner.columnCount, columnCount + 1))
+    let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
+    var columns: [ColumnVector] = []
+    for id in outputs {
+      guard let place = node.outputs.firstIndex(of: id) else {
+        throw .internalError("the plan lost a column")
+      }
+      columns.append(rows.columns[place])
+    }
+    return Batch(columns: columns, count: rows.count)
+  }
+}

@@ -1,0 +1,52 @@
+/// The session's stateless parts. Each wraps one reference, so creating it allocates nothing.
+extension SQLSession {
+  // Catalog.
+  var names: NameResolver { NameResolver(session: self) }
+  var describer: ObjectDescriber { ObjectDescriber(session: self) }
+  var printer: DefinitionPrinter { DefinitionPrinter(session: self) }
+  var catalogEditor: CatalogEditor { CatalogEditor(session: self) }
+
+  // Definitions.
+  var tables: TableCommands { TableCommands(session: self) }
+  var alterTable: AlterTableCommand { AlterTableCommand(session: self) }
+  var inheritance: InheritanceAlteration { InheritanceAlteration(session: self) }
+  var partitions: PartitionCommands { PartitionCommands(session: self) }
+  var temporaryTables: TemporaryTables { TemporaryTables(session: self) }
+  var rewriter: TableRewriter { TableRewriter(session: self) }
+  var views: ViewCommands { ViewCommands(session: self) }
+  var indexes: IndexCommands { IndexCommands(session: self) }
+  var indexBuilder: IndexBuilder { IndexBuilder(session: self) }
+  var sequenceCommands: SequenceCommands { SequenceCommands(session: self) }
+  var types: TypeCommands { TypeCommands(session: self) }
+  var domains: DomainCommands { DomainCommands(session: self) }
+  var casts: CastCommands { CastCommands(session: self) }
+  var schemas: SchemaCommands { SchemaCommands(session: self) }
+  var databases: DatabaseCommands { DatabaseCommands(session: self) }
+  var extensions: ExtensionCommands { ExtensionCommands(session: self) }
+  var textSearch: TextSearchCommands { TextSearchCommands(session: self) }
+  var renamer: RenameCommands { RenameCommands(session: self) }
+  var dropper: DropCommand { DropCommand(session: self) }
+
+  // Routines.
+  var routineCommands: RoutineCommands { RoutineCommands(session: self) }
+  var triggerCommands: TriggerCommands { TriggerCommands(session: self) }
+  var rules: RuleCommands { RuleCommands(session: self) }
+  var triggers: TriggerRunner { TriggerRunner(session: self) }
+  var converter: AssignmentConverter { AssignmentConverter(session: self) }
+
+  // Security.
+  var roles: SessionRoles { SessionRoles(session: self) }
+  var privileges: AccessControl { AccessControl(session: self) }
+  var login: LoginRules { LoginRules(session: self) }
+  var roleCommands: RoleCommands { RoleCommands(session: self) }
+  var grants: GrantCommands { GrantCommands(session: self) }
+  var owners: OwnerCommands { OwnerCommands(session: self) }
+  var policies: PolicyCommands { PolicyCommands(session: self) }
+
+  // Connection.
+  var settingCommands: SettingCommands { SettingCommands(session: self) }
+  var twoPhaseCommit: TwoPhaseCommit { TwoPhaseCommit(session: self) }
+  var notifications: NotificationCommands { NotificationCommands(session: self) }
+  var driver: DriverExecutor { DriverExecutor(session: self) }
+  var results: ResultEncoder { ResultEncoder(session: self) }
+}

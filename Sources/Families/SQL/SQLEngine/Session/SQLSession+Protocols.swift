@@ -1,0 +1,49 @@
+import Core
+import SQLSyntax
+
+/// Protocol requirements that other types implement.
+extension SQLSession {
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? { try login.peek(words: words) }
+
+  var preamble: [String]? { SavedSession(session: self).preamble }
+
+  var savedState: [UInt8] { SavedSession(session: self).encoded }
+
+  func restore(_ savedState: [UInt8]) throws(EngineError) {
+    try SavedSession(session: self).restore(savedState)
+  }
+
+  func completions(in text: String, at offset: Int) -> CompletionList {
+    Completer(session: self).completions(in: text, at: offset)
+  }
+
+  func hint(after text: String) -> String? { Completer(session: self).hint(after: text) }
+
+  func tokens(in text: String) -> [Token] { SQLHighlighter.tokens(in: text) }
+
+  func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
+    try CatalogListings(session: self).listing(name, pattern: pattern, isLong: isLong)
+  }
+
+  func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? {
+    CatalogListings(session: self).listingStatement(name, pattern: pattern, isLong: isLong)
+  }
+
+  func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? {
+    try ClientCopy.transfer(text)
+  }
+
+  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+    try SQLLoader(table, in: self)
+  }
+
+  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+    // A name has blanks and brackets in quotes only.
+    var isQuoted = false
+    let isName = text.utf8.allSatisfy { byte in
+      if byte == UInt8(ascii: "\"") { isQuoted.toggle() }
+      return isQuoted || byte > 0x20 && byte != UInt8(ascii: "(") && byte != UInt8(ascii: ";")
+    }
+    return .statement(isName ? "SELECT * FROM \(text)" : text)
+  }
+}

@@ -1,0 +1,230 @@
+import Core
+import SQLSyntax
+
+/// Saves and restores the session state that is not on disk, so that statements replayed over a
+/// disk image give the same results.
+///
+/// | Part | Contents |
+/// | --- | --- |
+/// | version | 1 |
+/// | session | its number, the current user, the state of its random number generator |
+/// | settings | name, value |
+/// | sequences | the last value of each, and the sequence used last |
+/// | prepared statements | name, text, whether PREPARE created it, parameter types |
+/// | held cursors | ``Cursor/append(to:)`` |
+/// | temporary objects | ``TemporaryObjects`` |
+struct SavedSession {
+  let session: SQLSession
+
+  /// More rows of cursors and temporary tables than this are not saved.
+  private static let savedRowCountMax = 10_000
+  private static let savedVersion: UInt8 = 1
+
+  /// Nothing has to be typed: ``encoded`` holds it all.
+  var preamble: [String]? {
+    guard session.transaction == nil, session.run == nil,
+      session.database.locks.held(by: session.number).isEmpty,
+      session.prepared.sorted.allSatisfy({ !$0.value.text.isEmpty })
+    else { return nil }
+    let rowCount =
+      session.cursors.sorted.reduce(0) { $0 + $1.value.heldRows.count }
+      + TemporaryObjects(session).heaps.reduce(0) { $0 + $1.liveCount }
+    return rowCount <= Self.savedRowCountMax ? [] : nil
+  }
+
+  var encoded: [UInt8] {
+    var bytes = [Self.savedVersion]
+    bytes.append(number: session.number)
+    bytes.append(text: session.roles.currentUser)
+    withUnsafeBytes(of: session.evaluation.random) { bytes.append(contentsOf: $0) }
+    bytes.append(list: session.settings.values.sorted { $0.key < $1.key }) { bytes, setting in
+      bytes.append(text: setting.key)
+      bytes.append(text: setting.value)
+    }
+    bytes.append(list: session.sequences.values.sorted { $0.key < $1.key }) { bytes, sequence in
+      bytes.append(number: sequence.key)
+      bytes.append(number: sequence.value)
+    }
+    bytes.append(optional: session.sequences.last) { $0.append(number: $1) }
+    bytes.append(list: session.prepared.sorted) { bytes, item in
+      bytes.append(text: item.key)
+      bytes.append(text: String(decoding: item.value.text, as: UTF8.self))
+      bytes.append(flag: item.value.isFromSQL)
+      bytes.append(list: item.value.types) { bytes, type in
+        bytes.append(optional: type) { TypeCodec.append($1, to: &$0) }
+      }
+    }
+    bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
+    TemporaryObjects(session).append(to: &bytes)
+    return bytes
+  }
+
+  func restore(_ savedState: [UInt8]) throws(EngineError) {
+    let fault = savedState.withUnsafeBytes { bytes -> RecordFault? in
+      do throws(RecordFault) {
+        var reader = RecordReader(bytes)
+        try takeUp(&reader)
+        try reader.finish()
+        return nil
+      } catch { return error }
+    }
+    if let fault { throw .internalError("a session can't be restored: \(fault.reason)") }
+  }
+
+  private func takeUp(_ reader: inout RecordReader) throws(RecordFault) {
+    guard try reader.byte() == Self.savedVersion else { throw reader.fault("an unknown version") }
+    session.number = try reader.number()
+    // As whom it acts is among the settings.
+    _ = try reader.text()
+    var random = session.evaluation.random
+    for place in 0..<MemoryLayout<SeededRandom>.size {
+      let byte = try reader.byte()
+      withUnsafeMutableBytes(of: &random) { $0[place] = byte }
+    }
+    session.evaluation.random = random
+    for _ in 0..<(try reader.count()) {
+      session.settings.put(try reader.text(), try reader.text(), isLocal: false)
+    }
+    for _ in 0..<(try reader.count()) {
+      session.sequences.values[try reader.number()] = try reader.signed()
+    }
+    session.sequences.last = try reader.optional { (reader) throws(RecordFault) in
+      try reader.number()
+    }
+    for _ in 0..<(try reader.count()) {
+      let name = try reader.text()
+      let (statement, text) = try statement(&reader)
+      let isFromSQL = try reader.flag()
+      session.prepared[name] = PreparedStatements.Entry(
+        statement: statement,
+        types: try reader.list { (reader) throws(RecordFault) in
+          try reader.optional { (reader) throws(RecordFault) in try reader.type() }
+        }, text: Array(text.utf8), isFromSQL: isFromSQL)
+    }
+    for _ in 0..<(try reader.count()) {
+      let cursor = try Cursor(&reader)
+      session.cursors[cursor.name] = cursor
+    }
+    try TemporaryObjects.restore(to: session, &reader)
+  }
+
+  private func statement(_ reader: inout RecordReader) throws(RecordFault) -> (Statement, String) {
+    let text = try reader.text()
+    do throws(EngineError) {
+      if let parsed = try SQLText.statements(text, for: session).first {
+        return (parsed.statement, text)
+      }
+    } catch { throw reader.fault("'\(text)' is no statement: \(error.message)") }
+    throw reader.fault("'\(text)' is no statement")
+  }
+}
+
+/// Tables, sequences and other things of a session's temporary schema, with their rows: how they
+/// look outside of the database's own files.
+///
+/// Objects as ``ObjectCodec`` writes them, in the order in which they can be read; sequences with
+/// where they stand; heaps with their sizes (``VacuumMark``) and the versions that are there, each
+/// with its number, its maker and its values.
+struct TemporaryObjects {
+  private let session: SQLSession
+  private let objects: [CatalogObject]
+
+  init(_ session: SQLSession) {
+    self.session = session
+    let schema = session.temporarySchema
+    objects =
+      session.catalog.objects[schema] == nil
+      ? []
+      : session.catalog.sorted.filter { $0.id == schema || $0.schemaID == schema }
+  }
+
+  private var places: [ObjectID] {
+    objects.compactMap {
+      if case .relation(let relation) = $0, relation.heap != 0 { relation.heap } else { nil }
+    }
+  }
+
+  var heaps: [Heap] { places.compactMap { session.database.heaps[$0] } }
+
+  func append(to bytes: inout [UInt8]) {
+    let encoded = objects.map(ObjectCodec.encoded)
+    let order = encoded.indices.sorted {
+      let orders = [$0, $1].map { ObjectCodec.readingOrder(of: encoded[$0]) }
+      return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
+    }
+    bytes.append(list: order) { $0.append(sized: encoded[$1]) }
+    let sequences = session.database.sequences
+    bytes.append(list: places.filter { sequences[$0] != nil }) { bytes, place in
+      bytes.append(number: place)
+      bytes.append(number: sequences[place]?.last ?? 0)
+      bytes.append(flag: sequences[place]?.isCalled ?? false)
+    }
+    bytes.append(list: heaps) { append($1, to: &$0) }
+  }
+
+  private func append(_ heap: Heap, to bytes: inout [UInt8]) {
+    bytes.append(number: heap.id)
+    bytes.append(count: heap.versionCount)
+    bytes.append(count: heap.endedCount)
+    bytes.append(heap.vacuumMark)
+    let visibility = session.visibility()
+    let live = (0..<heap.versionCount).filter { visibility.sees(heap.version($0)) }
+    bytes.append(list: live) { bytes, index in
+      bytes.append(count: index)
+      bytes.append(number: heap.version(index).xmin)
+      bytes.append(list: heap.row(index)) { ValueCodec.append($1, to: &$0) }
+    }
+  }
+
+  static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordFault) {
+    let encoded = try reader.list { (reader) throws(RecordFault) in try reader.array() }
+    // Types first without the checks of domains, which may call what comes later.
+    for isSecondPass in [false, true] {
+      for bytes in encoded where !isSecondPass || ObjectCodec.readingOrder(of: bytes) == 1 {
+        session.catalogEditor.put(
+          try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass))
+      }
+    }
+    let database = session.database
+    for _ in 0..<(try reader.count()) {
+      database.setSequence(
+        try reader.number(), SequenceState(last: try reader.signed(), isCalled: try reader.flag()),
+        isTemporary: true)
+    }
+    for _ in 0..<(try reader.count()) {
+      let heap = try heap(&reader)
+      database.heaps[heap.id] = heap
+    }
+    for relation in session.catalog.relations where relation.schema == session.temporarySchema {
+      if relation.onCommit != .preserve { session.hasCommitActions = true }
+      for id in relation.indexes {
+        guard let index = session.catalog.index(id) else { continue }
+        database.openIndex(index)
+        do throws(EngineError) { try session.indexBuilder.fill(index, relation) } catch {
+          throw reader.fault("index \(index.name) can't be built: \(error.message)")
+        }
+      }
+    }
+  }
+
+  private static func heap(_ reader: inout RecordReader) throws(RecordFault) -> Heap {
+    let heap = Heap(id: try reader.number())
+    let versionCount = try reader.index()
+    let endedCount = try reader.index()
+    let mark = try reader.vacuumMark()
+    for _ in 0..<(try reader.count()) {
+      let index = try reader.index()
+      guard index >= heap.versionCount else {
+        throw reader.fault("a version that is there already")
+      }
+      heap.skip(to: index)
+      let writer: TransactionID = try reader.number()
+      heap.insert(
+        try reader.list { (reader) throws(RecordFault) in try reader.value() }, by: writer,
+        command: 0)
+    }
+    heap.skip(to: versionCount)
+    heap.restore(endedCount: endedCount, mark)
+    return heap
+  }
+}

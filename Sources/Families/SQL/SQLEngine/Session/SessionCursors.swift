@@ -1,0 +1,195 @@
+import Core
+import SQLSyntax
+
+/// A session's open cursors. Runs DECLARE, FETCH, MOVE and CLOSE.
+///
+/// A cursor closes with the transaction or subtransaction that opened it. A cursor WITH HOLD
+/// instead materializes its remaining rows at commit.
+final class SessionCursors {
+  typealias Positions = [String: (cursor: Cursor, position: Int)]
+
+  private unowned let session: SQLSession
+  private var byName: [String: Cursor] = [:]
+
+  init(session: SQLSession) { self.session = session }
+
+  subscript(name: String) -> Cursor? {
+    get { byName[name] }
+    set { byName[name] = newValue }
+  }
+
+  /// All open cursors, ordered by name.
+  var sorted: [(key: String, value: Cursor)] { byName.sorted { $0.key < $1.key } }
+
+  /// Nil if no cursor is open.
+  var positions: Positions? { byName.isEmpty ? nil : byName.mapValues { ($0, $0.position) } }
+
+  /// Rewinds the cursors for a statement that runs again after a lock wait.
+  func restore(_ positions: Positions) {
+    byName = positions.mapValues(\.cursor)
+    for (cursor, position) in positions.values { cursor.position = position }
+  }
+
+  func removeAll(where isClosed: (Cursor) -> Bool = { _ in true }) {
+    byName = byName.filter { !isClosed($0.value) }
+  }
+
+  func declare(_ statement: DeclareCursorStatement, _ values: [SQLValue]) throws(EngineError)
+    -> Outcome
+  {
+    let name = statement.name.text
+    if !statement.isHeld {
+      guard session.transaction?.isExplicit == true else {
+        throw .sql("25P01", "DECLARE CURSOR can only be used in transaction blocks")
+      }
+    }
+    if let lock = statement.query.locking.first {
+      let word = lock.strength.words
+      if statement.isHeld {
+        throw .sql(
+          "0A000", "DECLARE CURSOR WITH HOLD ... \(word) is not supported",
+          detail: "Holdable cursors must be READ ONLY.")
+      }
+      if statement.isScrollable == true {
+        throw .sql(
+          "0A000", "DECLARE SCROLL CURSOR ... \(word) is not supported",
+          detail: "Scrollable cursors must be READ ONLY.")
+      }
+      if statement.isInsensitive {
+        throw .sql(
+          "34000", "DECLARE INSENSITIVE CURSOR ... \(word) is not valid",
+          detail: "Insensitive cursors must be READ ONLY.")
+      }
+    }
+    if statement.isInsensitive, statement.isAsensitive {
+      throw .sql("42P11", "cannot specify both INSENSITIVE and ASENSITIVE")
+    }
+    guard byName[name] == nil else {
+      throw .sql("42P03", "cursor \"\(name)\" already exists", at: statement.name.span)
+    }
+    if case .select(let core) = statement.query.body, core.into != nil {
+      throw .syntax("DECLARE CURSOR must not contain SELECT INTO", at: statement.span)
+    }
+    byName[name] = try openCursor(statement, values)
+    return session.tag("DECLARE CURSOR")
+  }
+
+  private func openCursor(_ statement: DeclareCursorStatement, _ values: [SQLValue])
+    throws(EngineError) -> Cursor
+  {
+    let binder = Binder(session: session, parameterTypes: session.parameterTypes(of: values))
+    let bound = try binder.bindQuery(statement.query, parent: nil)
+    try PlannedWrite(.query(statement.query), binder)?.check(in: session)
+    // Beside what is asked for, the cursor knows where its rows are, for WHERE CURRENT OF.
+    let tables = Cursor.tables(in: bound)
+    let outputs = bound.columns.map(\.id) + tables.map(\.version)
+    var plan = bound.plan
+    if case .project(let input, let items) = plan {
+      let known = Set(items.map(\.id))
+      let extra = tables.filter { !known.contains($0.version) }.map {
+        LogicalPlan.Computed(id: $0.version, expression: .column($0.version, .int8))
+      }
+      plan = .project(input, items + extra)
+    }
+    let planner = try Planner(binder: binder, for: plan, outputs: outputs)
+    let node = try planner.plan(plan)
+    let context = ExecutionContext(
+      session: session, visibility: session.visibility(), parameters: values,
+      columnCount: planner.columnCount)
+    session.transaction?.heldViews.append(context.visibility.view)
+    let stream = try node.open(context)
+    let places = outputs.compactMap { node.outputs.firstIndex(of: $0) }
+    let cursor = Cursor(
+      name: statement.name.text, text: Deparser.text(statement.query, style: .pretty),
+      columns: bound.columns, tables: tables, createdAt: session.evaluation.statementTime
+    ) { () throws(EngineError) in
+      guard let batch = try stream.next() else { return nil }
+      return (0..<batch.count).map { row in places.map { batch.columns[$0][row] } }
+    }
+    cursor.isHeld = statement.isHeld
+    cursor.isBinary = statement.isBinary
+    cursor.isScrollable = statement.isScrollable ?? bound.plan.readsBackward
+    adopt(cursor)
+    return cursor
+  }
+
+  /// A cursor belongs to the transaction, or to its part, in which it was opened.
+  func adopt(_ cursor: Cursor) {
+    cursor.transaction = session.transaction?.id
+    cursor.liveCount = session.transaction?.liveIDs.count ?? 0
+  }
+
+  private func cursor(_ name: Identifier) throws(EngineError) -> Cursor {
+    guard let cursor = byName[name.text] else {
+      throw .sql("34000", "cursor \"\(name.text)\" does not exist", at: name.span)
+    }
+    return cursor
+  }
+
+  func fetch(_ statement: FetchStatement) throws(EngineError) -> Outcome {
+    let cursor = try cursor(statement.cursor)
+    let rows = try cursor.move(statement.direction)
+    guard !statement.isMove else { return session.tag("MOVE \(rows.count)") }
+    var batch = RowBatch(columnCount: cursor.columns.count)
+    let forms =
+      cursor.isBinary && session.resultForms != nil
+      ? ResultForms(areBinary: [true]) : session.resultForms
+    for row in rows {
+      for (index, column) in cursor.columns.enumerated() {
+        let value = row[index]
+        batch.append(
+          value.isNull ? nil : try session.results.cell(value, column.type, at: index, forms))
+      }
+      if cursor.columns.isEmpty { batch.appendEmptyRow() }
+    }
+    let columns = cursor.columns.map { session.results.column($0.name, $0.type) }
+    return .rows(RowList(columns: columns, batch: batch, tag: "FETCH \(rows.count)"))
+  }
+
+  func close(_ name: Identifier?) throws(EngineError) -> Outcome {
+    guard let name else {
+      byName = [:]
+      return session.tag("CLOSE CURSOR ALL")
+    }
+    _ = try cursor(name)
+    byName[name.text] = nil
+    return session.tag("CLOSE CURSOR")
+  }
+
+  /// Closes a committing transaction's cursors, and materializes those WITH HOLD.
+  func commit(_ id: TransactionID) throws(EngineError) {
+    guard !byName.isEmpty else { return }
+    for (name, cursor) in sorted where cursor.transaction == id {
+      guard cursor.isHeld else {
+        byName[name] = nil
+        continue
+      }
+      try cursor.readAll()
+      cursor.transaction = nil
+    }
+  }
+
+  /// The condition that a row is the one that a cursor stands on.
+  func currentRow(of name: Identifier, _ target: WriteTarget, _ version: ColumnID)
+    throws(EngineError) -> BoundExpression
+  {
+    let cursor = try cursor(name)
+    if cursor.isHeld, cursor.transaction == nil {
+      throw .sql(
+        "24000", "cursor \"\(name.text)\" is held from a previous transaction", at: name.span)
+    }
+    let tables = cursor.tables.enumerated().filter { $0.element.relation == target.relation.id }
+    guard tables.count == 1, let place = tables.first?.offset else {
+      throw .sql(
+        "24000",
+        "cursor \"\(name.text)\" is not a simply updatable scan of table "
+          + "\"\(target.relation.name)\"", at: name.span)
+    }
+    guard let row = cursor.currentRow else {
+      throw .sql("24000", "cursor \"\(name.text)\" is not positioned on a row", at: name.span)
+    }
+    let binder = Binder(session: session)
+    return try binder.resolveOperator(
+      "=", .column(version, .int8), .constant(row[cursor.columns.count + place], .int8), at: .none)
+  }
+}

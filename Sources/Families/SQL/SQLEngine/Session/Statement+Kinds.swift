@@ -1,0 +1,88 @@
+import SQLSyntax
+
+extension Statement {
+  var isQuery: Bool { if case .query = self { true } else { false } }
+
+  /// Whether what it answers is what a query gives, and nothing else is done with that.
+  var givesRowsOfQuery: Bool {
+    switch self {
+    case .query, .execute: true
+    case .copy(let copy): copy.direction == .to
+    default: false
+    }
+  }
+
+  /// The first word of its command tag.
+  var tagWord: String {
+    switch self {
+    case .query: "SELECT"
+    case .insert: "INSERT 0"
+    case .update: "UPDATE"
+    case .delete: "DELETE"
+    case .merge: "MERGE"
+    default: ""
+    }
+  }
+
+  /// How the statement is called where it is refused.
+  var words: String {
+    switch self {
+    case .query: "SELECT"
+    case .insert: "INSERT"
+    case .update: "UPDATE"
+    case .delete: "DELETE"
+    case .merge: "MERGE"
+    case .copy: "COPY"
+    case .createFunction: "CREATE FUNCTION"
+    case .createTrigger: "CREATE TRIGGER"
+    case .createRule: "CREATE RULE"
+    case .alterTable: "ALTER TABLE"
+    case .alterSequence: "ALTER SEQUENCE"
+    case .alterDomain: "ALTER DOMAIN"
+    case .alterEnum: "ALTER TYPE"
+    case .rename: "RENAME"
+    case .lock: "LOCK TABLE"
+    case .explain: "EXPLAIN"
+    case .declareCursor, .fetch, .closeCursor: "a cursor"
+    case .setConstraints: "SET CONSTRAINTS"
+    case .refresh: "REFRESH MATERIALIZED VIEW"
+    case .grant, .grantRole: "GRANT"
+    case .createExtension: "CREATE EXTENSION"
+    case .createRole: "CREATE ROLE"
+    case .createDatabase: "CREATE DATABASE"
+    case .createStatistics: "CREATE STATISTICS"
+    case .createCast: "CREATE CAST"
+    case .define(let statement): "CREATE \(statement.kind.rawValue.uppercased())"
+    case .alterRole: "ALTER ROLE"
+    case .alterDatabase: "ALTER DATABASE"
+    case .listen: "LISTEN"
+    case .unlisten: "UNLISTEN"
+    case .notify: "NOTIFY"
+    case .reassignOwned: "REASSIGN OWNED"
+    case .dropOwned: "DROP OWNED"
+    case .call: "CALL"
+    case .doBlock: "DO"
+    case .unsupported(let statement): statement.tag
+    default: "this statement"
+    }
+  }
+
+  /// Whether the statement looks at data, so that a transaction's view of it has to begin.
+  var looksAtData: Bool {
+    switch self {
+    case .transaction, .lock, .set, .show, .reset, .setConstraints, .discard, .deallocate, .fetch,
+      .closeCursor, .checkpoint, .listen, .notify, .unlisten:
+      false
+    default: true
+    }
+  }
+
+  /// Whether the statement may change the catalog.
+  var mayDefine: Bool {
+    switch self {
+    case .query, .insert, .update, .delete, .merge, .execute, .explain, .prepare, .declareCursor:
+      false
+    default: looksAtData
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import Core
+
+/// Records a session's last statement and plan for `\why`, `\view sql.plan` and `\view sql.slow`.
+///
+/// Typed statements and newly made plans are measured node by node. A script that repeats a cached
+/// plan is not, because measuring would cost as much as the statement.
+final class StatementRecorder {
+  var last = LastStatement()
+  /// The last query or DML statement.
+  var lastPlan: LastPlan?
+  /// Whether the next plan is measured.
+  private(set) var measuresRun = true
+  /// Whether the plan that just ran exceeded ``SlowLimits``.
+  private(set) var isSlow = false
+  /// Whether a person typed the current statement.
+  private var isAttended = true
+
+  func beginStatement(isAttended: Bool) {
+    measuresRun = true
+    self.isAttended = isAttended
+  }
+
+  func noteCachedPlan() { measuresRun = isAttended }
+
+  func meterIfMeasured(_ session: SQLSession) -> PlanMeter? {
+    measuresRun ? PlanMeter(session.engine.environment.time) : nil
+  }
+
+  /// The monotonic time, or 0 if the run is not timed.
+  func now(_ session: SQLSession) -> Int64 {
+    guard measuresRun || session.settings.slowLimits.nanosecondsMin != nil else { return 0 }
+    return Int64(clamping: session.engine.environment.time.monotonicNanoseconds)
+  }
+
+  func note(_ plan: StatementPlan, _ context: ExecutionContext, rowCount: Int, since start: Int64) {
+    let session = context.session
+    context.work.written = context.affectedCount
+    let noted = LastPlan(
+      plan: plan, meter: context.meter, rowCount: rowCount, work: context.work,
+      nanoseconds: now(session) - start, step: last.step)
+    lastPlan = noted
+    session.engine.lastPlanned = session.number
+    isSlow = session.settings.slowLimits.isMet(work: noted.work, nanoseconds: noted.nanoseconds)
+  }
+
+  func remember(_ result: Result<Outcome, EngineError>) {
+    switch result {
+    case .failure(let error): last.refusal = error
+    case .success(.blocked): last.hasWaited = true
+    case .success: break
+    }
+  }
+
+  /// Keeps the text of the last statement, so that it can be run again.
+  func keep(_ text: Span<UInt8>, _ parameters: Parameters) {
+    guard case .none = parameters, text.count <= LastStatement.textLengthMax else { return }
+    last.text = text.withUnsafeBufferPointer { Array($0) }
+  }
+
+  /// Adds the statement that just ran to the engine's slow statements.
+  func keepSlow(_ text: Span<UInt8>, _ session: SQLSession) {
+    isSlow = false
+    guard let lastPlan else { return }
+    let bytes = text.withUnsafeBufferPointer { Array($0.prefix(SlowStatements.textLengthMax)) }
+    let words = SlowStatements.normalized(String(decoding: bytes, as: UTF8.self))
+    session.engine.slowStatements.note(words, lastPlan, session)
+  }
+}

@@ -1,0 +1,131 @@
+import Core
+import SQLSyntax
+
+/// Runs PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED. See ``PreparedTransaction``.
+///
+/// **Source:** PostgreSQL 15, xact.c (PrepareTransaction) and twophase.c.
+struct TwoPhaseCommit {
+  let session: SQLSession
+
+  /// What fails here rolls the transaction back, as the manual says.
+  func prepareTransaction(_ name: String) throws(EngineError) -> Outcome {
+    guard let transaction = session.transaction else {
+      return .tag("ROLLBACK", notices: ["there is no transaction in progress"])
+    }
+    guard !transaction.isFailed else {
+      session.rollBack()
+      return session.tag("ROLLBACK")
+    }
+    let state: PreparedTransaction.State
+    do throws(EngineError) {
+      try session.runDeferredChecks(transaction)
+      try session.catalogEditor.awaitRivals()
+      try refusePreparing(transaction)
+      try refuseName(name)
+      state = preparedState(name, transaction)
+      if let tracked = transaction.serializable {
+        try session.database.serializable.prepare(tracked)
+      }
+      try session.cursors.commit(transaction.id)
+      try session.engine.makePrepared(transaction, of: session, state)
+    } catch {
+      if !error.isWait, session.transaction === transaction { session.rollBack() }
+      throw error
+    }
+    let prepared = PreparedTransaction(
+      state, transaction, preparedAt: session.evaluation.statementTime, session.engine)
+    session.engine.prepared.append(prepared)
+    session.database.locks.handOver(
+      from: session.number, to: prepared.holder.number, part: transaction.id)
+    session.transaction = nil
+    if session.settings.hasLocal { session.settings.endTransaction() }
+    session.engine.checkpointIfDue(session)
+    return session.tag("PREPARE TRANSACTION")
+  }
+
+  private func preparedState(_ name: String, _ transaction: Transaction)
+    -> PreparedTransaction.State
+  {
+    let rowLocks = session.database.rowLocks
+    return PreparedTransaction.State(
+      name: name, owner: session.roles.current.id, database: session.databaseID,
+      isSerializable: transaction.serializable != nil,
+      locks: session.database.locks.held(by: session.number).filter { !$0.holder.isOfSession }.map {
+        PreparedTransaction.Lock(target: $0.target, mode: $0.holder.mode)
+      },
+      rowLocks: rowLocks.rows(of: transaction.id).flatMap { row in
+        (rowLocks.holders[row] ?? []).filter { $0.owner == transaction.id }.map {
+          PreparedTransaction.RowLock(row: row, strength: $0.strength)
+        }
+      })
+  }
+
+  /// What ends with the session can't outlast it.
+  private func refusePreparing(_ transaction: Transaction) throws(EngineError) {
+    func refusal(_ what: String) -> EngineError { .sql("0A000", "cannot PREPARE " + what) }
+    if transaction.hasNotified {
+      throw refusal("a transaction that has executed LISTEN, UNLISTEN, or NOTIFY")
+    }
+    let cursors = session.cursors.sorted.map(\.value)
+    if cursors.contains(where: { $0.isHeld && $0.transaction == transaction.id }) {
+      throw refusal("a transaction that has created a cursor WITH HOLD")
+    }
+    let held = session.database.locks.held(by: session.number)
+    let usesTemporary =
+      held.contains { lock in
+        if case .relation(let id) = lock.target, !lock.holder.isOfSession {
+          return session.temporaryTables.contains(id)
+        }
+        return false
+      }
+      || transaction.catalogChanges.contains { change in
+        (change.after ?? change.before).map { Catalog.isTemporary($0.schemaID) } ?? false
+      }
+    if usesTemporary { throw refusal("a transaction that has operated on temporary objects") }
+    let ofSession = Set(held.filter(\.holder.isOfSession).map(\.target))
+    if held.contains(where: { !$0.holder.isOfSession && ofSession.contains($0.target) }) {
+      throw refusal(
+        "while holding both session-level and transaction-level locks on the same object")
+    }
+  }
+
+  private func refuseName(_ name: String) throws(EngineError) {
+    if name.utf8.count > PreparedTransaction.nameLengthMax {
+      throw .sql("22023", "transaction identifier \"\(name)\" is too long")
+    }
+    if session.engine.prepared.contains(where: { $0.state.name == name }) {
+      throw .sql("42710", "transaction identifier \"\(name)\" is already in use")
+    }
+    if session.engine.prepared.count >= PreparedTransaction.countMax {
+      throw .sql(
+        "53200", "maximum number of prepared transactions reached",
+        hint: "COMMIT PREPARED or ROLLBACK PREPARED makes room: max_prepared_transactions is "
+          + "\(PreparedTransaction.countMax).")
+    }
+  }
+
+  /// COMMIT PREPARED and ROLLBACK PREPARED.
+  func endPrepared(_ name: String, isCommitted: Bool) throws(EngineError) -> Outcome {
+    let words = isCommitted ? "COMMIT PREPARED" : "ROLLBACK PREPARED"
+    if session.transaction?.isFailed == true { throw .failedTransaction() }
+    try session.refuseBlock(words)
+    guard let prepared = session.engine.prepared.first(where: { $0.state.name == name }) else {
+      throw .sql("42704", "prepared transaction with identifier \"\(name)\" does not exist")
+    }
+    guard session.roles.isSuperuser || session.roles.current.id == prepared.state.owner else {
+      throw .sql(
+        "42501", "permission denied to finish prepared transaction",
+        hint: "Must be superuser or the user that prepared the transaction.")
+    }
+    guard prepared.state.database == session.databaseID else {
+      throw .sql(
+        "0A000", "prepared transaction belongs to another database",
+        hint: "Connect to the database where the transaction was prepared to finish it.")
+    }
+    try prepared.holder.endHeld(isCommitted: isCommitted)
+    session.engine.prepared.removeAll { $0.holder === prepared.holder }
+    prepared.holder.letGo()
+    session.engine.checkpointIfDue(session)
+    return session.tag(words)
+  }
+}

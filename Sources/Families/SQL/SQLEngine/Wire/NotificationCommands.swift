@@ -1,0 +1,128 @@
+import Core
+import SQLSyntax
+
+/// Runs LISTEN, UNLISTEN and NOTIFY, and delivers notifications at commit.
+///
+/// A session's channels are stored as a setting, so they roll back with a transaction and survive a
+/// replay.
+///
+/// **Differs** from PostgreSQL: LISTEN takes effect before its transaction commits.
+struct NotificationCommands {
+  let session: SQLSession
+
+  private static let separator: Character = "\u{1F}"
+  private static let payloadSizeMax = 7999
+
+  var channels: [String] {
+    session.settings.values[SettingNames.channels]?.split(separator: Self.separator).map(
+      String.init) ?? []
+  }
+
+  private func listen(on channels: [String]) {
+    session.transaction?.hasNotified = true
+    session.settings.put(
+      SettingNames.channels,
+      channels.isEmpty ? nil : channels.joined(separator: String(Self.separator)), isLocal: false)
+  }
+
+  func listen(_ channel: Identifier) -> Outcome {
+    if !channels.contains(channel.text) { listen(on: channels + [channel.text]) }
+    return session.tag("LISTEN")
+  }
+
+  /// - Parameter channel: nil for all.
+  func unlisten(_ channel: Identifier?) -> Outcome {
+    listen(on: channel.map { gone in channels.filter { $0 != gone.text } } ?? [])
+    return session.tag("UNLISTEN")
+  }
+
+  /// - Throws: 22023.
+  func notify(_ channel: String, payload: String) throws(EngineError) {
+    guard !channel.isEmpty else { throw .sql("22023", "channel name cannot be empty") }
+    guard channel.utf8.count < 64 else { throw .sql("22023", "channel name too long") }
+    guard payload.utf8.count <= Self.payloadSizeMax else {
+      throw .sql("22023", "payload string too long")
+    }
+    guard let transaction = session.transaction else { return }
+    transaction.hasNotified = true
+    // What is said twice in a transaction is heard once, as in PostgreSQL.
+    let isKnown = transaction.notifications.contains {
+      $0.channel == channel && $0.payload == payload && transaction.liveIDs.contains($0.part)
+    }
+    guard !isKnown else { return }
+    transaction.notifications.append(
+      Notification(channel: channel, payload: payload, part: transaction.writerID))
+  }
+
+  /// The transaction has committed: whoever listens hears what it said.
+  func deliver(of transaction: Transaction) {
+    for notification in transaction.notifications
+    where transaction.liveIDs.contains(notification.part) {
+      let push = Push.record([
+        "channel": .text(notification.channel), "payload": .text(notification.payload),
+        "process": .int64(Int64(session.number)),
+      ])
+      for other in session.engine.sessions
+      where other.databaseID == session.databaseID
+        && other.notifications.channels.contains(notification.channel)
+      {
+        session.engine.events.append(push, to: other.name)
+      }
+    }
+  }
+}
+
+/// What NOTIFY sends, kept by its transaction until that commits.
+struct Notification: Equatable {
+  var channel: String
+  var payload: String
+  /// The part of the transaction that sent it: if that is rolled back, so is this.
+  var part: TransactionID
+}
+
+extension SessionAccess {
+  func notify(_ channel: String, payload: String) throws(EngineError) {
+    try session.notifications.notify(channel, payload: payload)
+  }
+
+  var channels: [String] { session.notifications.channels }
+
+  /// Time passes for a driver's statement only: a person moves it himself.
+  func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
+    guard session.settings.values[SettingNames.client] != nil, session.run != nil else {
+      return false
+    }
+    let now = session.engine.environment.time.nowMilliseconds
+    let entry = try session.once { .number(now + milliseconds) }
+    guard case .number(let end) = entry, now < end else { return true }
+    throw session.wait(for: .time(milliseconds: end))
+  }
+}
+
+extension CatalogAccess {
+  func notify(_ channel: String, payload: String) throws(EngineError) {
+    throw .unsupported("a notification outside of a session")
+  }
+
+  var channels: [String] { [] }
+
+  func sleep(milliseconds: Int64) throws(EngineError) -> Bool { false }
+}
+
+/// Functions that say and hear the same.
+enum NotificationFunctions {
+  static let functions: [FunctionDefinition] = [
+    function("pg_notify(text, text) void", strict: false, .volatile) {
+      a, context throws(EngineError) in
+      let words = a.map { value -> String in
+        if case .text(let bytes) = value { String(decoding: bytes, as: UTF8.self) } else { "" }
+      }
+      try context.catalog.notify(words[0], payload: words[1])
+      return .text("")
+    },
+    setFunction("pg_listening_channels() setof text", .stable) { _, _, context in
+      ListProducer(context.catalog.channels.map { [.text($0)] })
+    },
+    function("pg_notification_queue_usage() float8", .volatile) { _, _ in .double(0) },
+  ]
+}
