@@ -37,7 +37,7 @@ import Testing
       let answer = keyed.run(line)
       if answer.contains("(blocked)") { waitCount += 1 }
       // A run whose nodes are counted takes the plan's way.
-      if let last = (keyed.session() as? SQLSession)?.lastPlan, last.meter == nil,
+      if let last = (keyed.session() as? SQLSession)?.recorder.lastPlan, last.meter == nil,
         line.hasPrefix("UPDATE"), answer == "UPDATE 1"
       {
         unmeasuredCount += 1

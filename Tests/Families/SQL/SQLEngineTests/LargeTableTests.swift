@@ -45,7 +45,7 @@ import Testing
     let harness = try filled()
     for (query, isSieved) in Self.joins {
       let found = harness.rows(query).sorted()
-      let work = harness.engine.sessions.compactMap(\.lastPlan).last?.work
+      let work = harness.engine.sessions.compactMap(\.recorder.lastPlan).last?.work
       #expect(((work?.sieved ?? 0) > 0) == isSieved, "\(query)")
       _ = harness.run("probe: SET enable_hashjoin = off")
       #expect(!found.isEmpty && harness.rows(query).sorted() == found, "\(query)")

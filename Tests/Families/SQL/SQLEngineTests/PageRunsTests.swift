@@ -52,7 +52,9 @@ import Testing
       let found = helped.run(query + condition)
       #expect((core.offerCount > 0) == hasRuns, "\(condition)")
       #expect(alone.run(query + condition) == found, "\(condition)")
-      let work = [alone, helped].map { $0.engine.sessions.compactMap(\.lastPlan).last?.work }
+      let work = [alone, helped].map {
+        $0.engine.sessions.compactMap(\.recorder.lastPlan).last?.work
+      }
       #expect(work[0] == work[1], "\(condition)")
       // IS TRUE is computed value by value.
       #expect(alone.run(query + "(\(condition)) IS TRUE") == found, "\(condition)")
