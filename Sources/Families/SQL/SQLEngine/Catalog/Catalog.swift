@@ -6,10 +6,10 @@
 ///    before: whoever rolls back puts it there again.
 /// 3. Copies that differ have different versions, whoever changed them. See ``CatalogNumbers``.
 struct Catalog {
-  /// The one that is there before others are made.
+  /// The name of the initial database.
   static let defaultDatabaseName = "postgres"
-
   static let nameByteCountMax = 63
+
   /// In one object, so that passing a catalog on costs next to nothing.
   private var tables = Tables()
   let numbers: CatalogNumbers

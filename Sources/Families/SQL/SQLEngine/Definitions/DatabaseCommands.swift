@@ -85,7 +85,6 @@ struct DatabaseCommands {
             ? "There is 1 prepared transaction using the database."
             : "There are \(preparedCount) prepared transactions using the database.")
       }
-      let before = session.notices
       let schemas = session.catalog.sorted.filter {
         if case .schema(let schema) = $0 { schema.database == found.id } else { false }
       }
@@ -96,8 +95,7 @@ struct DatabaseCommands {
           false
         }
       }
-      try session.dropper.drop((schemas + extensions).map { .object($0.id) }, isCascade: true)
-      session.notices = before
+      try session.dropper.dropQuietly((schemas + extensions).map { .object($0.id) })
       for slot in session.database.slots.values.filter({ $0.database == found.id }).map(\.name)
         .sorted()
       {

@@ -45,8 +45,7 @@ struct DomainCommands {
     case .setDefault(let value):
       let binder = Binder(session: session)
       binder.level.clause = .defaults
-      _ = try binder.assigned(
-        try binder.bind(value), to: type.name, base, at: value.span)
+      _ = try binder.assigned(try binder.bind(value), to: type.name, base, at: value.span)
       if case .literal(.null) = value.kind {
         domain.defaultValue = nil
       } else {
@@ -105,8 +104,7 @@ struct DomainCommands {
     binder.level.source = Source(
       SourceTable(
         alias: "", columns: [SourceColumn(name: "value", expression: .column(0, base))]))
-    let bound = try binder.asBoolean(
-      try binder.bind(expression), of: "CHECK", at: expression.span)
+    let bound = try binder.asBoolean(try binder.bind(expression), of: "CHECK", at: expression.span)
     if bound.hasSubquery {
       throw .sql("0A000", "cannot use subquery in check constraint", at: expression.span)
     }
@@ -148,8 +146,7 @@ struct DomainCommands {
               relation: relation.id, outputs: [TableScan.Output(id: 0, attribute: index)])), 1,
           binder)
         for row in 0..<rows.count where try isWrong(rows.columns[0][row]) {
-          throw .sql(
-            code, "column \"\(column.name)\" of table \"\(relation.name)\" \(message)")
+          throw .sql(code, "column \"\(column.name)\" of table \"\(relation.name)\" \(message)")
         }
       }
     }

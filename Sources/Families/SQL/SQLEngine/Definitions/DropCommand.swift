@@ -25,6 +25,13 @@ struct DropCommand {
     return session.tag("DROP \(statement.kind.rawValue.uppercased())")
   }
 
+  /// Drops objects with CASCADE, without the notices that list their dependents.
+  func dropQuietly(_ parts: [CatalogPart]) throws(EngineError) {
+    let before = session.notices
+    try drop(parts, isCascade: true)
+    session.notices = before
+  }
+
   /// Drops things with all that can't be without them.
   /// - Parameter isCascade: what depends on them goes, too; else it is an obstacle.
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
@@ -33,7 +40,8 @@ struct DropCommand {
     do throws(DropPlan.Refusal) { plan = try DropPlan(session.catalog, parts) } catch {
       throw .sql(
         "2BP01",
-        "cannot drop \(session.describer.describe(error.part)) because \(session.describer.describe(error.owner)) requires it",
+        "cannot drop \(session.describer.describe(error.part)) because "
+          + "\(session.describer.describe(error.owner)) requires it",
         hint: "You can drop \(session.describer.describe(error.owner)) instead.")
     }
     let reported = plan.reported
@@ -233,8 +241,8 @@ struct DropCommand {
     guard let type = session.access.userType(id) else {
       throw .sql(
         "2BP01",
-        "cannot drop type \(session.access.displayName(of: SQLType(id))) because it is required by the "
-          + "database system")
+        "cannot drop type \(session.access.displayName(of: SQLType(id))) because it is "
+          + "required by the database system")
     }
     if statement.kind == .domain, !type.info.isDomain {
       throw .sql("42809", "\"\(type.name)\" is not a domain", at: name.span)

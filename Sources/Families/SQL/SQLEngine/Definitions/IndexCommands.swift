@@ -149,8 +149,7 @@ struct IndexCommands {
     }
     guard part.isUnique == index.isUnique, keyTexts(part, partition) == keyTexts(index, table)
     else {
-      throw .sql(
-        "42P17", refusal, at: name.span, detail: "The index definitions do not match.")
+      throw .sql("42P17", refusal, at: name.span, detail: "The index definitions do not match.")
     }
     part.parent = index.id
     session.catalogEditor.put(.index(part))

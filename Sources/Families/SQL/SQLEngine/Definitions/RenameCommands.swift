@@ -100,14 +100,12 @@ struct RenameCommands {
     }
     guard relation.attribute(named: column.text) != nil else {
       if Binder.systemColumns.contains(where: { $0.0 == column.text }) {
-        throw .sql(
-          "0A000", "cannot rename system column \"\(column.text)\"", at: column.span)
+        throw .sql("0A000", "cannot rename system column \"\(column.text)\"", at: column.span)
       }
       throw .undefinedColumn(column.text, at: column.span)
     }
     if relation.attribute(named: new) != nil {
-      throw .sql(
-        "42701", "column \"\(new)\" of relation \"\(relation.name)\" already exists")
+      throw .sql("42701", "column \"\(new)\" of relation \"\(relation.name)\" already exists")
     }
     if Binder.systemColumns.contains(where: { $0.0 == new }) {
       throw .sql("42701", "column name \"\(new)\" conflicts with a system column name")
@@ -145,8 +143,7 @@ struct RenameCommands {
         at: name.span)
     }
     if relation.triggers.contains(where: { $0.name == new }) {
-      throw .sql(
-        "42710", "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
+      throw .sql("42710", "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
     session.catalogEditor.change(relation.id) { $0.triggers[place].name = new }
   }
@@ -219,8 +216,7 @@ struct RenameCommands {
       index.name = new
       session.catalogEditor.put(.index(index))
     } else if relation.constraints.contains(where: { $0.name == new }) {
-      throw .sql(
-        "42710", "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
+      throw .sql("42710", "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
     session.catalogEditor.change(relation.id) { $0.constraints[place].name = new }
   }
@@ -233,8 +229,7 @@ struct RenameCommands {
       throw session.names.wrongKind(type.name, .domain, at: name.span)
     }
     if type.relation != nil {
-      throw .sql(
-        "42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
+      throw .sql("42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
     }
     if case .array = type.info.kind {
       throw .sql("42809", "cannot alter array type \(type.info.displayName)")
@@ -307,8 +302,7 @@ struct RenameCommands {
       throw .sql("0A000", "cannot move objects into or out of temporary schemas")
     }
     if relation.schema == schema { return }
-    let parts =
-      [relation.name] + relation.indexes.compactMap { session.catalog.index($0)?.name }
+    let parts = [relation.name] + relation.indexes.compactMap { session.catalog.index($0)?.name }
     for name in parts where session.catalog.find(.relation, name, in: schema) != nil {
       throw .sql(
         "42P07",
@@ -329,8 +323,7 @@ struct RenameCommands {
   private func moveType(_ name: QualifiedName, to schema: ObjectID) throws(EngineError) {
     var type = try session.names.userType(name)
     if type.relation != nil {
-      throw .sql(
-        "42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
+      throw .sql("42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
     }
     if session.catalog.find(.type, type.name, in: schema) != nil {
       throw .sql(

@@ -45,3 +45,17 @@ struct SchemaCommands {
     return session.tag("CREATE SCHEMA")
   }
 }
+
+extension Statement {
+  /// In which order CREATE SCHEMA makes its parts: what others need comes first.
+  fileprivate var definitionRank: Int {
+    switch self {
+    case .createSequence: 0
+    case .createTable: 1
+    case .createView: 2
+    case .createIndex: 3
+    case .createTrigger: 4
+    default: 5
+    }
+  }
+}

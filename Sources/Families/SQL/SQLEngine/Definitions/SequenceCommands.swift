@@ -36,8 +36,7 @@ struct SequenceCommands {
     relation.isTemporary = isTemporary
     relation.owner = owner.map { (relation: $0.0, attribute: $0.1) }
     session.catalogEditor.put(.relation(relation))
-    restart(
-      sequence: relation.id, SequenceState(last: parameters.start, isCalled: false))
+    restart(sequence: relation.id, SequenceState(last: parameters.start, isCalled: false))
     return relation.id
   }
 
@@ -51,8 +50,7 @@ struct SequenceCommands {
     for option in statement.options {
       if case .ownedBy(let column) = option.kind { try setOwner(of: relation, column) }
     }
-    try change(
-      sequence: relation.id, statement.options, type: nil, owner: statement.name.name)
+    try change(sequence: relation.id, statement.options, type: nil, owner: statement.name.name)
     return session.tag("ALTER SEQUENCE")
   }
 

@@ -95,8 +95,7 @@ struct TableCommands {
       session.notices.append("relation \"\(name)\" already exists, skipping")
       return session.tag(tagText)
     }
-    let known =
-      types + Array(repeating: nil, count: max(0, values.count - types.count))
+    let known = types + Array(repeating: nil, count: max(0, values.count - types.count))
     let binder = Binder(session: session, parameterTypes: known)
     binder.readsRows = table.withData
     let bound = try binder.bindQuery(query, parent: nil)
@@ -116,8 +115,7 @@ struct TableCommands {
         query: query, names: binder.foundNames, checkOption: nil,
         columns: binder.namedColumns(in: bound.plan))
     }
-    let rows =
-      table.withData ? try rows(of: bound, binder, values) : .empty(columnCount: 0)
+    let rows = table.withData ? try rows(of: bound, binder, values) : .empty(columnCount: 0)
     session.catalogEditor.put(.relation(relation))
     session.types.makeRowType(relation)
     session.rewriter.append(rows, to: relation)

@@ -1,6 +1,4 @@
 import Core
-import SQLSyntax
-import Storage
 
 /// Fills the new heap and indexes of a table whose storage a statement creates or replaces.
 struct TableRewriter {

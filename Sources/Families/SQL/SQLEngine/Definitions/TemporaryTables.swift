@@ -34,9 +34,7 @@ struct TemporaryTables {
       if case .index = object { return false }
       return true
     }.map { CatalogPart.object($0.id) }
-    let before = session.notices
-    try session.dropper.drop(parts, isCascade: true)
-    session.notices = before
+    try session.dropper.dropQuietly(parts)
   }
 
   /// ON COMMIT of the session's temporary tables.
@@ -46,9 +44,7 @@ struct TemporaryTables {
       switch relation.onCommit {
       case .preserve: break
       case .drop:
-        let before = session.notices
-        try session.dropper.drop([.object(relation.id)], isCascade: true)
-        session.notices = before
+        try session.dropper.dropQuietly([.object(relation.id)])
       case .deleteRows:
         try refuseMixedCommit(relation)
         var emptied = relation

@@ -80,8 +80,7 @@ struct TypeCommands {
   ) throws(EngineError) {
     func index(of neighbor: EnumLabel) throws(EngineError) -> Int {
       guard let found = type.labels.firstIndex(where: { $0.name == neighbor.text }) else {
-        throw .sql(
-          "22023", "\"\(neighbor.text)\" is not an existing enum label", at: neighbor.span)
+        throw .sql("22023", "\"\(neighbor.text)\" is not an existing enum label", at: neighbor.span)
       }
       return found
     }

@@ -19,8 +19,7 @@ struct ViewCommands {
     guard statement.columns.count <= bound.columns.count else {
       throw .syntax("CREATE VIEW specifies more column names than columns")
     }
-    var view = Relation(
-      id: session.database.newObjectID(), schema: schema, name: name, kind: .view)
+    var view = Relation(id: session.database.newObjectID(), schema: schema, name: name, kind: .view)
     view.isTemporary = Catalog.isTemporary(schema)
     for (index, column) in bound.columns.enumerated() {
       let name = index < statement.columns.count ? statement.columns[index].text : column.name
@@ -61,8 +60,7 @@ struct ViewCommands {
   private func checkOptions(_ statement: CreateViewStatement) throws(EngineError) {
     for option in statement.options {
       guard StorageOptions.isKnown(option, of: .view) else {
-        throw .sql(
-          "22023", "unrecognized parameter \"\(option.name.text)\"", at: option.name.span)
+        throw .sql("22023", "unrecognized parameter \"\(option.name.text)\"", at: option.name.span)
       }
       let value = option.value?.text ?? "true"
       let allowed =
@@ -97,7 +95,8 @@ struct ViewCommands {
         throw .sql(
           "42P16",
           "cannot change data type of view column \"\(before.name)\" from "
-            + "\(session.access.displayName(of: before.type)) to \(session.access.displayName(of: new.type))"
+            + "\(session.access.displayName(of: before.type)) to "
+            + "\(session.access.displayName(of: new.type))"
         )
       }
     }
@@ -125,19 +124,5 @@ extension CreateViewStatement {
           CommonTableExpression(
             name: name.name, columns: columns, statement: .query(query), span: name.span)
         ], span: name.span))
-  }
-}
-
-extension Statement {
-  /// In which order CREATE SCHEMA makes its parts: what others need comes first.
-  var definitionRank: Int {
-    switch self {
-    case .createSequence: 0
-    case .createTable: 1
-    case .createView: 2
-    case .createIndex: 3
-    case .createTrigger: 4
-    default: 5
-    }
   }
 }

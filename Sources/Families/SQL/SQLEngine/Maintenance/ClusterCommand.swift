@@ -14,8 +14,7 @@ struct ClusterCommand {
     var isVerbose = false
     for option in statement.options {
       guard option.name.text == "verbose" else {
-        throw .syntax(
-          "unrecognized CLUSTER option \"\(option.name.text)\"", at: option.name.span)
+        throw .syntax("unrecognized CLUSTER option \"\(option.name.text)\"", at: option.name.span)
       }
       isVerbose = try option.flag()
     }
@@ -49,8 +48,7 @@ struct ClusterCommand {
   {
     if let name { return try clusterIndex(named: name, of: relation) }
     guard let index = relation.clusterIndex.flatMap({ session.catalog.index($0) }) else {
-      throw .sql(
-        "42704", "there is no previously clustered index for table \"\(relation.name)\"")
+      throw .sql("42704", "there is no previously clustered index for table \"\(relation.name)\"")
     }
     return index
   }

@@ -127,8 +127,7 @@ private struct ReindexOptions {
           throw .sql("42704", "tablespace \"\(name)\" does not exist", at: option.name.span)
         }
       default:
-        throw .syntax(
-          "unrecognized REINDEX option \"\(option.name.text)\"", at: option.name.span)
+        throw .syntax("unrecognized REINDEX option \"\(option.name.text)\"", at: option.name.span)
       }
     }
   }

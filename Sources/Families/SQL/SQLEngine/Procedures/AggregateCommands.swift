@@ -54,8 +54,7 @@ struct AggregateCommands {
     }
     if case .routine(let old)? = session.catalog.find(.function, routine.identity, in: schema) {
       guard statement.orReplace, old.kind == .aggregate else {
-        throw .sql(
-          "42723", "function \"\(routine.name)\" already exists with same argument types")
+        throw .sql("42723", "function \"\(routine.name)\" already exists with same argument types")
       }
       try session.privileges.requireOwner(of: .routine(old), as: "function")
       routine.id = old.id

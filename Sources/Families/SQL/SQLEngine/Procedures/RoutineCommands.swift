@@ -14,8 +14,7 @@ struct RoutineCommands {
     let existing = session.catalog.find(.function, routine.identity, in: schema)
     if case .routine(let old)? = existing {
       guard statement.orReplace else {
-        throw .sql(
-          "42723", "function \"\(routine.name)\" already exists with same argument types")
+        throw .sql("42723", "function \"\(routine.name)\" already exists with same argument types")
       }
       try checkReplacement(of: old, with: routine)
       routine.id = old.id
@@ -37,8 +36,7 @@ struct RoutineCommands {
   /// Compiles the body, so that what is wrong with it is said now.
   private func validate(_ routine: Routine) throws(EngineError) -> (any CompiledRoutine)? {
     guard !routine.isPolymorphic else { return nil }
-    let types = CallTypes(
-      arguments: routine.arguments.map(\.type), result: routine.result)
+    let types = CallTypes(arguments: routine.arguments.map(\.type), result: routine.result)
     let isDefinition = session.security.onlyDefines
     session.security.onlyDefines = true
     defer { session.security.onlyDefines = isDefinition }
@@ -75,12 +73,10 @@ struct RoutineCommands {
     let inputs = new.parameters.filter(\.isInput)
     for (before, after) in zip(old.parameters.filter(\.isInput), inputs) {
       if !before.name.isEmpty, before.name != after.name {
-        throw .sql(
-          "42P13", "cannot change name of input parameter \"\(before.name)\"", hint: hint)
+        throw .sql("42P13", "cannot change name of input parameter \"\(before.name)\"", hint: hint)
       }
       if before.defaultValue != nil, after.defaultValue == nil {
-        throw .sql(
-          "42P13", "cannot remove parameter defaults from existing function", hint: hint)
+        throw .sql("42P13", "cannot remove parameter defaults from existing function", hint: hint)
       }
     }
   }

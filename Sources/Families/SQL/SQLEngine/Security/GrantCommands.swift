@@ -107,7 +107,8 @@ struct GrantCommands {
       statement.isGrant
       ? ("privileges were", "granted") : ("privileges could be", "revoked")
     session.notices.append(
-      "\(allowed.isEmpty ? "no" : "not all") \(amount) \(verb) for \"\(session.privileges.accessName(object))\""
+      "\(allowed.isEmpty ? "no" : "not all") \(amount) \(verb) for "
+        + "\"\(session.privileges.accessName(object))\""
     )
     return allowed
   }

@@ -97,8 +97,8 @@ struct LoginRules {
     guard session.roles.storedSuperuser.passwordVerifier == nil else { return }
     if role.passwordVerifier != nil {
       session.notices.append(
-        "role \"\(Role.superuserName)\" has no password, so any client can still connect as a superuser"
-      )
+        "role \"\(Role.superuserName)\" has no password, so any client can still connect "
+          + "as a superuser")
     } else if role.has(.login), hadPassword || hasPasswords {
       session.notices.append(
         "role \"\(role.name)\" has no password, so any client can connect as it")

@@ -2,8 +2,9 @@
 ///
 /// **Source:** PostgreSQL 15, manual, "Database Roles".
 struct Role {
-  /// The one role that there is before others are made.
+  /// The name of the initial role.
   static let superuserName = "postgres"
+
   enum Attribute: String, CaseIterable {
     case superuser, inherit, createrole, createdb, login, replication, bypassrls
   }

@@ -53,6 +53,8 @@ final class PreparedStatements {
   }
 
   func execute(_ statement: ExecuteStatement) throws(EngineError) -> Outcome {
+    // Each use of the unowned reference would be checked and counted.
+    let session = session
     let (found, values) = try resolve(statement)
     if let plan = found.plan {
       for lock in plan.locks { try session.lock(lock.relation, lock.mode) }
@@ -67,9 +69,7 @@ final class PreparedStatements {
   }
 
   /// A prepared statement, with the values that EXECUTE gives it.
-  func resolve(_ statement: ExecuteStatement) throws(EngineError)
-    -> (Entry, [SQLValue])
-  {
+  func resolve(_ statement: ExecuteStatement) throws(EngineError) -> (Entry, [SQLValue]) {
     guard let found = byName[statement.name.text] else {
       throw .sql(
         "26000", "prepared statement \"\(statement.name.text)\" does not exist",
@@ -81,6 +81,7 @@ final class PreparedStatements {
         at: statement.name.span,
         detail: "Expected \(found.types.count) parameters but got \(statement.arguments.count).")
     }
+    let session = session
     let binder = Binder(session: session)
     binder.level.clause = .execute
     var values: [SQLValue] = []
@@ -103,8 +104,7 @@ final class PreparedStatements {
       return session.tag("DEALLOCATE ALL")
     }
     guard byName.removeValue(forKey: name.text) != nil else {
-      throw .sql(
-        "26000", "prepared statement \"\(name.text)\" does not exist", at: name.span)
+      throw .sql("26000", "prepared statement \"\(name.text)\" does not exist", at: name.span)
     }
     return session.tag("DEALLOCATE")
   }
@@ -115,7 +115,6 @@ final class PreparedStatements {
     }
     let known = try session.driver.describe(text.span, types)
     guard let statement = known.statement else { return }
-    byName[name] = Entry(
-      statement: statement, types: known.types, text: text, isFromSQL: false)
+    byName[name] = Entry(statement: statement, types: known.types, text: text, isFromSQL: false)
   }
 }

@@ -127,22 +127,20 @@ final class SessionCursors {
   }
 
   func fetch(_ statement: FetchStatement) throws(EngineError) -> Outcome {
+    let (results, resultForms) = (session.results, session.resultForms)
     let cursor = try cursor(statement.cursor)
     let rows = try cursor.move(statement.direction)
     guard !statement.isMove else { return session.tag("MOVE \(rows.count)") }
     var batch = RowBatch(columnCount: cursor.columns.count)
-    let forms =
-      cursor.isBinary && session.resultForms != nil
-      ? ResultForms(areBinary: [true]) : session.resultForms
+    let forms = cursor.isBinary && resultForms != nil ? ResultForms(areBinary: [true]) : resultForms
     for row in rows {
       for (index, column) in cursor.columns.enumerated() {
         let value = row[index]
-        batch.append(
-          value.isNull ? nil : try session.results.cell(value, column.type, at: index, forms))
+        batch.append(value.isNull ? nil : try results.cell(value, column.type, at: index, forms))
       }
       if cursor.columns.isEmpty { batch.appendEmptyRow() }
     }
-    let columns = cursor.columns.map { session.results.column($0.name, $0.type) }
+    let columns = cursor.columns.map { results.column($0.name, $0.type) }
     return .rows(RowList(columns: columns, batch: batch, tag: "FETCH \(rows.count)"))
   }
 

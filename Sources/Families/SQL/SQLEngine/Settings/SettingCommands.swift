@@ -11,8 +11,7 @@ struct SettingCommands {
     case .variable(let name, let values):
       let key = name.text.lowercased()
       guard SettingNames.defaults[key] != nil || key.contains(".") else {
-        throw .sql(
-          "42704", "unrecognized configuration parameter \"\(name.text)\"", at: name.span)
+        throw .sql("42704", "unrecognized configuration parameter \"\(name.text)\"", at: name.span)
       }
       try change(key, values.map { $0.text(of: key) }, isLocal: statement.scope == .local)
       return session.tag("SET")

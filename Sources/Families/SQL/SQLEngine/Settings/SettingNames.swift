@@ -4,7 +4,7 @@ import Core
 enum SettingNames {
   /// Set where a driver has connected.
   static let client = "loupe.client"
-
+  /// The channels of LISTEN.
   static let channels = "loupe.channels"
   static let defaults: [String: String] = [
     "search_path": "\"$user\", public", "timezone": "UTC", "datestyle": "ISO, MDY",

@@ -87,9 +87,7 @@ struct TextSearchCommands {
     return session.tag("ALTER TEXT SEARCH CONFIGURATION")
   }
 
-  func findSearchObject(_ name: QualifiedName, _ kind: CatalogEntry.Kind)
-    -> CatalogEntry?
-  {
+  func findSearchObject(_ name: QualifiedName, _ kind: CatalogEntry.Kind) -> CatalogEntry? {
     let schemas =
       name.schema.map { session.names.schema(named: $0.text).map { [$0] } ?? [] }
       ?? session.names.searchPath

@@ -64,8 +64,7 @@ extension SQLSession {
         let wanted = IsolationLevel(rawValue: level.rawValue) ?? .readCommitted
         guard wanted != transaction.isolation else { continue }
         if transaction.hasQueried {
-          throw .sql(
-            "25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query")
+          throw .sql("25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query")
         }
         if !transaction.savepoints.isEmpty {
           throw .sql(
@@ -87,8 +86,7 @@ extension SQLSession {
         transaction.isReadOnly = false
       case .deferrable, .notDeferrable:
         if transaction.hasQueried {
-          throw .sql(
-            "25001", "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
+          throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
         }
         transaction.isDeferrable = mode == .deferrable
       }

@@ -7,9 +7,7 @@ struct DriverExecutor {
   let session: SQLSession
 
   /// What is known of a driver's statement, without running it.
-  func describe(_ text: Span<UInt8>, _ types: [UInt32]) throws(EngineError)
-    -> DriverStatement
-  {
+  func describe(_ text: Span<UInt8>, _ types: [UInt32]) throws(EngineError) -> DriverStatement {
     if let found = text.withUnsafeBufferPointer({ session.drivers.find($0, types, session) }) {
       return found
     }
@@ -44,9 +42,7 @@ struct DriverExecutor {
   }
 
   /// The columns that a statement gives; nil if it gives no rows.
-  private func outputs(of statement: Statement, _ binder: Binder) throws(EngineError)
-    -> [Column]?
-  {
+  private func outputs(of statement: Statement, _ binder: Binder) throws(EngineError) -> [Column]? {
     switch statement {
     case .query(let query) where query.intoClause != nil:
       var plain = query
@@ -91,9 +87,7 @@ struct DriverExecutor {
 
   /// A statement with typed parameters: `$1::23` is the first one, of the type with that number.
   /// - Returns: nil for a text without a statement.
-  func bind(_ text: Span<UInt8>, _ parameters: [JSON.Member]) throws(EngineError)
-    -> StatementRun?
-  {
+  func bind(_ text: Span<UInt8>, _ parameters: [JSON.Member]) throws(EngineError) -> StatementRun? {
     var types: [UInt32] = []
     types.reserveCapacity(parameters.count)
     for (index, parameter) in parameters.enumerated() {

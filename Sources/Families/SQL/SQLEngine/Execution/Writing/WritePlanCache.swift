@@ -1,6 +1,6 @@
 import Core
 
-/// A session's ``WritePlan`` and ``PartitionIndex`` for each table, valid until the catalog changes.
+/// A session's ``WritePlan`` and ``PartitionIndex`` per table, valid until the catalog changes.
 final class WritePlanCache {
   private var plans: [ObjectID: WritePlan] = [:]
   /// The most recent hit, which saves a hash lookup per statement.

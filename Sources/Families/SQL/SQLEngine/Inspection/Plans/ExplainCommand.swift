@@ -6,9 +6,7 @@ import Storage
 struct ExplainCommand {
   let session: SQLSession
 
-  func explain(_ statement: ExplainStatement, _ values: [SQLValue]) throws(EngineError)
-    -> Outcome
-  {
+  func explain(_ statement: ExplainStatement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let options = try ExplainOptions(statement.options)
     let time = session.engine.environment.time
     let start = time.monotonicNanoseconds
@@ -86,16 +84,13 @@ struct ExplainCommand {
     case .text:
       for line in text.lines(of: tree) + summary.lines(options) { batch.append(line) }
     case .json:
-      let query = StructuredText.group(
-        [("Plan", text.structured(tree))] + summary.members(options))
+      let query = StructuredText.group([("Plan", text.structured(tree))] + summary.members(options))
       batch.append(StructuredText.list([query]).json())
     case .yaml:
-      let query = StructuredText.group(
-        [("Plan", text.structured(tree))] + summary.members(options))
+      let query = StructuredText.group([("Plan", text.structured(tree))] + summary.members(options))
       batch.append(StructuredText.list([query]).yaml())
     case .xml:
-      let query = StructuredText.group(
-        [("Plan", text.structured(tree))] + summary.members(options))
+      let query = StructuredText.group([("Plan", text.structured(tree))] + summary.members(options))
       batch.append(
         "<explain xmlns=\"http://www.postgresql.org/2009/explain\">\n"
           + query.xml("Query", 1) + "\n</explain>")
@@ -148,8 +143,7 @@ struct ExplainSummary {
       members.append(("Settings", .group(settings.map { ($0.name, .text($0.value)) })))
     }
     guard options.showsSummary else { return members }
-    members.append(
-      ("Planning Time", .number(PlanText.milliseconds(Double(planningNanoseconds)))))
+    members.append(("Planning Time", .number(PlanText.milliseconds(Double(planningNanoseconds)))))
     if let executionNanoseconds {
       members.append(
         ("Execution Time", .number(PlanText.milliseconds(Double(executionNanoseconds)))))

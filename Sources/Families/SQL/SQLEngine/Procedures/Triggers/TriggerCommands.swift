@@ -57,8 +57,7 @@ struct TriggerCommands {
           detail: "Views cannot have TRUNCATE triggers.")
       }
     default:
-      throw .sql(
-        "42809", "relation \"\(relation.name)\" cannot have triggers", at: span)
+      throw .sql("42809", "relation \"\(relation.name)\" cannot have triggers", at: span)
     }
     if statement.timing == .insteadOf { try checkInstead(statement) }
     if statement.forEachRow, statement.events.contains(.truncate) {
@@ -78,9 +77,7 @@ struct TriggerCommands {
     }
   }
 
-  private func triggerRoutine(_ statement: CreateTriggerStatement) throws(EngineError)
-    -> ObjectID
-  {
+  private func triggerRoutine(_ statement: CreateTriggerStatement) throws(EngineError) -> ObjectID {
     let signature = FunctionSignature(name: statement.function, parameters: [])
     guard let routine = try session.routineCommands.findRoutine(signature, .function) else {
       throw session.routineCommands.missingRoutine(signature, .function)
@@ -182,19 +179,16 @@ struct TriggerCommands {
           "0A000", "transition tables cannot be specified for triggers with more than one event")
       }
       if !trigger.columns.isEmpty {
-        throw .sql(
-          "0A000", "transition tables cannot be specified for triggers with column lists")
+        throw .sql("0A000", "transition tables cannot be specified for triggers with column lists")
       }
       if transition.isNew {
         guard !trigger.operations.contains(.delete) else {
-          throw .sql(
-            "42P17", "NEW TABLE can only be specified for an INSERT or UPDATE trigger")
+          throw .sql("42P17", "NEW TABLE can only be specified for an INSERT or UPDATE trigger")
         }
         trigger.newTable = transition.name.text
       } else {
         guard !trigger.operations.contains(.insert) else {
-          throw .sql(
-            "42P17", "OLD TABLE can only be specified for a DELETE or UPDATE trigger")
+          throw .sql("42P17", "OLD TABLE can only be specified for a DELETE or UPDATE trigger")
         }
         trigger.oldTable = transition.name.text
       }
