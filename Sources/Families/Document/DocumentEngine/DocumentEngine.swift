@@ -11,7 +11,10 @@ import Storage
 final class DocumentEngine {
   let environment: Environment
   var catalog = Catalog()
-  let journal = Journal()
+  /// The write-ahead log; nil until recovery has read it.
+  var wal: WriteAheadLog?
+  /// Set while memory holds a change that the disk rejected. The state must then be reloaded.
+  var walFailure: StorageError?
   var operations = OperationLog()
   var recoveryReport = RecoverySnapshot()
   private(set) var identifiers: IdentifierSource
@@ -99,9 +102,9 @@ final class DocumentEngine {
   func log(_ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int, isDurable: Bool)
     throws(EngineError)
   {
-    journal.append(bytes)
+    wal?.append(bytes)
     do throws(StorageError) {
-      try journal.commit(isDurable: isDurable, now: environment.time.nowMilliseconds)
+      if isDurable { try syncWAL() } else { try wal?.writeIfBufferIsFull() }
     } catch {
       takeBack(after: error)
       throw error.engineError

@@ -12,17 +12,17 @@ extension QueueEngine {
         try broker.finishErrands()
       }
       try broker.onDisk { () throws(StorageError) in
-        try broker.journal.commit(at: now)
+        try broker.wal.commit(at: now)
       }
       if let failure { throw failure }
     }
-    if let due = broker.journal.nextSync, due <= now {
-      try broker.onDisk { () throws(StorageError) in try broker.journal.syncIfDue(now) }
+    if let log = broker.wal.log, log.isSyncDue(at: now) {
+      try broker.onDisk { () throws(StorageError) in try log.sync() }
     }
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let next = [broker.timers.nextDue, broker.journal.nextSync].compactMap { $0 }.min()
+    let next = [broker.timers.nextDue, broker.wal.log?.nextSyncMilliseconds].compactMap { $0 }.min()
     return next.flatMap { $0 < Self.horizonMilliseconds ? $0 : nil }
   }
 
@@ -30,17 +30,17 @@ extension QueueEngine {
   private static let horizonMilliseconds: Int64 = 253_402_300_800_000
 
   func settle() throws(EngineError) {
-    try broker.onDisk { () throws(StorageError) in try broker.journal.settle() }
+    try broker.onDisk { () throws(StorageError) in try broker.wal.settle() }
   }
 
-  var exposure: Exposure { broker.journal.log?.exposure ?? .none }
+  var exposure: Exposure { broker.wal.log?.exposure ?? .none }
 
   var recovery: any Snapshot { recoveryReport }
 
   var changeCount: Int? { broker.changeCount }
 
   func close() throws(EngineError) {
-    try broker.onDisk { () throws(StorageError) in try broker.journal.log?.close() }
+    try broker.onDisk { () throws(StorageError) in try broker.wal.log?.close() }
   }
 
   func reseed(_ seed: UInt64) {
@@ -55,7 +55,7 @@ extension QueueEngine {
       try broker.onDisk { () throws(StorageError) in try broker.writeCheckpoint() }
       return .tag("CHECKPOINT", notices: [])
     case .flush:
-      try broker.onDisk { () throws(StorageError) in try broker.journal.log?.sync() }
+      try broker.onDisk { () throws(StorageError) in try broker.wal.log?.sync() }
       return .tag("FLUSH", notices: [])
     case .compact:
       throw EngineError(

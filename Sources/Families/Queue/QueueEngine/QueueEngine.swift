@@ -11,7 +11,6 @@ final class QueueEngine: Engine {
   private(set) var recoveryReport: RecoverySnapshot
   /// Why the last checkpoint was not written; nil if it was.
   private(set) var checkpointFailure: StorageError?
-  private var checkpointSizeBytes = 0
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -40,7 +39,7 @@ final class QueueEngine: Engine {
       let outcome = try run(first, words, attachment, session)
       try broker.runErrands()
       try commit()
-      broker.trace.finish(words, broker.journal)
+      broker.trace.finish(words, broker.wal)
       (session.lastTrace, session.lastRefusal) = (broker.trace, nil)
       return outcome
     } catch {
@@ -105,29 +104,25 @@ final class QueueEngine: Engine {
   /// Ends the record of what was done.
   private func commit() throws(EngineError) {
     do throws(StorageError) {
-      try broker.journal.commit(at: broker.now)
+      try broker.wal.commit(at: broker.now)
     } catch { throw error.engineError }
-    if let log = broker.journal.log,
-      log.segmentSizeBytes > max(Self.segmentSizeBytesMax, 2 * checkpointSizeBytes)
-    {
+    if let log = broker.wal.log, log.isCheckpointDue {
       // What was done is in the journal already: a checkpoint that fails is no failure of it.
       do throws(StorageError) {
         try broker.writeCheckpoint()
         checkpointFailure = nil
       } catch {
         checkpointFailure = error
-        checkpointSizeBytes = log.segmentSizeBytes
+        log.postponeCheckpoint()
       }
     }
   }
-
-  private static let segmentSizeBytesMax = 64 << 20
 
   /// The disk has refused something, so nobody knows what it holds. The broker goes down and comes
   /// up again over what is there, as RabbitMQ's node does: connections and transient messages are
   /// gone.
   private func restart() {
-    do throws(StorageError) { try broker.journal.log?.rollBackToDurable() } catch {
+    do throws(StorageError) { try broker.wal.log?.rollBackToDurable() } catch {
       // Reading it tells more.
     }
     var events = broker.events

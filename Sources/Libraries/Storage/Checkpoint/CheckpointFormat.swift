@@ -1,5 +1,13 @@
 import Core
 
+/// A checkpoint file that recovery has loaded.
+public struct Checkpoint: Sendable {
+  /// The position in the log at which replay starts.
+  public let lsn: UInt64
+  public let fileName: String
+  public let sizeBytes: Int
+}
+
 /// How a family's checkpoints are called and marked. Each holds everything at one LSN of the log,
 /// in one file `<name>-<LSN, 16 hexadecimal digits>`.
 ///
@@ -85,11 +93,42 @@ public struct CheckpointFormat: Sendable {
     }
   }
 
-  /// Removes what a writer has left that failed: it takes room that may be what is missing.
-  public func discard(on disk: any Disk) {
-    do throws(DiskError) { try disk.remove(temporaryName) } catch {
-      // The next one begins it anew.
+  /// Writes and publishes a checkpoint. After an error, the temporary file is removed.
+  /// - Returns: its size.
+  @discardableResult
+  public func write(
+    lsn: UInt64, on disk: any Disk,
+    _ contents: (inout CheckpointRecordWriter) throws(StorageError) -> Void
+  ) throws(StorageError) -> Int {
+    do throws(StorageError) {
+      var writer = try CheckpointRecordWriter(self, lsn: lsn, on: disk)
+      try contents(&writer)
+      let sizeBytes = try writer.finish()
+      try publish(lsn: lsn, on: disk)
+      return sizeBytes
+    } catch {
+      // If this fails too, the next checkpoint overwrites the file.
+      try? disk.remove(temporaryName)
+      throw error
     }
+  }
+
+  /// Reads the newest checkpoint; nil if there is none.
+  /// - Parameters:
+  ///   - begin: runs before the first chunk.
+  ///   - apply: receives each chunk. A `RecordFault` is reported as corruption of the file.
+  public func loadNewest(
+    on disk: any Disk, begin: (Checkpoint) -> Void = { _ in }, apply: ([UInt8]) throws -> Void
+  ) throws(StorageError) -> Checkpoint? {
+    guard let lsn = try newest(on: disk) else { return nil }
+    var reader = try CheckpointReader(self, lsn: lsn, on: disk)
+    let checkpoint = Checkpoint(
+      lsn: lsn, fileName: fileName(lsn: lsn), sizeBytes: try reader.fileSizeBytes)
+    begin(checkpoint)
+    while let body = try reader.next() {
+      do { try apply(body) } catch { throw StorageError(replaying: error, reader.damage) }
+    }
+    return checkpoint
   }
 
   /// Removes the checkpoints that a newer one has made needless.

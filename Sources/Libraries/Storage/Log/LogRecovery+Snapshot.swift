@@ -11,16 +11,19 @@ extension LogRecovery.Cut {
 /// What `\crash` shows of a family that keeps nothing but a log.
 extension LogRecovery: Snapshot {
   /// Seen once: what was torn is gone.
-  public var claim: Claim? { Claim(cut?.words ?? "no record was torn", .observation) }
+  public var claim: Claim? { Claim(tailSummary, .observation) }
+
+  /// Whether the log had a torn tail, in the words of every engine's recovery report.
+  public var tailSummary: String { cut?.words ?? "no record was torn" }
+
+  /// How much was replayed, for the heading of a recovery report.
+  public var facts: [String] {
+    [counted(recordCount, "record"), "\(sizeBytes) B", counted(segmentCount, "segment")]
+  }
 
   /// What there was, and whether its end was whole.
   public func figure() -> Figure {
     .panel(
-      Figure.Panel(
-        title: "recovery", subject: "log",
-        facts: [
-          counted(recordCount, "record"), "\(sizeBytes) B", counted(segmentCount, "segment"),
-        ],
-        body: .text(""), claim: claim))
+      Figure.Panel(title: "recovery", subject: "log", facts: facts, body: .text(""), claim: claim))
   }
 }

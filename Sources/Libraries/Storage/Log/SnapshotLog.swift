@@ -23,10 +23,7 @@ public final class SnapshotLog {
   /// What opening found.
   public let recovery: SnapshotLogRecovery
   private let format: CheckpointFormat
-  private let disk: any Disk
   private let store: any LoggedStore
-  private let segmentSizeBytesMax: Int
-  private var snapshotSizeBytes = 0
 
   /// Reads what is on the disk into a store.
   /// - Parameters:
@@ -38,26 +35,15 @@ public final class SnapshotLog {
   ) throws(StorageError) {
     self.format = format
     self.store = store
-    self.disk = disk
-    self.segmentSizeBytesMax = segmentSizeBytesMax
     var recovery = SnapshotLogRecovery(subject: subject)
-    let start = try format.newest(on: disk)
-    if let start {
-      var reader = try CheckpointReader(format, lsn: start, on: disk)
-      while let body = try reader.next() {
-        do throws(RecordFault) { try store.apply(record: body) } catch {
-          throw reader.damage(inBodyAt: error.offset, reason: error.reason)
-        }
-      }
-      snapshotSizeBytes = reader.offset
-      recovery.snapshotContents = store.contents
-    }
+    let snapshot = try format.loadNewest(on: disk, apply: store.apply)
+    if snapshot != nil { recovery.snapshotContents = store.contents }
     var newest: [(lsn: UInt64, record: [UInt8])] = []
-    (log, recovery.log) = try WriteAheadLog.open(on: disk, prefix: "log", from: start ?? 0) {
-      (lsn, record) throws(StorageError) in
-      do throws(RecordFault) { try store.apply(record: record) } catch {
-        throw .damaged(file: "log", offset: Int(lsn) + error.offset, reason: error.reason)
-      }
+    (log, recovery.log) = try WriteAheadLog.recover(
+      on: disk, prefix: "log", after: snapshot,
+      policy: LogPolicy(checkpointSizeBytesMin: segmentSizeBytesMax)
+    ) { lsn, record in
+      try store.apply(record: record)
       newest.append((lsn, record))
       if newest.count > SnapshotLogRecovery.shownCountMax { newest.removeFirst() }
     }
@@ -77,32 +63,11 @@ public final class SnapshotLog {
     }
   }
 
-  public var needsCheckpoint: Bool {
-    log.segmentSizeBytes > max(segmentSizeBytesMax, snapshotSizeBytes)
-  }
+  public var needsCheckpoint: Bool { log.isCheckpointDue }
 
   /// Puts everything into a snapshot and begins the log behind it.
   public func checkpoint() throws(StorageError) {
-    try log.sync()
-    let lsn = log.endLSN
-    try log.startSegment()
-    if try format.newest(on: disk) != lsn {
-      try log.makingRoom { () throws(StorageError) in try writeSnapshot(lsn: lsn) }
-    }
-    try log.removeSegments(before: lsn)
-    try format.remove(before: lsn, on: disk)
-  }
-
-  private func writeSnapshot(lsn: UInt64) throws(StorageError) {
-    do throws(StorageError) {
-      var writer = try CheckpointRecordWriter(format, lsn: lsn, on: disk)
-      try store.write(to: &writer)
-      snapshotSizeBytes = try writer.finish()
-      try format.publish(lsn: lsn, on: disk)
-    } catch {
-      format.discard(on: disk)
-      throw error
-    }
+    try log.checkpoint(format, contents: store.write)
   }
 }
 

@@ -47,9 +47,11 @@ public final class WriteAheadLog {
   public private(set) var syncCount = 0
   /// The newest records that were appended. Owners may put those there that recovery has read.
   public var newest = RecordRing()
-  /// When the log was last synced, as its owner says: what ``nextSync(everyMilliseconds:)`` counts
-  /// from.
+  /// When the current sync interval started.
   public var lastSyncMilliseconds: Int64 = 0
+  public var policy = LogPolicy()
+  /// The size of the last checkpoint; see ``checkpointExcessBytes``.
+  public var checkpointSizeBytes = 0
 
   init(disk: any Disk, prefix: String, file: any DiskFile, fileName: String, base: LSN, end: LSN) {
     self.disk = disk
@@ -76,11 +78,6 @@ public final class WriteAheadLog {
   /// What a power cut would lose now.
   public var exposure: Exposure {
     Exposure(recordCount: unsyncedRecordCount, sizeBytes: unsyncedSizeBytes)
-  }
-
-  /// When the next sync is due; nil if there is nothing to sync.
-  public func nextSync(everyMilliseconds interval: Int64) -> Int64? {
-    unsyncedRecordCount > 0 ? lastSyncMilliseconds + interval : nil
   }
 
   /// Adds a record to the buffer.

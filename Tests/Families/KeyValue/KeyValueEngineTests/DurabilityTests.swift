@@ -140,13 +140,12 @@ import Testing
     let set: [UInt8] = [0, 0, 1, 115, Entry.Kind.tableSet.rawValue, 2, 1, 97, 1, 98]
     for (number, answer) in [(1, "1) \"a\"\n2) \"b\""), (9, nil)] {
       let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV\(number)")
-      var writer = try CheckpointWriter(format, lsn: lsn, on: disk)
-      for part in [[1] + [UInt8](repeating: 0, count: Keyspace.databaseCount - 1), set] {
-        var body = part
-        try writer.write(&body)
+      try format.write(lsn: lsn, on: disk) { (writer) throws(StorageError) in
+        for part in [[1] + [UInt8](repeating: 0, count: Keyspace.databaseCount - 1), set] {
+          try writer.add { $0 += part }
+          try writer.endChunk()
+        }
       }
-      try writer.finish()
-      try format.publish(lsn: lsn, on: disk)
       if let answer {
         try harness.reopen()
         #expect(harness.run("SORT s ALPHA") == answer)

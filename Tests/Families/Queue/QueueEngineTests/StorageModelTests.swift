@@ -42,7 +42,7 @@ import Testing
         for operation in operations {
           try run.apply(operation)
           if let complaint = try run.complaint() { return "after \(operation): \(complaint)" }
-          if try run.broker.journal.pages.livePageCount > 0 { pagedStepCount += 1 }
+          if try run.broker.wal.pages.livePageCount > 0 { pagedStepCount += 1 }
         }
         return nil
       })
@@ -182,7 +182,7 @@ private final class ModelRun {
         switch part {
         case .memory(let some): entries += some
         case .page(let page):
-          let some = try broker.journal.pages.read(page)
+          let some = try broker.wal.pages.read(page)
           if some.count != page.count || Self.size(some) != page.bodySizeBytes { return "\(page)" }
           entries += some
         }
@@ -207,7 +207,7 @@ private final class ModelRun {
     }
     if queue.unackedCount != state.held.count { return "\(queue.unackedCount) unacknowledged" }
     let pageCount = queue.levels.reduce(0) { $0 + $1.pages.count }
-    if broker.journal.pages.livePageCount != pageCount { return "pages have leaked" }
+    if broker.wal.pages.livePageCount != pageCount { return "pages have leaked" }
     let transient = (state.ready + state.held.map(\.item)).filter { !$0.isPersistent }
     let transientSize = transient.reduce(0) { $0 + $1.sizeBytes + 128 }
     return broker.transientSizeBytes == transientSize ? nil : "the size of transient messages"

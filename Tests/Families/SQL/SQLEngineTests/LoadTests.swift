@@ -1,4 +1,5 @@
 import Core
+import Storage
 import TestKit
 import Testing
 
@@ -38,7 +39,7 @@ import Testing
 
   @Test func `a checkpoint is due for loaded rows when they are gone`() throws {
     let harness = try Harness()
-    var hasCheckpoint: Bool { harness.engine.database.log.checkpointSizeBytes > 0 }
+    var hasCheckpoint: Bool { harness.engine.database.log.log?.checkpointSizeBytes != 0 }
     _ = harness.run("CREATE TABLE t (a text)")
     _ = harness.run("INSERT INTO t SELECT repeat('x', 35000) FROM generate_series(1, 2000)")
     #expect(harness.rows("SELECT count(*) FROM t") == ["2000"])

@@ -19,7 +19,7 @@ extension DocumentEngine {
   }
 
   func runExpiryMonitor(_ now: Int64) throws(EngineError) {
-    guard journal.failure == nil else { return }
+    guard walFailure == nil else { return }
     let context = context(for: "admin", catalog)
     // An interrupt is meant for a statement, and would leave deletes out of the journal.
     context.isInterruptible = false

@@ -79,12 +79,12 @@ extension DocumentEngine {
       command.client.transaction = nil
       return
     }
-    guard command.writer.changeCount > 0, journal.failure == nil else { return }
+    guard command.writer.changeCount > 0, walFailure == nil else { return }
     if error.category == .interrupted {
       // How far it came can't be repeated, so it has not begun. Rereading the disk drops what is
       // not durable, so earlier writes that were acknowledged without a sync are synced first.
       var cause = StorageError.interrupted
-      do throws(StorageError) { try journal.sync(now: environment.time.nowMilliseconds) } catch {
+      do throws(StorageError) { try syncWAL() } catch {
         cause = error
       }
       takeBack(after: cause)

@@ -5,10 +5,8 @@ import Storage
 extension DocumentEngine {
   func advance() throws(EngineError) {
     let now = environment.time.nowMilliseconds
-    if let due = journal.log?.nextSync(everyMilliseconds: Journal.syncIntervalMilliseconds),
-      due <= now, journal.failure == nil
-    {
-      do throws(StorageError) { try journal.sync(now: now) } catch { takeBack(after: error) }
+    if walFailure == nil, wal?.isSyncDue(at: now) == true {
+      do throws(StorageError) { try syncWAL() } catch { takeBack(after: error) }
     }
     guard now >= nextExpiryMilliseconds else { return }
     nextExpiryMilliseconds = Self.nextMinute(now)
@@ -22,19 +20,18 @@ extension DocumentEngine {
         || collection.options["expireAfterSeconds"] != nil
     }
     let expiry = max(nextExpiryMilliseconds, expiryIdleUntil ?? .min)
-    let sync = journal.log?.nextSync(everyMilliseconds: Journal.syncIntervalMilliseconds)
-    return [hasExpiry ? expiry : nil, sync].compactMap { $0 }.min()
+    return [hasExpiry ? expiry : nil, wal?.nextSyncMilliseconds].compactMap { $0 }.min()
   }
 
   func settle() throws(EngineError) {
     try heal()
-    do throws(StorageError) { try journal.log?.write() } catch {
+    do throws(StorageError) { try wal?.write() } catch {
       takeBack(after: error)
       throw error.engineError
     }
   }
 
-  var exposure: Exposure { journal.log?.exposure ?? .none }
+  var exposure: Exposure { wal?.exposure ?? .none }
 
   var recovery: any Snapshot { recoveryReport }
 
@@ -43,8 +40,8 @@ extension DocumentEngine {
   func close() throws(EngineError) {
     try heal()
     do throws(StorageError) {
-      try journal.sync(now: environment.time.nowMilliseconds)
-      try journal.log?.close()
+      try syncWAL()
+      try wal?.close()
     } catch { throw error.engineError }
   }
 
@@ -55,7 +52,7 @@ extension DocumentEngine {
       return .tag("CHECKPOINT", notices: [])
     case .flush:
       try heal()
-      do throws(StorageError) { try journal.sync(now: environment.time.nowMilliseconds) } catch {
+      do throws(StorageError) { try syncWAL() } catch {
         takeBack(after: error)
         throw error.engineError
       }

@@ -20,7 +20,7 @@ struct JournalSnapshot: Snapshot {
   var entries: [Entry]
 
   init?(_ engine: DocumentEngine) {
-    guard let log = engine.journal.log else { return nil }
+    guard let log = engine.wal else { return nil }
     file = log.fileName
     endLSN = log.endLSN
     durableLSN = log.durableLSN

@@ -17,11 +17,9 @@ enum CheckpointFile {
   /// What a chunk's things are.
   enum Kind: UInt8 { case counters = 1, collection, document, operations }
 
-  /// - Returns: its size.
-  static func write(_ catalog: Catalog, _ operations: OperationLog, lsn: UInt64, on disk: any Disk)
-    throws(StorageError) -> Int
-  {
-    var writer = try CheckpointRecordWriter(format, lsn: lsn, on: disk)
+  static func write(
+    _ catalog: Catalog, _ operations: OperationLog, to writer: inout CheckpointRecordWriter
+  ) throws(StorageError) {
     try writer.add(.counters) { bytes in
       bytes.append(number: catalog.nextID)
       bytes.append(littleEndian: operations.last.word)
@@ -47,7 +45,6 @@ enum CheckpointFile {
         bytes.append(sized: entry.bytes)
       }
     }
-    return try writer.finish()
   }
 
   private static func append(_ collection: Collection, to bytes: inout [UInt8]) {

@@ -3,46 +3,28 @@ import Storage
 
 /// Checkpoints, and what a disk that refuses has left to do.
 extension DocumentEngine {
+  /// MongoDB calls its write-ahead log the journal.
+  static let walPrefix = "journal"
+  /// **Source:** MongoDB 7.0 manual, "Journaling": a write under `majority` is synced before it is
+  /// acknowledged, and any other write within 100 ms.
+  static let walPolicy = LogPolicy(syncIntervalMilliseconds: 100)
+
+  func syncWAL() throws(StorageError) { try wal?.sync(at: environment.time.nowMilliseconds) }
+
   /// Writes a checkpoint and drops the journal before it.
-  ///
-  /// The order makes every point in between recoverable: the journal is durable, then it goes on in
-  /// a new segment, then the checkpoint is there under its name, and only then is anything removed.
   func checkpoint() throws(EngineError) {
     try heal()
-    guard let log = journal.log else { return }
     do throws(StorageError) {
-      try journal.sync(now: environment.time.nowMilliseconds)
-      let lsn = log.endLSN
-      try log.startSegment()
-      if try CheckpointFile.format.newest(on: environment.disk) != lsn {
-        journal.checkpointSizeBytes = try log.makingRoom { () throws(StorageError) in
-          try writeCheckpoint(lsn)
-        }
+      try syncWAL()
+      try wal?.checkpoint(CheckpointFile.format) { (writer) throws(StorageError) in
+        try CheckpointFile.write(catalog, operations, to: &writer)
       }
-      try log.removeSegments(before: lsn)
-      try CheckpointFile.format.remove(before: lsn, on: environment.disk)
     } catch { throw error.engineError }
   }
 
-  private func writeCheckpoint(_ lsn: UInt64) throws(StorageError) -> Int {
-    let format = CheckpointFile.format
-    do throws(StorageError) {
-      let size = try CheckpointFile.write(catalog, operations, lsn: lsn, on: environment.disk)
-      try format.publish(lsn: lsn, on: environment.disk)
-      return size
-    } catch {
-      format.discard(on: environment.disk)
-      throw error
-    }
-  }
-
-  /// A checkpoint that nobody asked for: if it fails, the next one is tried when the journal has
-  /// doubled.
   func checkpointIfDue() {
-    guard journal.wantsCheckpoint else { return }
-    do throws(EngineError) { try checkpoint() } catch {
-      journal.checkpointSizeBytes = 2 * (journal.log?.segmentSizeBytes ?? 0)
-    }
+    guard walFailure == nil, wal?.isCheckpointDue == true else { return }
+    do throws(EngineError) { try checkpoint() } catch { wal?.postponeCheckpoint() }
   }
 
   /// Reads everything from the disk, as opening does.
@@ -52,14 +34,14 @@ extension DocumentEngine {
     catalog = recovery.catalog
     operations = recovery.operations
     recoveryReport = recovery.report
-    journal.log = log
+    wal = log
     expiryIdle = nil
   }
 
   /// A change could not be made durable and is not to be acknowledged: everything is read anew from
   /// the disk, which never held the change.
   func takeBack(after error: StorageError) {
-    journal.failure = error
+    walFailure = error
     do throws(StorageError) {
       try readBack()
     } catch {
@@ -68,14 +50,14 @@ extension DocumentEngine {
   }
 
   private func readBack() throws(StorageError) {
-    try journal.log?.rollBackToDurable()
+    try wal?.rollBackToDurable()
     try read()
-    journal.failure = nil
+    walFailure = nil
   }
 
   /// Does what a disk that refused has left to do.
   func heal() throws(EngineError) {
-    guard journal.failure != nil else { return }
+    guard walFailure != nil else { return }
     do throws(StorageError) { try readBack() } catch { throw error.engineError }
   }
 }

@@ -21,30 +21,21 @@ final class Recovery {
   }
 
   func run() throws(StorageError) -> WriteAheadLog {
-    var start: UInt64 = 0
-    if let lsn = try CheckpointFile.format.newest(on: disk) {
-      try load(lsn)
-      start = lsn
+    let checkpoint = try CheckpointFile.format.loadNewest(on: disk) { body in
+      try RecordReader.read(body, load)
     }
-    var newest = RecordRing()
-    let (log, found) = try WriteAheadLog.open(on: disk, prefix: Journal.prefix, from: start) {
-      (lsn, payload) throws(StorageError) in
-      newest.append(lsn: lsn, sizeBytes: WriteAheadLog.recordHeaderSizeBytes + payload.count)
-      do throws(RecordFault) { try redo(payload) } catch {
-        throw .damaged(
-          file: Journal.prefix, offset: Int(clamping: lsn - start) + error.offset,
-          reason: error.reason)
-      }
-    }
-    report.log = found
-    log.newest = newest
-    log.lastSyncMilliseconds = engine.environment.time.nowMilliseconds
+    let (log, found) = try WriteAheadLog.recover(
+      on: disk, prefix: DocumentEngine.walPrefix, after: checkpoint,
+      policy: DocumentEngine.walPolicy, now: engine.environment.time.nowMilliseconds,
+      listsReplayed: true
+    ) { _, payload in try redo(payload) }
+    (report.checkpointFile, report.log) = (checkpoint?.fileName, found)
     if isLegacy {
       try repair(log)
     } else {
       do throws(EngineError) {
         for collection in catalog.sorted { try collection.rebuildIndexes() }
-      } catch { throw .damaged(file: Journal.prefix, offset: 0, reason: error.message) }
+      } catch { throw .damaged(file: DocumentEngine.walPrefix, offset: 0, reason: error.message) }
     }
     report.documentCount = catalog.sorted.reduce(0) { $0 + $1.records.count }
     report.collectionCount = catalog.collections.count
@@ -64,7 +55,7 @@ final class Recovery {
       for collection in catalog.sorted {
         try repair.repair(collection, replayed: legacyPages[collection.id]?.lost ?? [])
       }
-    } catch { throw .damaged(file: Journal.prefix, offset: 0, reason: error.message) }
+    } catch { throw .damaged(file: DocumentEngine.walPrefix, offset: 0, reason: error.message) }
     guard !repair.notices.isEmpty else { return }
     log.append(repair.batch.bytes)
     try log.sync()
@@ -126,19 +117,6 @@ final class Recovery {
   }
 
   // MARK: - The checkpoint
-
-  private func load(_ lsn: UInt64) throws(StorageError) {
-    var file = try CheckpointReader(CheckpointFile.format, lsn: lsn, on: disk)
-    while let body = try file.next() {
-      let fault = body.withUnsafeBytes { bytes -> RecordFault? in
-        var reader = RecordReader(bytes)
-        do throws(RecordFault) { try load(&reader) } catch { return error }
-        return nil
-      }
-      if let fault { throw file.damage(inBodyAt: fault.offset, reason: fault.reason) }
-    }
-    report.checkpointFile = CheckpointFile.format.fileName(lsn: lsn)
-  }
 
   private func load(_ reader: inout RecordReader) throws(RecordFault) {
     guard let kind = CheckpointFile.Kind(rawValue: try reader.byte()) else {

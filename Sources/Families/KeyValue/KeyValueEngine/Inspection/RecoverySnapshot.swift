@@ -42,16 +42,12 @@ struct RecoverySnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "recovery", subject: "kv",
-        facts: [
-          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
-          counted(log.segmentCount, "segment"),
-        ],
-        body: .table(table), claim: claim))
+        facts: log.facts, body: .table(table), claim: claim))
   }
 
   /// Seen once: opening has cut off what it could not read.
   var claim: Claim? {
     let keys = counted(keyCount, "key is back", "keys are back")
-    return Claim("\(keys); \(log.cut?.words ?? "no record was torn")", .observation)
+    return Claim("\(keys); \(log.tailSummary)", .observation)
   }
 }

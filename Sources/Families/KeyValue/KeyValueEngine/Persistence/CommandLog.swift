@@ -142,7 +142,6 @@ extension CommandLog {
   func nextSync(_ setting: LogSync) -> Int64? {
     guard let log else { return nil }
     if !health.isWell { return log.lastSyncMilliseconds + Self.syncIntervalMilliseconds }
-    return setting == .everySecond
-      ? log.nextSync(everyMilliseconds: Self.syncIntervalMilliseconds) : nil
+    return setting == .everySecond ? log.nextSyncMilliseconds : nil
   }
 }

@@ -47,16 +47,20 @@ extension KeyValueEngine {
 
   private func readDisk() throws(StorageError) {
     recoveryReport = RecoverySnapshot()
-    let start = try loadNewestSnapshot()
+    let snapshot = try SnapshotFile.loadNewest(into: keyspace, from: environment.disk)
+    recoveryReport.snapshotFile = snapshot?.fileName
+    if snapshot != nil { recoveryReport.snapshotKeyCount = keyspace.keyCount }
     keyspace.isReplaying = true
     defer { keyspace.isReplaying = false }
     let replayer = KeyValueSession(name: "log", id: 0, engine: self)
     var newest: [(lsn: UInt64, record: CommandLog.Record)] = []
-    let (log, found) = try WriteAheadLog.open(
-      on: environment.disk, prefix: CommandLog.prefix, from: start
-    ) { (lsn, payload) throws(StorageError) in
+    (store.log, recoveryReport.log) = try WriteAheadLog.recover(
+      on: environment.disk, prefix: CommandLog.prefix, after: snapshot,
+      policy: LogPolicy(syncIntervalMilliseconds: CommandLog.syncIntervalMilliseconds),
+      now: environment.time.nowMilliseconds
+    ) { lsn, payload in
       guard let record = CommandLog.decode(payload) else {
-        throw .damaged(file: "log", offset: Int(lsn), reason: "a record is not one of commands")
+        throw RecordFault(offset: 0, reason: "a record is not one of commands")
       }
       replay(record, for: replayer)
       if newest.count == RecoverySnapshot.recordsShownMax { newest.removeFirst() }
@@ -65,9 +69,6 @@ extension KeyValueEngine {
     recoveryReport.newestRecords = newest.map {
       RecoverySnapshot.Line(lsn: $0.lsn, text: RecoverySnapshot.text($0.record))
     }
-    store.log = log
-    log.lastSyncMilliseconds = environment.time.nowMilliseconds
-    recoveryReport.log = found
     keyspace.settle(now: environment.time.nowMilliseconds)
     recoveryReport.keyCount = keyspace.keyCount
   }

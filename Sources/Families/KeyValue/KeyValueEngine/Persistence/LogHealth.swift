@@ -64,11 +64,16 @@ extension KeyValueEngine {
   private func beginLogAnew() throws(StorageError) {
     guard let log = store.log else { return }
     let lsn = log.nextBase()
-    try SnapshotFile.write(keyspace, lsn: lsn, on: environment.disk)
+    try SnapshotFile.format.write(lsn: lsn, on: environment.disk) { (writer) throws(StorageError) in
+      try SnapshotFile.write(keyspace, to: &writer)
+    }
     try log.abandonSegment()
     noteSnapshot()
     // What is old takes room; if it can't go now, the next snapshot removes it.
-    do throws(StorageError) { try removeLog(before: lsn) } catch {}
+    do throws(StorageError) {
+      try log.removeSegments(before: lsn)
+      try SnapshotFile.format.remove(before: lsn, on: environment.disk)
+    } catch {}
   }
 
   /// A change could not be made durable and is not to be acknowledged: the keyspace is read anew

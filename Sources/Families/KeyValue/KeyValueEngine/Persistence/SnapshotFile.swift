@@ -15,37 +15,24 @@ enum SnapshotFile {
 
   // MARK: - Writing
 
-  static func write(_ keyspace: Keyspace, lsn: UInt64, on disk: any Disk) throws(StorageError) {
-    do throws(StorageError) {
-      try writeWhole(keyspace, lsn: lsn, on: disk)
-      try format.publish(lsn: lsn, on: disk)
-    } catch {
-      format.discard(on: disk)
-      throw error
-    }
-  }
-
-  private static func writeWhole(
-    _ keyspace: Keyspace, lsn: UInt64, on disk: any Disk
-  ) throws(StorageError) {
-    var writer = try CheckpointWriter(format, lsn: lsn, on: disk)
-    var body: [UInt8] = []
+  static func write(_ keyspace: Keyspace, to writer: inout CheckpointRecordWriter)
+    throws(StorageError)
+  {
     let codec = keyspace.codec
-    for index in 0..<Keyspace.databaseCount {
-      Varint.append(UInt64(keyspace.databases[index].pointee.table.count), to: &body)
-    }
-    for library in keyspace.libraries {
-      withWord(library.text) { ValueCodec.append($0, to: &body) }
-    }
-    try writer.write(&body)
-    for index in 0..<Keyspace.databaseCount {
-      for entry in keyspace.databases[index].pointee.table.entries {
-        append(entry, databaseIndex: index, codec, to: &body)
-        if body.count >= CheckpointFormat.chunkSizeBytes { try writer.write(&body) }
+    try writer.add { body in
+      for index in 0..<Keyspace.databaseCount {
+        Varint.append(UInt64(keyspace.databases[index].pointee.table.count), to: &body)
+      }
+      for library in keyspace.libraries {
+        withWord(library.text) { ValueCodec.append($0, to: &body) }
       }
     }
-    if !body.isEmpty { try writer.write(&body) }
-    try writer.finish()
+    try writer.endChunk()
+    for index in 0..<Keyspace.databaseCount {
+      for entry in keyspace.databases[index].pointee.table.entries {
+        try writer.add { append(entry, databaseIndex: index, codec, to: &$0) }
+      }
+    }
   }
 
   private static func append(
@@ -60,20 +47,20 @@ enum SnapshotFile {
 
   // MARK: - Reading
 
-  /// Puts all keys of a snapshot into an empty keyspace.
-  static func load(lsn: UInt64, into keyspace: Keyspace, from disk: any Disk)
-    throws(StorageError)
+  /// Puts all keys of the newest snapshot into an empty keyspace.
+  static func loadNewest(into keyspace: Keyspace, from disk: any Disk) throws(StorageError)
+    -> Checkpoint?
   {
-    var reader = try CheckpointReader(format, lsn: lsn, on: disk)
-    let fileSize = try reader.fileSizeBytes
-    var areCountsRead = false
-    while let body = try reader.next() {
+    var (fileSize, areCountsRead) = (0, false)
+    return try format.loadNewest(on: disk) {
+      fileSize = $0.sizeBytes
+    } apply: { body in
       let fault = body.withUnsafeBytes { bytes in
         areCountsRead
           ? loadChunk(bytes, into: keyspace) : loadCounts(bytes, into: keyspace, size: fileSize)
       }
       areCountsRead = true
-      if let fault { throw reader.damage(inBodyAt: fault, reason: "no key can be read here") }
+      if let fault { throw RecordFault(offset: fault, reason: "no key can be read here") }
     }
   }
 

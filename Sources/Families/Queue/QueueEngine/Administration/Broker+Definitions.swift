@@ -15,8 +15,8 @@ extension Broker {
     case .queue: try addQueue(definition)
     case .binding: try addBinding(definition)
     case .setting:
-      journal.syncPolicy = Journal.SyncPolicy(rawValue: try definition.text("value")) ?? .confirm
-      journal.define(definition)
+      wal.syncPolicy = BrokerWAL.SyncPolicy(rawValue: try definition.text("value")) ?? .confirm
+      wal.define(definition)
     }
   }
 
@@ -27,7 +27,7 @@ extension Broker {
     host.description = metadata.json["description"]?.stringValue ?? host.description
     host.tags = metadata.words("tags")
     hosts[name] = host
-    journal.define(.host(host))
+    wal.define(.host(host))
   }
 
   private func addUser(_ definition: Definition) throws(EngineError) {
@@ -43,7 +43,7 @@ extension Broker {
     user.passwordHash = hash
     user.tags = definition.words("tags")
     users[name] = user
-    journal.define(.user(user))
+    wal.define(.user(user))
   }
 
   func drawSalt() -> [UInt8] { (0..<4).map { _ in UInt8(random.below(256)) } }
@@ -59,7 +59,7 @@ extension Broker {
       write: try NamePattern(try definition.text("write")),
       read: try NamePattern(try definition.text("read")))
     user.permissions[host] = permissions
-    journal.define(.permission(permissions, of: user, in: host))
+    wal.define(.permission(permissions, of: user, in: host))
   }
 
   private func addPolicy(_ definition: Definition) throws(EngineError) {
@@ -83,7 +83,7 @@ extension Broker {
       host.policies.removeAll { $0.name == policy.name }
       host.policies.append(policy)
     }
-    journal.define(.policy(policy, in: host, isOperators: isOperators))
+    wal.define(.policy(policy, in: host, isOperators: isOperators))
     try applyPolicies(in: host)
   }
 
@@ -113,7 +113,7 @@ extension Broker {
       isAutoDelete: definition.flag("auto_delete"), isInternal: definition.flag("internal"),
       arguments: arguments)
     add(exchange, to: host)
-    if exchange.isDurable { journal.define(.exchange(exchange, in: host)) }
+    if exchange.isDurable { wal.define(.exchange(exchange, in: host)) }
   }
 
   private func addQueue(_ definition: Definition) throws(EngineError) {
@@ -131,9 +131,9 @@ extension Broker {
     try QueueArguments.check(plan.arguments, plan.kind, resource)
     // A number is the journal's own: in a file it means nothing.
     let number =
-      journal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
+      wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
     let queue = makeQueue(plan, number: number, in: host)
-    if queue.isDurable { journal.define(.queue(queue)) }
+    if queue.isDurable { wal.define(.queue(queue)) }
   }
 
   private func addBinding(_ definition: Definition) throws(EngineError) {
@@ -149,7 +149,7 @@ extension Broker {
     let binding = Binding(
       source: source, destination: destination, routingKey: key, arguments: arguments)
     add(binding)
-    if binding.isDurable { journal.define(.binding(binding, in: host)) }
+    if binding.isDurable { wal.define(.binding(binding, in: host)) }
   }
 
   private func ends(of definition: Definition, in host: VirtualHost) throws(EngineError)
@@ -184,7 +184,7 @@ extension Broker {
         destination, definition.json["routing_key"]?.stringValue ?? "",
         try definition.table("arguments"))
       if let binding = source.bindings[id] { remove(binding, of: host, deletesSource: false) }
-    case .setting: journal.syncPolicy = .confirm
+    case .setting: wal.syncPolicy = .confirm
     }
   }
 }
@@ -199,13 +199,13 @@ extension Broker {
     for exchange in host.sortedExchanges { delete(exchange, of: host) }
     for user in sortedUsers { user.permissions[host.name] = nil }
     hosts[host.name] = nil
-    journal.drop(.host(host))
+    wal.drop(.host(host))
     changeCount += 1
   }
 
   func deleteUser(_ name: String) throws(EngineError) {
     guard let user = users.removeValue(forKey: name) else { return }
-    journal.drop(.user(user))
+    wal.drop(.user(user))
     changeCount += 1
     for connection in sortedConnections where connection.user === user {
       try forceClose(connection, reason: "user '\(name)' is deleted")
@@ -216,7 +216,7 @@ extension Broker {
     guard let user = users[name], let old = user.permissions.removeValue(forKey: host) else {
       return
     }
-    journal.drop(.permission(old, of: user, in: host))
+    wal.drop(.permission(old, of: user, in: host))
     changeCount += 1
   }
 
@@ -228,7 +228,7 @@ extension Broker {
     } else {
       host.policies.removeAll { $0.name == name }
     }
-    journal.drop(.policy(policy, in: host, isOperators: isOperators))
+    wal.drop(.policy(policy, in: host, isOperators: isOperators))
     try applyPolicies(in: host)
   }
 }

@@ -191,7 +191,7 @@ extension ControlTool {
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
       user.passwordHash = Password.hash(call.words[1], salt: call.broker.drawSalt())
-      call.broker.journal.define(.user(user))
+      call.broker.wal.define(.user(user))
       call.broker.changeCount += 1
       return .tag("Changing password for user \"\(user.name)\" ...", notices: [])
     },
@@ -210,7 +210,7 @@ extension ControlTool {
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
       user.tags = Array(call.words.dropFirst())
-      call.broker.journal.define(.user(user))
+      call.broker.wal.define(.user(user))
       call.broker.changeCount += 1
       let tags = user.tags.joined(separator: ", ")
       return .tag("Setting tags for user \"\(user.name)\" to [\(tags)] ...", notices: [])

@@ -128,7 +128,7 @@ extension Broker {
       forget(entry, of: queue)
     } else {
       if queue.stores(entry.message) {
-        journal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
+        wal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
       }
       hold(entry, of: queue, for: channel, tag: tag, nil)
     }

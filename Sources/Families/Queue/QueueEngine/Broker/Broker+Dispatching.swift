@@ -9,7 +9,7 @@ extension Broker {
       if consumer.isAutomatic {
         forget(entry, of: queue)
       } else if queue.stores(entry.message) {
-        journal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
+        wal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
       }
       send(entry, from: queue, to: consumer)
       try dropExpired(in: queue)
@@ -84,7 +84,7 @@ extension Broker {
       if queue.stores(message) {
         var kept = entry
         kept.deliveryCount = 1
-        journal.write { $0.place(kept, level: queue.level(of: message), in: queue) }
+        wal.write { $0.place(kept, level: queue.level(of: message), in: queue) }
       } else {
         noteTransient(entry, in: queue)
       }

@@ -40,7 +40,7 @@ extension Broker {
       name: plan.name, kind: kind, isDelayed: isDelayed, isDurable: plan.isDurable,
       isAutoDelete: plan.isAutoDelete, isInternal: plan.isInternal, arguments: plan.arguments)
     add(exchange, to: host)
-    if exchange.isDurable { journal.define(.exchange(exchange, in: host)) }
+    if exchange.isDurable { wal.define(.exchange(exchange, in: host)) }
   }
 
   private static func kind(of plan: ExchangePlan) throws(EngineError) -> (Exchange.Kind, Bool) {
@@ -103,7 +103,7 @@ extension Broker {
     guard host.exchanges[exchange.name] === exchange else { return }
     host.removeExchange(exchange.name)
     changeCount += 1
-    if exchange.isDurable { journal.drop(.exchange(exchange, in: host)) }
+    if exchange.isDurable { wal.drop(.exchange(exchange, in: host)) }
     for binding in exchange.sortedBindings { remove(binding, of: host, deletesSource: false) }
     for binding in exchange.sources { remove(binding, of: host) }
     for (number, message) in delayed
@@ -124,7 +124,7 @@ extension Broker {
       source: source, destination: destination, routingKey: plan.routingKey,
       arguments: plan.arguments)
     add(binding)
-    if binding.isDurable { journal.define(.binding(binding, in: connection.host)) }
+    if binding.isDurable { wal.define(.binding(binding, in: connection.host)) }
   }
 
   func add(_ binding: Binding) {
@@ -175,7 +175,7 @@ extension Broker {
     case .exchange(let exchange): exchange.sources.removeAll { $0 === binding }
     }
     changeCount += 1
-    if binding.isDurable { journal.drop(.binding(binding, in: host)) }
+    if binding.isDurable { wal.drop(.binding(binding, in: host)) }
     if deletesSource, source.isAutoDelete, source.bindings.isEmpty { delete(source, of: host) }
   }
 }

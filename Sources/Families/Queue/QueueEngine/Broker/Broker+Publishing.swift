@@ -63,14 +63,14 @@ extension Broker {
     let level = queue.level(of: entry.message)
     if queue.kind == .quorum { needsMajority = true }
     if queue.stores(entry.message) {
-      journal.write { $0.place(entry, level: level, in: queue) }
+      wal.write { $0.place(entry, level: level, in: queue) }
     } else {
       noteTransient(entry, in: queue)
     }
     queue.levels[level].append(entry)
     if queue.levels[level].isLong(queue.limits) {
       // A disk that refuses leaves the messages in memory.
-      try? queue.levels[level].writePages(queue.limits, to: journal.pages)
+      try? queue.levels[level].writePages(queue.limits, to: wal.pages)
     }
   }
 
@@ -97,7 +97,7 @@ extension Broker {
   func firstReady(of queue: Queue) throws(EngineError) -> QueuedMessage? {
     if let entry = queue.returned.first { return entry }
     for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
-      return try onDisk { () throws(StorageError) in try queue.levels[level].first(journal.pages) }
+      return try onDisk { () throws(StorageError) in try queue.levels[level].first(wal.pages) }
     }
     return nil
   }
@@ -107,7 +107,7 @@ extension Broker {
     if let entry = queue.returned.popFirst() { return entry }
     for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
       return try onDisk { () throws(StorageError) in
-        try queue.levels[level].popFirst(journal.pages)
+        try queue.levels[level].popFirst(wal.pages)
       }
     }
     return nil
@@ -118,7 +118,7 @@ extension Broker {
     if queue.isGone { return }
     if queue.kind == .quorum { needsMajority = true }
     if queue.stores(entry.message) {
-      journal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }
+      wal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }
     } else {
       noteTransient(entry, in: queue, isRemoved: true)
     }

@@ -39,7 +39,7 @@ extension Broker {
       queue.owner = connection
       connection.exclusiveQueues.append(queue)
     }
-    if queue.isDurable { journal.define(.queue(queue)) }
+    if queue.isDurable { wal.define(.queue(queue)) }
     return queue
   }
 
@@ -116,10 +116,10 @@ extension Broker {
     guard count > 0 else { return 0 }
     changeCount += 1
     queue.returned.removeAll()
-    for level in queue.levels.indices { queue.levels[level].removeAll(journal.pages) }
+    for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     let held = deliveries(of: queue)
     if queue.isDurable {
-      journal.write {
+      wal.write {
         $0.purge(queue, keeping: held.map(\.entry).filter { queue.stores($0.message) })
       }
     }
@@ -180,8 +180,8 @@ extension Broker {
     changeCount += 1
     queue.host.removeQueue(queue.name)
     queuesByNumber[queue.number] = nil
-    if queue.isDurable { journal.drop(.queue(queue)) }
-    for level in queue.levels.indices { queue.levels[level].removeAll(journal.pages) }
+    if queue.isDurable { wal.drop(.queue(queue)) }
+    for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     queue.returned.removeAll()
     noteTransientOnly([], in: queue)
     for consumer in queue.subscribers {

@@ -125,7 +125,7 @@ extension Broker {
     let delayed = DelayedMessage(
       message: message, exchange: exchange.name, host: host.name, due: now + delay)
     add(delayed, number: lastDelayNumber)
-    if exchange.isDurable { journal.write { $0.delay(delayed, number: lastDelayNumber) } }
+    if exchange.isDurable { wal.write { $0.delay(delayed, number: lastDelayNumber) } }
   }
 
   func add(_ message: DelayedMessage, number: UInt64) {
@@ -143,7 +143,7 @@ extension Broker {
     guard let host = hosts[waiting.host], let exchange = host.exchanges[waiting.exchange] else {
       return
     }
-    if exchange.isDurable { journal.write { $0.release(delayed: number) } }
+    if exchange.isDurable { wal.write { $0.release(delayed: number) } }
     let old = waiting.message
     var properties = old.properties
     let delay = Self.delay(of: old) ?? 0

@@ -5,7 +5,7 @@ import Storage
 ///
 ///     command ─► Broker ─► Exchange ─► Queue ─► Consumer ─► events, taken by the host
 ///                   │                    │
-///                   └──── Journal ◄──────┘  what is durable, in the order in which it happened
+///                   └─── BrokerWAL ◄─────┘  what is durable, in the order in which it happened
 ///
 /// What follows from a change but belongs elsewhere (a dead letter to be published) becomes an
 /// errand, done when the change is complete: so no chain of queues goes deeper into the stack.
@@ -15,7 +15,7 @@ import Storage
 /// queues, nor in none.
 final class Broker {
   let environment: Environment
-  let journal: Journal
+  let wal: BrokerWAL
   var hosts: [String: VirtualHost] = [:]
   var users: [String: User] = [:]
   var connections: [String: Connection] = [:]
@@ -45,9 +45,9 @@ final class Broker {
   /// Transient messages in queues, in bytes: what an image of the disk does not hold.
   var transientSizeBytes = 0
 
-  init(_ environment: Environment, journal: Journal) {
+  init(_ environment: Environment, wal: BrokerWAL) {
     self.environment = environment
-    self.journal = journal
+    self.wal = wal
     now = environment.time.nowMilliseconds
     random = environment.random(for: "queue.names")
   }

@@ -136,7 +136,7 @@ extension Broker {
       let before = queue.settings
       applyPolicies(to: queue)
       // What a policy did is in the journal by itself.
-      guard queue.settings != before, !journal.isReplaying else { continue }
+      guard queue.settings != before, !wal.isReplaying else { continue }
       touch(queue)
       changed.append(queue)
     }

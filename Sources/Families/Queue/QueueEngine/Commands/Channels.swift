@@ -60,17 +60,17 @@ extension CommandTable {
       return .tag("connection.close-ok", notices: [])
     },
     Command(name: "journal.sync", words: [.mode], optionalCount: 1) { (call) throws(EngineError) in
-      let journal = call.broker.journal
+      let wal = call.broker.wal
       if call.wordCount > 0 {
-        guard let policy = Journal.SyncPolicy(rawValue: call.word(0)) else {
-          let known = Journal.SyncPolicy.allCases.map(\.rawValue).joined(separator: ", ")
+        guard let policy = BrokerWAL.SyncPolicy(rawValue: call.word(0)) else {
+          let known = BrokerWAL.SyncPolicy.allCases.map(\.rawValue).joined(separator: ", ")
           throw .usage("journal.sync is one of \(known)")
         }
-        journal.syncPolicy = policy
-        journal.define(.setting("sync", policy.rawValue))
+        wal.syncPolicy = policy
+        wal.define(.setting("sync", policy.rawValue))
         call.broker.changeCount += 1
       }
-      return .tag("sync=\(journal.syncPolicy.rawValue)", notices: [])
+      return .tag("sync=\(wal.syncPolicy.rawValue)", notices: [])
     },
   ]
 }
@@ -94,7 +94,7 @@ extension Broker {
     for (verdict, deliveries) in transaction.verdicts {
       try settle(deliveries, as: verdict, on: channel)
     }
-    journal.promise()
+    wal.promise()
     if !isAccepted { throw .precondition("partial tx completion") }
   }
 }

@@ -103,7 +103,7 @@ extension Broker {
     var found = Array(queue.returned.elements.prefix(countMax))
     for level in queue.levels.indices.reversed() where found.count < countMax {
       found += try onDisk { () throws(StorageError) in
-        try queue.levels[level].prefix(countMax - found.count, journal.pages)
+        try queue.levels[level].prefix(countMax - found.count, wal.pages)
       }
     }
     return found

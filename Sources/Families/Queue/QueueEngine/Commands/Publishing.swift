@@ -99,7 +99,7 @@ extension Broker {
     if route.isEmpty, wish.isMandatory { giveBack(message, to: channel) }
     guard channel.isConfirming else { return Self.told(route, isAccepted) }
     trace.isConfirmed = isAccepted
-    journal.promise()
+    wal.promise()
     return .records([["confirm": .text(isAccepted ? "ack" : "nack")]])
   }
 

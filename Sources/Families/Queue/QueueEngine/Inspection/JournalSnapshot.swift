@@ -31,13 +31,13 @@ struct JournalSnapshot: Snapshot {
   /// Nil before the journal is open.
   init?(_ engine: QueueEngine) {
     let broker = engine.broker
-    guard let log = broker.journal.log else { return nil }
+    guard let log = broker.wal.log else { return nil }
     segmentFile = log.fileName
     segmentSizeBytes = log.segmentSizeBytes
     endLSN = log.endLSN
     durableLSN = log.durableLSN
     unsyncedRecordCount = log.unsyncedRecordCount
-    sync = broker.journal.syncPolicy.rawValue
+    sync = broker.wal.syncPolicy.rawValue
     newestRecords = log.newestPayloads(Self.recordsShownMax).map { record, payload in
       Record(
         lsn: record.lsn, sizeBytes: record.sizeBytes, text: EntryWords.text(of: payload, broker),

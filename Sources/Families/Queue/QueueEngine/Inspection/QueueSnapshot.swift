@@ -59,7 +59,7 @@ struct QueueSnapshot: Snapshot {
     for level in queue.levels.indices.reversed() where front.count < Self.entriesShownMax {
       let wanted = Self.entriesShownMax - front.count
       let entries = try broker.onDisk { () throws(StorageError) in
-        try queue.levels[level].prefix(wanted, broker.journal.pages)
+        try queue.levels[level].prefix(wanted, broker.wal.pages)
       }
       front += entries.map(Entry.init)
     }

@@ -60,6 +60,6 @@ struct RecoverySnapshot: Snapshot {
     let messages =
       counted(messageCount, "persistent message")
     return Claim(
-      "\(queues) with \(messages); \(log.cut?.words ?? "no record was torn")", .observation)
+      "\(queues) with \(messages); \(log.tailSummary)", .observation)
   }
 }

@@ -84,9 +84,9 @@ struct Trace: Snapshot {
 
   /// Puts into words what was noted. Most commands are never asked for it, so it is done when
   /// somebody looks.
-  mutating func finish(_ words: [[UInt8]], _ journal: Journal) {
+  mutating func finish(_ words: [[UInt8]], _ wal: BrokerWAL) {
     typed = words
-    journalEnd = journal.log?.endLSN ?? 0
+    journalEnd = wal.log?.endLSN ?? 0
   }
 
   private var typed: [[UInt8]] = []

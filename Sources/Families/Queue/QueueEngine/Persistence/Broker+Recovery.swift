@@ -11,11 +11,11 @@ extension Broker {
 
   /// A broker as the disk holds it.
   static func opened(_ environment: Environment) throws(EngineError) -> (Broker, RecoverySnapshot) {
-    let broker = Broker(environment, journal: Journal(environment.disk))
+    let broker = Broker(environment, wal: BrokerWAL(environment.disk))
     var report = RecoverySnapshot()
     try broker.addDefaults()
     try broker.onDisk { () throws(StorageError) in try broker.recover(&report) }
-    broker.journal.isReplaying = false
+    broker.wal.isReplaying = false
     try broker.setTimers()
     broker.changeCount = 0
     report.note(broker)
@@ -24,34 +24,19 @@ extension Broker {
 
   private func recover(_ report: inout RecoverySnapshot) throws(StorageError) {
     let disk = environment.disk
-    try journal.pages.open()
-    var start: UInt64 = 0
-    if let lsn = try Self.checkpointFormat.newest(on: disk) {
-      start = lsn
-      report.checkpointFile = Self.checkpointFormat.fileName(lsn: lsn)
-      try load(lsn)
-    }
-    try journal.pages.removeStrays()
+    try wal.pages.open()
     var reader = EntryReader(self)
-    let (log, found) = try WriteAheadLog.open(on: disk, prefix: Journal.prefix, from: start) {
-      (lsn, payload) throws(StorageError) in
-      guard let fault = try reader.apply(payload) else { return }
-      throw .damaged(file: Journal.prefix, offset: Int(lsn) + fault.offset, reason: fault.reason)
+    let checkpoint = try Self.checkpointFormat.loadNewest(on: disk) { _ in
+      // A checkpoint replaces the defaults of a new broker.
+      (hosts, users) = ([:], [:])
+    } apply: { body in
+      try reader.apply(body)
     }
-    journal.log = log
-    report.log = found
-  }
-
-  private func load(_ lsn: UInt64) throws(StorageError) {
-    var file = try CheckpointReader(Self.checkpointFormat, lsn: lsn, on: environment.disk)
-    // A checkpoint says all, so what a new broker has goes.
-    (hosts, users) = ([:], [:])
-    var reader = EntryReader(self)
-    while let body = try file.next() {
-      if let fault = try reader.apply(body) {
-        throw file.damage(inBodyAt: fault.offset, reason: fault.reason)
-      }
-    }
+    report.checkpointFile = checkpoint?.fileName
+    try wal.pages.removeStrays()
+    (wal.log, report.log) = try WriteAheadLog.recover(
+      on: disk, prefix: BrokerWAL.prefix, after: checkpoint, policy: BrokerWAL.policy
+    ) { _, payload in try reader.apply(payload) }
   }
 
   private func setTimers() throws(EngineError) {
@@ -69,36 +54,21 @@ extension Broker {
 
 /// Checkpoints: everything at one place of the journal, so that what is before it can go.
 extension Broker {
-  /// The order makes every point in between recoverable: the journal is durable and goes on in a
-  /// new segment, then the checkpoint has its name, and only then is anything removed.
   func writeCheckpoint() throws(StorageError) {
-    guard let log = journal.log else { return }
-    try log.sync()
-    let lsn = log.endLSN
-    try log.startSegment()
-    if try Self.checkpointFormat.newest(on: environment.disk) != lsn {
-      let pages = try log.makingRoom { () throws(StorageError) in
-        do throws(StorageError) {
-          try journal.pages.sync()
-          let pages = try writeEverything(lsn)
-          try Self.checkpointFormat.publish(lsn: lsn, on: environment.disk)
-          return pages
-        } catch {
-          Self.checkpointFormat.discard(on: environment.disk)
-          throw error
-        }
-      }
-      journal.pages.noteCheckpoint(naming: pages)
+    var pages: [Page] = []
+    try wal.log?.checkpoint(Self.checkpointFormat) {
+      wal.pages.noteCheckpoint(naming: pages)
+    } contents: { (file) throws(StorageError) in
+      try wal.pages.sync()
+      pages = try writeEverything(to: &file)
     }
-    try log.removeSegments(before: lsn)
-    try Self.checkpointFormat.remove(before: lsn, on: environment.disk)
   }
 
   /// - Returns: the pages that the checkpoint names.
-  private func writeEverything(_ lsn: UInt64) throws(StorageError) -> [Page] {
-    var file = try CheckpointWriter(Self.checkpointFormat, lsn: lsn, on: environment.disk)
+  private func writeEverything(to file: inout CheckpointRecordWriter) throws(StorageError) -> [Page]
+  {
     var writer = EntryWriter()
-    writer.define(.setting("sync", journal.syncPolicy.rawValue))
+    writer.define(.setting("sync", wal.syncPolicy.rawValue))
     for definition in definitions(ofDurableOnly: true) { writer.define(definition) }
     var pages: [Page] = []
     for host in sortedHosts {
@@ -111,23 +81,19 @@ extension Broker {
       writer.delay(message, number: number)
       try Self.drain(&writer, into: &file)
     }
-    try Self.drain(&writer, into: &file, isLast: true)
-    try file.finish()
+    try Self.drain(&writer, into: &file)
     return pages
   }
 
-  private static func drain(
-    _ writer: inout EntryWriter, into file: inout CheckpointWriter, isLast: Bool = false
-  ) throws(StorageError) {
-    guard writer.bytes.count >= CheckpointFormat.chunkSizeBytes || isLast && !writer.bytes.isEmpty
-    else { return }
-    var body = writer.take()
-    try file.write(&body)
+  private static func drain(_ writer: inout EntryWriter, into file: inout CheckpointRecordWriter)
+    throws(StorageError)
+  {
+    try file.add { $0 += writer.take() }
   }
 
   /// What channels hold counts as ready and seen, which is what it will be after a crash.
   private func write(
-    _ queue: Queue, _ writer: inout EntryWriter, _ file: inout CheckpointWriter,
+    _ queue: Queue, _ writer: inout EntryWriter, _ file: inout CheckpointRecordWriter,
     _ pages: inout [Page]
   ) throws(StorageError) {
     writer.counter(queue, lastSequence: queue.nextSequence - 1)

@@ -32,7 +32,7 @@ struct ContinuationReader {
       try readAll(&reader)
       try reader.finish()
     } catch { return false }
-    let pages = broker.journal.pages
+    let pages = broker.wal.pages
     for change in changes {
       switch change {
       case .insert(let entry, let level, let queue):

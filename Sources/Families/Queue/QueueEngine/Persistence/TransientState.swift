@@ -35,8 +35,8 @@ enum TransientState {
     guard broker.connections.isEmpty,
       let bytes = Base64.bytes(of: String(decoding: text, as: UTF8.self))
     else { throw refused }
-    broker.journal.isReplaying = true
-    defer { broker.journal.isReplaying = false }
+    broker.wal.isReplaying = true
+    defer { broker.wal.isReplaying = false }
     var reader = ContinuationReader(broker)
     let isRead = try broker.onDisk { () throws(StorageError) in
       let result = bytes.withUnsafeBytes { (bytes) -> Result<Bool, StorageError> in

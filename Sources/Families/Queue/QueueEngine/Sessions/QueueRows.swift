@@ -22,7 +22,7 @@ final class QueueRows: RowSource {
   private var next = 0
 
   init(_ queue: Queue, _ broker: Broker) {
-    store = broker.journal.pages
+    store = broker.wal.pages
     parts.append(.memory(queue.returned.elements))
     for level in queue.levels.reversed() { level.parts.forEach { parts.append($0) } }
   }

@@ -78,7 +78,7 @@ extension QueueSession: Prompting {
     case .exchange, .source: return host.exchanges.keys.filter { !$0.isEmpty }.sorted()
     case .destination:
       return (host.queues.keys + host.exchanges.keys.filter { !$0.isEmpty }).sorted()
-    case .mode: return Journal.SyncPolicy.allCases.map(\.rawValue)
+    case .mode: return BrokerWAL.SyncPolicy.allCases.map(\.rawValue)
     default: return []
     }
   }

@@ -73,11 +73,7 @@ struct RecoverySnapshot: Snapshot {
     .panel(
       Figure.Panel(
         title: "recovery", subject: "sql",
-        facts: [
-          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
-          counted(log.segmentCount, "segment"),
-        ],
-        body: .stack([.table(phases), .table(records)]), claim: claim))
+        facts: log.facts, body: .stack([.table(phases), .table(records)]), claim: claim))
   }
 
   private var phases: FigureTable {

@@ -3,30 +3,20 @@ import Storage
 
 /// What the newest checkpoint holds.
 extension Recovery {
-  /// - Returns: where the log goes on from; 0 without a checkpoint.
-  func loadNewestCheckpoint() throws(StorageError) -> UInt64 {
-    let disk = database.environment.disk
-    guard let lsn = try CheckpointFile.format.newest(on: disk) else { return 0 }
-    var reader = try CheckpointReader(CheckpointFile.format, lsn: lsn, on: disk)
-    report.checkpointFile = CheckpointFile.format.fileName(lsn: lsn)
-    objects = [:]
-    while let body = try reader.next() {
-      let fault = body.withUnsafeBytes { bytes -> RecordFault? in
-        do throws(RecordFault) {
-          try load(RecordReader(bytes))
-          return nil
-        } catch { return error }
-      }
-      if let fault { throw reader.damage(inBodyAt: fault.offset, reason: fault.reason) }
+  func loadNewestCheckpoint() throws(StorageError) -> Checkpoint? {
+    let checkpoint = try CheckpointFile.format.loadNewest(on: database.environment.disk) { _ in
+      objects = [:]
+    } apply: { body in
+      try body.withUnsafeBytes { try load(RecordReader($0)) }
     }
+    report.checkpointFile = checkpoint?.fileName
     for size in sizes {
       size.heap.skip(to: size.versionCount)
       size.heap.restore(endedCount: size.endedCount, size.mark)
     }
     // Checkpoints without sizes: what is missing counts as removed.
     if sizes.isEmpty { for heap in database.heaps.values { heap.noteVacuumed() } }
-    database.log.checkpointSizeBytes = reader.offset
-    return lsn
+    return checkpoint
   }
 
   private func load(_ body: RecordReader) throws(RecordFault) {

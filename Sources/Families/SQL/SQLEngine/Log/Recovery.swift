@@ -27,7 +27,6 @@ final class Recovery {
   var open: [TransactionID: OpenTransaction] = [:]
   private var aborted: [TransactionID] = []
   var counters: LogRecord.Counters
-  private var newest = RecordRing()
   /// Changes of the catalog are numbered as the log has them.
   private var changeNumber = 0
   /// The newest change of each object that has committed.
@@ -80,26 +79,17 @@ final class Recovery {
 
   func run() throws(StorageError) {
     let environment = database.environment
-    let start = try loadNewestCheckpoint()
-    let (log, found) = try WriteAheadLog.open(
-      on: environment.disk, prefix: TransactionLog.prefix, from: start
-    ) { (lsn, payload) throws(StorageError) in
-      newest.append(
-        lsn: lsn, sizeBytes: WriteAheadLog.recordHeaderSizeBytes + payload.count)
-      do throws(RecordFault) { try redo(try LogRecord(payload), lsn) } catch {
-        throw .damaged(
-          file: TransactionLog.prefix, offset: Int(clamping: lsn - start) + error.offset,
-          reason: error.reason)
-      }
-    }
+    let (log, found) = try WriteAheadLog.recover(
+      on: environment.disk, prefix: TransactionLog.prefix, after: try loadNewestCheckpoint(),
+      policy: LogPolicy(bufferSizeBytesMax: TransactionLog.bufferSizeBytesMax),
+      now: environment.time.nowMilliseconds, listsReplayed: true
+    ) { lsn, payload in try redo(try LogRecord(payload), lsn) }
     report.log = found
     undo()
     database.transactions.restore(
       nextID: counters.nextTransaction, aborted: aborted,
       running: prepared.map { ($0.id, $0.open.parts) })
     try readCatalog()
-    log.newest = newest
-    log.lastSyncMilliseconds = environment.time.nowMilliseconds
     database.log.adopt(log, counters, commitCount: report.committedCount)
     for heap in database.heaps.values { heap.changes = database.heapLog }
   }

@@ -20,7 +20,7 @@ extension SQLEngine {
       try log.sync(now: environment.time.nowMilliseconds)
       lsn = file.endLSN
       if try CheckpointFile.format.newest(on: environment.disk) == lsn { return }
-      log.checkpointSizeBytes = try file.makingRoom { () throws(StorageError) in
+      file.checkpointSizeBytes = try file.makingRoom { () throws(StorageError) in
         try writeCheckpoint(at: lsn, counters)
       }
     } catch { throw error.isForWantOfRoom ? .diskFull(error) : error.engineError }
@@ -42,7 +42,7 @@ extension SQLEngine {
     guard database.log.wantsCheckpoint(database.heaps) else { return }
     do throws(EngineError) { try checkpoint() } catch {
       session.notices.append("the checkpoint that was due failed: \(error.message)")
-      database.log.checkpointSizeBytes = 2 * (database.log.log?.segmentSizeBytes ?? 0)
+      database.log.log?.postponeCheckpoint()
     }
   }
 

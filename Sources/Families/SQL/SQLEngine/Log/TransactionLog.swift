@@ -21,8 +21,6 @@ final class TransactionLog {
   static let prefix = "wal"
   /// The buffer is handed to the disk when it is larger.
   static let bufferSizeBytesMax = 256 << 10
-  /// A checkpoint is made by itself when the log is as large as this, and as the last checkpoint.
-  static let checkpointSizeBytesMin = 64 << 20
 
   /// Nil until recovery has read the log, and for a database that is being recovered.
   var log: WriteAheadLog?
@@ -47,8 +45,6 @@ final class TransactionLog {
   static let promisesKeptMax = 16
   /// Among them are some that promised to be durable soon.
   private var hasGroup = false
-  /// Of the last checkpoint.
-  var checkpointSizeBytes = 0
   /// Of the records since then that hold many new rows, by their heaps.
   var loadedSizeBytes: [ObjectID: Int] = [:]
   /// Somebody follows the log: an UPDATE is there with all columns of its row, and what else only
@@ -274,7 +270,7 @@ extension TransactionLog {
     case .group, .none:
       undurableCommitCount += 1
       if durability == .group { hasGroup = true }
-      if log.bufferedSizeBytes >= Self.bufferSizeBytesMax { try log.write() }
+      try log.writeIfBufferIsFull()
     }
   }
 
@@ -302,7 +298,7 @@ extension TransactionLog {
   /// are still there do not count: a checkpoint would only write them once more.
   func wantsCheckpoint(_ heaps: [ObjectID: Heap]) -> Bool {
     guard let log, failure == nil else { return false }
-    let excess = log.segmentSizeBytes - max(Self.checkpointSizeBytesMin, checkpointSizeBytes)
+    let excess = log.checkpointExcessBytes
     guard excess > 0 else { return false }
     var keptSizeBytes = 0
     for (id, size) in loadedSizeBytes {

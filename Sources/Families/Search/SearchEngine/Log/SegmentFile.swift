@@ -19,8 +19,7 @@ enum SegmentFile {
 
   static func write(_ indices: [SearchIndex], on disk: any Disk) throws(StorageError) {
     let number = (try format.newest(on: disk) ?? 0) + 1
-    do throws(StorageError) {
-      var writer = try CheckpointRecordWriter(format, lsn: number, on: disk)
+    try format.write(lsn: number, on: disk) { (writer) throws(StorageError) in
       for index in indices {
         try writer.add(1) { $0.append(text: index.uuid) }
         for segment in index.readers.lazy.map(\.segment) {
@@ -30,11 +29,6 @@ enum SegmentFile {
           }
         }
       }
-      _ = try writer.finish()
-      try format.publish(lsn: number, on: disk)
-    } catch {
-      format.discard(on: disk)
-      throw error
     }
     try format.remove(before: number, on: disk)
   }
@@ -46,23 +40,17 @@ enum SegmentFile {
   ) {
     var entries: [String: [Entry]] = [:]
     var uuids: Set<String> = []
+    var index: SearchIndex?
     do throws(StorageError) {
-      guard let number = try format.newest(on: disk) else { return ([:], []) }
-      var file = try CheckpointReader(format, lsn: number, on: disk)
-      var index: SearchIndex?
-      while let body = try file.next() {
-        var fault: RecordFault?
-        body.withUnsafeBytes { bytes in
-          var reader = RecordReader(bytes)
-          do throws(RecordFault) {
+      _ = try format.loadNewest(on: disk) { body in
+        do throws(RecordFault) {
+          try RecordReader.read(body) { (reader) throws(RecordFault) in
             try read(&reader, &index, indices, &entries, &uuids)
-          } catch { fault = error }
-        }
-        // One index that can't be read by its mapping does not keep the others from being so.
-        guard fault == nil else {
+          }
+        } catch {
+          // An index that cannot be read with its mapping does not affect the others.
           if let index { entries[index.uuid] = nil }
           index = nil
-          continue
         }
       }
       return (entries, uuids)

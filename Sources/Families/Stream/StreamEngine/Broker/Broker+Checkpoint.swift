@@ -4,35 +4,22 @@ import Storage
 /// Checkpoints: what the log holds goes to the files, and the log begins anew.
 extension Broker {
   /// Makes every partition's file durable, notes all that is known, and drops the log before it.
-  ///
-  /// The order makes every point in between recoverable: the files are durable, then the log goes
-  /// on in a new segment, then the checkpoint is there under its name, and only then is anything
-  /// removed.
   func checkpoint() throws(StorageError) {
     try heal()
     try log.sync()
     try syncFiles()
-    let lsn = log.endLSN
-    try log.startSegment()
     for topic in topicsByNumber.values {
       for partition in topic.partitions { partition.producers.removeExpired(now: now) }
     }
-    do throws(StorageError) {
-      try log.makingRoom { () throws(StorageError) in try writeCheckpoint(lsn: lsn) }
-    } catch {
-      Self.checkpoints.discard(on: environment.disk)
-      throw error
-    }
+    // Large batches bypass the log, so the state can change while the log does not grow.
+    try log.checkpoint(Self.checkpoints, rewrites: true, contents: writeCheckpoint)
     directSizeBytes = 0
-    checkpointSizeBytes = Self.logSizeBytesMax
-    try log.removeSegments(before: lsn)
-    try Self.checkpoints.remove(before: lsn, on: environment.disk)
   }
 
   /// A checkpoint that no user has asked for: if the disk refuses, it waits until there is more.
   func checkpointQuietly() {
     do throws(StorageError) { try checkpoint() } catch {
-      checkpointSizeBytes = log.segmentSizeBytes + Self.logSizeBytesMax
+      log.postponeCheckpoint()
       directSizeBytes = 0
     }
   }
@@ -56,25 +43,18 @@ extension Broker {
     }
   }
 
-  private func writeCheckpoint(lsn: UInt64) throws(StorageError) {
-    var writer = try CheckpointWriter(Self.checkpoints, lsn: lsn, on: environment.disk)
-    var body: [UInt8] = []
-    Change.producerIDs(next: nextProducerID).encode(to: &body)
+  private func writeCheckpoint(to writer: inout CheckpointRecordWriter) throws(StorageError) {
+    func add(_ change: Change) throws(StorageError) { try writer.add { change.encode(to: &$0) } }
+    try add(.producerIDs(next: nextProducerID))
     let changes = configuration.sorted.map { ConfigurationChange(name: $0.name, value: $0.value) }
-    if !changes.isEmpty { Change.brokerConfigured(changes).encode(to: &body) }
-    for (name, statement) in definitions {
-      Change.defined(name: name, statement: statement).encode(to: &body)
-    }
+    if !changes.isEmpty { try add(.brokerConfigured(changes)) }
+    for (name, statement) in definitions { try add(.defined(name: name, statement: statement)) }
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
-      if !topic.isInternal { Change.topicCreated(topic.record).encode(to: &body) }
+      if !topic.isInternal { try add(.topicCreated(topic.record)) }
       for partition in topic.partitions where !partition.isUntouched {
-        Change.restored(partition.place, partition.state).encode(to: &body)
-        if body.count >= CheckpointFormat.chunkSizeBytes { try writer.write(&body) }
+        try add(.restored(partition.place, partition.state))
       }
     }
-    if !body.isEmpty { try writer.write(&body) }
-    try writer.finish()
-    try Self.checkpoints.publish(lsn: lsn, on: environment.disk)
   }
 
   /// Makes all of a partition durable in its file, as its active segment must be to be closed.

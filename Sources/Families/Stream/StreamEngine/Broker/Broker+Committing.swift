@@ -18,7 +18,7 @@ extension Broker {
     } catch { throw .storage(error) }
     for change in set.changes { try apply(change, set) }
     changeCount += 1
-    if log.segmentSizeBytes > checkpointSizeBytes { checkpointQuietly() }
+    if log.isCheckpointDue { checkpointQuietly() }
   }
 
   private func writeSynced(_ payload: [UInt8]) throws(StorageError) {

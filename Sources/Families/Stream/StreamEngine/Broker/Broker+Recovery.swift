@@ -6,20 +6,13 @@ extension Broker {
   static let checkpoints = CheckpointFormat(name: "checkpoint", magic: "LOUPEST1")
 
   /// Brings topics and partitions to what the disk holds. It writes nothing.
-  /// - Parameters:
-  ///   - start: the checkpoint's position in the log; 0 without one.
-  ///   - records: those of the log behind it.
-  func recover(from start: UInt64, _ records: [[UInt8]]) throws(StorageError) {
+  /// - Parameter records: the log records that follow the checkpoint.
+  func recover(_ records: [[UInt8]]) throws(StorageError) {
     let names = Set(try onDisk { () throws(DiskError) in try environment.disk.names() })
-    if names.contains(Self.checkpoints.fileName(lsn: start)) {
-      recovery.checkpointFile = Self.checkpoints.fileName(lsn: start)
-      var reader = try CheckpointReader(Self.checkpoints, lsn: start, on: environment.disk)
-      while let body = try reader.next() {
-        do throws(RecordFault) {
-          for change in try Change.all(in: body) { try replay(change, names) }
-        } catch { throw reader.damage(inBodyAt: error.offset, reason: error.reason) }
-      }
+    let checkpoint = try Self.checkpoints.loadNewest(on: environment.disk) { body in
+      for change in try Change.all(in: body) { try redo(change, names) }
     }
+    recovery.checkpointFile = checkpoint?.fileName
     var changes: [Change] = []
     for record in records {
       do throws(RecordFault) { changes += try Change.all(in: record) } catch {
@@ -38,13 +31,6 @@ extension Broker {
     }
     recovery.topicCount = topics.count - StreamTopic.firstNumber
     removeStrangers(names)
-  }
-
-  /// A fault of a record, or of a file that it speaks of.
-  private func replay(_ change: Change, _ names: Set<String>) throws(RecordFault) {
-    do throws(StorageError) { try redo(change, names) } catch {
-      throw RecordFault(offset: 0, reason: error.description)
-    }
   }
 
   private func redo(_ change: Change, _ names: Set<String>) throws(StorageError) {

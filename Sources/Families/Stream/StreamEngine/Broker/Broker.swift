@@ -50,8 +50,6 @@ final class Broker {
   var isRollBackDue = false
   /// Bytes that went to files past the log since the last checkpoint.
   var directSizeBytes = 0
-  /// The next checkpoint is made when the log is so long.
-  var checkpointSizeBytes = logSizeBytesMax
   var recovery = RecoverySnapshot()
 
   /// Opens a broker over what the disk holds.
@@ -64,9 +62,10 @@ final class Broker {
         on: environment.disk, prefix: Self.logPrefix, from: start
       ) { records.append($1) }
       self.log = log
+      log.policy.checkpointSizeBytesMin = Self.logSizeBytesMax
       recovery.log = found
       for topic in [offsetsTopic, transactionsTopic] { register(topic) }
-      try recover(from: start, records)
+      try recover(records)
     } catch { throw .storage(error) }
     try readInternalTopics()
     updateEarliestExpiry()

@@ -22,5 +22,5 @@ struct RecoverySnapshot: Snapshot {
   }
 
   /// Seen once: what was torn is gone.
-  var claim: Claim? { Claim(log.cut?.words ?? "no record was torn", .observation) }
+  var claim: Claim? { Claim(log.tailSummary, .observation) }
 }

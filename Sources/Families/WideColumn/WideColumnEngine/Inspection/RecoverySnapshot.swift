@@ -41,17 +41,13 @@ struct RecoverySnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "recovery", subject: "cql",
-        facts: [
-          counted(log.recordCount, "record"), "\(log.sizeBytes) B",
-          counted(log.segmentCount, "segment"),
-        ],
-        body: .table(table), claim: claim))
+        facts: log.facts, body: .table(table), claim: claim))
   }
 
   /// Seen once: opening has cut off what it could not read.
   var claim: Claim? {
     let writes = counted(log.recordCount, "write went", "writes went")
     return Claim(
-      "\(writes) back into memtables; \(log.cut?.words ?? "no record was torn")", .observation)
+      "\(writes) back into memtables; \(log.tailSummary)", .observation)
   }
 }

@@ -94,8 +94,8 @@ enum CommitLogSync: String, CaseIterable, Sendable {
 /// The log that all tables share.
 final class CommitLog {
   static let prefix = "commitlog"
-  /// The buffer is handed to the disk when it is larger.
-  static let bufferSizeBytesMax = 64 << 10
+  private static let limits = LogPolicy(
+    syncIntervalMilliseconds: CommitLogSync.periodMilliseconds, bufferSizeBytesMax: 64 << 10)
 
   private let time: any TimeSource
   let log: WriteAheadLog
@@ -124,6 +124,7 @@ final class CommitLog {
       }
       try visit(record, lsn + 1)
     }
+    log.policy = Self.limits
     log.lastSyncMilliseconds = environment.time.nowMilliseconds
   }
 
@@ -134,11 +135,7 @@ final class CommitLog {
   func append(_ record: CommitLogRecord) throws(StorageError) -> UInt64 {
     let lsn = log.append(record.encoded)
     do throws(StorageError) {
-      if policy == .batch {
-        try log.write()
-      } else if log.bufferedSizeBytes >= Self.bufferSizeBytesMax {
-        try log.write()
-      }
+      try policy == .batch ? log.write() : log.writeIfBufferIsFull()
     } catch {
       log.removeBuffered(from: lsn)
       throw error
@@ -161,9 +158,7 @@ final class CommitLog {
   }
 
   /// When the next sync is due; nil if there is nothing to sync.
-  var nextSyncMilliseconds: Int64? {
-    isBroken ? nil : log.nextSync(everyMilliseconds: CommitLogSync.periodMilliseconds)
-  }
+  var nextSyncMilliseconds: Int64? { isBroken ? nil : log.nextSyncMilliseconds }
 
   /// Begins another segment.
   /// - Returns: where it begins.

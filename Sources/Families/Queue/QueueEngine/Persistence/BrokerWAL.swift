@@ -1,18 +1,16 @@
 import Core
 import Storage
 
-/// The log of everything durable: definitions, persistent messages in durable queues, and what
-/// became of them.
+/// The broker's write-ahead log, which users know as the journal. It records definitions,
+/// persistent messages in durable queues, and their deliveries and acknowledgments.
 ///
-///     command ─► entries ─► commit ─► record ─► buffer ─► file ─► synced
-///                                      one a command        \_ by then a confirm is true
+///     command ─► entries ─► commit ─► record ─► buffer ─► file ─► sync ─► publisher confirm
 ///
-/// One command, or one thing that fell due, is one record of ``EntryWriter``: all of it or nothing
-/// is there after a power cut.
-final class Journal {
+/// Each command or expired timer becomes one record of ``EntryWriter``, so it is atomic in a crash.
+final class BrokerWAL {
   /// What waits for the disk.
   enum SyncPolicy: String, CaseIterable {
-    /// Confirms and commits; everything else within ``intervalMilliseconds``.
+    /// Confirms and commits; everything else within 200 ms.
     case confirm
     /// The same, but once for all answers that leave the program together.
     case group
@@ -21,9 +19,7 @@ final class Journal {
   }
 
   static let prefix = "journal"
-  /// What was not waited for is on the disk after so long.
-  static let intervalMilliseconds: Int64 = 200
-  private static let bufferSizeBytesMax = 256 << 10
+  static let policy = LogPolicy(syncIntervalMilliseconds: 200)
   /// A command that does more than this is more than one record.
   private static let recordSizeBytesMax = 64 << 20
 
@@ -62,9 +58,6 @@ final class Journal {
   /// The running command promises that what it did is on the disk.
   func promise() { isAwaited = true }
 
-  /// Gives up what was not committed.
-  func discard() { writer.removeAll() }
-
   private func flush() {
     log?.append(writer.bytes)
     writer.removeAll()
@@ -83,7 +76,7 @@ final class Journal {
     case .group where isAwaited: owesSync = true
     default: break
     }
-    if log.bufferedSizeBytes >= Self.bufferSizeBytesMax { try log.write() }
+    try log.writeIfBufferIsFull()
   }
 
   /// Before answers leave the program.
@@ -94,12 +87,5 @@ final class Journal {
     }
     try log?.sync()
     owesSync = false
-  }
-
-  var nextSync: Int64? { log?.nextSync(everyMilliseconds: Self.intervalMilliseconds) }
-
-  /// Syncs what nobody waits for, when its time has come.
-  func syncIfDue(_ now: Int64) throws(StorageError) {
-    if let due = nextSync, due <= now { try log?.sync() }
   }
 }

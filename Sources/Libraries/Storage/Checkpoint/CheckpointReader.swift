@@ -1,55 +1,15 @@
 import Core
 
-/// Writes a checkpoint chunk by chunk, under its temporary name.
-public struct CheckpointWriter {
-  private let file: any DiskFile
-  public private(set) var sizeBytes: Int
-
-  public init(_ format: CheckpointFormat, lsn: UInt64, on disk: any Disk) throws(StorageError) {
-    let header = format.header(lsn: lsn)
-    file = try onDisk { () throws(DiskError) in
-      let file = try disk.open(format.temporaryName, create: true)
-      try file.truncate(toSizeBytes: 0)
-      try file.write(header, at: 0)
-      return file
-    }
-    sizeBytes = header.count
-  }
-
-  /// Writes a body that is not empty, and empties it.
-  public mutating func write(_ body: inout [UInt8]) throws(StorageError) {
-    precondition(!body.isEmpty, "an empty chunk ends the file")
-    var head: [UInt8] = []
-    head.append(littleEndian: UInt32(body.count))
-    head.append(littleEndian: CRC32C.checksum(body))
-    do throws(DiskError) {
-      try file.write(head, at: sizeBytes)
-      try file.write(body, at: sizeBytes + head.count)
-    } catch { throw .device(error) }
-    sizeBytes += head.count + body.count
-    body.removeAll(keepingCapacity: true)
-  }
-
-  /// Ends the file and makes it durable.
-  public mutating func finish() throws(StorageError) {
-    try onDisk { () throws(DiskError) in
-      try file.write([UInt8](repeating: 0, count: 8), at: sizeBytes)
-      try file.sync()
-    }
-    sizeBytes += 8
-  }
-}
-
 /// Reads a checkpoint chunk by chunk.
-public struct CheckpointReader {
+struct CheckpointReader {
   private let name: String
   private let file: any DiskFile
   /// How much has been read.
-  public private(set) var offset: Int
+  private var offset: Int
   /// Where the newest body begins.
   private var bodyOffset = 0
 
-  public init(_ format: CheckpointFormat, lsn: UInt64, on disk: any Disk) throws(StorageError) {
+  init(_ format: CheckpointFormat, lsn: UInt64, on disk: any Disk) throws(StorageError) {
     let name = format.fileName(lsn: lsn)
     let headerSize = format.header(lsn: lsn).count
     let (file, header) = try onDisk { () throws(DiskError) in
@@ -69,12 +29,12 @@ public struct CheckpointReader {
   }
 
   /// The size of the whole file.
-  public var fileSizeBytes: Int {
+  var fileSizeBytes: Int {
     get throws(StorageError) { try onDisk { () throws(DiskError) in try file.sizeBytes } }
   }
 
   /// The next chunk's body; nil at the end.
-  public mutating func next() throws(StorageError) -> [UInt8]? {
+  mutating func next() throws(StorageError) -> [UInt8]? {
     let head = try read(8, at: offset)
     guard head.count == 8 else { throw damage("the file ends before its last chunk", at: offset) }
     let number = { (place: Int) in
@@ -99,7 +59,7 @@ public struct CheckpointReader {
 
   /// What is wrong in the body that was read last.
   /// - Parameter offset: in that body.
-  public func damage(inBodyAt offset: Int, reason: String) -> StorageError {
+  func damage(inBodyAt offset: Int, reason: String) -> StorageError {
     damage(reason, at: bodyOffset + offset)
   }
 }
