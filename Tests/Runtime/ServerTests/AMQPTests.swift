@@ -62,6 +62,40 @@ struct AMQPTests {
     #expect(names(harness.send(publish("hi", to: "jobs"), from: 1)) == ["60.60", "hi"])
   }
 
+  @Test func deliversNamesAndPropertiesByteForByte() {
+    let harness = harness()
+    let name = text("durable")
+    let declared = harness.send(frame(1, [0, 50, 0, 10, 0, 0] + name + [2, 0, 0, 0, 0]), from: 1)
+    #expect(declared == frame(1, [0, 50, 0, 11] + name + [0, 0, 0, 0, 0, 0, 0, 0]))
+    let sizes: KeyValuePairs<Unicode.Scalar, Int> = [
+      "b": 1, "B": 1, "s": 2, "u": 2, "I": 4, "i": 4, "l": 8, "L": 8, "T": 8, "f": 4, "d": 8,
+      "D": 5,
+      "V": 0,
+    ]
+    var fields: [UInt8] = []
+    for (letter, size) in sizes {
+      fields += [1, 0xFF, UInt8(ascii: letter)] + [UInt8](repeating: 0xF0, count: size)
+    }
+    for letter in "Sx".utf8 { fields += [0, letter, 0, 0, 0, 2, 0xFF, 0] }
+    fields += [
+      0, UInt8(ascii: "A"), 0, 0, 0, 7, UInt8(ascii: "F"), 0, 0, 0, 2, 0, UInt8(ascii: "V"),
+    ]
+    // Headers, a binary correlation ID and the largest timestamp.
+    var header: [UInt8] = [0, 60, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x24, 0x40, 0, 0, 0]
+    header += [UInt8(fields.count)] + fields + [2, 0xFE, 0] + [UInt8](repeating: 0xFF, count: 8)
+    let content = frame(1, header, type: 2)
+    _ = harness.send(frame(1, [0, 60, 0, 40, 0, 0, 0] + name + [0]) + content, from: 1)
+    let fetched = harness.send(frame(1, [0, 60, 0, 70, 0, 0] + name + [1]), from: 1)
+    #expect(Array(fetched.suffix(content.count)) == content)
+    let route: [UInt8] = [0, 2, 0xFF, 0x80]
+    let returned = harness.send(frame(1, [0, 60, 0, 40, 0, 0] + route + [1]) + content, from: 1)
+    #expect(returned == frame(1, [0, 60, 0, 50, 1, 56] + text("NO_ROUTE") + route) + content)
+  }
+
+  @Test func answersUpdateSecret() {
+    #expect(names(harness().send(frame(0, [0, 10, 0, 70, 0, 0, 0, 0, 0]), from: 1)) == ["10.71"])
+  }
+
   @Test func closesTheChannelThatWasRefused() {
     let harness = harness()
     let look = frame(1, [0, 50, 0, 10, 0, 0] + text("nope") + [1, 0, 0, 0, 0])

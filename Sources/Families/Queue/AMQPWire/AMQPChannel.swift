@@ -1,15 +1,14 @@
 import Core
+import QueueEngine
 import Workbench
 
 /// One channel of a connection: a session of its own, and the message that is coming in.
 final class AMQPChannel {
   /// A message whose parts come in frames of their own.
   struct Publication {
-    var options: [String]
-    var isMandatory: Bool
-    var properties: JSON?
-    var bodySizeBytes = 0
-    var body: [UInt8] = []
+    var request: QueueRequest
+    /// Nil until the content header has arrived.
+    var bodySizeBytes: Int?
   }
 
   /// Messages after which the broker is told that they were read: it holds back what is piled up.
@@ -32,31 +31,28 @@ final class AMQPChannel {
 
   // What clients say.
 
-  func run(_ method: AMQPMethod) {
-    session.run(words: method.words) { [unowned self] answer in
+  func run(_ request: QueueRequest) {
+    session.run(request) { [unowned self] answer in
       switch answer {
       case .success(let outcome):
-        if method.classID == 85 { isConfirming = true }
-        write(outcome, to: method)
-      case .failure(let error): dialogue.refuse(error, method.classID, method.methodID, on: self)
+        if request.method == .confirmSelect { isConfirming = true }
+        if !request.has(.noWait) { reply(to: request.method, outcome) }
+      case .failure(let error):
+        let layout = request.method.layout
+        dialogue.refuse(error, layout.classID, layout.methodID, on: self)
       }
     }
   }
 
-  /// All of a message is there.
-  func publish(_ publication: Publication) {
+  /// Publishes a message whose frames have all arrived.
+  func publish(_ request: QueueRequest) {
     publicationCount += 1
-    let tag = publicationCount
-    var words = [Array("basic.publish".utf8), publication.body]
-    words += publication.options.map { Array($0.utf8) }
-    if case .object(let members)? = publication.properties, !members.isEmpty {
-      words.append(Array("properties=".utf8) + Array(JSON.object(members).serialized().utf8))
-    }
-    session.run(words: words) { [unowned self] answer in
+    let (tag, isMandatory) = (publicationCount, request.has(.mandatory))
+    session.run(request) { [unowned self] answer in
       switch answer {
       case .success(.records(let records)) where isConfirming:
         // What comes back does so before its confirm.
-        if publication.isMandatory { session.takePushes() }
+        if isMandatory { session.takePushes() }
         let isTaken = records.first?[field: "confirm"] == .text("ack")
         var writer = AMQPWriter(60, isTaken ? 80 : 120)
         writer.number(tag, 8)
@@ -72,23 +68,19 @@ final class AMQPChannel {
     }
   }
 
-  private func write(_ outcome: Outcome, to method: AMQPMethod) {
-    guard !method.isQuiet else { return }
+  private func reply(to method: AMQPMethod, _ outcome: Outcome) {
     let record = if case .records(let records) = outcome { records.first } else { Record?.none }
-    var writer = AMQPWriter(
-      method.classID,
-      method.methodID == 40 && method.classID == 40
-        ? 51 : method.methodID + 1)
-    switch method.answer {
-    case .none: return
-    case .plain: break
-    case .queueDeclared:
+    let layout = method.layout
+    var writer = AMQPWriter(layout.classID, method == .exchangeUnbind ? 51 : layout.methodID + 1)
+    switch method {
+    case .ack, .nack, .reject: return
+    case .queueDeclare:
       writer.short(record?.text("queue") ?? "")
       writer.number(record?.number("messages") ?? 0, 4)
       writer.number(record?.number("consumers") ?? 0, 4)
-    case .messageCount: writer.number(record?.number("messages") ?? 0, 4)
-    case .consumerTag: writer.short(record?.text("consumer_tag") ?? "")
-    case .fetched:
+    case .queuePurge, .queueDelete: writer.number(record?.number("messages") ?? 0, 4)
+    case .consume, .cancel: writer.short(record?.text("consumer_tag") ?? "")
+    case .get:
       guard let record, record[field: "empty"] == nil else {
         writer = AMQPWriter(60, 72)
         writer.short("")
@@ -97,6 +89,7 @@ final class AMQPChannel {
       writer.delivery(of: record)
       writer.number(record.number("message_count"), 4)
       return dialogue.send(writer, with: record, on: number)
+    default: break
     }
     dialogue.send(writer, on: number)
   }
@@ -104,21 +97,21 @@ final class AMQPChannel {
   // What the broker says unasked.
 
   func take(_ record: Record) {
-    if let tag = record[field: "deliver"]?.string {
+    if case .text(let tag)? = record[field: "deliver"] {
       var writer = AMQPWriter(60, 60)
       writer.short(tag)
       writer.delivery(of: record)
       dialogue.send(writer, with: record, on: number)
       sentCount += 1
       if sentCount % Self.sentCountMax == 0 {
-        session.run(words: [Array("channel.open".utf8)]) { _ in }
+        session.run(QueueRequest(.channelOpen)) { _ in }
       }
     } else if record[field: "return"] != nil {
       var writer = AMQPWriter(60, 50)
       writer.number(record.number("return"), 2)
       for name in ["text", "exchange", "routing_key"] { writer.short(record.text(name)) }
       dialogue.send(writer, with: record, on: number)
-    } else if let tag = record[field: "cancel"]?.string {
+    } else if case .text(let tag)? = record[field: "cancel"] {
       var writer = AMQPWriter(60, 30)
       writer.short(tag)
       writer.number(1, 1)
@@ -139,10 +132,6 @@ extension AMQPWriter {
 }
 
 extension Record {
-  subscript(field name: String) -> Value? { fields.first { $0.name == name }?.value }
-
-  func text(_ name: String) -> String { self[field: name]?.string ?? "" }
-
   func number(_ name: String) -> Int {
     switch self[field: name] {
     case .int32(let number)?: Int(number)
@@ -152,6 +141,8 @@ extension Record {
   }
 }
 
-extension Value {
-  var string: String? { if case .text(let text) = self { text } else { nil } }
+extension ClientSession {
+  func run(_ request: QueueRequest, then take: @escaping (Answer) -> Void) {
+    run(request: request, recordedAs: .text(Array(request.line.utf8)), then: take)
+  }
 }

@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 import RemoteClient
 
 /// The client's side of AMQP 0-9-1: one channel, which the next command opens anew when the broker
@@ -28,7 +29,7 @@ final class AMQPClient: ProtocolClient {
     var isTransactional = false
     var hasUncommittedWork = false
     /// Tags of the deliveries that are not settled, in order.
-    var held: [Int] = []
+    var held: [UInt64] = []
     /// By their tags: whether what they get is settled when it is sent.
     var consumers: [String: Bool] = [:]
   }
@@ -59,7 +60,7 @@ final class AMQPClient: ProtocolClient {
     ["tx.commit": .commit, "tx.rollback": .rollback("tx.rollback-ok")][(words.first ?? []).text]
   }
 
-  /// - Parameter words: the name of a method, its fields as JSON, a message's body.
+  /// - Parameter words: a request's stored words, or `queue.exists` or `exchange.exists` and a name.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if !openChannels.contains(Self.channel) {
       for request in modes.setup { _ = try perform(request) }
@@ -71,35 +72,36 @@ final class AMQPClient: ProtocolClient {
   }
 
   private func perform(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
-    guard words.count == 3, let json = try? JSON(parsing: words[1]) else {
-      throw .onlyHere("this request")
+    if words.count == 2, words[0].text.hasSuffix(".exists") {
+      let isQueue = words[0].text == "queue.exists"
+      return .value(.boolean(try exists(ShortString.text(of: words[1]), isQueue: isQueue)))
     }
-    let (name, values) = (words[0].text, Value(field: json))
-    switch name {
-    case "queue.exists", "exchange.exists": return .value(.boolean(try exists(name, values)))
-    case "basic.publish": return try publish(values, words[2])
-    case "basic.get": return try fetch(values)
-    case "basic.ack", "basic.nack", "basic.reject": return try settle(name, values)
-    case "channel.open": _ = try call("channel.flow", [:])
+    let request = try QueueRequest(words: words)
+    switch request.method {
+    case .publish: return try publish(request)
+    case .get: return try fetch(request)
+    case .ack, .nack, .reject: return try settle(request)
+    case .channelOpen: try awaitBroker()
+    case .connectionOpen, .connectionClose: throw .onlyHere("'\(request.method.rawValue)'")
     default:
-      let fields = try call(name, values)
-      note(name, values, Record(fields))
-      if ["confirm.select", "tx.select", "basic.qos"].contains(name) { modes.remember(words) }
+      let fields = try call(request)
+      note(request, Record(fields))
+      if [.confirmSelect, .txSelect, .qos].contains(request.method) { modes.remember(words) }
       if !fields.isEmpty { return .records([Record(fields)]) }
     }
-    return .tag("\(name)-ok", notices: [])
+    return .tag("\(request.method.rawValue)-ok", notices: [])
   }
 
-  private func note(_ name: String, _ values: Value, _ answer: Record) {
-    switch name {
-    case "confirm.select": state.isConfirming = true
-    case "tx.select": state.isTransactional = true
-    case "basic.recover": state.held = []
-    case "basic.consume": state.consumers[answer.text("consumer_tag")] = values["no_ack"] == true
-    case "basic.cancel": state.consumers[answer.text("consumer_tag")] = nil
-    case "tx.commit", "tx.rollback": state.hasUncommittedWork = false
-    case "queue.declare" where values["exclusive"] == true: hasExclusiveQueue = true
-    case "channel.close":
+  private func note(_ request: QueueRequest, _ answer: Record) {
+    switch request.method {
+    case .confirmSelect: state.isConfirming = true
+    case .txSelect: state.isTransactional = true
+    case .recover: state.held = []
+    case .consume: state.consumers[answer.text("consumer_tag")] = request.has(.noAck)
+    case .cancel: state.consumers[answer.text("consumer_tag")] = nil
+    case .txCommit, .txRollback: state.hasUncommittedWork = false
+    case .queueDeclare where request.has(.exclusive): hasExclusiveQueue = true
+    case .channelClose:
       forget(Self.channel)
       modes = SessionState()
     default: break
@@ -113,11 +115,12 @@ final class AMQPClient: ProtocolClient {
 
   // Commands.
 
-  private func exists(_ name: String, _ values: Value) throws(EngineError) -> Bool {
-    let kind = String(name.prefix { $0 != "." })
+  private func exists(_ name: String, isQueue: Bool) throws(EngineError) -> Bool {
+    let request = QueueRequest(
+      isQueue ? .queueDeclare : .exchangeDeclare, [.queue: name, .exchange: name, .type: "direct"],
+      flags: [.passive])
     do throws(EngineError) {
-      _ = try call(
-        "\(kind).declare", [kind: values[kind] ?? "", "passive": true], on: Self.askingChannel)
+      _ = try call(request, on: Self.askingChannel)
       return true
     } catch {
       guard error.scope == .channel else { throw error }
@@ -126,9 +129,9 @@ final class AMQPClient: ProtocolClient {
     }
   }
 
-  private func publish(_ values: Value, _ body: [UInt8]) throws(EngineError) -> Outcome {
-    _ = try send("basic.publish", values, on: Self.channel)
-    try frames.send(properties: values["properties"], body: body, on: Self.channel)
+  private func publish(_ request: QueueRequest) throws(EngineError) -> Outcome {
+    try send(try request.encoded())
+    try frames.send(properties: request.properties, body: request.body, on: Self.channel)
     state.hasUncommittedWork = state.isTransactional
     if state.isConfirming {
       guard try answer().methodID == 80 else {
@@ -136,7 +139,7 @@ final class AMQPClient: ProtocolClient {
       }
       return .records([["confirm": "ack"]])
     }
-    _ = try call("channel.flow", [:])
+    try awaitBroker()
     return .tag(state.isTransactional ? "waits for tx.commit" : "sent", notices: [])
   }
 
@@ -145,55 +148,71 @@ final class AMQPClient: ProtocolClient {
     ["to ", "dropped: ", "refused: ", "held back"].contains(where: line.hasPrefix) ? "sent" : line
   }
 
-  private func fetch(_ values: Value) throws(EngineError) -> Outcome {
-    _ = try send("basic.get", values, on: Self.channel)
+  private func fetch(_ request: QueueRequest) throws(EngineError) -> Outcome {
+    try send(try request.encoded())
     var method = try answer()
     guard method.methodID == 71 else { return .records([["empty": true]]) }
-    let fields = try delivery(&method, "message_count:4", isSettled: values["no_ack"] == true)
+    let fields = try delivery(&method, "message_count:4", isSettled: request.has(.noAck))
     return .records([Record(fields)])
   }
 
   /// Without a tag, the message that has been held the longest is meant.
-  private func settle(_ name: String, _ values: Value) throws(EngineError) -> Outcome {
-    let typed = values["tag"]?.string
-    guard let tag = typed.map({ Int($0) }) ?? state.held.first, tag >= 0 else {
-      throw EngineError(
-        "usage", .usage,
-        typed.map { "a delivery tag is a number, not '\($0)'" } ?? "this channel holds no message")
+  private func settle(_ request: QueueRequest) throws(EngineError) -> Outcome {
+    guard let tag = request.deliveryTag ?? state.held.first else {
+      throw EngineError("usage", .usage, "this channel holds no message")
     }
-    let (isMultiple, isRequeued) = (values["multiple"] == true, values["requeue"] != false)
+    var request = request
+    request.deliveryTag = tag
+    let (isMultiple, isRequeued) = (request.has(.multiple), request.has(.requeue))
     let settled = Set(state.held.filter { $0 == tag || isMultiple && ($0 < tag || tag == 0) })
-    let fields: Value = [
-      "tag": .int64(Int64(tag)), "multiple": .boolean(isMultiple), "requeue": .boolean(isRequeued),
-    ]
-    _ = try send(name, fields, on: Self.channel)
-    _ = try call("channel.flow", [:])
+    try send(try request.encoded())
+    try awaitBroker()
     state.held.removeAll(where: settled.contains)
     state.hasUncommittedWork = state.isTransactional
     guard !state.isTransactional else { return .tag("waits for tx.commit", notices: []) }
-    let fate = name == "basic.ack" ? "done" : isRequeued ? "back in the queue" : "rejected"
+    let fate = request.method == .ack ? "done" : isRequeued ? "back in the queue" : "rejected"
     return .tag("\(counted(settled.count, "message")) \(fate)", notices: [])
   }
 
   // Methods.
 
-  private func send(_ name: String, _ values: Value, on channel: Int) throws(EngineError)
-    -> AMQPRequest
+  /// Sends a method, and first opens the channel if necessary.
+  private func send(_ method: AMQPWriter, on channel: Int = AMQPClient.channel) throws(EngineError)
   {
-    guard let request = AMQPRequest.all[name] else { throw .onlyHere("'\(name)'") }
-    let method = try request.method(values)
-    if openChannels.insert(channel).inserted { _ = try call("channel.open", [:], on: channel) }
+    if openChannels.insert(channel).inserted {
+      var open = AMQPWriter(20, 10)
+      open.short("")
+      try frames.send(open, on: channel)
+      _ = try answer()
+    }
     try frames.send(method, on: channel)
-    return request
   }
 
-  /// Sends a method, and reads the fields of the one that answers it.
-  private func call(_ name: String, _ values: Value, on channel: Int = AMQPClient.channel)
+  /// Waits until the broker has processed everything sent so far. `channel.flow` has no other effect.
+  private func awaitBroker() throws(EngineError) {
+    var flow = AMQPWriter(20, 20)
+    flow.number(1, 1)
+    try send(flow)
+    _ = try answer()
+  }
+
+  /// Sends a request, and reads the fields of the broker's reply.
+  private func call(_ request: QueueRequest, on channel: Int = AMQPClient.channel)
     throws(EngineError) -> [Value.Field]
   {
-    let request = try send(name, values, on: channel)
-    var method = try answer()
-    return try method.fields(request.answer ?? "")
+    var method = try request.encoded()
+    if request.method == .channelClose {
+      method.number(200, 2)
+      method.number(0, 5)
+    }
+    try send(method, on: channel)
+    var reply = try answer()
+    return switch request.method {
+    case .queueDeclare: try reply.fields("queue messages:4 consumers:4")
+    case .queuePurge, .queueDelete: try reply.fields("messages:4")
+    case .consume, .cancel: try reply.fields("consumer_tag")
+    default: []
+    }
   }
 
   private func answer() throws(EngineError) -> AMQPFrames.Method {
@@ -243,7 +262,9 @@ final class AMQPClient: ProtocolClient {
   {
     let told = try method.fields("delivery_tag:8 redelivered? exchange routing_key \(more)")
     let (body, properties) = try frames.readMessage()
-    if !isSettled { state.held.append(Record(told).number("delivery_tag")) }
+    if !isSettled {
+      state.held.append(UInt64(truncatingIfNeeded: Record(told).number("delivery_tag")))
+    }
     return [told[0], .init("body", body), told[2], told[3], told[1]] + told.dropFirst(4)
       + [.init("properties", properties)]
   }

@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 import RemoteClient
 
 /// A connection to a broker, a method at a time. It asks for no heartbeats: nothing would send them
@@ -41,12 +42,13 @@ struct AMQPFrames {
     try wire.send(AMQPHandler.greeting)
     var start = try expect(10)
     _ = try start.fields("major:1 minor:1")
-    if let told = try? start.reader.table(), let name = told["product"]?.stringValue {
-      product = "\(name) \(told["version"]?.stringValue ?? "")"
+    if let told = try? start.reader.table(), let name = told[field: "product"]?.string {
+      product = "\(name) \(told[field: "version"]?.string ?? "")"
     }
     var login = AMQPWriter(10, 11)
-    let abilities: Value = ["authentication_failure_close": true, "consumer_cancel_notify": true]
-    login.table([.init("product", "loupe"), .init("capabilities", abilities)])
+    let abilities = ["authentication_failure_close", "consumer_cancel_notify"]
+      .map { TableField($0, .boolean(true)) }
+    login.table([.init("product", .text("loupe")), .init("capabilities", .table(abilities))])
     login.short("PLAIN")
     login.long(Array("\0\(address.user ?? "guest")\0\(address.password ?? "guest")".utf8))
     login.short("en_US")
@@ -84,7 +86,7 @@ struct AMQPFrames {
   }
 
   /// The header and the body of a message.
-  func send(properties: Value?, body: [UInt8], on channel: Int) throws(EngineError) {
+  func send(properties: MessageProperties, body: [UInt8], on channel: Int) throws(EngineError) {
     var bytes: [UInt8] = []
     AMQPHandler.write(properties, body, frameSize: frameSize, on: channel, to: &bytes)
     try wire.send(bytes)
@@ -114,11 +116,10 @@ struct AMQPFrames {
   func readMessage() throws(EngineError) -> (body: Value, properties: Value) {
     var (_, header) = try frame(.header)
     guard (try? header.number(4)) != nil, let size = try? header.number(8),
-      let properties = try? AMQPProperties.read(&header)
+      let properties = try? MessageProperties(&header)
     else { throw .unreadableAnswer("a message has no header") }
     var body: [UInt8] = []
     while body.count < size { body += try frame(.body).1.bytes }
-    let text = String(validating: body, as: UTF8.self)
-    return (text.map(Value.text) ?? .bytes(body), Value(field: properties))
+    return (Value(textOrBytes: body), properties.recordValue)
   }
 }

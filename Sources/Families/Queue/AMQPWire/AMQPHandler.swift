@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 import Server
 import Workbench
 
@@ -69,8 +70,9 @@ final class AMQPHandler: ProtocolHandler {
       "per_consumer_qos", "direct_reply_to",
     ]
     writer.table([
-      .init("capabilities", .document(abilities.map { .init($0, .boolean(true)) })),
-      .init("product", "RabbitMQ"), .init("version", "3.10.25"), .init("platform", "loupe"),
+      .init("capabilities", .table(abilities.map { .init($0, .boolean(true)) })),
+      .init("product", .text("RabbitMQ")), .init("version", .text("3.10.25")),
+      .init("platform", .text("loupe")),
     ])
     writer.long(Array("PLAIN AMQPLAIN".utf8))
     writer.long(Array("en_US".utf8))
@@ -90,14 +92,14 @@ final class AMQPHandler: ProtocolHandler {
       switch (classID, methodID) {
       case (10, _): try takeConnection(methodID, &reader)
       case (20, _): takeChannel(methodID, number)
-      case (60, 40): try beginPublication(&reader, on: channel)
       default:
         guard let channel, !channel.isClosing else { return }
-        guard let method = try AMQPMethod(classID, methodID, &reader) else {
+        guard let request = try QueueRequest(classID, methodID, &reader) else {
           _ = fail(540, "NOT_IMPLEMENTED - method \(classID).\(methodID)", 0)
           return
         }
-        channel.run(method)
+        guard request.method == .publish else { return channel.run(request) }
+        channel.publication = .init(request: request)
       }
     case .header:
       guard let channel, channel.publication != nil else { return }
@@ -107,33 +109,21 @@ final class AMQPHandler: ProtocolHandler {
         return close(channel, code: 406, text: "PRECONDITION_FAILED - message is too large", 60, 40)
       }
       channel.publication?.bodySizeBytes = size
-      channel.publication?.properties = try AMQPProperties.read(&reader)
+      channel.publication?.request.properties = try MessageProperties(&reader)
       publishIfWhole(channel)
     case .body:
-      guard let channel, channel.publication?.properties != nil else { return }
-      channel.publication?.body += payload
+      guard let channel, channel.publication?.bodySizeBytes != nil else { return }
+      channel.publication?.request.body += payload
       publishIfWhole(channel)
     }
   }
 
-  private func beginPublication(_ reader: inout AMQPReader, on channel: AMQPChannel?)
-    throws(AMQPReader.Fault)
-  {
-    guard let channel, !channel.isClosing else { return }
-    _ = try reader.number(2)
-    var options = ["exchange=\(try reader.shortText())", "routing_key=\(try reader.shortText())"]
-    let bits = try reader.bits()
-    if bits & 1 == 1 { options.append("mandatory=true") }
-    if bits >> 1 & 1 == 1 { options.append("immediate=true") }
-    channel.publication = .init(options: options, isMandatory: bits & 1 == 1)
-  }
-
   private func publishIfWhole(_ channel: AMQPChannel) {
-    guard let publication = channel.publication, publication.properties != nil,
-      publication.body.count >= publication.bodySizeBytes
+    guard let publication = channel.publication, let size = publication.bodySizeBytes,
+      publication.request.body.count >= size
     else { return }
     channel.publication = nil
-    channel.publish(publication)
+    channel.publish(publication.request)
   }
 
   // Connection and channels.
@@ -143,9 +133,7 @@ final class AMQPHandler: ProtocolHandler {
   {
     switch methodID {
     case 11:
-      if case .object(let members) = try reader.table() {
-        connection.client.program = members.first { $0.name == "product" }?.value.stringValue ?? ""
-      }
+      connection.client.program = try reader.table()[field: "product"]?.string ?? ""
       let mechanism = try reader.shortText()
       login = AMQPLogin(mechanism, try reader.longBytes())
       var writer = AMQPWriter(10, 30)
@@ -165,6 +153,8 @@ final class AMQPHandler: ProtocolHandler {
       send(AMQPWriter(10, 51), on: 0)
       connection.end()
     case 51: connection.end()
+    // `update-secret` renews a token. RabbitMQ accepts it for a password login, without effect.
+    case 70: send(AMQPWriter(10, 71), on: 0)
     default: break
     }
   }
@@ -175,10 +165,11 @@ final class AMQPHandler: ProtocolHandler {
       _ = fail(503, "COMMAND_INVALID - unexpected 'connection.open'", 0, 10, 40)
       return
     }
-    let words = ["connection.open", "vhost=\(host)"] + login.options
+    let request = QueueRequest(
+      .connectionOpen, [.vhost: host, .user: login.user, .password: login.password])
     do throws(EngineError) {
       let candidate = try AMQPConnection(of: connection.client)
-      candidate.session.run(words: words.map { Array($0.utf8) }) { [unowned self] answer in
+      candidate.session.run(request) { [unowned self] answer in
         switch answer {
         case .success:
           opened = candidate
@@ -293,16 +284,18 @@ final class AMQPHandler: ProtocolHandler {
       default: []
       }
     Self.write(
-      record[field: "properties"], body, frameSize: frameSize, on: channel, to: &connection.output)
+      MessageProperties(recordValue: record[field: "properties"]), body, frameSize: frameSize,
+      on: channel, to: &connection.output)
   }
 
   /// The header and the body of a message.
   static func write(
-    _ properties: Value?, _ body: [UInt8], frameSize: Int, on channel: Int, to output: inout [UInt8]
+    _ properties: MessageProperties, _ body: [UInt8], frameSize: Int, on channel: Int,
+    to output: inout [UInt8]
   ) {
     var header = AMQPWriter(60, 0)
     header.number(body.count, 8)
-    AMQPProperties.write(properties, to: &header)
+    properties.encode(to: &header)
     write(.header, header.bytes[...], on: channel, to: &output)
     var rest = body[...]
     while !rest.isEmpty {

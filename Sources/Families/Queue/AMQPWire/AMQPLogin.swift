@@ -1,9 +1,9 @@
-import Core
+import QueueEngine
 
 /// Who a client says it is.
 struct AMQPLogin {
-  private var user = ""
-  private var password = ""
+  private(set) var user = ""
+  private(set) var password = ""
 
   init(_ mechanism: String, _ response: [UInt8]) {
     if mechanism == "AMQPLAIN" {
@@ -12,8 +12,8 @@ struct AMQPLogin {
       sized.long(response)
       var reader = AMQPReader(sized.bytes)
       let table = try? reader.table()
-      user = table?["LOGIN"]?.stringValue ?? ""
-      password = table?["PASSWORD"]?.stringValue ?? ""
+      user = table?[field: "LOGIN"]?.string ?? ""
+      password = table?[field: "PASSWORD"]?.string ?? ""
     } else {
       let parts = response.split(separator: 0, omittingEmptySubsequences: false)
       guard parts.count == 3 else { return }
@@ -21,6 +21,4 @@ struct AMQPLogin {
       password = String(decoding: parts[2], as: UTF8.self)
     }
   }
-
-  var options: [String] { ["user=\(user)", "password=\(password)"] }
 }

@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 
 /// Reads what frames of AMQP 0-9-1 hold.
 ///
@@ -13,8 +14,6 @@ struct AMQPReader {
   private(set) var offset = 0
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-  var isAtEnd: Bool { offset == bytes.count }
 
   mutating func take(_ count: Int) throws(Fault) -> ArraySlice<UInt8> {
     guard count >= 0, count <= bytes.count - offset else { throw Fault() }
@@ -33,57 +32,65 @@ struct AMQPReader {
   mutating func bits() throws(Fault) -> UInt8 { try take(1).first ?? 0 }
 
   mutating func shortText() throws(Fault) -> String {
-    String(decoding: try take(try number(1)), as: UTF8.self)
+    ShortString.text(of: Array(try take(try number(1))))
   }
 
   mutating func longBytes() throws(Fault) -> [UInt8] { Array(try take(try number(4))) }
 
-  /// A table as JSON, which commands take.
-  mutating func table(depth: Int = 0) throws(Fault) -> JSON {
+  mutating func table(depth: Int = 0) throws(Fault) -> FieldTable {
     guard depth < Self.depthMax else { throw Fault() }
     let end = try number(4) + offset
     guard end <= bytes.count else { throw Fault() }
-    var members: [JSON.Member] = []
+    var fields: FieldTable = []
     while offset < end {
       let name = try shortText()
-      members.append(JSON.Member(name, try value(depth: depth + 1)))
+      fields.append(TableField(name, try value(depth: depth + 1)))
     }
-    return .object(members)
+    return fields
   }
 
-  private mutating func value(depth: Int) throws(Fault) -> JSON {
-    switch Character(Unicode.Scalar(try take(1).first ?? 0)) {
-    case "t": return .bool(try number(1) != 0)
-    case "b": return .int(Int64(Int8(truncatingIfNeeded: try number(1))))
-    case "B": return .int(Int64(try number(1)))
-    case "s": return .int(Int64(Int16(truncatingIfNeeded: try number(2))))
-    case "u": return .int(Int64(try number(2)))
-    case "I": return .int(Int64(Int32(truncatingIfNeeded: try number(4))))
-    case "i": return .int(Int64(try number(4)))
-    case "l", "L", "T": return .int(Int64(try number(8)))
-    case "f":
-      return Self.json(Double(Float(bitPattern: UInt32(truncatingIfNeeded: try number(4)))))
-    case "d": return Self.json(Double(bitPattern: UInt64(bitPattern: Int64(try number(8)))))
+  private mutating func value(depth: Int) throws(Fault) -> FieldValue {
+    let letter = Unicode.Scalar(try bits())
+    if let type = FieldValue.IntegerType(rawValue: letter) {
+      let (size, isSigned, _) = type.format
+      let shift = isSigned ? 64 - 8 * size : 0
+      return .integer((Int64(try number(size)) << shift) >> shift, type)
+    }
+    switch letter {
+    case "t": return .boolean(try number(1) != 0)
+    case "T": return .timestamp(UInt64(truncatingIfNeeded: try number(8)))
+    case "f": return .float(Float(bitPattern: UInt32(truncatingIfNeeded: try number(4))))
+    case "d": return .double(Double(bitPattern: UInt64(truncatingIfNeeded: try number(8))))
     case "D":
-      let scale = try number(1)
-      let digits = String(Int32(truncatingIfNeeded: try number(4)))
-      return .number("\(digits)E-\(scale)")
-    case "S", "x": return .string(String(decoding: try longBytes(), as: UTF8.self))
-    case "F": return try table(depth: depth)
+      let scale = try bits()
+      return .decimal(digits: Int32(truncatingIfNeeded: try number(4)), scale: scale)
+    case "S": return .longString(try longBytes())
+    case "x": return .bytes(try longBytes())
+    case "F": return .table(try table(depth: depth))
     case "A":
       guard depth < Self.depthMax else { throw Fault() }
       let end = try number(4) + offset
       guard end <= bytes.count else { throw Fault() }
-      var elements: [JSON] = []
+      var elements: [FieldValue] = []
       while offset < end { elements.append(try value(depth: depth + 1)) }
       return .array(elements)
-    case "V": return .null
+    case "V": return .void
     default: throw Fault()
     }
   }
 
-  /// JSON has no infinity.
-  private static func json(_ number: Double) -> JSON {
-    number.isFinite ? .number("\(number)") : .null
+  /// Fields as a line tells them: `name` is a short text, `name:4` a number, `name?` a bit.
+  mutating func fields(_ line: String) throws(Fault) -> [Value.Field] {
+    var fields: [Value.Field] = []
+    for field in line.split(separator: " ") {
+      let name = String(field.prefix { $0 != ":" && $0 != "?" })
+      if let size = Int(field.dropFirst(name.count + 1)) {
+        fields.append(.init(name, .int64(Int64(try number(size)))))
+      } else {
+        let isBit = field.hasSuffix("?")
+        fields.append(.init(name, isBit ? .boolean(try bits() & 1 == 1) : .text(try shortText())))
+      }
+    }
+    return fields
   }
 }

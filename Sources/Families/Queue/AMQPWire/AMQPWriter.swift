@@ -1,4 +1,5 @@
 import Core
+import QueueEngine
 
 /// Writes what frames of AMQP 0-9-1 hold.
 struct AMQPWriter {
@@ -20,12 +21,19 @@ struct AMQPWriter {
 
   mutating func append(_ more: [UInt8]) { bytes += more }
 
-  /// At most 255 bytes, as the type has it.
+  /// A longer text, such as an error message, is truncated to 255 bytes.
   mutating func short(_ text: String) {
-    var cut = Array(text.utf8.prefix(255))
-    while String(validating: cut, as: UTF8.self) == nil, !cut.isEmpty { cut.removeLast() }
-    number(cut.count, 1)
-    bytes += cut
+    var bytes = ShortString.bytes(of: text)
+    if bytes.count > 255 {
+      let end = (0...255).last { !UTF8.isContinuation(bytes[$0]) } ?? 0
+      bytes.removeSubrange(end...)
+    }
+    short(bytes)
+  }
+
+  mutating func short(_ text: [UInt8]) {
+    number(text.count, 1)
+    bytes += text
   }
 
   mutating func long(_ text: [UInt8]) {
@@ -33,7 +41,7 @@ struct AMQPWriter {
     bytes += text
   }
 
-  mutating func table(_ fields: [Value.Field]) {
+  mutating func table(_ fields: FieldTable) {
     var inner = AMQPWriter()
     for field in fields {
       inner.short(field.name)
@@ -42,39 +50,42 @@ struct AMQPWriter {
     long(inner.bytes)
   }
 
-  private mutating func value(_ value: Value) {
+  private mutating func value(_ value: FieldValue) {
     switch value {
-    case .null, .special: type("V")
+    case .void: type("V")
     case .boolean(let flag):
       type("t")
       number(flag ? 1 : 0, 1)
-    case .int32(let number):
-      type("I")
-      self.number(Int(number), 4)
-    case .int64(let number):
-      type("l")
-      self.number(Int(number), 8)
+    case .integer(let number, let kind):
+      type(kind.rawValue)
+      self.number(Int(number), kind.format.sizeBytes)
+    case .float(let number):
+      type("f")
+      bytes.append(bigEndian: number.bitPattern)
     case .double(let number):
       type("d")
-      self.number(Int(bitPattern: UInt(number.bitPattern)), 8)
-    case .text(let text), .decimal(let text):
+      bytes.append(bigEndian: number.bitPattern)
+    case .decimal(let digits, let scale):
+      type("D")
+      bytes.append(scale)
+      bytes.append(bigEndian: digits)
+    case .timestamp(let seconds):
+      type("T")
+      bytes.append(bigEndian: seconds)
+    case .longString(let bytes):
       type("S")
-      long(Array(text.utf8))
-    case .bytes(let bytes, _), .objectID(let bytes):
+      long(bytes)
+    case .bytes(let bytes):
       type("x")
       long(bytes)
-    case .date(let milliseconds):
-      type("T")
-      number(Int(milliseconds / 1000), 8)
     case .array(let elements):
       var inner = AMQPWriter()
       for element in elements { inner.value(element) }
       type("A")
       long(inner.bytes)
-    case .document(let fields):
+    case .table(let fields):
       type("F")
       table(fields)
-    case .encoded(let encoded): self.value(encoded.document.decoded)
     }
   }
 

@@ -33,17 +33,28 @@ final class QueueEngine: Engine {
     throws(EngineError) -> Outcome
   {
     guard let first = words.first else { return .tag("", notices: []) }
+    return try runStep(words, for: session) { () throws(EngineError) in
+      try run(first, words, attachment, session)
+    }
+  }
+
+  /// Runs a command with the dead-lettering that follows from it, and logs both as one record.
+  /// - Parameter words: the command, for `\why`.
+  func runStep(
+    _ words: [[UInt8]], for session: QueueSession, _ command: () throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome {
+    session.lastRequest = nil
     broker.now = max(broker.now, environment.time.nowMilliseconds)
     (broker.trace, broker.needsMajority) = (Trace(), false)
     do throws(EngineError) {
-      let outcome = try run(first, words, attachment, session)
+      let outcome = try command()
       try broker.runErrands()
       try commit()
       broker.trace.finish(words, broker.wal)
       (session.lastTrace, session.lastRefusal) = (broker.trace, nil)
       return outcome
     } catch {
-      try handle(error, words, session)
+      try handle(error, session)
       throw error
     }
   }
@@ -51,15 +62,7 @@ final class QueueEngine: Engine {
   private func run(
     _ first: [UInt8], _ words: [[UInt8]], _ attachment: [UInt8], _ session: QueueSession
   ) throws(EngineError) -> Outcome {
-    if let (command, count) = CommandTable.find(words) {
-      let call = try Call(command, words.dropFirst(count), self, session)
-      if call.channel.sentCount > 0 {
-        // Whoever speaks has read what it was sent.
-        call.channel.sentCount = 0
-        if !call.channel.waitingQueues.isEmpty { try broker.resume(call.channel) }
-      }
-      return try command.run(call)
-    }
+    if let call = try Call(words) { return try session.perform(call) }
     let name = String(decoding: first, as: UTF8.self)
     if name == TransientState.command {
       return try TransientState.resume(words.dropFirst().first ?? [], broker)
@@ -81,9 +84,7 @@ final class QueueEngine: Engine {
 
   /// An error of the broker closes the channel or the connection, as the protocol has it. What the
   /// command did before stays.
-  private func handle(_ error: EngineError, _ words: [[UInt8]], _ session: QueueSession)
-    throws(EngineError)
-  {
+  private func handle(_ error: EngineError, _ session: QueueSession) throws(EngineError) {
     if error.category == .device || error.category == .corruption { return restart() }
     (session.lastTrace, session.lastRefusal) = (nil, nil)
     // Where nobody may log in there is nothing to close.

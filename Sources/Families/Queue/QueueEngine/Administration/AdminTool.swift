@@ -53,7 +53,7 @@ enum AdminTool {
     case "publish": return try publish(line, session)
     case "get": return try get(line, session)
     case "purge":
-      _ = try session.perform(["queue.purge", try needed("name", line)])
+      try session.perform(QueueRequest(.queuePurge, [.queue: try needed("name", line)]))
       return .tag("queue purged", notices: [])
     case "close":
       return try control(["close_connection", try needed("name", line)], line, session)
@@ -91,7 +91,7 @@ enum AdminTool {
           + passed(["type", "auto_delete", "internal", "arguments"], line))
     case "queue":
       _ = try session.perform(
-        ["queue.declare", try needed("name", line), durable]
+        ["queue.declare", "", "name=\(try needed("name", line))", durable]
           + passed(["auto_delete", "arguments"], line)
           + (line.named("queue_type").map { ["x-queue-type=\($0)"] } ?? []))
     case "binding":
@@ -174,22 +174,27 @@ enum AdminTool {
     guard let count = Int(line.named("count") ?? "1"), count >= 0 else {
       throw .usage("count is a number of messages")
     }
-    _ = try session.perform(["queue.declare", queue, "passive"])
+    try session.perform(QueueRequest(.queueDeclare, [.queue: queue], flags: [.passive]))
     var records: [Record] = []
     while records.count < count {
       try session.engine.broker.pollBudget()
-      guard case .records(let found) = try session.perform(["basic.get", queue]),
+      guard case .records(let found) = try session.perform(QueueRequest(.get, [.queue: queue])),
         let record = found.first, record.fields.first?.name != "empty"
       else { break }
       records.append(record)
     }
     guard !records.isEmpty else { return .tag("No items", notices: []) }
-    switch mode {
-    case "ack_requeue_false": _ = try session.perform(["basic.ack", "0", "multiple"])
-    case "reject_requeue_false":
-      _ = try session.perform(["basic.nack", "0", "multiple", "requeue=false"])
-    default: _ = try session.perform(["basic.nack", "0", "multiple"])
-    }
+    var settling = QueueRequest(mode == "ack_requeue_false" ? .ack : .nack, flags: [.multiple])
+    if mode != "reject_requeue_false" { settling.flags.append(.requeue) }
+    settling.deliveryTag = 0
+    try session.perform(settling)
     return .records(records)
+  }
+}
+
+extension QueueSession {
+  /// Runs the prompt command that a `rabbitmqadmin` line stands for. Both take values as text.
+  fileprivate func perform(_ words: [String]) throws(EngineError) -> Outcome {
+    try perform(try QueueRequest(words: words.map { Array($0.utf8) }))
   }
 }

@@ -67,7 +67,7 @@ extension ControlTool {
         rows.add([
           ("vhost", host.name), ("name", policy.name), ("pattern", policy.pattern.text),
           ("apply-to", policy.target.rawValue),
-          ("definition", Value.document(policy.definition).json.serialized()),
+          ("definition", policy.definition.json.serialized()),
           ("priority", "\(policy.priority)"),
         ])
       }

@@ -3,7 +3,8 @@ import Core
 /// One thing that a broker is told once and keeps: a queue, a user, a policy.
 ///
 /// The JSON is that of `definitions.json`, so the journal, a checkpoint and a file of RabbitMQ say
-/// the same in the same words. A queue has its number besides, in the journal alone.
+/// the same in the same words. Only the journal also has a queue's `number`, and
+/// `arguments.typed` for arguments that JSON cannot represent.
 struct Definition: Equatable, Sendable {
   /// What is defined; the raw value stands in the journal.
   enum Kind: UInt8, CaseIterable, Sendable {
@@ -37,9 +38,13 @@ struct Definition: Equatable, Sendable {
   var kind: Kind
   var json: JSON
 
-  init(_ kind: Kind, _ json: JSON) {
-    self.kind = kind
-    self.json = json
+  /// - Parameter arguments: of an exchange, a queue or a binding.
+  init(_ kind: Kind, _ json: JSON, arguments: FieldTable? = nil) {
+    (self.kind, self.json) = (kind, json)
+    guard let arguments, case .object(var members) = json else { return }
+    members.insert(.init("arguments", arguments.json), at: 0)
+    if !arguments.isJSON { members.append(.init("arguments.typed", .string(arguments.typedText))) }
+    self.json = .object(members)
   }
 
   static func host(_ host: VirtualHost) -> Definition {
@@ -78,7 +83,7 @@ struct Definition: Equatable, Sendable {
       isOperators ? .operatorPolicy : .policy,
       [
         "apply-to": .string(policy.target.rawValue),
-        "definition": Value.document(policy.definition).json, "name": .string(policy.name),
+        "definition": policy.definition.json, "name": .string(policy.name),
         "pattern": .string(policy.pattern.text), "priority": .int(policy.priority),
         "vhost": .string(host.name),
       ])
@@ -86,36 +91,33 @@ struct Definition: Equatable, Sendable {
 
   static func exchange(_ exchange: Exchange, in host: VirtualHost) -> Definition {
     var members: [JSON.Member] = [
-      .init("arguments", Value.document(exchange.arguments).json),
       .init("auto_delete", .bool(exchange.isAutoDelete)),
       .init("durable", .bool(exchange.isDurable)), .init("name", .string(exchange.name)),
       .init("type", .string(exchange.typeName)), .init("vhost", .string(host.name)),
     ]
     if exchange.isInternal { members.append(.init("internal", true)) }
-    return Definition(.exchange, .object(members))
+    return Definition(.exchange, .object(members), arguments: exchange.arguments)
   }
 
   static func queue(_ queue: Queue) -> Definition {
     Definition(
       .queue,
       [
-        "arguments": Value.document(queue.arguments).json,
         "auto_delete": .bool(queue.isAutoDelete), "durable": .bool(queue.isDurable),
         "name": .string(queue.name), "number": .int(queue.number),
         "type": .string(queue.kind.rawValue), "vhost": .string(queue.host.name),
-      ])
+      ], arguments: queue.arguments)
   }
 
   static func binding(_ binding: Binding, in host: VirtualHost) -> Definition {
     Definition(
       .binding,
       [
-        "arguments": Value.document(binding.arguments).json,
         "destination": .string(binding.destination.name),
         "destination_type": .string(binding.destination.kind),
         "routing_key": .string(binding.routingKey), "source": .string(binding.source.name),
         "vhost": .string(host.name),
-      ])
+      ], arguments: binding.arguments)
   }
 
   static func setting(_ name: String, _ value: String) -> Definition {
@@ -136,10 +138,11 @@ extension Definition {
   func flag(_ name: String) -> Bool { json[name] == true }
 
   func table(_ name: String) throws(EngineError) -> FieldTable {
+    if let text = json[name + ".typed"]?.stringValue { return try FieldTable(typedText: text) }
     switch json[name] {
     case nil, .null, .array([]): return []
     case .some(let member):
-      guard case .document(let fields)? = Value(member) else {
+      guard let fields = FieldValue(member)?.table else {
         throw .usage("'\(name)' of a \(kind.word) is no object: \(member.serialized().prefix(200))")
       }
       return fields

@@ -16,8 +16,7 @@ enum DefinitionsFile {
     var members = Definition.Kind.allCases.compactMap { kind -> JSON.Member? in
       guard let name = kind.member else { return nil }
       let listed = all.filter { $0.kind == kind && !isPrivate($0, broker) }
-      return JSON.Member(
-        name, .array(listed.map { $0.kind == .queue ? numberless($0.json) : $0.json }))
+      return JSON.Member(name, .array(listed.map { exported($0.json) }))
     }
     let parameters = all.filter { $0.kind == .operatorPolicy }.map(parameter)
     members += [
@@ -35,9 +34,9 @@ enum DefinitionsFile {
       && host?.queues[definition.json["name"]?.stringValue ?? ""]?.isExclusive == true
   }
 
-  private static func numberless(_ json: JSON) -> JSON {
+  private static func exported(_ json: JSON) -> JSON {
     guard case .object(let members) = json else { return json }
-    return .object(members.filter { $0.name != "number" })
+    return .object(members.filter { $0.name != "number" && $0.name != "arguments.typed" })
   }
 
   private static func parameter(_ policy: Definition) -> JSON {

@@ -45,7 +45,7 @@ extension ControlTool {
     let ready = queue.readyCount
     let policy = queue.host.policies.first { $0.name == queue.policy }
     let bounds = queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy }
-    let definition = Value.document(PolicyValues(policy, bounds).fields).json.serialized()
+    let definition = PolicyValues(policy, bounds).fields.json.serialized()
     return [
       ("name", queue.name), ("durable", "\(queue.isDurable)"),
       ("auto_delete", "\(queue.isAutoDelete)"), ("arguments", ErlangText.list(queue.arguments)),

@@ -32,7 +32,7 @@ final class Binding {
     var kind: String
     var destination: String
     var routingKey: String
-    /// The arguments as JSON; empty where there are none.
+    /// The sorted arguments with their types; empty if there are none.
     var arguments: String
   }
 
@@ -58,10 +58,11 @@ final class Binding {
   var id: ID { Self.id(destination, routingKey, arguments) }
 
   static func id(_ destination: Destination, _ key: String, _ arguments: FieldTable) -> ID {
-    let sorted = arguments.sorted { $0.name < $1.name }
+    var sorted = arguments
+    sorted.sortByName()
     return ID(
       kind: destination.kind, destination: destination.name, routingKey: key,
-      arguments: sorted.isEmpty ? "" : Value.document(sorted).json.serialized())
+      arguments: sorted.isEmpty ? "" : sorted.isJSON ? sorted.json.serialized() : sorted.typedText)
   }
 
   var isDurable: Bool { source.isDurable && destination.isDurable }

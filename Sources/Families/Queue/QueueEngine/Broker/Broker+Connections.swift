@@ -92,7 +92,7 @@ extension Broker {
     try close(connection)
   }
 
-  static func forcedClosure(_ reason: String) -> FieldTable {
+  static func forcedClosure(_ reason: String) -> [Value.Field] {
     [
       Value.Field("close", .int32(Int32(ReplyCode.connectionForced.rawValue))),
       Value.Field("text", .text("CONNECTION_FORCED - \(reason)")),

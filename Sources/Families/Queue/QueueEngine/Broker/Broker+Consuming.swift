@@ -1,36 +1,28 @@
 import Core
-
-/// What is asked for by `basic.consume`.
-struct Subscription {
-  var queue: String
-  var tag: String
-  var isAutomatic = false
-  var isExclusive = false
-  var arguments: FieldTable = []
-  var isBrief = false
-}
+import Storage
 
 /// Consumers come and go; single messages are fetched.
 extension Broker {
-  private static let consumerArguments = ["x-priority", "x-cancel-on-ha-failover", "x-credit"]
-
   /// - Returns: the consumer's tag.
-  func subscribe(_ wish: Subscription, on channel: Channel) throws(EngineError) -> String {
-    if channel.consumers[wish.tag] != nil
-      || !wish.tag.isEmpty && channel.replyConsumer?.tag == wish.tag
+  func subscribe(_ request: QueueRequest, isBrief: Bool, on channel: Channel) throws(EngineError)
+    -> String
+  {
+    let (tag, isExclusive) = (request[.consumerTag], request.has(.exclusive))
+    if channel.consumers[tag] != nil
+      || !tag.isEmpty && channel.replyConsumer?.tag == tag
     {
-      throw .amqp(.notAllowed, "attempt to reuse consumer tag '\(wish.tag)'")
+      throw .amqp(.notAllowed, "attempt to reuse consumer tag '\(tag)'")
     }
-    if wish.queue == Self.replyPrefix { return try subscribeToReplies(wish, on: channel) }
-    let name = try expanded(wish.queue, channel)
+    if request[.queue] == Self.replyPrefix { return try subscribeToReplies(request, on: channel) }
+    let name = try expanded(request[.queue], channel)
     try check(channel.connection, .read, "queue", name)
     let queue = try queue(name, for: channel)
-    if let priority = wish.arguments[field: "x-priority"], priority.integer == nil {
+    if let priority = request.arguments[field: "x-priority"], priority.integer == nil {
       throw .precondition(
         "invalid arg 'x-priority' for \(queue.description): \"expected integer, got "
           + "\(priority.typeName)\"")
     }
-    if wish.arguments[field: "x-stream-offset"] != nil {
+    if request.arguments[field: "x-stream-offset"] != nil {
       throw .precondition(
         "invalid arg 'x-stream-offset' for \(queue.description) of queue type "
           + "rabbit_\(queue.kind.rawValue)_queue")
@@ -40,13 +32,13 @@ extension Broker {
     }
     let isTaken =
       queue.hasSingleActiveConsumer
-      ? wish.isExclusive
-      : queue.exclusiveConsumer != nil || wish.isExclusive && queue.consumerCount > 0
+      ? isExclusive
+      : queue.exclusiveConsumer != nil || isExclusive && queue.consumerCount > 0
     if isTaken { throw .amqp(.accessRefused, "\(queue.description) in exclusive use") }
     let consumer = Consumer(
-      tag: wish.tag.isEmpty ? makeName("amq.ctag") : wish.tag, channel: channel, queue: queue,
-      isAutomatic: wish.isAutomatic, isExclusive: wish.isExclusive,
-      prefetchCount: channel.prefetchCount, arguments: wish.arguments, isBrief: wish.isBrief)
+      tag: tag.isEmpty ? makeName("amq.ctag") : tag, channel: channel, queue: queue,
+      isAutomatic: request.has(.noAck), isExclusive: isExclusive,
+      prefetchCount: channel.prefetchCount, arguments: request.arguments, isBrief: isBrief)
     add(consumer)
     try dispatch(queue)
     return consumer.tag
@@ -66,12 +58,12 @@ extension Broker {
   }
 
   /// Answers come to this channel without a queue.
-  private func subscribeToReplies(_ wish: Subscription, on channel: Channel) throws(EngineError)
+  private func subscribeToReplies(_ request: QueueRequest, on channel: Channel) throws(EngineError)
     -> String
   {
-    guard wish.isAutomatic else { throw .precondition("reply consumer cannot acknowledge") }
+    guard request.has(.noAck) else { throw .precondition("reply consumer cannot acknowledge") }
     guard channel.replyConsumer == nil else { throw .precondition("reply consumer already set") }
-    let tag = wish.tag.isEmpty ? makeName("amq.ctag") : wish.tag
+    let tag = request[.consumerTag].isEmpty ? makeName("amq.ctag") : request[.consumerTag]
     channel.replyConsumer = ReplyConsumer(tag: tag, suffix: makeName("g1"))
     changeCount += 1
     return tag
@@ -107,7 +99,7 @@ extension Broker {
   /// The first message of a queue, fetched by hand.
   /// - Returns: nil if none is ready.
   func fetch(_ name: String, isAutomatic: Bool, on channel: Channel) throws(EngineError)
-    -> FieldTable?
+    -> [Value.Field]?
   {
     let name = try expanded(name, channel)
     try check(channel.connection, .read, "queue", name)
@@ -138,5 +130,23 @@ extension Broker {
       Self.shown(entry, of: queue, isFetched: true), tag: tag, isRedelivered: entry.isRedelivered)
     fields.insert(Value.Field("message_count", .int64(Int64(queue.readyCount))), at: 5)
     return fields
+  }
+
+  /// The first messages that are ready, which stay where they are.
+  func ready(in queue: Queue, _ countMax: Int) throws(EngineError) -> [QueuedMessage] {
+    var found = Array(queue.returned.elements.prefix(countMax))
+    for level in queue.levels.indices.reversed() where found.count < countMax {
+      found += try onDisk { () throws(StorageError) in
+        try queue.levels[level].prefix(countMax - found.count, wal.pages)
+      }
+    }
+    return found
+  }
+
+  func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
+    try ready(in: queue, countMax).map { entry in
+      let fields = deliveryFields(entry.message, tag: 0, isRedelivered: entry.isRedelivered)
+      return Record(Self.brief(Array(fields.dropFirst())))
+    }
   }
 }

@@ -136,26 +136,28 @@ extension Broker {
     guard queue.kind == .quorum, entry.deliveryCount > 0 || isFetched else { return entry.message }
     let message = entry.message
     var properties = message.properties
-    properties.headers.set("x-delivery-count", .int64(Int64(entry.deliveryCount)))
+    properties.headers.setAndSort("x-delivery-count", .integer(Int64(entry.deliveryCount), .int64))
     return Message(
       exchange: message.exchange, routingKey: message.routingKey, properties: properties,
       body: message.body)
   }
 
   /// Without what says nothing: so a message fits a line of a terminal.
-  static func brief(_ fields: FieldTable) -> FieldTable {
-    var brief: FieldTable = []
+  static func brief(_ fields: [Value.Field]) -> [Value.Field] {
+    var brief: [Value.Field] = []
     for field in fields {
       switch field.name {
       case "exchange": if field.value != .text("") { brief.append(field) }
       case "redelivered": if field.value != .boolean(false) { brief.append(field) }
       case "properties":
-        guard case .document(var properties) = field.value else { continue }
+        var properties = MessageProperties(recordValue: field.value).fields
         if properties[field: "delivery_mode"]?.integer == 2 {
           brief.append(Value.Field("persistent", .boolean(true)))
         }
         properties.remove("delivery_mode")
-        if !properties.isEmpty { brief.append(Value.Field("properties", .document(properties))) }
+        if !properties.isEmpty {
+          brief.append(Value.Field("properties", FieldValue.table(properties).shown))
+        }
       default: brief.append(field)
       }
     }
@@ -163,13 +165,14 @@ extension Broker {
   }
 
   /// What a client sees of a message.
-  func deliveryFields(_ message: Message, tag: UInt64, isRedelivered: Bool) -> FieldTable {
+  func deliveryFields(_ message: Message, tag: UInt64, isRedelivered: Bool) -> [Value.Field] {
     [
-      Value.Field("delivery_tag", .int64(Int64(tag))), Value.Field("body", message.bodyValue),
+      Value.Field("delivery_tag", .int64(Int64(tag))),
+      Value.Field("body", Value(textOrBytes: message.body)),
       Value.Field("exchange", .text(message.exchange)),
       Value.Field("routing_key", .text(message.routingKey)),
       Value.Field("redelivered", .boolean(isRedelivered)),
-      Value.Field("properties", .document(message.properties.fields)),
+      Value.Field("properties", message.properties.recordValue),
     ]
   }
 }

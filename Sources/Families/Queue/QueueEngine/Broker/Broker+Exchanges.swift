@@ -146,7 +146,10 @@ extension Broker {
     }
     let (source, destination) = try ends(of: plan, by: connection)
     let id = Binding.id(destination, plan.routingKey, plan.arguments)
-    guard let binding = source.bindings[id] else { return }
+    // Earlier releases stored a client's arguments with JSON's types only.
+    let asJSON = FieldValue(plan.arguments.json)?.table ?? plan.arguments
+    let storedID = Binding.id(destination, plan.routingKey, asJSON)
+    guard let binding = source.bindings[id] ?? source.bindings[storedID] else { return }
     if case .queue(let queue) = destination { try checkOwner(of: queue, connection) }
     remove(binding, of: host)
   }

@@ -147,7 +147,7 @@ extension Broker {
     let old = waiting.message
     var properties = old.properties
     let delay = Self.delay(of: old) ?? 0
-    properties.headers.set(Self.delayHeader, .int64(-delay))
+    properties.headers.set(Self.delayHeader, .integer(-delay, .int64))
     let message = Message(
       exchange: old.exchange, routingKey: old.routingKey, otherKeys: old.otherKeys,
       properties: properties, body: old.body)

@@ -87,7 +87,7 @@ final class Broker {
 
   var sortedConnections: [Connection] { connections.values.sorted { $0.name < $1.name } }
 
-  func push(_ fields: FieldTable, to session: String) {
+  func push(_ fields: [Value.Field], to session: String) {
     events.append(.record(Record(fields)), to: session)
   }
 

@@ -26,13 +26,14 @@ struct DeadLetter {
     var headers = properties.headers
     let own = message.properties.keys(inHeader: "CC") ?? []
     var death: FieldTable = [
-      Value.Field("reason", .text(reason.rawValue)), Value.Field("queue", .text(queue)),
-      Value.Field("time", .int64(seconds)), Value.Field("exchange", .text(message.exchange)),
-      Value.Field(
+      TableField("reason", .text(reason.rawValue)), TableField("queue", .text(queue)),
+      TableField("time", .timestamp(UInt64(clamping: seconds))),
+      TableField("exchange", .text(message.exchange)),
+      TableField(
         "routing-keys", .array(([message.routingKey] + own).map { .text($0) })),
     ]
     if let expiration = properties.expiration {
-      death.append(Value.Field("original-expiration", .text(expiration)))
+      death.append(TableField("original-expiration", .text(expiration)))
       properties.fields.remove("expiration")
     }
     Self.note(death, in: &headers)
@@ -47,7 +48,7 @@ struct DeadLetter {
   /// Adds a death to the header. One of the same queue for the same reason is counted and moves to
   /// the front.
   private static func note(_ death: FieldTable, in headers: inout FieldTable) {
-    var deaths: [Value] = []
+    var deaths: [FieldValue] = []
     if case .array(let earlier)? = headers[field: "x-death"] {
       deaths = earlier
     } else {
@@ -55,25 +56,29 @@ struct DeadLetter {
         headers.set("x-first-death-" + name, death[field: name] ?? .text(""))
       }
     }
-    var newest: FieldTable = [Value.Field("count", .int64(1))] + death
+    var newest: FieldTable = [TableField("count", .integer(1, .int64))] + death
     let same = deaths.firstIndex { earlier in
-      earlier["queue"] == death[field: "queue"] && earlier["reason"] == death[field: "reason"]
+      ["queue", "reason"].allSatisfy { earlier.table?[field: $0] == death[field: $0] }
     }
-    if let same, case .document(var earlier) = deaths.remove(at: same) {
+    if let same, var earlier = deaths.remove(at: same).table {
       let count = earlier[field: "count"]?.integer ?? 0
-      earlier.set("count", .int64(count == .max ? count : count + 1))
+      earlier.set("count", .integer(count == .max ? count : count + 1, .int64))
       newest = earlier
     }
-    headers.set("x-death", .array([.document(newest)] + deaths))
+    // RabbitMQ leaves only a message's first death unsorted.
+    if headers[field: "x-death"] != nil { newest.sortByName() }
+    headers.setAndSort("x-death", .array([.table(newest)] + deaths))
   }
 
   /// Whether a message has been in a queue before and came back to it without anybody's doing: it
   /// would go round for ever.
   static func isCycle(_ message: Message, to queue: Queue) -> Bool {
     guard case .array(let deaths)? = message.properties.headers[field: "x-death"],
-      let last = deaths.firstIndex(where: { $0["queue"] == .text(queue.name) })
+      let last = deaths.firstIndex(where: { $0.table?[field: "queue"] == .text(queue.name) })
     else { return false }
-    return deaths[...last].allSatisfy { $0["reason"] != .text(Reason.rejected.rawValue) }
+    return deaths[...last].allSatisfy {
+      $0.table?[field: "reason"] != .text(Reason.rejected.rawValue)
+    }
   }
 }
 

@@ -17,38 +17,33 @@ struct HeaderMatch {
   }
 
   func matches(_ headers: FieldTable) -> Bool {
-    let isMet = { (field: Value.Field) -> Bool in
+    let isMet = { (field: TableField) -> Bool in
       guard let value = headers[field: field.name] else { return false }
-      return field.value == .null || Self.areEqual(field.value, value)
+      return field.value == .void || Self.areEqual(field.value, value)
     }
     return wantsAll ? wanted.allSatisfy(isMet) : wanted.contains(where: isMet)
   }
 
-  /// Numbers of different types are equal where they say the same.
-  private static func areEqual(_ a: Value, _ b: Value) -> Bool {
-    if a == b { return true }
-    if let first = a.integer, let second = b.integer { return first == second }
-    guard let first = number(a), let second = number(b) else { return false }
-    return first == second
-  }
-
-  private static func number(_ value: Value) -> Double? {
-    if case .double(let number) = value { return number }
-    return value.integer.map(Double.init)
+  /// Erlang's `==`, under which an integer equals a float of the same value.
+  private static func areEqual(_ a: FieldValue, _ b: FieldValue) -> Bool {
+    switch (a.untyped, b.untyped) {
+    case (.integer(let whole, _), .double(let real)), (.double(let real), .integer(let whole, _)):
+      Int64(exactly: real) == whole
+    case (let first, let second): first == second
+    }
   }
 
   /// - Throws: 406 where `x-match` is none of the four words.
   static func check(_ arguments: FieldTable) throws(EngineError) {
-    switch arguments[field: "x-match"] {
-    case nil, .text("all"), .text("any"), .text("all-with-x"), .text("any-with-x"): return
-    case .text(let other):
-      throw .precondition(
-        "Invalid x-match field value \(ErlangText.binary(other)); expected all, any, all-with-x, "
-          + "or any-with-x")
-    case .some(let value):
+    guard let value = arguments[field: "x-match"] else { return }
+    guard let mode = value.string else {
       throw .precondition(
         "Invalid x-match field type \(value.typeName) (value \(ErlangText.term(value))); "
           + "expected longstr")
     }
+    guard !["all", "any", "all-with-x", "any-with-x"].contains(mode) else { return }
+    throw .precondition(
+      "Invalid x-match field value \(ErlangText.binary(mode)); expected all, any, all-with-x, "
+        + "or any-with-x")
   }
 }

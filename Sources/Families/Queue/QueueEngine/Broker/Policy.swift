@@ -96,7 +96,7 @@ struct PolicyValues: Equatable {
     }
   }
 
-  subscript(name: String) -> Value? { values[field: name] }
+  subscript(name: String) -> FieldValue? { values[field: name] }
 
   var fields: FieldTable { values }
 }

@@ -1,32 +1,26 @@
 import Core
 
-/// A command with what was typed behind its name.
+/// A parsed prompt command: its positional words and its options.
 struct Call {
-  let engine: QueueEngine
-  let session: QueueSession
-  let channel: Channel
-  private let command: Command
+  let command: Command
   private var words: [[UInt8]] = []
   private var values: [(name: String, value: [UInt8]?)] = []
-
-  var broker: Broker { engine.broker }
-  var connection: Connection { channel.connection }
-  var host: VirtualHost { channel.connection.host }
 
   /// Tells words from options.
   ///
   /// An option is `name=value` with a name that the command knows, or a flag alone. Whatever is
   /// needed as a word is one, even if it looks like an option: a body may say anything.
-  init(
-    _ command: Command, _ parts: ArraySlice<[UInt8]>, _ engine: QueueEngine, _ session: QueueSession
-  )
-    throws(EngineError)
-  {
-    self.engine = engine
-    self.session = session
+  /// - Returns: nil if the line does not start with the name of a command.
+  init?(_ line: [[UInt8]]) throws(EngineError) {
+    guard let (command, count) = CommandTable.find(line) else { return nil }
     self.command = command
-    channel = try engine.broker.channel(
-      of: session.name, isLoggingIn: command.name == "connection.open")
+    var parts = line.dropFirst(count)
+    if case .method(.queueDeclare) = command.action, parts.first == [],
+      let named = parts.dropFirst().first, named.starts(with: Self.namePrefix.utf8)
+    {
+      words = [Array(named.dropFirst(Self.namePrefix.count))]
+      parts = parts.dropFirst(2)
+    }
     // Programs put the words first, and then nothing has to be told apart.
     let needed = command.words.count - command.optionalCount
     let options = parts.map { Self.option($0, of: command) }
@@ -49,6 +43,16 @@ struct Call {
     }
   }
 
+  private static let namePrefix = "name="
+
+  /// The words that name the queue in `queue.declare`. The name is optional there, so one that looks
+  /// like an option is written as `"" name=durable`.
+  static func words(naming queue: String) -> [[UInt8]] {
+    let name = ShortString.bytes(of: queue)
+    let isOption = CommandTable.command("queue.declare").flatMap { option(name, of: $0) } != nil
+    return isOption ? [[], Array(namePrefix.utf8) + name] : [name]
+  }
+
   /// `header.` and a short string.
   private static let optionNameLengthMax = 262
 
@@ -67,11 +71,17 @@ struct Call {
       )
     }
     if command.hasOption(name) { return (name, value) }
-    if command.takesArguments, name.hasPrefix("x-") || name == "alternate-exchange" {
+    if command.takesArguments, isArgument(name) || name == "arguments.typed" {
       return (name, value)
     }
-    let isProperty = MessageProperties.kind(of: name) != nil || name.hasPrefix("header.")
+    let isProperty =
+      MessageProperties.kind(of: name) != nil || name.hasPrefix("header.")
+      || name == "properties.typed"
     return command.takesProperties && isProperty ? (name, value) : nil
+  }
+
+  private static func isArgument(_ name: String) -> Bool {
+    name.hasPrefix("x-") || name == "alternate-exchange"
   }
 
   private static func unexpected(_ part: [UInt8], _ command: Command) -> EngineError {
@@ -85,19 +95,19 @@ struct Call {
 
   var wordCount: Int { words.count }
 
-  func bytes(_ index: Int) -> [UInt8] { index < words.count ? words[index] : [] }
+  private func bytes(_ index: Int) -> [UInt8] { index < words.count ? words[index] : [] }
 
-  func word(_ index: Int) -> String { String(decoding: bytes(index), as: UTF8.self) }
+  func word(_ index: Int) -> String { ShortString.text(of: bytes(index)) }
 
-  func text(_ name: String) -> String? {
+  private func text(_ name: String) -> String? {
     for (option, value) in values where option == name {
-      return value.map { String(decoding: $0, as: UTF8.self) }
+      return value.map(ShortString.text)
     }
     return nil
   }
 
   /// - Throws: `usage` for what is neither yes nor no.
-  func flag(_ name: String) throws(EngineError) -> Bool? {
+  private func flag(_ name: String) throws(EngineError) -> Bool? {
     guard let found = values.last(where: { $0.name == name }) else { return nil }
     guard let value = found.value else { return true }
     switch String(decoding: value, as: UTF8.self).lowercased() {
@@ -117,13 +127,15 @@ struct Call {
   }
 
   /// `arguments={…}`, and each `x-…=` besides.
-  func arguments() throws(EngineError) -> FieldTable {
+  private func arguments() throws(EngineError) -> FieldTable {
     var table: FieldTable = []
     for (name, value) in values {
       guard let value else { continue }
       if name == "arguments" {
         for field in try Self.table(value, name) { table.set(field.name, field.value) }
-      } else if name.hasPrefix("x-") || name == "alternate-exchange" {
+      } else if name == "arguments.typed" {
+        table += try Self.table(value, name)
+      } else if Self.isArgument(name) {
         table.set(name, Self.value(value))
       }
     }
@@ -131,40 +143,107 @@ struct Call {
   }
 
   /// `properties={…}`, and each property by its name.
-  func properties() throws(EngineError) -> MessageProperties {
+  private func properties() throws(EngineError) -> MessageProperties {
     var properties = MessageProperties()
     for (name, bytes) in values {
       if name == "persistent" {
-        if try flag(name) == true { try properties.set("delivery_mode", .int32(2)) }
+        if try flag(name) == true { try properties.set("delivery_mode", .number(2)) }
         continue
       }
       guard let bytes else { continue }
-      if name == "properties" {
+      if name == "properties" || name == "properties.typed" {
         for field in try Self.table(bytes, name) { try properties.set(field.name, field.value) }
       } else if name.hasPrefix("header.") {
         properties.headers.set(String(name.dropFirst("header.".count)), Self.value(bytes))
       } else if let kind = MessageProperties.kind(of: name) {
         try properties.set(
-          name, kind == .text ? .text(String(decoding: bytes, as: UTF8.self)) : Self.value(bytes))
+          name, kind == .text ? .longString(bytes) : Self.value(bytes))
       }
     }
     return properties
   }
 
   /// A value that was typed: JSON where it is some, else a text.
-  private static func value(_ bytes: [UInt8]) -> Value {
-    if let json = try? JSON(parsing: bytes), let value = Value(json) { return value }
-    return .text(String(decoding: bytes, as: UTF8.self))
+  private static func value(_ bytes: [UInt8]) -> FieldValue {
+    if let json = try? JSON(parsing: bytes), let value = FieldValue(json) { return value }
+    return .longString(bytes)
   }
 
   private static func table(_ bytes: [UInt8], _ name: String) throws(EngineError) -> FieldTable {
+    if name.hasSuffix(".typed") { return try FieldTable(typedText: ShortString.text(of: bytes)) }
     let json: JSON
     do throws(JSON.SyntaxError) { json = try JSON(parsing: bytes) } catch {
       throw .usage("\(name) is no JSON: \(error.message)", hint: "\(name)={\"a\": 1}")
     }
-    guard case .document(let fields)? = Value(json) else {
+    guard let fields = FieldValue(json)?.table else {
       throw .usage("\(name) is a JSON object", hint: "\(name)={\"a\": 1}")
     }
     return fields
+  }
+}
+
+extension Call {
+  /// The request that the command stands for.
+  /// - Parameter exists: looks up the queue or exchange in `publish DESTINATION BODY`.
+  func request(
+    _ method: AMQPMethod,
+    exists: (AMQPMethod.Name, String) throws(EngineError) -> Bool = { _, _ in true }
+  ) throws(EngineError) -> QueueRequest {
+    var request = QueueRequest(method)
+    for field in method.layout.fields {
+      switch field {
+      case .reserved: break
+      case .name(let name): request[name] = value(of: name)
+      case .flags(let all):
+        for one in all where try flag(one.rawValue) ?? (one == .requeue) && one != .noWait {
+          request.flags.append(one)
+        }
+      case .prefetch:
+        request.prefetch = (
+          try number("prefetch_size", max: Int(UInt32.max)) ?? 0,
+          try number("prefetch_count", max: 65_535) ?? 0
+        )
+      case .deliveryTag:
+        request.deliveryTag = UInt64(word(0))
+        guard request.deliveryTag != nil || words.isEmpty else {
+          throw .usage("a delivery tag is a number, not '\(word(0))'")
+        }
+      case .arguments: request.arguments = try arguments()
+      }
+    }
+    guard method == .publish else { return request }
+    if words.count == 2 {
+      let (exchange, key) = try Self.destination(word(0), exists)
+      (request[.exchange], request[.routingKey]) = (exchange, text("routing_key") ?? key)
+    } else if command.words.count == 2, text("exchange") ?? text("routing_key") == nil {
+      throw .usage("publish needs a queue and a body", hint: "publish tasks \"resize 1.png\"")
+    }
+    (request.properties, request.body) = (try properties(), words.last ?? [])
+    return request
+  }
+
+  private func value(of name: AMQPMethod.Name) -> String {
+    if let index = command.words.firstIndex(where: { $0.rawValue == name.rawValue }) {
+      return word(index)
+    }
+    if let text = text(name.rawValue) { return text }
+    return switch name {
+    case .type: "direct"
+    case .vhost: VirtualHost.defaultName
+    case .user, .password: text("user") ?? User.guestName
+    default: ""
+    }
+  }
+
+  /// Resolves a queue's name, or an exchange's with an optional routing key: `logs/error.db`.
+  private static func destination(
+    _ name: String, _ exists: (AMQPMethod.Name, String) throws(EngineError) -> Bool
+  ) throws(EngineError) -> (exchange: String, key: String) {
+    if try exists(.queue, name) { return ("", name) }
+    if let slash = name.firstIndex(of: "/"), try exists(.exchange, String(name[..<slash])) {
+      return (String(name[..<slash]), String(name[name.index(after: slash)...]))
+    }
+    if !name.isEmpty, try exists(.exchange, name) { return (name, "") }
+    throw .amqp(.notFound, "no queue and no exchange '\(name)'")
   }
 }

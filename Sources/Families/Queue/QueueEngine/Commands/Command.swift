@@ -1,10 +1,10 @@
 import Core
 
-/// One command: what may follow its name, and what it does.
+/// A command of the prompt: its syntax, and the AMQP method or local action that it runs.
 struct Command: Sendable {
   /// What a word behind the name is, for messages and completion.
   enum Word: String, Sendable {
-    case queue, exchange, body, tag, host, user, destination, source, mode
+    case queue, exchange, body, tag, destination, source, mode
     case consumer = "consumer_tag"
   }
 
@@ -42,17 +42,43 @@ struct Command: Sendable {
     static let noWait = flag("nowait", "has no meaning here")
   }
 
+  typealias LocalAction = @Sendable (Call, Broker, Channel) throws(EngineError) -> Outcome
+
+  enum Action: Sendable {
+    case method(AMQPMethod)
+    case local(LocalAction)
+  }
+
   /// As typed: `queue.declare`.
-  var name: String
-  var words: [Word]
+  let name: String
+  let words: [Word]
   /// How many of the words may be left out, from the end.
-  var optionalCount = 0
-  var options: [Option] = []
-  /// Names of options that are made up: `x-max-length=10` stands for a member of `arguments`.
-  var takesArguments = false
-  /// Properties of a message are options too.
-  var takesProperties = false
-  var run: @Sendable (Call) throws(EngineError) -> Outcome
+  let optionalCount: Int
+  let options: [Option]
+  let action: Action
+
+  /// - Parameter name: of a short form, such as `get`.
+  init(
+    _ method: AMQPMethod, as name: String? = nil, _ words: [Word] = [], optionalCount: Int = 0,
+    _ options: [Option] = []
+  ) {
+    (self.name, self.words, self.options) = (name ?? method.rawValue, words, options)
+    (self.optionalCount, action) = (optionalCount, .method(method))
+  }
+
+  init(
+    _ name: String, _ words: [Word] = [], optionalCount: Int = 0, _ options: [Option] = [],
+    run: @escaping LocalAction
+  ) {
+    (self.name, self.words, self.options) = (name, words, options)
+    (self.optionalCount, action) = (optionalCount, .local(run))
+  }
+
+  /// Whether an option such as `x-max-length=10` stands for a field of `arguments`.
+  var takesArguments: Bool { hasOption("arguments") }
+
+  /// Whether message properties are options too.
+  var takesProperties: Bool { hasOption("properties") }
 
   func option(_ name: String) -> Option? { options.first { $0.name == name } }
 
@@ -64,33 +90,5 @@ struct Command: Sendable {
       options[index].kind == .flag && options[index].name.utf8.count == word.count
         && options[index].name.utf8.elementsEqual(word)
     }.map { options[$0].name }
-  }
-}
-
-/// All commands but the lines for RabbitMQ's own tools.
-enum CommandTable {
-  static let commands: [Command] =
-    exchangeCommands + queueCommands + publishingCommands + consumingCommands + settlingCommands
-    + channelCommands + listingCommands
-  private static let byName: [String: Command] = {
-    var table: [String: Command] = [:]
-    for command in commands { table[command.name] = command }
-    return table
-  }()
-
-  static func command(_ name: String) -> Command? { byName[name] }
-
-  /// The command that some words begin with, and how many of them are its name: a dot and a blank
-  /// are the same.
-  static func find(_ words: [[UInt8]]) -> (command: Command, wordCount: Int)? {
-    guard let first = words.first else { return nil }
-    let name = String(decoding: first, as: UTF8.self)
-    if let command = byName[name] { return (command, 1) }
-    if words.count > 1, let command = byName["\(name).\(String(decoding: words[1], as: UTF8.self))"]
-    {
-      return (command, 2)
-    }
-    // `queue declare tasks` comes as `declare tasks`: the family's name is a route.
-    return (byName[name.lowercased()] ?? byName["queue.\(name)"]).map { ($0, 1) }
   }
 }

@@ -89,7 +89,7 @@ struct Trace: Snapshot {
     journalEnd = wal.log?.endLSN ?? 0
   }
 
-  private var typed: [[UInt8]] = []
+  var typed: [[UInt8]] = []
 
   /// As it is shown.
   var told: Trace {

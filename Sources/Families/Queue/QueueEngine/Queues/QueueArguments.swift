@@ -28,7 +28,7 @@ enum QueueArguments {
   /// - Throws: 406 for an unknown one.
   static func kind(_ arguments: FieldTable, _ resource: String) throws(EngineError) -> Queue.Kind {
     guard let type = arguments[field: "x-queue-type"] else { return .classic }
-    guard case .text(let name) = type else {
+    guard let name = type.string else {
       throw invalid("x-queue-type", resource, "{unacceptable_type,\(type.typeName)}")
     }
     if name == "stream" {
@@ -63,7 +63,9 @@ enum QueueArguments {
     .precondition("invalid arg '\(name)' for \(resource): \(fault)")
   }
 
-  private static func fault(in value: Value, _ name: String, _ arguments: FieldTable) -> String? {
+  private static func fault(in value: FieldValue, _ name: String, _ arguments: FieldTable)
+    -> String?
+  {
     switch name {
     case "x-expires": numberFault(value, isZeroAllowed: false, max: durationMax)
     case "x-message-ttl": numberFault(value, max: durationMax)
@@ -94,7 +96,9 @@ enum QueueArguments {
     }
   }
 
-  private static func numberFault(_ value: Value, isZeroAllowed: Bool = true, max: Int64 = .max)
+  private static func numberFault(
+    _ value: FieldValue, isZeroAllowed: Bool = true, max: Int64 = .max
+  )
     -> String?
   {
     guard let number = value.integer else { return "\"expected integer, got \(value.typeName)\"" }
@@ -103,7 +107,9 @@ enum QueueArguments {
     return number > max ? "{value_too_large,\(number)}" : nil
   }
 
-  private static func textFault(_ value: Value, among words: [String] = [], _ fault: String = "")
+  private static func textFault(
+    _ value: FieldValue, among words: [String] = [], _ fault: String = ""
+  )
     -> String?
   {
     guard let text = value.string else { return "{unacceptable_type,\(value.typeName)}" }
@@ -139,8 +145,10 @@ enum Equivalence {
       guard let first, let second else {
         throw inequivalent(name, resource, Self.typed(first), Self.typed(second))
       }
-      if let one = first.integer, one == second.integer { continue }
-      throw inequivalent(name, resource, bare(first), bare(second))
+      if first.untyped == second.untyped { continue }
+      throw inequivalent(
+        name, resource, first == .void ? "none" : bare(first),
+        second == .void ? "none" : bare(second))
     }
   }
 
@@ -152,11 +160,11 @@ enum Equivalence {
       hint: "declare it as it is, or delete it first")
   }
 
-  private static func bare(_ value: Value) -> String {
-    "'\(value.string ?? ErlangText.term(value))'"
+  private static func bare(_ value: FieldValue) -> String {
+    "'\(value.untyped.string ?? ErlangText.term(value))'"
   }
 
-  private static func typed(_ value: Value?) -> String {
+  private static func typed(_ value: FieldValue?) -> String {
     value.map { "the value \(bare($0)) of type '\($0.typeName)'" } ?? "none"
   }
 }

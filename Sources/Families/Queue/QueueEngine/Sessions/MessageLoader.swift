@@ -8,7 +8,7 @@ final class MessageLoader: BulkLoader {
   let columns: [TableShape.Column]
   let target: String
   let assumptions = [Assumption("each row is a message, a JSON object with the columns' names")]
-  private let queue: [UInt8]
+  private let queue: String
   /// A queue that exists keeps its settings and bindings, whatever happens.
   private let isNew: Bool
 
@@ -21,14 +21,13 @@ final class MessageLoader: BulkLoader {
     }
     isNew = host.queues[table.name] == nil
     columns = table.columns
-    queue = Array(table.name.utf8)
+    queue = table.name
     target = "queue \(table.name)"
   }
 
-  private static func words(_ words: String...) -> [[UInt8]] { words.map { Array($0.utf8) } }
-
   var opening: [IntakeStatement] {
-    isNew ? [.words([Array("queue.declare".utf8), queue, Array("durable".utf8)])] : []
+    isNew
+      ? [.words(QueueRequest(.queueDeclare, [.queue: queue], flags: [.durable]).storedWords)] : []
   }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
@@ -38,10 +37,9 @@ final class MessageLoader: BulkLoader {
         guard let cell = batch.cell(row: row, column: index) else { continue }
         members.append(JSON.Member(column.name, Self.json(cell, column.type)))
       }
-      let body = Array(JSON.object(members).serialized(spaced: true).utf8)
-      let options = Self.words("delivery_mode=2")
-      return .words(
-        [Array("basic.publish".utf8), body, Array("routing_key=".utf8) + queue] + options)
+      var request = QueueRequest(.publish, [.routingKey: queue])
+      request.body = Array(JSON.object(members).serialized(spaced: true).utf8)
+      return .words(request.storedWords + [Array("persistent".utf8)])
     }
   }
 
@@ -57,7 +55,7 @@ final class MessageLoader: BulkLoader {
   var closing: [IntakeStatement] { [] }
 
   var abandoning: [IntakeStatement] {
-    [.words([Array((isNew ? "queue.delete" : "queue.purge").utf8), queue])]
+    [.words(QueueRequest(isNew ? .queueDelete : .queuePurge, [.queue: queue]).storedWords)]
   }
 }
 

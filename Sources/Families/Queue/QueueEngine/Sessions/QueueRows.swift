@@ -45,7 +45,7 @@ final class QueueRows: RowSource {
       batch.append(message.exchange)
       batch.append(message.routingKey)
       batch.append(entry.isRedelivered ? "true" : "false")
-      batch.append(Value.document(message.properties.fields).json.serialized())
+      batch.append(message.properties.fields.json.serialized())
     }
     next = end
     return batch

@@ -8,6 +8,8 @@ final class QueueSession: Session {
   unowned let engine: QueueEngine
   /// What the last command did.
   var lastTrace: Trace?
+  /// The last command, if it came from the wire protocol and therefore has no words.
+  var lastRequest: QueueRequest?
   /// Why the last command was refused.
   var lastRefusal: RefusalSnapshot?
   var replicaPlaces = ReplicaPlaces.single
@@ -79,13 +81,54 @@ final class QueueSession: Session {
     try engine.execute(words, attachment: [], for: self)
   }
 
-  /// Runs a command as a part of another.
-  func perform(_ words: [String]) throws(EngineError) -> Outcome {
-    let words = words.map { Array($0.utf8) }
-    guard let (command, count) = CommandTable.find(words) else {
-      throw .usage("there is no command '\(String(decoding: words.first ?? [], as: UTF8.self))'")
+  func execute(request: any Request) throws(EngineError) -> Outcome {
+    guard let request = request as? QueueRequest else {
+      return try execute(words: request.storedWords)
     }
-    return try command.run(try Call(command, words.dropFirst(count), engine, self))
+    defer { lastRequest = request }
+    return try engine.runStep([], for: self) { () throws(EngineError) in try perform(request) }
+  }
+
+  /// Runs a request within the current step.
+  @discardableResult
+  func perform(_ request: QueueRequest) throws(EngineError) -> Outcome {
+    try engine.broker.execute(
+      request, on: try channel(isLoggingIn: request.method == .connectionOpen))
+  }
+
+  /// Runs a prompt command within the current step.
+  func perform(_ call: Call) throws(EngineError) -> Outcome {
+    let channel = try channel(isLoggingIn: call.command.name == "connection.open")
+    switch call.command.action {
+    case .local(let run): return try run(call, engine.broker, channel)
+    case .method(let method):
+      let (host, prefetchCount) = (channel.connection.host, channel.prefetchCount)
+      let request: QueueRequest
+      do throws(EngineError) {
+        request = try call.request(method) { kind, name in
+          kind == .queue ? host.queues[name] != nil : host.exchanges[name] != nil
+        }
+      } catch {
+        // The virtual host's error for a missing destination suggests a similar name.
+        if error.category == .reference { _ = try host.queue(call.word(0)) }
+        throw error
+      }
+      let prefetch = try call.number("prefetch", max: 65_535)
+      if let prefetch { channel.prefetchCount = prefetch }
+      defer { if prefetch != nil { channel.prefetchCount = prefetchCount } }
+      let isBrief = call.command.name != method.rawValue
+      return try engine.broker.execute(request, on: channel, isBrief: isBrief)
+    }
+  }
+
+  private func channel(isLoggingIn: Bool) throws(EngineError) -> Channel {
+    let channel = try engine.broker.channel(of: name, isLoggingIn: isLoggingIn)
+    if channel.sentCount > 0 {
+      // A client that sends a command has read its deliveries.
+      channel.sentCount = 0
+      try engine.broker.resume(channel)
+    }
+    return channel
   }
 
   var preamble: [String]? {
@@ -94,7 +137,10 @@ final class QueueSession: Session {
 
   func close() { engine.close(self) }
 
-  func why() -> (any Snapshot)? { lastTrace }
+  func why() -> (any Snapshot)? {
+    if let lastRequest { lastTrace?.typed = lastRequest.storedWords }
+    return lastTrace
+  }
 
   func whyRefused() -> (any Snapshot)? { lastRefusal }
 }

@@ -9,9 +9,13 @@ import Core
 /// | 1, 2 | no, yes | |
 /// | 3, 4 | an integer of 32 or 64 bits | signed varint |
 /// | 5 | a double | 8, little-endian |
-/// | 6 | a text | size and UTF-8 |
+/// | 6, 13 | a long string, a byte array | size and bytes |
 /// | 7 | an array | count and values |
 /// | 8 | a table | as above |
+/// | 9 | any other integer | its AMQP letter, signed varint |
+/// | 10 | a float | its bits, varint |
+/// | 11 | a decimal | digits as signed varint, scale |
+/// | 12 | a timestamp | varint |
 extension [UInt8] {
   mutating func append(table fields: FieldTable) {
     append(count: fields.count)
@@ -21,30 +25,57 @@ extension [UInt8] {
     }
   }
 
-  mutating func append(value: Value) {
+  private mutating func append(value: FieldValue) {
     switch value {
+    case .void: append(0)
     case .boolean(let flag): append(flag ? 2 : 1)
-    case .int32(let number):
-      append(3)
-      append(number: number)
-    case .int64(let number):
-      append(4)
+    case .integer(let number, let type):
+      self += type == .int32 ? [3] : type == .int64 ? [4] : [9, UInt8(ascii: type.rawValue)]
       append(number: number)
     case .double(let number):
       append(5)
       append(littleEndian: number.bitPattern)
-    case .text(let text):
+    case .longString(let bytes):
       append(6)
-      append(text: text)
+      append(sized: bytes)
     case .array(let elements):
       append(7)
       append(list: elements) { $0.append(value: $1) }
-    case .document(let fields):
+    case .table(let fields):
       append(8)
       append(table: fields)
-    // JSON, from which all values come, has no others.
-    case .null, .special, .decimal, .bytes, .objectID, .date, .encoded: append(0)
+    case .float(let number):
+      append(10)
+      append(number: number.bitPattern)
+    case .decimal(let digits, let scale):
+      append(11)
+      append(number: digits)
+      append(scale)
+    case .timestamp(let seconds):
+      append(12)
+      append(number: seconds)
+    case .bytes(let bytes):
+      append(13)
+      append(sized: bytes)
     }
+  }
+}
+
+/// Definitions and stored requests are text. A table that JSON cannot represent appears there as
+/// the Base64 of its stored form, under its usual name with the suffix `.typed`.
+extension [TableField] {
+  var typedText: String {
+    var bytes: [UInt8] = []
+    bytes.append(table: self)
+    return Base64.text(of: bytes)
+  }
+
+  init(typedText: String) throws(EngineError) {
+    do throws(RecordFault) {
+      self = try RecordReader.read(Base64.bytes(of: typedText) ?? []) {
+        (reader) throws(RecordFault) in try reader.table()
+      }
+    } catch { throw .usage("'\(typedText.prefix(40))' is not an encoded field table") }
   }
 }
 
@@ -60,25 +91,34 @@ extension RecordReader {
     fields.reserveCapacity(min(count, 64))
     for _ in 0..<count {
       let name = try text()
-      fields.append(Value.Field(name, try value(depth: depth + 1)))
+      fields.append(TableField(name, try value(depth: depth + 1)))
     }
     return fields
   }
 
-  private mutating func value(depth: Int) throws(RecordFault) -> Value {
+  private mutating func value(depth: Int) throws(RecordFault) -> FieldValue {
     guard depth < Self.depthMax else { throw fault("nested too deep") }
     switch try byte() {
-    case 0: return .null
+    case 0: return .void
     case 1: return .boolean(false)
     case 2: return .boolean(true)
-    case 3: return .int32(try number())
-    case 4: return .int64(try signed())
+    case 3: return .integer(Int64(try number(Int32.self)), .int32)
+    case 4: return .integer(try signed(), .int64)
     case 5: return .double(Double(bitPattern: try fixed64()))
-    case 6: return .text(try text())
+    case 6: return .longString(try array())
     case 7:
       return .array(
         try list { (reader) throws(RecordFault) in try reader.value(depth: depth + 1) })
-    case 8: return .document(try table(depth: depth + 1))
+    case 8: return .table(try table(depth: depth))
+    case 9:
+      guard let type = FieldValue.IntegerType(rawValue: Unicode.Scalar(try byte())) else {
+        throw fault("an integer of an unknown type")
+      }
+      return .integer(try signed(), type)
+    case 10: return .float(Float(bitPattern: try number()))
+    case 11: return .decimal(digits: try number(), scale: try byte())
+    case 12: return .timestamp(try number())
+    case 13: return .bytes(try array())
     default: throw fault("a value of an unknown type")
     }
   }

@@ -22,11 +22,6 @@ final class Message {
     self.body = body
     isPersistent = !properties.fields.isEmpty && properties.isPersistent
   }
-
-  /// The body as a value: a text where it is one.
-  var bodyValue: Value {
-    String(validating: body, as: UTF8.self).map { .text($0) } ?? .bytes(body)
-  }
 }
 
 /// A message in a queue.

@@ -3,13 +3,14 @@ import Core
 /// The properties of a message: those that were set, by AMQP's names.
 ///
 /// **Source:** AMQP 0-9-1, class basic.
-struct MessageProperties: Equatable, Sendable {
+package struct MessageProperties: Equatable, Sendable {
   /// What a property holds.
-  enum Kind {
+  package enum Kind: Sendable {
     case text, octet, timestamp, table
   }
 
-  static let kinds: [(name: String, kind: Kind, summary: String)] = [
+  /// In their order on the wire.
+  package static let kinds: [(name: String, kind: Kind, summary: String)] = [
     ("content_type", .text, "what the body is: application/json"),
     ("content_encoding", .text, "how the body is packed: gzip"),
     ("headers", .table, "a table of your own, as JSON"),
@@ -26,17 +27,15 @@ struct MessageProperties: Equatable, Sendable {
     ("cluster_id", .text, "of no use any more"),
   ]
 
-  var fields: FieldTable = []
+  package var fields: FieldTable
 
-  init() {}
-
-  init(_ fields: FieldTable) { self.fields = fields }
+  package init(_ fields: FieldTable = []) { self.fields = fields }
 
   static func kind(of name: String) -> Kind? { kinds.first { $0.name == name }?.kind }
 
   /// Sets a property that was written as JSON, or as bare text.
   /// - Throws: `usage` where the property has another type.
-  mutating func set(_ name: String, _ value: Value) throws(EngineError) {
+  mutating func set(_ name: String, _ value: FieldValue) throws(EngineError) {
     guard let kind = Self.kind(of: name) else {
       throw .usage(
         "messages have no property '\(name)'",
@@ -46,21 +45,19 @@ struct MessageProperties: Equatable, Sendable {
     fields.set(name, try Self.checked(value, kind, name))
   }
 
-  private static func checked(_ value: Value, _ kind: Kind, _ name: String) throws(EngineError)
-    -> Value
+  private static func checked(_ value: FieldValue, _ kind: Kind, _ name: String) throws(EngineError)
+    -> FieldValue
   {
     switch (kind, value) {
-    case (.text, .text(let text)):
-      if text.utf8.count <= 255 { return value }
+    case (.text, .longString(let bytes)):
+      if bytes.count <= 255 { return value }
       throw .usage("property '\(name)' has at most 255 bytes")
-    case (.text, .int32), (.text, .int64), (.text, .double): return .text(value.json.serialized())
-    case (.octet, .int32(0...255)), (.timestamp, .int32(0...)), (.timestamp, .int64(0...)),
-      (.table, .document):
+    case (.text, .integer), (.text, .double): return .text(value.json.serialized())
+    case (.octet, .integer(0...255, _)), (.timestamp, .integer(0..., _)), (.timestamp, .timestamp),
+      (.table, .table):
       return value
-    case (.octet, .text(let text)):
-      if let number = UInt8(text) { return .int32(Int32(number)) }
-    case (.timestamp, .text(let text)):
-      if let number = Int64(text), number >= 0 { return .int64(number) }
+    case (.octet, .longString), (.timestamp, .longString):
+      if let number = Int64(value.string ?? "") { return try checked(.number(number), kind, name) }
     default: break
     }
     let wanted =
@@ -74,8 +71,8 @@ struct MessageProperties: Equatable, Sendable {
   }
 
   var headers: FieldTable {
-    get { if case .document(let table)? = fields[field: "headers"] { table } else { [] } }
-    set { fields.set("headers", .document(newValue)) }
+    get { fields[field: "headers"]?.table ?? [] }
+    set { fields.set("headers", .table(newValue)) }
   }
 
   var priority: Int { Int(fields[field: "priority"]?.integer ?? 0) }
@@ -87,9 +84,26 @@ struct MessageProperties: Equatable, Sendable {
   /// The routing keys in a header (CC, BCC).
   /// - Returns: nil if the header is no array.
   func keys(inHeader name: String) -> [String]? {
-    guard case .document(let table)? = fields[field: "headers"] else { return [] }
-    guard let value = table[field: name] else { return [] }
+    guard let value = headers[field: name] else { return [] }
     guard case .array(let elements) = value else { return nil }
     return elements.compactMap(\.string)
   }
+}
+
+/// A delivery's record carries the properties themselves. The prompt shows them as a document, and
+/// the wire protocol reads them with their AMQP types.
+extension MessageProperties: EncodedDocument {
+  package var recordValue: Value { .encoded(Value.Encoded(self)) }
+
+  package init(recordValue: Value?) {
+    if case .encoded(let encoded)? = recordValue, let properties = encoded.document as? Self {
+      self = properties
+    } else {
+      self.init()
+    }
+  }
+
+  package var decoded: Value { FieldValue.table(fields).shown }
+
+  package func write(to output: inout [UInt8]) { fields.json.write(to: &output, spaced: true) }
 }

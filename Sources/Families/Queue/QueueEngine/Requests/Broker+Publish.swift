@@ -1,102 +1,38 @@
 import Core
 
-extension CommandTable {
-  private static let publishingOptions: [Command.Option] = [
-    .exchange, .routingKey, .flag("mandatory", "comes back if no queue takes it"),
-    .flag("immediate", "is not supported by RabbitMQ"),
-    .flag("persistent", "the same as delivery_mode=2"),
-    .init(name: "properties", kind: .table, summary: "all properties at once, as JSON"),
-  ]
-
-  /// Messages go out.
-  static let publishingCommands: [Command] = [
-    Command(
-      name: "basic.publish", words: [.body], options: publishingOptions, takesProperties: true
-    ) { (call) throws(EngineError) in
-      try publish(
-        call.bytes(0), to: call.text("exchange") ?? "", key: call.text("routing_key") ?? "", call)
-    },
-    Command(
-      name: "publish", words: [.destination, .body], optionalCount: 1, options: publishingOptions,
-      takesProperties: true
-    ) { (call) throws(EngineError) in
-      if call.wordCount == 1 {
-        guard call.text("exchange") != nil || call.text("routing_key") != nil else {
-          throw .usage("publish needs a queue and a body", hint: "publish tasks \"resize 1.png\"")
-        }
-        return try publish(
-          call.bytes(0), to: call.text("exchange") ?? "", key: call.text("routing_key") ?? "", call)
-      }
-      let (exchange, key) = try destination(call.word(0), call)
-      return try publish(call.bytes(1), to: exchange, key: call.text("routing_key") ?? key, call)
-    },
-  ]
-
-  /// A queue by its name, or an exchange with a routing key behind a slash: `logs/error.db`.
-  private static func destination(_ name: String, _ call: Call) throws(EngineError)
-    -> (exchange: String, key: String)
-  {
-    if call.host.queues[name] != nil { return ("", name) }
-    if let slash = name.firstIndex(of: "/"), call.host.exchanges[String(name[..<slash])] != nil {
-      return (String(name[..<slash]), String(name[name.index(after: slash)...]))
-    }
-    if !name.isEmpty, call.host.exchanges[name] != nil { return (name, "") }
-    _ = try call.host.queue(name)
-    return ("", name)
-  }
-
-  private static func publish(_ body: [UInt8], to exchangeName: String, key: String, _ call: Call)
-    throws(EngineError) -> Outcome
-  {
-    if try call.flag("immediate") == true { throw .amqp(.notImplemented, "immediate=true") }
-    let isMandatory = try call.flag("mandatory") ?? false
-    return try call.broker.publish(
-      Publication(
-        exchange: exchangeName, routingKey: key, properties: try call.properties(), body: body,
-        isMandatory: isMandatory), on: call.channel)
-  }
-}
-
-/// What `basic.publish` asks for.
-struct Publication {
-  var exchange: String
-  var routingKey: String
-  var properties: MessageProperties
-  var body: [UInt8]
-  var isMandatory = false
-}
-
+/// `basic.publish`: validates a message, routes it, and confirms or returns it.
 extension Broker {
   /// RabbitMQ's `max_message_size`.
   static let bodySizeBytesMax = 128 << 20
 
   /// Publishes a message on a channel.
   /// - Returns: the confirm, where the channel has them; else where the message went.
-  func publish(_ wish: Publication, on channel: Channel) throws(EngineError) -> Outcome {
-    guard wish.body.count <= Self.bodySizeBytesMax else {
+  func publish(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
+    if request.has(.immediate) { throw .amqp(.notImplemented, "immediate=true") }
+    guard request.body.count <= Self.bodySizeBytesMax else {
       throw .precondition(
-        "message size \(wish.body.count) is larger than configured max size "
+        "message size \(request.body.count) is larger than configured max size "
           + "\(Self.bodySizeBytesMax)")
     }
     let connection = channel.connection
-    try check(connection, .write, "exchange", wish.exchange)
-    let exchange = try connection.host.exchange(wish.exchange)
+    try check(connection, .write, "exchange", request[.exchange])
+    let exchange = try connection.host.exchange(request[.exchange])
     if exchange.isInternal {
       throw .amqp(
         .accessRefused,
         "cannot publish to internal \(connection.host.resource("exchange", exchange.name))")
     }
-    let message = try message(wish, on: channel)
+    let message = try message(request, on: channel)
     trace.begin(message, exchange)
     let route = route(message, from: exchange, in: connection.host)
     if channel.transaction != nil {
       channel.transaction?.publications.append(
-        .init(message: message, route: route, isMandatory: wish.isMandatory))
+        .init(message: message, route: route, isMandatory: request.has(.mandatory)))
       changeCount += 1
       return .tag("waits for tx.commit", notices: [])
     }
     let isAccepted = try deliver(message, by: route, in: connection.host)
-    if route.isEmpty, wish.isMandatory { giveBack(message, to: channel) }
+    if route.isEmpty, request.has(.mandatory) { giveBack(message, to: channel) }
     guard channel.isConfirming else { return Self.told(route, isAccepted) }
     trace.isConfirmed = isAccepted
     wal.promise()
@@ -127,14 +63,15 @@ extension Broker {
         Value.Field("text", .text(ReplyCode.noRoute.name)),
         Value.Field("exchange", .text(message.exchange)),
         Value.Field("routing_key", .text(message.routingKey)),
-        Value.Field("body", message.bodyValue),
-        Value.Field("properties", .document(message.properties.fields)),
+        Value.Field("body", Value(textOrBytes: message.body)),
+        Value.Field("properties", message.properties.recordValue),
       ], to: channel.session)
   }
 
   /// Checks the properties and makes a message of them.
-  private func message(_ wish: Publication, on channel: Channel) throws(EngineError) -> Message {
-    var properties = wish.properties
+  private func message(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Message
+  {
+    var properties = request.properties
     var keys: [String] = []
     if !properties.fields.isEmpty {
       try checkProperties(properties, channel)
@@ -156,8 +93,9 @@ extension Broker {
       }
     }
     return Message(
-      exchange: wish.exchange, routingKey: wish.routingKey, otherKeys: keys, properties: properties,
-      body: wish.body)
+      exchange: request[.exchange], routingKey: request[.routingKey], otherKeys: keys,
+      properties: properties,
+      body: request.body)
   }
 
   private func checkProperties(_ properties: MessageProperties, _ channel: Channel)

@@ -1,0 +1,154 @@
+import Core
+
+/// The commands of the prompt, except for the lines of RabbitMQ's own tools.
+enum CommandTable {
+  static let commands: [Command] =
+    exchangeCommands + queueCommands + messageCommands + channelCommands + localCommands
+  private static let byName: [String: Command] = {
+    var table: [String: Command] = [:]
+    for command in commands { table[command.name] = command }
+    return table
+  }()
+
+  static func command(_ name: String) -> Command? { byName[name] }
+
+  /// The command that some words begin with, and how many of them are its name: a dot and a blank
+  /// are the same.
+  static func find(_ words: [[UInt8]]) -> (command: Command, wordCount: Int)? {
+    guard let first = words.first else { return nil }
+    let name = String(decoding: first, as: UTF8.self)
+    if let command = byName[name] { return (command, 1) }
+    if words.count > 1, let command = byName["\(name).\(String(decoding: words[1], as: UTF8.self))"]
+    {
+      return (command, 2)
+    }
+    // `queue declare tasks` comes as `declare tasks`: the family's name is a route.
+    return (byName[name.lowercased()] ?? byName["queue.\(name)"]).map { ($0, 1) }
+  }
+
+  private static let exchangeCommands = [
+    Command(
+      .exchangeDeclare, [.exchange],
+      [
+        .text("type", "direct, fanout, topic, headers or x-delayed-message"),
+        .flag("durable", "is there after a restart"),
+        .flag("auto_delete", "goes with its last binding"),
+        .flag("internal", "only other exchanges may publish to it"),
+        .flag("passive", "only look whether it is there"), .arguments, .noWait,
+      ]),
+    Command(
+      .exchangeDelete, [.exchange], [.flag("if_unused", "only if nothing is bound to it"), .noWait]),
+    Command(.exchangeBind, [.destination, .source], [.routingKey, .arguments, .noWait]),
+    Command(.exchangeUnbind, [.destination, .source], [.routingKey, .arguments, .noWait]),
+  ]
+
+  private static let queueCommands = [
+    Command(
+      .queueDeclare, [.queue], optionalCount: 1,
+      [
+        .flag("durable", "is there after a restart"),
+        .flag("exclusive", "belongs to this connection, and goes with it"),
+        .flag("auto_delete", "goes with its last consumer"),
+        .flag("passive", "only look whether it is there"), .arguments, .noWait,
+      ]),
+    Command(.queueBind, [.queue, .exchange], [.routingKey, .arguments, .noWait]),
+    Command(.queueUnbind, [.queue, .exchange], [.routingKey, .arguments]),
+    Command(.queuePurge, [.queue], [.noWait]), Command(.queuePurge, as: "purge", [.queue]),
+    Command(
+      .queueDelete, [.queue],
+      [
+        .flag("if_unused", "only if nobody consumes from it"),
+        .flag("if_empty", "only if no message is ready"), .noWait,
+      ]),
+  ]
+
+  private static let messageCommands: [Command] = {
+    typealias Option = Command.Option
+    let publishing: [Option] = [
+      .exchange, .routingKey, .flag("mandatory", "comes back if no queue takes it"),
+      .flag("immediate", "is not supported by RabbitMQ"),
+      .flag("persistent", "the same as delivery_mode=2"),
+      Option(name: "properties", kind: .table, summary: "all properties at once, as JSON"),
+    ]
+    let consuming: [Option] = [
+      .text("consumer_tag", "a name for the consumer"),
+      .flag("no_ack", "messages are settled when they are sent"),
+      .flag("exclusive", "nobody else may consume from the queue"),
+    ]
+    let prefetch = Option.number("prefetch", "how many messages it may hold; 0 for any number")
+    let noAck = Option.flag("no_ack", "settled when it is sent")
+    let multiple = Option.flag("multiple", "and all before it")
+    let requeue = Option.flag("requeue", "false: it is dead, and does not come back to the queue")
+    return [
+      Command(.publish, [.body], publishing),
+      Command(.publish, as: "publish", [.destination, .body], optionalCount: 1, publishing),
+      Command(.get, [.queue], [noAck]),
+      Command(.get, as: "get", [.queue], optionalCount: 1, [noAck]),
+      Command(
+        .consume, [.queue],
+        consuming + [.flag("no_local", "has no meaning in RabbitMQ"), .arguments, .noWait]),
+      Command(.consume, as: "consume", [.queue], [prefetch] + consuming + [.arguments]),
+      Command(.cancel, [.consumer], [.noWait]), Command(.cancel, as: "cancel", [.consumer]),
+      Command(
+        .qos, [],
+        [
+          .number("prefetch_count", "how many messages a consumer may hold; 0 for any number"),
+          .number("prefetch_size", "is not supported by RabbitMQ"),
+          .flag("global", "counts for all consumers of the channel together"),
+        ]),
+      Command(.ack, [.tag], [multiple]),
+      Command(.ack, as: "ack", [.tag], optionalCount: 1, [multiple]),
+      Command(.nack, [.tag], [multiple, requeue]),
+      Command(.nack, as: "nack", [.tag], optionalCount: 1, [multiple, requeue]),
+      Command(.reject, [.tag], [requeue]),
+      Command(.reject, as: "reject", [.tag], optionalCount: 1, [requeue]),
+      Command(.recover, [], [.flag("requeue", "false is not supported by RabbitMQ")]),
+    ]
+  }()
+
+  private static let channelCommands = [
+    Command(.confirmSelect, [], [.noWait]), Command(.txSelect), Command(.txCommit),
+    Command(.txRollback), Command(.channelOpen), Command(.channelClose),
+    Command(
+      .connectionOpen, [],
+      [
+        .text("vhost", "the virtual host; / if left out"),
+        .text("user", "who connects; guest if left out"), .text("password", "of that user"),
+      ]), Command(.connectionClose),
+  ]
+
+  /// Commands that are not AMQP methods.
+  private static let localCommands = [
+    Command("peek", [.queue], [.number("count", "how many; 10 if left out")]) {
+      (call, broker, channel) throws(EngineError) in
+      try broker.check(channel.connection, .read, "queue", call.word(0))
+      let queue = try broker.queue(call.word(0), for: channel)
+      return .records(try broker.peek(queue, try call.number("count", max: 10_000) ?? 10))
+    },
+    Command("journal.sync", [.mode], optionalCount: 1) { (call, broker, _) throws(EngineError) in
+      if call.wordCount > 0 {
+        guard let policy = BrokerWAL.SyncPolicy(rawValue: call.word(0)) else {
+          let known = BrokerWAL.SyncPolicy.allCases.map(\.rawValue).joined(separator: ", ")
+          throw .usage("journal.sync is one of \(known)")
+        }
+        try broker.add(.setting("sync", policy.rawValue))
+      }
+      return .tag("sync=\(broker.wal.syncPolicy.rawValue)", notices: [])
+    },
+    Command("queues") { _, broker, channel in
+      let columns = ["name", "messages_ready", "messages_unacknowledged", "consumers"]
+      return .rows(ControlTool.queues(channel.connection.host, columns, broker))
+    },
+    Command("exchanges") { _, _, channel in
+      .rows(ControlTool.exchanges(channel.connection.host, ["name", "type", "durable"]))
+    },
+    Command("bindings") { _, _, channel in
+      let columns = ["source_name", "routing_key", "destination_name", "destination_kind"]
+      return .rows(ControlTool.bindings(channel.connection.host, columns))
+    },
+    Command("consumers") { _, _, channel in
+      let columns = ["queue_name", "consumer_tag", "prefetch_count", "ack_required", "active"]
+      return .rows(ControlTool.consumers(channel.connection.host, columns))
+    },
+  ]
+}

@@ -1,0 +1,202 @@
+import Core
+
+/// Runs requests, from the prompt and from AMQP clients alike.
+extension Broker {
+  /// - Parameter isBrief: whether a new consumer's deliveries omit fields with default values.
+  func execute(_ request: QueueRequest, on channel: Channel, isBrief: Bool = false)
+    throws(EngineError) -> Outcome
+  {
+    let connection = channel.connection
+    switch request.method {
+    case .connectionOpen: try logIn(request, as: connection.name)
+    case .connectionClose: try close(connection)
+    case .channelOpen: break
+    case .channelClose: try close(channel)
+    case .exchangeDeclare: try declareExchange(request, by: connection)
+    case .exchangeDelete:
+      try deleteExchange(request[.exchange], ifUnused: request.has(.ifUnused), by: connection)
+    case .exchangeBind, .queueBind: try bind(try binding(request, channel), by: connection)
+    case .exchangeUnbind, .queueUnbind: try unbind(try binding(request, channel), by: connection)
+    case .queueDeclare: return try declareQueue(request, on: channel)
+    case .queuePurge:
+      let name = try expanded(request[.queue], channel)
+      try check(connection, .read, "queue", name)
+      return .records([["messages": .int64(Int64(try purge(try queue(name, for: channel))))]])
+    case .queueDelete:
+      let count = try deleteQueue(
+        request[.queue], ifUnused: request.has(.ifUnused), ifEmpty: request.has(.ifEmpty),
+        on: channel)
+      return .records([["messages": .int64(Int64(count))]])
+    case .qos: try setPrefetch(request, on: channel)
+    case .consume:
+      let tag = try subscribe(request, isBrief: isBrief, on: channel)
+      return .records([["consumer_tag": .text(tag)]])
+    case .cancel:
+      try cancel(request[.consumerTag], on: channel)
+      return .records([["consumer_tag": .text(request[.consumerTag])]])
+    case .publish: return try publish(request, on: channel)
+    case .get:
+      let fields = try fetch(request[.queue], isAutomatic: request.has(.noAck), on: channel)
+      return .records([fields.map { Record(isBrief ? Self.brief($0) : $0) } ?? ["empty": true]])
+    case .ack, .nack, .reject: return try settle(request, on: channel)
+    case .recover:
+      guard request.has(.requeue) else { throw .amqp(.notImplemented, "requeue=false") }
+      try settle(channel.unacked.takeAll(), as: .requeue, on: channel)
+    case .confirmSelect, .txSelect: try select(isConfirming: request.method != .txSelect, channel)
+    case .txCommit: try commit(channel)
+    case .txRollback:
+      let transaction = try takeTransaction(of: channel)
+      channel.unacked.putBack(transaction.verdicts.flatMap(\.deliveries))
+    }
+    return .tag(request.method.rawValue + "-ok", notices: [])
+  }
+
+  private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
+    guard let user = users[request[.user]],
+      Password.isRight(request[.password], for: user.passwordHash)
+    else { throw Self.loginRefused }
+    try connect(connection, user: user.name, host: request[.vhost])
+    changeCount += 1
+  }
+
+  private func declareExchange(_ request: QueueRequest, by connection: Connection)
+    throws(EngineError)
+  {
+    guard !request.has(.passive) else {
+      try Self.refuseDefault(request[.exchange])
+      _ = try connection.host.exchange(request[.exchange])
+      return
+    }
+    let plan = ExchangePlan(
+      name: request[.exchange], type: request[.type], isDurable: request.has(.durable),
+      isAutoDelete: request.has(.autoDelete), isInternal: request.has(.internal),
+      arguments: request.arguments)
+    try declare(plan, by: connection)
+  }
+
+  private func declareQueue(_ request: QueueRequest, on channel: Channel) throws(EngineError)
+    -> Outcome
+  {
+    let queue: Queue
+    if request.has(.passive) {
+      queue = try channel.connection.host.queue(request[.queue])
+      touch(queue)
+      try checkOwner(of: queue, channel.connection)
+    } else {
+      let plan = QueuePlan(
+        name: request[.queue], isDurable: request.has(.durable),
+        isExclusive: request.has(.exclusive), isAutoDelete: request.has(.autoDelete),
+        arguments: request.arguments)
+      queue = try declare(plan, by: channel.connection)
+    }
+    channel.lastQueue = queue.name
+    return .records([
+      [
+        "queue": .text(queue.name), "messages": .int64(Int64(queue.readyCount)),
+        "consumers": .int64(Int64(reportedConsumerCount(of: queue))),
+      ]
+    ])
+  }
+
+  private func binding(_ request: QueueRequest, _ channel: Channel) throws(EngineError)
+    -> BindingPlan
+  {
+    let key = request[.routingKey]
+    guard request.method == .queueBind || request.method == .queueUnbind else {
+      return BindingPlan(
+        source: request[.source], destination: request[.destination], isQueue: false,
+        routingKey: key, arguments: request.arguments)
+    }
+    // An empty queue name means the queue declared last, and so does an empty key with it.
+    let name = try expanded(request[.queue], channel)
+    return BindingPlan(
+      source: request[.exchange], destination: name,
+      routingKey: key.isEmpty && request[.queue].isEmpty ? name : key, arguments: request.arguments)
+  }
+
+  /// Limits the unacknowledged messages of each later consumer, or of the whole channel.
+  private func setPrefetch(_ request: QueueRequest, on channel: Channel) throws(EngineError) {
+    let (size, count) = request.prefetch
+    guard size == 0 else { throw .amqp(.notImplemented, "prefetch_size!=0 (\(size))") }
+    changeCount += 1
+    if request.has(.global) {
+      if channel.sharedPrefetchCount == 0 { channel.sharedCount = channel.unacked.count }
+      channel.sharedPrefetchCount = count
+    } else {
+      (channel.prefetchCount, channel.sharedPrefetchCount) = (count, 0)
+    }
+    try resume(channel)
+  }
+
+  private func settle(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
+    let verdict: Transaction.Verdict =
+      request.method == .ack ? .acknowledge : request.has(.requeue) ? .requeue : .discard
+    let isMultiple = request.has(.multiple)
+    guard let tag = request.deliveryTag ?? channel.unacked.oldest?.tag else {
+      throw .usage("this channel holds no message", hint: "get QUEUE fetches one")
+    }
+    let held: [Delivery]?
+    if tag == 0, isMultiple {
+      held = channel.unacked.takeAll()
+    } else if isMultiple {
+      held = channel.unacked.take(upTo: tag)
+    } else {
+      held = channel.unacked.take(tag).map { [$0] }
+    }
+    guard let held else {
+      throw .precondition(
+        "unknown delivery tag \(tag)",
+        hint: "tags count on each channel by themselves, and hold until they are settled")
+    }
+    let count = held.count == 1 ? "1 message" : "\(held.count) messages"
+    if channel.transaction != nil {
+      channel.transaction?.verdicts.append((verdict, held))
+      changeCount += 1
+      return .tag("waits for tx.commit", notices: [])
+    }
+    try settle(held, as: verdict, on: channel)
+    return switch verdict {
+    case .acknowledge: .tag("\(count) done", notices: [])
+    case .requeue: .tag("\(count) back in the queue", notices: [])
+    case .discard: .tag("\(count) rejected", notices: [])
+    }
+  }
+
+  private func select(isConfirming: Bool, _ channel: Channel) throws(EngineError) {
+    guard isConfirming ? channel.transaction == nil : !channel.isConfirming else {
+      let modes = isConfirming ? "tx to confirm" : "confirm to tx"
+      throw .precondition("cannot switch from \(modes) mode")
+    }
+    channel.isConfirming = isConfirming
+    if !isConfirming, channel.transaction == nil { channel.transaction = Transaction() }
+    changeCount += 1
+  }
+
+  /// Returns the channel's transaction and starts the next one.
+  private func takeTransaction(of channel: Channel) throws(EngineError) -> Transaction {
+    guard let transaction = channel.transaction else {
+      throw .precondition("channel is not transactional")
+    }
+    channel.transaction = Transaction()
+    changeCount += 1
+    return transaction
+  }
+
+  /// Applies a transaction: first its publishes, then its acknowledgments and rejections.
+  private func commit(_ channel: Channel) throws(EngineError) {
+    let transaction = try takeTransaction(of: channel)
+    var isAccepted = true
+    for publication in transaction.publications {
+      let host = channel.connection.host
+      if try !deliver(publication.message, by: publication.route, in: host) { isAccepted = false }
+      if publication.isMandatory, publication.route.isEmpty {
+        giveBack(publication.message, to: channel)
+      }
+    }
+    for (verdict, deliveries) in transaction.verdicts {
+      try settle(deliveries, as: verdict, on: channel)
+    }
+    wal.promise()
+    if !isAccepted { throw .precondition("partial tx completion") }
+  }
+}
