@@ -92,6 +92,12 @@ struct AMQPTests {
     #expect(returned == frame(1, [0, 60, 0, 50, 1, 56] + text("NO_ROUTE") + route) + content)
   }
 
+  @Test func refusesAQueueNameThatIsNotUTF8() {
+    let declare = frame(1, [0, 50, 0, 10, 0, 0, 1, 0xFF, 0, 0, 0, 0, 0])
+    #expect(
+      Array(harness().send(declare, from: 1).dropFirst(7).prefix(6)) == [0, 10, 0, 50, 1, 245])
+  }
+
   @Test func answersUpdateSecret() {
     #expect(names(harness().send(frame(0, [0, 10, 0, 70, 0, 0, 0, 0, 0]), from: 1)) == ["10.71"])
   }

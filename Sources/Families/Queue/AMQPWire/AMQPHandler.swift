@@ -47,7 +47,7 @@ final class AMQPHandler: ProtocolHandler {
     let channel = Int(input[1]) << 8 | Int(input[2])
     let payload = input.extracting(7..<size + 7).withUnsafeBufferPointer { Array($0) }
     do throws(AMQPReader.Fault) { try take(type, payload, on: channel) } catch {
-      return fail(502, "SYNTAX_ERROR - a frame ends before its fields do", input.count)
+      return fail(error.code, error.text, input.count)
     }
     return size + 8
   }

@@ -8,7 +8,11 @@ struct AMQPReader {
   /// How deep tables may be nested.
   private static let depthMax = 64
 
-  struct Fault: Error {}
+  /// The reply code and text with which the server closes the connection.
+  struct Fault: Error {
+    var code = 502
+    var text = "SYNTAX_ERROR - a frame ends before its fields do"
+  }
 
   let bytes: [UInt8]
   private(set) var offset = 0

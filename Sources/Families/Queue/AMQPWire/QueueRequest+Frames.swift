@@ -17,7 +17,13 @@ extension QueueRequest {
     for field in method.layout.fields {
       switch field {
       case .reserved: _ = try reader.number(2)
-      case .name(let name): self[name] = try reader.shortText()
+      case .name(let name):
+        let bytes = Array(try reader.take(try reader.number(1)))
+        // RabbitMQ skips this check for methods that carry a message.
+        guard method == .publish || String(validating: bytes, as: UTF8.self) != nil else {
+          throw AMQPReader.Fault(code: 501, text: "FRAME_ERROR - Malformed UTF-8 in shortstr")
+        }
+        self[name] = ShortString.text(of: bytes)
       case .flags(let all):
         let bits = try reader.bits()
         for (index, flag) in all.enumerated() where bits >> index & 1 == 1 { flags.append(flag) }
