@@ -151,13 +151,12 @@ private final class Run {
   /// Takes what the broker has sent.
   private func read(_ totals: inout Totals) {
     for case .pushed(.record(let record), _) in engine.events.take() {
-      let fields = record.fields
-      guard let queue = fields[field: "deliver"]?.string,
-        let number = fields[field: "body"]?.string.flatMap(Int.init),
-        let tag = fields[field: "delivery_tag"]?.integer
+      guard case .text(let queue)? = record[field: "deliver"],
+        let number = Int(record.text("body")),
+        case .int64(let tag)? = record[field: "delivery_tag"]
       else { continue }
       totals.deliveredCount += 1
-      let isAgain = fields[field: "redelivered"] == .boolean(true)
+      let isAgain = record[field: "redelivered"] == .boolean(true)
       let count = seen[queue]?[number] ?? 0
       seen[queue]?[number] = count + 1
       if queue == "work" { held.append((tag, number)) }
