@@ -11,7 +11,6 @@ final class QueueEngine: Engine {
   private(set) var recoveryReport: RecoverySnapshot
   /// Why the last checkpoint was not written; nil if it was.
   private(set) var checkpointFailure: StorageError?
-  private var checkpointSizeBytes = 0
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -34,17 +33,28 @@ final class QueueEngine: Engine {
     throws(EngineError) -> Outcome
   {
     guard let first = words.first else { return .tag("", notices: []) }
+    return try runStep(words, for: session) { () throws(EngineError) in
+      try run(first, words, attachment, session)
+    }
+  }
+
+  /// Runs a command with the dead-lettering that follows from it, and logs both as one record.
+  /// - Parameter words: the command, for `\why`.
+  func runStep(
+    _ words: [[UInt8]], for session: QueueSession, _ command: () throws(EngineError) -> Outcome
+  ) throws(EngineError) -> Outcome {
+    session.lastRequest = nil
     broker.now = max(broker.now, environment.time.nowMilliseconds)
     (broker.trace, broker.needsMajority) = (Trace(), false)
     do throws(EngineError) {
-      let outcome = try run(first, words, attachment, session)
+      let outcome = try command()
       try broker.runErrands()
       try commit()
-      broker.trace.finish(words, broker.journal)
+      broker.trace.finish(words, broker.wal)
       (session.lastTrace, session.lastRefusal) = (broker.trace, nil)
       return outcome
     } catch {
-      try handle(error, words, session)
+      try handle(error, session)
       throw error
     }
   }
@@ -52,15 +62,7 @@ final class QueueEngine: Engine {
   private func run(
     _ first: [UInt8], _ words: [[UInt8]], _ attachment: [UInt8], _ session: QueueSession
   ) throws(EngineError) -> Outcome {
-    if let (command, count) = CommandTable.find(words) {
-      let call = try Call(command, words.dropFirst(count), self, session)
-      if call.channel.sentCount > 0 {
-        // Whoever speaks has read what it was sent.
-        call.channel.sentCount = 0
-        if !call.channel.waitingQueues.isEmpty { try broker.resume(call.channel) }
-      }
-      return try command.run(call)
-    }
+    if let call = try Call(words) { return try session.perform(call) }
     let name = String(decoding: first, as: UTF8.self)
     if name == TransientState.command {
       return try TransientState.resume(words.dropFirst().first ?? [], broker)
@@ -82,9 +84,7 @@ final class QueueEngine: Engine {
 
   /// An error of the broker closes the channel or the connection, as the protocol has it. What the
   /// command did before stays.
-  private func handle(_ error: EngineError, _ words: [[UInt8]], _ session: QueueSession)
-    throws(EngineError)
-  {
+  private func handle(_ error: EngineError, _ session: QueueSession) throws(EngineError) {
     if error.category == .device || error.category == .corruption { return restart() }
     (session.lastTrace, session.lastRefusal) = (nil, nil)
     // Where nobody may log in there is nothing to close.
@@ -105,29 +105,25 @@ final class QueueEngine: Engine {
   /// Ends the record of what was done.
   private func commit() throws(EngineError) {
     do throws(StorageError) {
-      try broker.journal.commit(at: broker.now)
+      try broker.wal.commit(at: broker.now)
     } catch { throw error.engineError }
-    if let log = broker.journal.log,
-      log.segmentSizeBytes > max(Self.segmentSizeBytesMax, 2 * checkpointSizeBytes)
-    {
+    if let log = broker.wal.log, log.isCheckpointDue {
       // What was done is in the journal already: a checkpoint that fails is no failure of it.
       do throws(StorageError) {
         try broker.writeCheckpoint()
         checkpointFailure = nil
       } catch {
         checkpointFailure = error
-        checkpointSizeBytes = log.segmentSizeBytes
+        log.postponeCheckpoint()
       }
     }
   }
-
-  private static let segmentSizeBytesMax = 64 << 20
 
   /// The disk has refused something, so nobody knows what it holds. The broker goes down and comes
   /// up again over what is there, as RabbitMQ's node does: connections and transient messages are
   /// gone.
   private func restart() {
-    do throws(StorageError) { try broker.journal.log?.rollBackToDurable() } catch {
+    do throws(StorageError) { try broker.wal.log?.rollBackToDurable() } catch {
       // Reading it tells more.
     }
     var events = broker.events

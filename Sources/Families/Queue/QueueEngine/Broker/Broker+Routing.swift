@@ -125,7 +125,7 @@ extension Broker {
     let delayed = DelayedMessage(
       message: message, exchange: exchange.name, host: host.name, due: now + delay)
     add(delayed, number: lastDelayNumber)
-    if exchange.isDurable { journal.write { $0.delay(delayed, number: lastDelayNumber) } }
+    if exchange.isDurable { wal.write { $0.delay(delayed, number: lastDelayNumber) } }
   }
 
   func add(_ message: DelayedMessage, number: UInt64) {
@@ -143,11 +143,11 @@ extension Broker {
     guard let host = hosts[waiting.host], let exchange = host.exchanges[waiting.exchange] else {
       return
     }
-    if exchange.isDurable { journal.write { $0.release(delayed: number) } }
+    if exchange.isDurable { wal.write { $0.release(delayed: number) } }
     let old = waiting.message
     var properties = old.properties
     let delay = Self.delay(of: old) ?? 0
-    properties.headers.set(Self.delayHeader, .int64(-delay))
+    properties.headers.set(Self.delayHeader, .integer(-delay, .int64))
     let message = Message(
       exchange: old.exchange, routingKey: old.routingKey, otherKeys: old.otherKeys,
       properties: properties, body: old.body)

@@ -96,7 +96,7 @@ struct PolicyValues: Equatable {
     }
   }
 
-  subscript(name: String) -> Value? { values[field: name] }
+  subscript(name: String) -> FieldValue? { values[field: name] }
 
   var fields: FieldTable { values }
 }
@@ -136,7 +136,7 @@ extension Broker {
       let before = queue.settings
       applyPolicies(to: queue)
       // What a policy did is in the journal by itself.
-      guard queue.settings != before, !journal.isReplaying else { continue }
+      guard queue.settings != before, !wal.isReplaying else { continue }
       touch(queue)
       changed.append(queue)
     }

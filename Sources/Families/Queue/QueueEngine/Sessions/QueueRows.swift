@@ -22,7 +22,7 @@ final class QueueRows: RowSource {
   private var next = 0
 
   init(_ queue: Queue, _ broker: Broker) {
-    store = broker.journal.pages
+    store = broker.wal.pages
     parts.append(.memory(queue.returned.elements))
     for level in queue.levels.reversed() { level.parts.forEach { parts.append($0) } }
   }
@@ -45,7 +45,7 @@ final class QueueRows: RowSource {
       batch.append(message.exchange)
       batch.append(message.routingKey)
       batch.append(entry.isRedelivered ? "true" : "false")
-      batch.append(Value.document(message.properties.fields).json.serialized())
+      batch.append(message.properties.fields.json.serialized())
     }
     next = end
     return batch
