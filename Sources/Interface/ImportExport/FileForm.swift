@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// Tells what a file is by its first bytes: names are often wrong.
@@ -7,9 +8,11 @@ enum FileForm {
       [0xD0, 0xCF, 0x11, 0xE0], "it is an old Excel file (.xls), or one with a password",
       "Save it as .xlsx or .csv, without a password."
     ),
-    ([0x1F, 0x8B], "it is packed with gzip", "gunzip unpacks it."),
-    ([0x28, 0xB5, 0x2F, 0xFD], "it is packed with zstd", "unzstd unpacks it."),
-    (Array("BZh".utf8), "it is packed with bzip2", "bunzip2 unpacks it."),
+    ([0x1F, 0x8B], "it is compressed more than once", "Decompress it with gunzip first."),
+    ([0x28, 0xB5, 0x2F, 0xFD], "it is compressed more than once", "Run unzstd on it first."),
+    (Array("BZh".utf8), "it is compressed with bzip2", "Decompress it with bunzip2 first."),
+    ([0xFD] + "7zXZ".utf8, "it is compressed with xz", "Decompress it with unxz first."),
+    ([4, 0x22, 0x4D, 0x18], "it is compressed with LZ4", "Decompress it with unlz4 first."),
     (Array("PAR1".utf8), "it is a Parquet file", "Save it as .csv or .json."),
     (Array("%PDF".utf8), "it is a PDF", "Tables in it have to be copied out."),
     (Array("SQLite format".utf8), "it is a SQLite database", "sqlite3 -csv writes its tables."),
@@ -34,7 +37,7 @@ enum FileForm {
       throw .file(
         "it is HTML or XML, whatever its name says", hint: "Save it as .csv, .xlsx or .json.")
     }
-    let ending = name.split(separator: ".").last?.lowercased() ?? ""
+    let ending = Codec.uncompressedName(name).split(separator: ".").last?.lowercased() ?? ""
     if ["csv", "tsv", "tab"].contains(ending) { return .delimited }
     let second = marks.next() ?? 0
     let isObject = first == UInt8(ascii: "{")

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// A file, looked at as a table.
@@ -23,7 +24,7 @@ public final class TableFile {
   public let name: String
   let options: ImportOptions
   let budget: StatementBudget
-  let open: Opening
+  private(set) var open: Opening
   var way = Way.json(names: [], member: nil, .utf8)
   var layout = Layout()
   /// Of the columns that are kept: their places in the file, and how they are read.
@@ -69,7 +70,15 @@ public final class TableFile {
   // Looking.
 
   private func look(_ findsKey: Bool) throws(EngineError) {
-    let head = try Self.head(of: try open(), DialectGuess.sampleSizeBytes)
+    var head = try Self.head(of: try open(), DialectGuess.sampleSizeBytes)
+    if let codec = Codec(fileHead: head.bytes[...], name: name) {
+      open = { [open, budget] () throws(EngineError) in
+        DecompressingInput(try open(), codec, budget: budget) {
+          .file("its \(codec.rawValue) data \($0)")
+        }
+      }
+      head = try Self.head(of: try open(), DialectGuess.sampleSizeBytes)
+    }
     let form: ImportOptions.Form
     if let given = options.form {
       form = given
@@ -187,7 +196,7 @@ public final class TableFile {
   private func readAll() throws(EngineError) -> [UInt8] {
     let source = try open()
     try budget.mayGoOn(taking: source.sizeBytes ?? 0)
-    return try source.readAll()
+    return try (source as? DecompressingInput)?.decompressAll() ?? source.readAll()
   }
 
   // Rows.

@@ -1,4 +1,5 @@
 import Cluster
+import Compression
 import Core
 import Server
 import Shell
@@ -185,7 +186,8 @@ struct Arguments: Equatable {
       family = named
       return true
     }
-    let isScript = families.index(forScript: word) != nil || word.hasSuffix(".lesson.md")
+    let isScript =
+      families.index(forScript: Codec.uncompressedName(word)) != nil || word.hasSuffix(".lesson.md")
     guard isScript || kind == .file else { return false }
     let runHint = "To run it as a script: loupe run \(word)"
     throw kind == .file

@@ -19,7 +19,8 @@ enum HTTPAnswer {
   ///   - accepted: the types that the client takes.
   ///   - isHead: only the head is wanted.
   static func write(
-    _ response: Response, accepted: String?, isHead: Bool, isKeptAlive: Bool,
+    _ response: Response, accepted: String?, coding: ContentCoding?, isHead: Bool,
+    isKeptAlive: Bool,
     to output: inout [UInt8]
   ) {
     var type = response.contentType
@@ -28,17 +29,21 @@ enum HTTPAnswer {
     } else if response.isJSON {
       type = "application/json; charset=UTF-8"
     }
+    var (body, encoding) = (response.body, "")
+    if let coding, !isHead, !body.isEmpty {
+      (body, encoding) = (coding.encode(body), "content-encoding: \(coding.rawValue)\r\n")
+    }
     // Without the second line the clients refuse the server.
     let head = """
       HTTP/1.1 \(response.status) \(reason(response.status))\r
       X-elastic-product: Elasticsearch\r
       content-type: \(type)\r
-      content-length: \(response.body.count)\r
+      \(encoding)content-length: \(body.count)\r
       \(isKeptAlive ? "" : "connection: close\r\n")\r
 
       """
     output.append(contentsOf: head.utf8)
-    if !isHead { output.append(contentsOf: response.body) }
+    if !isHead { output.append(contentsOf: body) }
   }
 
   private static func reason(_ status: Int) -> String {
@@ -52,6 +57,7 @@ enum HTTPAnswer {
     case 406: "Not Acceptable"
     case 409: "Conflict"
     case 413: "Request Entity Too Large"
+    case 415: "Unsupported Media Type"
     case 429: "Too Many Requests"
     case 500: "Internal Server Error"
     case 503: "Service Unavailable"

@@ -5,6 +5,9 @@ import RemoteClient
 ///
 /// **Source:** RFC 9112.
 final class HTTPClient: ProtocolClient {
+  /// The limit on a decompressed response.
+  private static let bodySizeBytesMax = 1 << 30
+
   private let dialer: Dialer
   private(set) var wire: Wire
   private(set) var product = "a server of HTTP"
@@ -52,7 +55,7 @@ final class HTTPClient: ProtocolClient {
     let prefix = address.path.split(separator: "/").map { "/\($0)" }.joined()
     var head = [
       "\(method) \(prefix)\(target) HTTP/1.1", "Host: \(wire.place)", "User-Agent: loupe",
-      "Content-Length: \(body.count)",
+      "Accept-Encoding: gzip, deflate", "Content-Length: \(body.count)",
     ]
     if !body.isEmpty { head.append("Content-Type: \(type)") }
     if let key = dialer.settings.apiKey {
@@ -88,6 +91,10 @@ final class HTTPClient: ProtocolClient {
     } else {
       (response.body, isOver) = (try wire.rest(), true)
     }
+    do throws(ContentCoding.Failure) {
+      response.body = try ContentCoding.decode(
+        response.body, as: headers["content-encoding"], sizeBytesMax: Self.bodySizeBytesMax)
+    } catch { throw .unreadableAnswer(error.reason) }
     return response
   }
 

@@ -111,6 +111,10 @@ final class HTTPHandler: ProtocolHandler {
     let refusal = BrowserGuard.refusal(
       of: request, hasBody: !body.isEmpty, serverAddress: connection.serverAddress)
     if let refusal { return write(refusal) }
+    do throws(ContentCoding.Failure) {
+      let coding = request.headers["content-encoding"]
+      body = try ContentCoding.decode(body, as: coding, sizeBytesMax: Self.bodySizeMax)
+    } catch { return write(error.response) }
     let session: ClientSession
     do throws(EngineError) { session = try connection.client.session() } catch {
       return write(HTTPAnswer.error(503, "unavailable", error.message))
@@ -135,8 +139,9 @@ final class HTTPHandler: ProtocolHandler {
 
   private func write(_ response: Response) {
     let accepted = request?.headers["accept"]
+    let coding = request?.headers["accept-encoding"].flatMap(ContentCoding.init(accepted:))
     HTTPAnswer.write(
-      response, accepted: accepted, isHead: request?.method == "HEAD",
+      response, accepted: accepted, coding: coding, isHead: request?.method == "HEAD",
       isKeptAlive: request?.isKeptAlive ?? false, to: &connection.output)
     if request?.isKeptAlive != true { connection.end() }
   }

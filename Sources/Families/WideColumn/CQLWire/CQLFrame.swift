@@ -6,59 +6,66 @@ import RemoteClient
 ///
 ///     size 17 bits, whole 1 bit, 6 bits of nothing │ CRC24 3 │ payload │ CRC32 4
 ///
-/// Numbers are little-endian here.
+/// With LZ4, the size is followed by 17 more bits: the uncompressed size, or 0 if the payload is
+/// not compressed. Numbers are little-endian.
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 2.1.
 enum CQLFrame {
   static let payloadSizeMax = 1 << 17 - 1
-  private static let headerSizeBytes = 6
   private static let checksumSizeBytes = 4
-  private static let isWhole: UInt32 = 1 << 17
 
   /// Takes the payload of the first frame.
   /// - Returns: nil if it is not there yet.
-  static func read(_ input: Span<UInt8>) throws(CQLFault) -> (payload: [UInt8], sizeBytes: Int)? {
-    guard input.count >= headerSizeBytes else { return nil }
-    let header = number(input, 0..<3)
-    guard number(input, 3..<6) == checksum(ofHeader: header) else {
+  static func read(_ input: Span<UInt8>, usesLZ4: Bool = false) throws(CQLFault)
+    -> (payload: [UInt8], sizeBytes: Int)?
+  {
+    let headerSize = usesLZ4 ? 5 : 3
+    let start = headerSize + 3
+    guard input.count >= start else { return nil }
+    let header = number(input, 0..<headerSize)
+    guard number(input, headerSize..<start) == checksum(ofHeader: header, headerSize) else {
       throw CQLFault("Invalid frame: the header's CRC24 is wrong", endsConnection: true)
     }
-    let end = headerSizeBytes + Int(header & UInt32(payloadSizeMax))
+    let end = start + header & payloadSizeMax
     guard input.count >= end + checksumSizeBytes else { return nil }
-    let payload = input.extracting(headerSizeBytes..<end).withUnsafeBufferPointer { Array($0) }
+    var payload = input.extracting(start..<end).withUnsafeBufferPointer { Array($0) }
     guard number(input, end..<end + checksumSizeBytes) == checksum(of: payload[...]) else {
       throw CQLFault("Invalid frame: the payload's CRC32 is wrong", endsConnection: true)
+    }
+    if usesLZ4, case let size = header >> 17 & payloadSizeMax, size > 0 {
+      payload = try CQLCompression.decompress(payload: payload, sizeBytes: size)
     }
     return (payload, end + checksumSizeBytes)
   }
 
   /// Writes a message, in several frames if it is long.
-  static func append(_ message: [UInt8], to output: inout [UInt8]) {
+  static func append(_ message: [UInt8], usesLZ4: Bool = false, to output: inout [UInt8]) {
+    let (headerSize, isWhole) = usesLZ4 ? (5, 1 << 34) : (3, 1 << 17)
     var rest = message[...]
     repeat {
       let payload = rest.prefix(payloadSizeMax)
       rest = rest.dropFirst(payload.count)
-      let header = UInt32(payload.count) | (message.count <= payloadSizeMax ? isWhole : 0)
-      output.append(contentsOf: littleEndian(header, 3))
-      output.append(contentsOf: littleEndian(checksum(ofHeader: header), 3))
+      let header = payload.count | (message.count <= payloadSizeMax ? isWhole : 0)
+      output.append(contentsOf: littleEndian(header, headerSize))
+      output.append(contentsOf: littleEndian(checksum(ofHeader: header, headerSize), 3))
       output.append(contentsOf: payload)
-      output.append(contentsOf: littleEndian(checksum(of: payload), checksumSizeBytes))
+      output.append(contentsOf: littleEndian(Int(checksum(of: payload)), checksumSizeBytes))
     } while !rest.isEmpty
   }
 
-  private static func number(_ input: Span<UInt8>, _ range: Range<Int>) -> UInt32 {
-    range.reversed().reduce(0) { $0 << 8 | UInt32(input[$1]) }
+  private static func number(_ input: Span<UInt8>, _ range: Range<Int>) -> Int {
+    range.reversed().reduce(0) { $0 << 8 | Int(input[$1]) }
   }
 
-  private static func littleEndian(_ number: UInt32, _ count: Int) -> [UInt8] {
-    (0..<count).map { UInt8(truncatingIfNeeded: number >> UInt32(8 * $0)) }
+  private static func littleEndian(_ number: Int, _ count: Int) -> [UInt8] {
+    (0..<count).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
   }
 
-  /// CRC24 of three bytes.
-  static func checksum(ofHeader header: UInt32) -> UInt32 {
-    var checksum: UInt32 = 0x875060
-    for byte in littleEndian(header, 3) {
-      checksum ^= UInt32(byte) << 16
+  /// CRC24 of a header.
+  static func checksum(ofHeader header: Int, _ sizeBytes: Int = 3) -> Int {
+    var checksum = 0x875060
+    for byte in littleEndian(header, sizeBytes) {
+      checksum ^= Int(byte) << 16
       for _ in 0..<8 {
         checksum <<= 1
         if checksum & 0x100_0000 != 0 { checksum ^= 0x197_4F0B }

@@ -18,6 +18,7 @@ final class CQLHandler: ProtocolHandler {
   /// That of the last request.
   private(set) var version: UInt8 = 4
   private var isReady = false
+  private var compression: CQLCompression?
   /// Messages that have come in frames, or pieces of them.
   private var pending: [UInt8] = []
   /// The one that is meant where none is named.
@@ -32,7 +33,8 @@ final class CQLHandler: ProtocolHandler {
   func receive(_ input: Span<UInt8>) -> Int {
     do throws(CQLFault) {
       guard !isFramed else {
-        guard let (payload, sizeBytes) = try CQLFrame.read(input) else { return 0 }
+        guard let (payload, sizeBytes) = try CQLFrame.read(input, usesLZ4: compression != nil)
+        else { return 0 }
         pending += payload
         return sizeBytes
       }
@@ -90,8 +92,12 @@ final class CQLHandler: ProtocolHandler {
           + " messages on this connection had version \(version)/v\(version)", stream: stream)
     }
     version = envelope.version
-    guard envelope.flags & CQLEnvelope.Flags.compressed == 0 || version >= 5 else {
-      throw CQLFault("Compressed messages were not agreed on", stream: stream)
+    var envelope = envelope
+    if envelope.flags & CQLEnvelope.Flags.compressed != 0, version < 5 {
+      guard let compression else {
+        throw CQLFault("Compressed messages were not agreed on", stream: stream)
+      }
+      envelope.body = try compression.decompress(envelope.body, stream: stream)
     }
     guard isReady || opcode == .startup || opcode == .options else {
       throw CQLFault(
@@ -128,7 +134,8 @@ final class CQLHandler: ProtocolHandler {
 
   private static let supported: [UInt8] = {
     let options = [
-      ("PROTOCOL_VERSIONS", CQLEnvelope.versionNames), ("COMPRESSION", []),
+      ("PROTOCOL_VERSIONS", CQLEnvelope.versionNames),
+      ("COMPRESSION", CQLCompression.allCases.map(\.rawValue)),
       ("CQL_VERSION", ["3.4.5"]),
     ]
     var body: [UInt8] = []
@@ -151,7 +158,8 @@ final class CQLHandler: ProtocolHandler {
       throw reader.fault("Missing value CQL_VERSION in STARTUP message")
     }
     if let name = options["COMPRESSION"] {
-      throw reader.fault("Unknown compression algorithm: \(name)")
+      compression = CQLCompression(named: name, version: version)
+      if compression == nil { throw reader.fault("Unknown compression algorithm: \(name)") }
     }
     connection.client.program = [options["DRIVER_NAME"], options["DRIVER_VERSION"]]
       .compactMap { $0 }.joined(separator: " ")
@@ -187,7 +195,7 @@ final class CQLHandler: ProtocolHandler {
       version: version, flags: flags, stream: stream, opcode: opcode.rawValue, body: body
     ).bytes
     if isFramed {
-      CQLFrame.append(message, to: &connection.output)
+      CQLFrame.append(message, usesLZ4: compression != nil, to: &connection.output)
     } else {
       connection.output += message
     }

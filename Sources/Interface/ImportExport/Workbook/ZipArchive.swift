@@ -91,9 +91,9 @@ struct ZipArchive {
     switch entry.method {
     case 0: return MemoryInput(Array(packed))
     case 8:
-      return InflatedInput(
-        packed, checksum: entry.checksum,
-        damage: .file("it is damaged: what it has packed can't be unpacked"), budget)
+      return DecompressingInput(
+        MemoryInput(Array(packed)), .deflate, checksum: entry.checksum, budget: budget
+      ) { .file("its entry \(name) \($0)") }
     default: throw .file("it is packed in a way (\(entry.method)) that no spreadsheet uses")
     }
   }

@@ -32,7 +32,7 @@ public final class WorkbookWriter: TableWriter {
   private var cells = WorkbookCell()
   private var rowNumber = 0
   // Of the part that is being written.
-  private var packer = DeflatedBytes()
+  private var compressor = Compressor(.deflate)
   private var checksum = CRC32()
   private var sizeBytes = 0
   private var partOffset = 0
@@ -156,7 +156,7 @@ public final class WorkbookWriter: TableWriter {
   // Parts.
 
   private func beginPart(_ name: String) {
-    (packer, checksum, sizeBytes) = (DeflatedBytes(), CRC32(), 0)
+    (compressor, checksum, sizeBytes) = (Compressor(.deflate), CRC32(), 0)
     partOffset = offset
     // Sizes follow behind the data (bit 3), names are UTF-8 (bit 11).
     write([(0x0403_4B50, 4), (20, 2), (0x0808, 2), (8, 2), (0, 2), (0x21, 2)])
@@ -167,14 +167,11 @@ public final class WorkbookWriter: TableWriter {
   private func add(_ bytes: [UInt8]) {
     checksum.add(bytes[...])
     sizeBytes += bytes.count
-    packer.add(bytes)
-    write(packer.output)
-    packer.output.removeAll(keepingCapacity: true)
+    write(bytes.withUnsafeBytes { compressor.compress($0, isLast: false) })
   }
 
   private func endPart(_ name: String) {
-    packer.finish()
-    write(packer.output)
+    write(compressor.compress(UnsafeRawBufferPointer(start: nil, count: 0), isLast: true))
     let packedSize = offset - partOffset - 30 - name.utf8.count
     entries.append(
       Entry(

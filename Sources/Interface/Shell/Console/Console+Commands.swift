@@ -1,3 +1,4 @@
+import Compression
 import Core
 import EngineHost
 import Rendering
@@ -74,7 +75,9 @@ extension Console {
     guard !path.hasSuffix(".lesson.md") else {
       throw .usage("'\(path)' is a lesson", hint: "\\learn \(path) plays it")
     }
-    return try files.open(path)
+    guard Codec(fileName: path) != nil else { return try files.open(path) }
+    // Decompressed in full first, so that no statement of a corrupt or truncated script runs.
+    return MemoryInput(try files.contents(of: path, workbench.budget))
   }
 
   private func play(_ source: any InputSource, named path: String) -> ExitStatus {

@@ -24,7 +24,7 @@ extension Workbench {
     var found: [AttachedFiles.File] = []
     while let name = open.popLast() {
       if found.contains(where: { $0.name == name }) { continue }
-      let content = try files.open(name).readAll()
+      let content = try files.contents(of: name, budget)
       if let stop = budget.poll(taking: content.count), case .interrupted = stop {
         throw .interrupted()
       }

@@ -47,7 +47,7 @@ extension MetaCommand {
       try write(rows, to: console.renderer.dataOutput(console.target))
       return nil
     }
-    let file = try call.files.replace(path)
+    let file = try call.files.replaceCompressing(path)
     let count = try write(rows, to: file)
     try file.finish()
     return .said("\(counted(count, "line")) to \(path)")

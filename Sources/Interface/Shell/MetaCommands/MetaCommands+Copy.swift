@@ -24,8 +24,8 @@ extension MetaCommand {
     }
     switch transfer.direction {
     case .intoSession:
-      var text = try call.files.open(transfer.path)
-        .readAll(behind: Array(transfer.statement.utf8) + [0x0A])
+      var text = try call.files.contents(
+        of: transfer.path, after: Array(transfer.statement.utf8) + [0x0A], call.workbench.budget)
       if text.last != 0x0A { text.append(0x0A) }
       return try conversation.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
         () throws(EngineError) in try call.workbench.execute(text.span, in: conversation)
@@ -34,7 +34,7 @@ extension MetaCommand {
       let text = Array(transfer.statement.utf8)
       let outcome = try call.workbench.execute(text.span, in: conversation)
       guard case .rows(let source) = outcome else { return outcome }
-      let file = try call.files.replace(transfer.path)
+      let file = try call.files.replaceCompressing(transfer.path)
       let interrupt = call.workbench.interrupt
       while !file.isClosed, !interrupt.isSet, let batch = try source.nextBatch() {
         for row in 0..<batch.rowCount where !interrupt.isSet {

@@ -1,3 +1,4 @@
+import Compression
 import Core
 import EngineHost
 import ImportExport
@@ -12,7 +13,8 @@ extension MetaCommand {
     summary: "export a table or query result to a file",
     details: [
       "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, .html or "
-        + ".sql. `\\import` reads the first five back as the same rows.",
+        + ".sql. `\\import` reads the first five back as the same rows. Append .gz or .zst to "
+        + "compress the file.",
       "In .csv, strings that look like numbers or dates are quoted, so that Loupe imports them as "
         + "strings. Spreadsheets ignore the quotes, so use .xlsx for them. In kv, NAME is the key "
         + "prefix of the hashes to export.",
@@ -35,7 +37,7 @@ extension MetaCommand {
       throw .usage("\(conversation.host.family.name) has no rows to write")
     }
     let rows = try request.rows(of: exported, in: conversation, call.workbench)
-    let output = try call.files.replace(request.path)
+    let output = try call.files.replaceCompressing(request.path)
     let (count, notices) = try request.write(rows, to: output, call.workbench)
     try output.finish()
     return .tag("\(counted(count, "row")) to \(request.path)", notices: notices)
@@ -71,7 +73,7 @@ private struct ExportRequest {
     self.source = source
     self.path = path
     options = try ImportOptions(parsing: words.dropFirst())
-    let ending = path.split(separator: ".").last?.lowercased() ?? ""
+    let ending = Codec.uncompressedName(path).split(separator: ".").last?.lowercased() ?? ""
     guard let form = Self.forms.first(where: { $0.ending == ending })?.form else {
       let known = Self.forms.map { ".\($0.ending)" }.joined(separator: ", ")
       throw .usage("'\(path)' does not say how to write it", hint: "A name ends in \(known).")
@@ -84,13 +86,14 @@ private struct ExportRequest {
     _ call: MetaCall, in conversation: HostedSession
   ) throws(EngineError) -> Outcome? {
     guard let (source, rest) = split(call.rest), let path = MetaCall.words(of: rest).first,
-      let statement = try conversation.session.importExport?.exportStatement(source, file: path)
+      let statement = try conversation.session.importExport?.exportStatement(
+        source, file: Codec.uncompressedName(path))
     else { return nil }
     let text = Array(statement.utf8)
     guard
       case .value(.bytes(let content, _)) = try call.workbench.execute(text.span, in: conversation)
     else { throw .usage("'\(source)' gives nothing to write") }
-    let output = try call.files.replace(path)
+    let output = try call.files.replaceCompressing(path)
     output.write(content)
     try output.finish()
     return .said("\(counted(content.count, "byte")) to \(path)")

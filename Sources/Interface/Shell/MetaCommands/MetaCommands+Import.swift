@@ -11,7 +11,8 @@ extension MetaCommand {
     details: [
       "The separator, encoding, header and column types are inferred from the whole file. The "
         + "output reports each inference and the option that overrides it. If the table exists "
-        + "and has matching columns, the rows are appended. Existing data is never replaced.",
+        + "and has matching columns, the rows are appended. Existing data is never replaced. "
+        + "The file may be compressed with gzip or Zstandard.",
       "In kv, each row becomes a hash. In cql, the table gets a primary key. An error or Ctrl-C "
         + "rolls back the import, and `\\undo` reverts a completed one. The exception is a real "
         + "MongoDB server, which keeps the JSON or BSON documents imported before an error.",

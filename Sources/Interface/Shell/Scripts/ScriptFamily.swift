@@ -1,3 +1,4 @@
+import Compression
 import Core
 import Workbench
 
@@ -17,6 +18,7 @@ struct ScriptFamily {
   /// - Parameter head: reads the beginning of the script.
   /// - Returns: the family to switch to; nil to stay.
   func index(for path: String, head: () -> ArraySlice<UInt8>) -> Int? {
+    let path = Codec.uncompressedName(path)
     guard let current = workbench.currentFamily,
       let index = workbench.families.index(forScript: path), index != workbench.currentFamilyIndex,
       workbench.chosenServer(of: workbench.currentFamilyIndex) == nil,

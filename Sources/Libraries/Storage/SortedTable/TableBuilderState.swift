@@ -133,7 +133,9 @@ struct TableBuilderState {
     let offset = writtenSizeBytes + pending.count
     let start = pending.count
     var kind = TableFormat.uncompressed
-    if compresses, LZ4.compress(part, into: &pending) {
+    if compresses, let block = TableFormat.compress(part) {
+      pending.append(fixed32: UInt32(part.count))
+      pending.append(block, block.count)
       kind = TableFormat.lz4
     } else if let base = part.baseAddress {
       pending.append(base, part.count)

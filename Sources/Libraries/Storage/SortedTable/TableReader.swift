@@ -142,7 +142,7 @@ struct TableReader {
     _ stored: [UInt8], _ handle: BlockHandle
   ) throws(StorageError) -> [UInt8] {
     let bytes = stored.withUnsafeBytes {
-      LZ4.decompress(UnsafeRawBufferPointer(rebasing: $0[..<handle.size]))
+      TableFormat.decompress(UnsafeRawBufferPointer(rebasing: $0[..<handle.size]))
     }
     guard let bytes else { throw damage(at: handle.offset, "a block can't be uncompressed") }
     return bytes

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// `\import`, `\export`, `\copy LOAD CSV …`, and files that queries read.
@@ -44,7 +45,7 @@ extension GraphSession: ImportExportSupport {
   /// Graphs as files have them: GraphML, and lists of edges.
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
     let quoted = ValueText.text(of: .text(file))
-    switch file.split(separator: ".").last?.lowercased() {
+    switch Codec.uncompressedName(file).split(separator: ".").last?.lowercased() {
     case "graphml", "xml": return "CALL apoc.import.graphml(\(quoted), {});"
     case "edges", "edgelist", "el":
       let label = ValueText.text(of: .text(name ?? "Node"))

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// Files: those that lines of curl send, and those that `\import` brings.
@@ -27,7 +28,7 @@ extension SearchSession: ImportExportSupport {
   }
 
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
-    let ending = file.split(separator: ".").last.map { $0.lowercased() } ?? ""
+    let ending = Codec.uncompressedName(file).split(separator: ".").last?.lowercased() ?? ""
     guard ["json", "ndjson", "jsonl"].contains(ending) else { return nil }
     let usual = file.split(separator: "/").last?.split(separator: ".").first.map(String.init)
     return "POST /\(Self.indexName(name ?? usual))/_import?file=\(PercentText.encoded(file))"

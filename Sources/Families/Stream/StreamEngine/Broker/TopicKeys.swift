@@ -95,10 +95,8 @@ struct TopicSettings: Equatable, Sendable {
     flushCount = configuration.number(TopicKeys.flushMessages)
     usesAppendTime = configuration.text(TopicKeys.timestampType) == "LogAppendTime"
     let compression = configuration.text(TopicKeys.compressionType)
-    let wanted =
+    self.compression =
       compression == "uncompressed" ? CompressionType.none : CompressionType(named: compression)
-    // What can't be packed so stays as it came.
-    self.compression = wanted?.isSupported == true ? wanted : nil
   }
 
   var deleteRetentionMilliseconds: Int64 { configuration.number(TopicKeys.deleteRetentionMs) }

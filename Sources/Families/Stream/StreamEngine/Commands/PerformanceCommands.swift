@@ -23,7 +23,7 @@ enum PerformanceCommands {
     let count = try call.arguments.number("records", as: Int.self, atLeast: 1) ?? 1_000_000
     let size = try call.arguments.number("size", as: Int.self, atLeast: 1) ?? 100
     guard size <= letterCount else { throw .usage("size is \(letterCount) at most") }
-    let delivery = try call.session.delivery(try call.settings(ProduceCommands.settings))
+    let delivery = call.session.delivery(try call.settings(ProduceCommands.settings))
     let start = call.engine.environment.time.monotonicNanoseconds
     try Load(topic: topic, size: size, delivery: delivery, call).run(count)
     return report(count, count * size, since: start, call)

@@ -79,7 +79,7 @@ enum ProduceCommands {
     let log = try choosePartition(for: message, topic, call)
     try check(message, log, call)
     let configuration = try call.settings(settings)
-    let delivery = try call.session.delivery(configuration)
+    let delivery = call.session.delivery(configuration)
     if let count = try call.arguments.number("count", as: Int.self, atLeast: 1) {
       return try produce(count, like: message, to: log, delivery, set, call)
     }

@@ -17,11 +17,6 @@ enum SettingCommands {
   private static func set(_ call: Call) throws(EngineError) -> Outcome {
     let changes = try TopicCommands.changes(call.arguments, ClientKeys.all)
     guard !changes.isEmpty else { return list(ClientKeys.all, call.session.configuration) }
-    if changes.contains(where: { $0.name == ClientKeys.compression.name }) {
-      var configuration = call.session.configuration
-      for change in changes { configuration.set(change.name, change.value) }
-      _ = try call.session.delivery(configuration)
-    }
     for change in changes { call.session.configuration.set(change.name, change.value) }
     return call.done("")
   }

@@ -23,6 +23,12 @@ extension EngineError {
     kafka("CorruptRecordException", .corruption, "Record is corrupt: \(reason)")
   }
 
+  static func unknownCompression(_ header: BatchHeader) -> EngineError {
+    kafka(
+      "UnsupportedCompressionTypeException", .unsupported,
+      "Unknown compression type id: \(header.attributes.rawValue & 7)")
+  }
+
   // MARK: - Topics and partitions
 
   static func unknownTopic(_ name: String, among names: [String]) -> EngineError {

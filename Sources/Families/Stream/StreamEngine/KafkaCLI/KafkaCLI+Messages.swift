@@ -284,7 +284,7 @@ extension StreamSession {
       shipments[number].messages.append(message)
     }
     try send(
-      shipments.filter { !$0.messages.isEmpty }, try delivery(configuration), with: set)
+      shipments.filter { !$0.messages.isEmpty }, delivery(configuration), with: set)
     if isNew { try engine.noteChange(of: name) }
   }
 }

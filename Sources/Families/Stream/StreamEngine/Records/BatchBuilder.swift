@@ -108,7 +108,7 @@ struct BatchBuilder: ~Copyable {
   /// Packs the records, if that is asked for.
   mutating func compress(_ type: CompressionType) {
     let records = UnsafeRawBufferPointer(rebasing: bytes[BatchHeader.headSizeBytes...])
-    guard recordCount > 0, let packed = type.packed(records) else { return }
+    guard recordCount > 0, let packed = type.compress(records) else { return }
     sizeBytes = BatchHeader.headSizeBytes
     reserve(packed.count)
     packed.withUnsafeBytes { packed in

@@ -1,3 +1,4 @@
+import Compression
 import Core
 
 /// Walks over the records of one batch, without copying them.
@@ -37,7 +38,7 @@ struct RecordCursor {
   }
 
   /// Hands out a cursor over a whole batch.
-  /// - Throws: `CorruptRecordException` for records that can't be unpacked.
+  /// - Throws: `CorruptRecordException` or `RecordTooLargeException` if decompression fails.
   static func withRecords<Result>(
     of batch: UnsafeRawBufferPointer, _ header: BatchHeader,
     _ body: (inout RecordCursor) throws(EngineError) -> Result
@@ -48,14 +49,23 @@ struct RecordCursor {
       var cursor = RecordCursor(header, records: records)
       return try body(&cursor)
     }
-    guard let unpacked = header.attributes.compression?.unpacked(records) else {
-      throw .corruptRecord("the records at offset \(header.baseOffset) can't be unpacked")
-    }
-    let result = unpacked.withUnsafeBytes { bytes -> Swift.Result<Result, EngineError> in
+    let decompressed = try decompress(records, header)
+    let result = decompressed.withUnsafeBytes { bytes -> Swift.Result<Result, EngineError> in
       var cursor = RecordCursor(header, records: bytes)
       do throws(EngineError) { return .success(try body(&cursor)) } catch { return .failure(error) }
     }
     return try result.get()
+  }
+
+  private static func decompress(_ records: UnsafeRawBufferPointer, _ header: BatchHeader)
+    throws(EngineError) -> [UInt8]
+  {
+    guard let type = header.attributes.compression else { throw .unknownCompression(header) }
+    do throws(DecompressionError) { return try type.decompress(records) } catch {
+      let reason = "the \(type.name) batch at offset \(header.baseOffset) \(error)"
+      if error == .corrupt || error == .truncated { throw .corruptRecord(reason) }
+      throw .kafka("RecordTooLargeException", .limit, reason)
+    }
   }
 
   /// The next record; nil behind the last.

@@ -15,7 +15,7 @@ enum ClientKeys {
     "batch.size", 16_384, "the size at which a batch waits no longer", atMost: 1 << 20)
   static let compression = ConfigurationKey.word(
     "compression.type", "none", of: ["none", "gzip", "snappy", "lz4", "zstd"],
-    "how batches are packed; zstd is not there")
+    "the compression codec for batches")
   static let transactionalID = ConfigurationKey(
     name: "transactional.id", kind: .text, defaultValue: "",
     summary: "whose transactions they are; the session's name unless said")

@@ -137,23 +137,16 @@ extension StreamSession {
         Shipment(log: $0, messages: waiting.messages)
       }
     }
-    try send(shipments, try delivery(configuration))
+    try send(shipments, delivery(configuration))
   }
 
   /// How the settings want records to be sent.
-  func delivery(_ configuration: Configuration) throws(EngineError) -> Delivery {
-    let name = configuration.text(ClientKeys.compression)
-    let compression = CompressionType(named: name) ?? .none
-    guard compression.isSupported else {
-      throw .kafka(
-        "UnsupportedCompressionTypeException", .unsupported,
-        "compression.type=\(name) is not there yet", hint: "compression.type=lz4 is")
-    }
-    return Delivery(
+  func delivery(_ configuration: Configuration) -> Delivery {
+    Delivery(
       acks: configuration.text(ClientKeys.acks),
       isIdempotent: configuration.flag(ClientKeys.idempotence)
         && ["all", "-1"].contains(configuration.text(ClientKeys.acks)),
-      compression: compression,
+      compression: CompressionType(named: configuration.text(ClientKeys.compression)) ?? .none,
       batchSizeBytes: Int(configuration.number(ClientKeys.batchSize)))
   }
 }

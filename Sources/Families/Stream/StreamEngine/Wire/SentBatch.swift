@@ -52,12 +52,7 @@ struct SentBatch {
     guard header.recordCount > 0, header.recordCount == header.lastOffsetDelta &+ 1 else {
       throw invalid("A batch has \(counted(header.recordCount, "record")) and says otherwise")
     }
-    guard let compression = header.attributes.compression, compression.isSupported else {
-      let name = header.attributes.compression?.name ?? "\(header.attributes.rawValue & 7)"
-      throw .kafka(
-        "UnsupportedCompressionTypeException", .unsupported, "\(name) is not there yet",
-        hint: "gzip, snappy and lz4 are")
-    }
+    guard header.attributes.compression != nil else { throw .unknownCompression(header) }
     guard header.sizeBytes <= log.settings.segmentSizeBytes else {
       throw .kafka(
         "RecordBatchTooLargeException", .limit,

@@ -1,3 +1,4 @@
+import Compression
 import Core
 import DateTime
 import JavaScript
@@ -9,7 +10,7 @@ enum FileFormat: String {
 
   /// By a file's name; nil for others.
   init?(file: String) {
-    let name = file.lowercased()
+    let name = Codec.uncompressedName(file).lowercased()
     if name.hasSuffix(".metadata.json") {
       self = .metadata
     } else if name.hasSuffix(".ndjson") {
