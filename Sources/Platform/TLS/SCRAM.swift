@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// A client's side of a login in which the password does not cross the network.
 ///
@@ -34,12 +35,12 @@ public struct SCRAM {
       let rounds = Self.attribute("i", in: text).flatMap({ Int32($0) }),
       (1...Self.roundsMax).contains(rounds)
     else { throw .unreadableAnswer("it is no challenge of SCRAM") }
-    let salted = try digest.stretched(password, salt: salt, rounds: rounds)
+    let salted = digest.pbkdf2(Array(password.utf8), salt: salt, rounds: Int(rounds))
     let answer = "c=biws,r=\(both)"
-    let conversation = "\(introduction),\(text),\(answer)"
-    let key = try digest.hmac("Client Key", key: salted)
-    let mask = try digest.hmac(conversation, key: try digest.hash(key))
-    signature = try digest.hmac(conversation, key: try digest.hmac("Server Key", key: salted))
+    let conversation = Array("\(introduction),\(text),\(answer)".utf8)
+    let key = digest.hmac(Array("Client Key".utf8), key: salted)
+    let mask = digest.hmac(conversation, key: digest.hash(key))
+    signature = digest.hmac(conversation, key: digest.hmac(Array("Server Key".utf8), key: salted))
     return Array("\(answer),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
   }
 

@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// The server's side of SCRAM-SHA-256. It needs only a verifier, not the password.
 ///
@@ -44,16 +45,16 @@ public struct SCRAMServer {
   }
 
   /// The reply to the client's final message; nil unless that proves knowledge of the password.
-  public func signature(for message: [UInt8]) throws(EngineError) -> [UInt8]? {
+  public func signature(for message: [UInt8]) -> [UInt8]? {
     let parts = Self.attributes(of: message)
     guard let expectedPrefix, message.starts(with: expectedPrefix.utf8), let last = parts.last,
       last.hasPrefix("p="), let proof = Base64.bytes(of: String(last.dropFirst(2))),
       proof.count == storedKey.count
     else { return nil }
-    let signed = ([transcript] + parts.dropLast()).joined(separator: ",")
-    let mask = try Digest.sha256.hmac(signed, key: storedKey)
-    guard try Digest.sha256.hash(zip(proof, mask).map { $0 ^ $1 }) == storedKey else { return nil }
-    return Array("v=\(Base64.text(of: try Digest.sha256.hmac(signed, key: serverKey)))".utf8)
+    let signed = Array(([transcript] + parts.dropLast()).joined(separator: ",").utf8)
+    let mask = Digest.sha256.hmac(signed, key: storedKey)
+    guard Digest.sha256.hash(zip(proof, mask).map { $0 ^ $1 }) == storedKey else { return nil }
+    return Array("v=\(Base64.text(of: Digest.sha256.hmac(signed, key: serverKey)))".utf8)
   }
 
   private static func attributes(of message: [UInt8]) -> [String] {

@@ -1,5 +1,5 @@
 import Core
-import TLS
+import Digests
 import Synchronization
 
 /// Which statement a request to stop is about, for protocols where it comes on a connection of its
@@ -33,8 +33,8 @@ public final class Cancellations: Sendable {
   }
 
   /// 32 bytes for a client's login, which are different for every client and cannot be predicted.
-  package func nonce(for client: Int) throws(EngineError) -> [UInt8] {
-    try Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
+  package func nonce(for client: Int) -> [UInt8] {
+    Digest.sha256.hash(Array("\(nonceSecret) \(client)".utf8))
   }
 
   package func remove(key: [UInt8]) { state.withLock { $0.holders[key] = nil } }

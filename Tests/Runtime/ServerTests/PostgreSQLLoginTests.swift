@@ -1,4 +1,5 @@
 import Core
+import Digests
 import EngineHost
 import SQLFamily
 import TLS
@@ -43,8 +44,8 @@ struct PostgreSQLLoginTests {
     var (reply, method) = (harness.send(startup, from: id), "trust")
     switch PostgreSQLMessages.lines(of: reply).first {
     case "R 5":
-      let inner = Hexadecimal.digits(of: try Digest.md5.hash(Array((password + user).utf8)))
-      let outer = Hexadecimal.digits(of: try Digest.md5.hash(inner + reply.suffix(4)))
+      let inner = Hexadecimal.digits(of: Digest.md5.hash(Array((password + user).utf8)))
+      let outer = Hexadecimal.digits(of: Digest.md5.hash(inner + reply.suffix(4)))
       (reply, method) = (respond(Array("md5".utf8) + outer + [0]), "md5")
     case "R 10":
       var scram = SCRAM(.sha256, user: "", password: password, nonce: "nonce")

@@ -1,4 +1,5 @@
 import Core
+import Digests
 import TLS
 import TestKit
 import Testing

@@ -1,4 +1,5 @@
 import Core
+import Digests
 import RemoteClient
 import TLS
 
@@ -68,7 +69,7 @@ final class MongoDBClient: ProtocolClient {
     var password = try dialer.password()
     let digest: Digest = mechanism == "SCRAM-SHA-1" ? .sha1 : .sha256
     if digest == .sha1 {
-      password = Hexadecimal.text(of: try Digest.md5.hash(Array("\(user):mongo:\(password)".utf8)))
+      password = Hexadecimal.text(of: Digest.md5.hash(Array("\(user):mongo:\(password)".utf8)))
     }
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
     let challenge = try wire.run([

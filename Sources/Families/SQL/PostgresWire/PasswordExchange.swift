@@ -1,4 +1,5 @@
 import Core
+import Digests
 import TLS
 
 /// The server's side of password authentication, by the method that a role's verifier allows.
@@ -32,11 +33,11 @@ struct PasswordExchange {
   mutating func take(_ body: [UInt8], output: inout [UInt8]) throws(EngineError) -> Progress {
     var reader = MessageReader(body)
     guard let server = scram else {
-      let hash = try Digest.md5.hash(Array(verifier.utf8.dropFirst(3)) + nonce.prefix(4))
+      let hash = Digest.md5.hash(Array(verifier.utf8.dropFirst(3)) + nonce.prefix(4))
       return try reader.text() == "md5" + Hexadecimal.text(of: hash) ? .accepted : .rejected
     }
     if server.hasChallenged {
-      guard let signature = try server.signature(for: body) else { return .rejected }
+      guard let signature = server.signature(for: body) else { return .rejected }
       Self.write(12, signature, to: &output)
       return .accepted
     }

@@ -1,4 +1,5 @@
 import Core
+import Digests
 import RemoteClient
 import TLS
 
@@ -61,7 +62,7 @@ struct PostgreSQLLogin {
       return
     case 3: MessageWriter.append(try dialer.password(), to: &answer)
     case 5:
-      let inner = try Digest.md5.hash(Array((try dialer.password() + user).utf8))
+      let inner = Digest.md5.hash(Array((try dialer.password() + user).utf8))
       let outer = try Digest.md5.hash(Hexadecimal.digits(of: inner) + reader.take(4))
       MessageWriter.append("md5" + Hexadecimal.text(of: outer), to: &answer)
     case 10:

@@ -5,8 +5,6 @@
 #ifdef LOUPE_HAS_OPENSSL
 
 #include <openssl/err.h>
-#include <openssl/evp.h>
-#include <openssl/hmac.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 #include <string.h>
@@ -15,36 +13,6 @@
 static void begin(void) {
   OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT, NULL);
   ERR_clear_error();
-}
-
-static const EVP_MD *hash(const char *name) {
-  begin();
-  return EVP_get_digestbyname(name);
-}
-
-size_t loupe_digest(const char *name, const void *bytes, size_t count, unsigned char *result) {
-  const EVP_MD *type = hash(name);
-  unsigned size = 0;
-  return type && EVP_Digest(bytes, count, result, &size, type, NULL) ? size : 0;
-}
-
-size_t loupe_hmac(
-    const char *name, const void *key, size_t key_count, const void *bytes, size_t count,
-    unsigned char *result) {
-  const EVP_MD *type = hash(name);
-  unsigned size = 0;
-  return type && HMAC(type, key, (int)key_count, bytes, count, result, &size) ? size : 0;
-}
-
-size_t loupe_pbkdf2(
-    const char *name, const char *password, size_t password_count, const unsigned char *salt,
-    size_t salt_count, int rounds, unsigned char *result) {
-  const EVP_MD *type = hash(name);
-  if (!type) return 0;
-  int size = EVP_MD_size(type);
-  int is_done = PKCS5_PBKDF2_HMAC(
-      password, (int)password_count, salt, (int)salt_count, rounds, type, size, result);
-  return is_done ? (size_t)size : 0;
 }
 
 void loupe_tls_reason(char *text, size_t size) {
@@ -150,19 +118,6 @@ const char *loupe_tls_refusal(void *session) {
 
 #else
 
-size_t loupe_digest(const char *name, const void *bytes, size_t count, unsigned char *result) {
-  return 0;
-}
-size_t loupe_hmac(
-    const char *name, const void *key, size_t key_count, const void *bytes, size_t count,
-    unsigned char *result) {
-  return 0;
-}
-size_t loupe_pbkdf2(
-    const char *name, const char *password, size_t password_count, const unsigned char *salt,
-    size_t salt_count, int rounds, unsigned char *result) {
-  return 0;
-}
 void loupe_tls_reason(char *text, size_t size) {
   snprintf(text, size, "this program was built without OpenSSL");
 }

@@ -128,19 +128,6 @@ import Testing
     try Asking.check(Self.cases)
   }
 
-  @Test func `sums are those of their standards`() {
-    for (digest, due) in [
-      (Digest.md5, "900150983cd24fb0d6963f7d28e17f72"),
-      (.sha1, "a9993e364706816aba3e25717850c26c9cd0d89d"),
-      (.sha256, "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"),
-    ] {
-      let text = digest.hash(Array("abc".utf8)).map { byte in
-        String(byte >> 4, radix: 16) + String(byte & 15, radix: 16)
-      }.joined()
-      #expect(text == due)
-    }
-  }
-
   @Test func `a policy that fails midway keeps what it has copied`() throws {
     let harness = try FamilyHarness(searchEngineFamily)
     for request in [

@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// The hash of a value in a hashed index: the first half of an MD5 digest.
 ///
@@ -15,7 +16,7 @@ enum ValueHash {
     // A seed of 0 stands in front.
     var message: [UInt8] = [0, 0, 0, 0]
     append(view, to: &message)
-    return MD5.digest(message)[0..<8].reversed().reduce(0) { $0 << 8 | Int64($1) }
+    return Digest.md5.hash(message)[0..<8].reversed().reduce(0) { $0 << 8 | Int64($1) }
   }
 
   /// The numbers that MongoDB gives the types for this.

@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// pgcrypto: digests, random bytes, passwords by bcrypt. What encrypts is not there.
 ///
@@ -9,19 +10,16 @@ enum CryptographyExtension {
     functions: digests + random + passwords)
 
   private static func digest(_ a: [SQLValue]) throws(EngineError) -> SQLValue {
-    guard let found = Digests.named(a[1].string) else { throw unknown(a[1].string) }
-    return .text(found.digest(a[0].bytes))
+    .text(try algorithm(named: a[1].string).hash(a[0].bytes))
   }
 
   private static func authenticate(_ a: [SQLValue]) throws(EngineError) -> SQLValue {
-    guard let found = Digests.named(a[2].string) else { throw unknown(a[2].string) }
-    return .text(
-      Digests.authenticate(
-        a[0].bytes, key: a[1].bytes, found.digest, blockSizeBytes: found.blockSizeBytes))
+    .text(try algorithm(named: a[2].string).hmac(a[0].bytes, key: a[1].bytes))
   }
 
-  private static func unknown(_ name: String) -> EngineError {
-    .sql("22023", "Cannot use \"\(name)\": No such hash algorithm")
+  private static func algorithm(named name: String) throws(EngineError) -> Digest {
+    if let digest = Digest(rawValue: name.lowercased()) { return digest }
+    throw .sql("22023", "Cannot use \"\(name)\": No such hash algorithm")
   }
 
   private static let digests: [FunctionDefinition] = [

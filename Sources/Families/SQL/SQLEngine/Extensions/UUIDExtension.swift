@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// uuid-ossp.
 ///
@@ -26,10 +27,10 @@ enum UUIDExtension {
     function("uuid_generate_v1mc() uuid", .volatile) { _, context in timeBased(&context) },
     function("uuid_generate_v4() uuid", .volatile) { _, context in .uuid(random(&context)) },
     function("uuid_generate_v3(uuid, text) uuid") { a, _ in
-      named(a, version: 3) { Digests.md5($0) }
+      named(a, version: 3, .md5)
     },
     function("uuid_generate_v5(uuid, text) uuid") { a, _ in
-      named(a, version: 5) { Digests.sha1($0) }
+      named(a, version: 5, .sha1)
     },
   ]
 
@@ -53,17 +54,9 @@ enum UUIDExtension {
         high: high, low: drawn & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0100_0000_0000))
   }
 
-  private static func named(
-    _ a: [SQLValue], version: UInt64, _ digest: ([UInt8]) -> [UInt8]
-  ) -> SQLValue {
+  private static func named(_ a: [SQLValue], version: UInt64, _ digest: Digest) -> SQLValue {
     guard case .uuid(let space) = a[0] else { return .null }
-    var bytes: [UInt8] = []
-    for word in [space.high, space.low] {
-      for shift in stride(from: 56, through: 0, by: -8) {
-        bytes.append(UInt8(truncatingIfNeeded: word >> UInt64(shift)))
-      }
-    }
-    let hash = digest(bytes + a[1].bytes)
+    let hash = digest.hash(BigEndian.bytes(space.high) + BigEndian.bytes(space.low) + a[1].bytes)
     let high = hash[..<8].reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
     let low = hash[8..<16].reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
     return .uuid(

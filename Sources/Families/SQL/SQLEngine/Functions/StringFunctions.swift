@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// Functions of text.
 enum StringFunctions {
@@ -300,12 +301,14 @@ enum StringFunctions {
     function("to_hex(int8) text") { a, _ in
       .text(String(UInt64(bitPattern: a[0].integer), radix: 16))
     },
-    function("md5(text) text") { a, _ in .text(Hexadecimal.digits(of: Digests.md5(a[0].bytes))) },
-    function("md5(bytea) text") { a, _ in .text(Hexadecimal.digits(of: Digests.md5(a[0].bytes))) },
-    function("sha224(bytea) bytea") { a, _ in .text(Digests.sha224(a[0].bytes)) },
-    function("sha256(bytea) bytea") { a, _ in .text(Digests.sha256(a[0].bytes)) },
-    function("sha384(bytea) bytea") { a, _ in .text(Digests.sha384(a[0].bytes)) },
-    function("sha512(bytea) bytea") { a, _ in .text(Digests.sha512(a[0].bytes)) },
+    function("md5(text) text") { a, _ in .text(Hexadecimal.digits(of: Digest.md5.hash(a[0].bytes)))
+    },
+    function("md5(bytea) text") { a, _ in .text(Hexadecimal.digits(of: Digest.md5.hash(a[0].bytes)))
+    },
+    function("sha224(bytea) bytea") { a, _ in .text(Digest.sha224.hash(a[0].bytes)) },
+    function("sha256(bytea) bytea") { a, _ in .text(Digest.sha256.hash(a[0].bytes)) },
+    function("sha384(bytea) bytea") { a, _ in .text(Digest.sha384.hash(a[0].bytes)) },
+    function("sha512(bytea) bytea") { a, _ in .text(Digest.sha512.hash(a[0].bytes)) },
   ]
 
   private static let quoting: [FunctionDefinition] = [

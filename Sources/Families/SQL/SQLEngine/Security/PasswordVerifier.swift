@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// What the catalog stores in place of a password, in the formats of `pg_authid.rolpassword`.
 ///
@@ -16,15 +17,15 @@ enum PasswordVerifier {
     for scalar in password.unicodeScalars {
       prepared.unicodeScalars.append(isSpace(scalar) ? " " : scalar)
     }
-    let salted = PBKDF2.key(from: Array(prepared.utf8), salt: salt, rounds: iterationCount)
-    let storedKey = Digests.sha256(PBKDF2.authenticate(Array("Client Key".utf8), key: salted))
-    let serverKey = PBKDF2.authenticate(Array("Server Key".utf8), key: salted)
+    let salted = Digest.sha256.pbkdf2(Array(prepared.utf8), salt: salt, rounds: iterationCount)
+    let storedKey = Digest.sha256.hash(Digest.sha256.hmac(Array("Client Key".utf8), key: salted))
+    let serverKey = Digest.sha256.hmac(Array("Server Key".utf8), key: salted)
     return "\(scramPrefix)\(iterationCount):\(Base64.text(of: salt))"
       + "$\(Base64.text(of: storedKey)):\(Base64.text(of: serverKey))"
   }
 
   static func md5(_ password: String, role: String) -> String {
-    "md5" + Hexadecimal.text(of: Digests.md5(Array((password + role).utf8)))
+    "md5" + Hexadecimal.text(of: Digest.md5.hash(Array((password + role).utf8)))
   }
 
   static func isMD5(_ text: String) -> Bool {

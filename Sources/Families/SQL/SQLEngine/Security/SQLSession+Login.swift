@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// Who may connect through the PostgreSQL port. The prompt and the pipe need no login.
 ///
@@ -82,7 +83,8 @@ extension SQLSession {
     }
     // A salt must be unique, not secret. This one is the same when the statement is replayed.
     let seed = "\(role.id) \(role.name) \(evaluation.statementTime) \(role.passwordVerifier ?? "")"
-    return PasswordVerifier.scram(text, salt: Array(Digests.sha256(Array(seed.utf8)).prefix(16)))
+    return PasswordVerifier.scram(
+      text, salt: Array(Digest.sha256.hash(Array(seed.utf8)).prefix(16)))
   }
 
   /// Warns where a role that was just created or changed is less protected than it appears.

@@ -1,4 +1,5 @@
 import Core
+import Digests
 
 /// Processors for addresses, sums and secrets.
 extension Processor {
@@ -139,7 +140,7 @@ extension Processor {
     let salt = Array((options.text("salt") ?? "").utf8)
     let method = options.text("method") ?? "SHA-1"
     let ignoresMissing = options.flag("ignore_missing")
-    guard let digest = Digest(rawValue: method) else {
+    guard let digest = ["MD5": Digest.md5, "SHA-1": .sha1, "SHA-256": .sha256][method] else {
       if ["SHA-512", "MurmurHash3"].contains(method) {
         throw .unsupported("the method [\(method)] of [fingerprint]")
       }

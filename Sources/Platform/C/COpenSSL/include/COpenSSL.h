@@ -6,15 +6,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-// Hashes by OpenSSL's names. Each writes at most 64 bytes and gives their count, or 0.
-size_t loupe_digest(const char *name, const void *bytes, size_t count, unsigned char *result);
-size_t loupe_hmac(
-    const char *name, const void *key, size_t key_count, const void *bytes, size_t count,
-    unsigned char *result);
-size_t loupe_pbkdf2(
-    const char *name, const char *password, size_t password_count, const unsigned char *salt,
-    size_t salt_count, int rounds, unsigned char *result);
-
 // Why the last call of this thread has failed.
 void loupe_tls_reason(char *text, size_t size);
 
