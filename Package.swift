@@ -35,7 +35,7 @@ var hasArchives: Bool {
 /// Without Lua 5.1 all works but the scripts of the kv family.
 var hasLua: Bool { areLibraries(["lua5.1"], ending: "so") }
 
-/// Without OpenSSL all works but TLS, and logging in to servers that ask by SCRAM or MD5.
+/// Without OpenSSL, everything works except TLS.
 var hasOpenSSL: Bool { areLibraries(["ssl", "crypto"], ending: "so") }
 
 func areLibraries(_ names: [String], ending: String) -> Bool {
@@ -138,7 +138,7 @@ let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
   module("Libraries/Compression", uses: ["CCompression", "Core"]),
   module("Libraries/Containers"),
-  module("Libraries/DataFormats", uses: ["Compression", "Core", "DateTime"]),
+  module("Libraries/DataFormats", uses: ["Core"]),
   module("Libraries/DateTime", uses: ["Core"]),
   module("Libraries/Digests", uses: ["Core"]),
   module("Libraries/Geo", uses: ["Core"]),
@@ -186,13 +186,14 @@ let families: [Target] = [
 let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["Core"]),
   module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
-  module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
+  module("Runtime/Server", uses: ["Core", "Digests", "EngineHost", "TLS", "Workbench"]),
   module("Runtime/Workbench", uses: ["ChangeCapture", "Cluster", "Core", "EngineHost"]),
 ]
 
 let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
-  module("Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests", "SQLSyntax"]),
+  module(
+    "Lab/Cluster", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests", "SQLSyntax"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "Cluster", "Core"]),
 ]
@@ -203,15 +204,17 @@ let interface: [Target] = [
     name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
     plugins: ["EmbedLessons"]),
   module("Interface/ImportExport", uses: ["Compression", "Core", "DataFormats", "DateTime"]),
-  module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
+  module(
+    "Interface/Lessons",
+    uses: ["Core", "DataFormats", "EngineHost", "Rendering", "Shell", "Workbench"]),
   module("Interface/LineEditor", uses: ["CEdit", "Core"]),
   module("Interface/Rendering", uses: ["Core", "DataFormats", "DateTime"]),
   module("Interface/Samples", uses: ["Core"]),
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Cluster", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
-      "RegularExpressions", "Samples", "Workbench",
+      "ChangeCapture", "Cluster", "Compression", "Core", "Demos", "EngineHost", "ImportExport",
+      "Rendering", "RegularExpressions", "Samples", "Workbench",
     ]),
 ]
 
@@ -255,6 +258,9 @@ let testTargets: [Target] = [
     swiftSettings: rules),
   .testTarget(name: "TidyTests", swiftSettings: rules),
   tests(of: "Base/Core", uses: ["DateTime"]),
+  tests(of: "Libraries/Compression"),
+  tests(of: "Libraries/DataFormats"),
+  tests(of: "Libraries/Digests"),
   tests(of: "Libraries/JavaScript"),
   tests(of: "Libraries/RegularExpressions"),
   tests(of: "Libraries/Storage"),

@@ -196,7 +196,8 @@ public final class TableFile {
   private func readAll() throws(EngineError) -> [UInt8] {
     let source = try open()
     try budget.mayGoOn(taking: source.sizeBytes ?? 0)
-    return try (source as? DecompressingInput)?.decompressAll() ?? source.readAll()
+    if let compressed = source as? DecompressingInput { return try compressed.decompressAll() }
+    return try source.readAll()
   }
 
   // Rows.

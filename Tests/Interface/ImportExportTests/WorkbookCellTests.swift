@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import Testing
 
 @testable import ImportExport

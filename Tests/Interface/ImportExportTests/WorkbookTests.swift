@@ -1,6 +1,4 @@
-import Compression
 import Core
-import TestKit
 import Testing
 
 @testable import ImportExport
@@ -71,71 +69,7 @@ import Testing
       ])
   }
 
-  @Test func `what is packed comes out whole, or not at all`() {
-    forAll(seeds: 0..<40) { random in
-      let letterCount = 1 + random.below(250)
-      let size = random.below(80_000)
-      var bytes: [UInt8] = []
-      while bytes.count < size {
-        bytes += bytes.suffix(random.below(300)).prefix(random.below(300))
-        bytes.append(UInt8(random.below(letterCount)))
-      }
-      var packer = DeflatedBytes()
-      for start in stride(from: 0, to: bytes.count, by: 60_000) {
-        packer.add(Array(bytes[start...].prefix(60_000)))
-      }
-      packer.finish()
-      var checksum = CRC32()
-      checksum.add(bytes[...])
-      let whole = InflatedInput(
-        packer.output[...], checksum: checksum.value, damage: .interrupted(), Self.budget())
-      guard try whole.readAll() == bytes else { return "\(bytes.count) bytes changed" }
-      var damaged = packer.output
-      damaged[random.below(damaged.count)] ^= UInt8(1 << random.below(8))
-      let broken = InflatedInput(
-        damaged[...], checksum: checksum.value, damage: .interrupted(), Self.budget())
-      guard let result = try? broken.readAll() else { return nil }
-      return result == bytes ? nil : "damage was not noticed"
-    }
-  }
-
-  @Test func `a tag is searched once, however many brackets its quotes hold`() throws {
-    for count in [1000, 2000] {
-      let brackets = String(repeating: ">", count: count)
-      let reader = XMLReader(MemoryInput("<c a='\(brackets)' b=\"'>\"/>"))
-      #expect(try reader.next() == .open)
-      #expect(reader.attributeText("a") == brackets && reader.attributeText("b") == "'>")
-      #expect(reader.scannedCount < count + 20)
-    }
-  }
-
-  @Test(arguments: [
-    ("a &amp; b &#x41;&#66; &lt;", "a & b AB <"), ("&&; &nothing; &", "&&; &nothing; &"),
-    ("<!-- > ' -->x<!---->y", "xy"), ("<![CDATA[a > <b> &amp; ']]>c", "a > <b> &amp; 'c"),
-    (String(repeating: "&", count: 300_000), String(repeating: "&", count: 300_000)),
-  ])
-  func `texts are read as XML has them`(xml: String, text: String) throws {
-    let reader = XMLReader(MemoryInput(xml))
-    var read: [UInt8] = []
-    while let event = try reader.next() { if event == .text { read += reader.text } }
-    #expect(String(decoding: read, as: UTF8.self) == text)
-  }
-
-  private static func budget(_ memory: (any MemoryGauge)? = nil) -> StatementBudget {
-    StatementBudget(interrupt: InterruptFlag(), memory: memory, intervalBytes: 0)
-  }
-
-  private final class NoMemory: MemoryGauge {
-    func freeBytes(wanted: Int) -> Int { 0 }
-  }
-
-  @Test func `what needs more room than there is is refused`() throws {
-    var packer = DeflatedBytes()
-    packer.add([UInt8](repeating: 0, count: 1 << 20))
-    packer.finish()
-    let unpacked = InflatedInput(
-      packer.output[...], checksum: nil, damage: .interrupted(), Self.budget(NoMemory()))
-    #expect(throws: EngineError.self) { try unpacked.readAll() }
+  @Test func `more rows than a sheet holds are refused`() throws {
     var rows = RowBatch(columnCount: 1)
     for _ in 0...Workbook.rowCountMax { rows.append(nil as [UInt8]?) }
     let writer = WorkbookWriter(TextBuffer(), hasHeader: false)

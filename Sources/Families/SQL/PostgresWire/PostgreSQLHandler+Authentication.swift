@@ -22,7 +22,7 @@ extension PostgreSQLHandler {
     guard let password = try Self.password(of: request.user, in: opened) else {
       return try admit(request, to: database, opened)
     }
-    let nonce = try connection.cancellations.nonce(for: connection.client.number)
+    let nonce = connection.cancellations.nonce(for: connection.client.number)
     let exchange = PasswordExchange(
       verifier: password.text("verifier"), nonce: nonce, output: &connection.output)
     login = PendingLogin(request: request, database: database, session: opened, exchange: exchange)

@@ -1,16 +1,11 @@
 import Core
+import DataFormats
 
-/// Reads rows of separated cells, whatever wrote them.
+/// Reads the rows of a CSV or TSV file for `\import`, holding one chunk and one row in memory.
 ///
-///     id;name;remark␍␊
-///     1;"Ann ""A"" Lee";"two␍␊
-///     lines"␍␊
-///
-/// Memory holds one piece of the file and one row. Cells are in quotes or not; blanks around those
-/// that are not are left out. A quote within a cell that does not begin with one is a character.
-///
-/// **Source:** RFC 4180. **Differs:** any separator, any line end, and text behind a closing quote
-/// belongs to the cell.
+/// ``CSVDialect`` finds the fields. This reader adds what is needed for files of unknown origin: it
+/// trims spaces around unquoted cells, recognizes the words for NULL, normalizes line ends and
+/// records how each cell was quoted.
 final class DelimitedReader {
   /// A quote that is closed no sooner was opened by mistake.
   static let cellSizeBytesMax = 64 << 20
@@ -19,7 +14,10 @@ final class DelimitedReader {
 
   private let source: any InputSource
   private let dialect: Dialect
+  private let csv: CSVDialect
   private var buffer: [UInt8]
+  private var scratch: [UInt8] = []
+  private var isAtEnd = false
   private var place = 0
   private var end = 0
   private var line = 1
@@ -31,6 +29,8 @@ final class DelimitedReader {
   init(_ source: any InputSource, _ dialect: Dialect) {
     self.source = source
     self.dialect = dialect
+    csv = CSVDialect(
+      delimiter: dialect.separator ?? 10, quote: dialect.hasBackslashes ? nil : Self.quote)
     buffer = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
   }
 
@@ -61,10 +61,12 @@ final class DelimitedReader {
   /// - Returns: whether the row is over.
   private func readCell(_ record: inout Record) throws(EngineError) -> Bool {
     while let byte = peek(), byte == 0x20 { place += 1 }
-    if peek() == Self.quote, !dialect.hasBackslashes {
-      try readQuoted(&record)
+    let field = try nextField()
+    record.append(field.isCopied ? scratch[field.range] : buffer[field.range])
+    place = field.end
+    if field.isQuoted {
+      endQuoted(&record)
     } else {
-      readPlain(&record)
       record.dropBlanksAtEnd()
       if record.openCell.isEmpty {
         record.endCell(.missing)
@@ -92,59 +94,29 @@ final class DelimitedReader {
     cell.elementsEqual("\\N".utf8) || cell.elementsEqual("NULL".utf8)
   }
 
-  /// Copies bytes up to a separator or the line's end.
-  private func readPlain(_ record: inout Record) {
-    let separator = dialect.separator ?? 10
-    while peek() != nil {
-      let start = place
-      buffer.withUnsafeBufferPointer { bytes in
-        while place < end, bytes[place] != separator, bytes[place] != 10, bytes[place] != 13 {
-          place += 1
-        }
+  /// Scans a field, and scans it again if it may continue beyond the buffer.
+  private func nextField() throws(EngineError) -> CSVDialect.Field {
+    while true {
+      if !scratch.isEmpty { scratch.removeAll(keepingCapacity: true) }
+      let field = buffer.withUnsafeBufferPointer {
+        csv.field(in: UnsafeBufferPointer(rebasing: $0[..<end]), from: place, scratch: &scratch)
       }
-      record.append(buffer[start..<place])
-      if place < end { return }
-    }
-  }
-
-  private func readQuoted(_ record: inout Record) throws(EngineError) {
-    let firstLine = line
-    place += 1
-    var isOpen = true
-    while isOpen {
-      guard peek() != nil, record.openCell.count <= Self.cellSizeBytesMax else {
-        if let failure = source.failure { throw failure }
+      if field.end < end { return field }
+      if let failure = source.failure { throw failure }
+      if field.isUnterminated, isAtEnd || field.range.count > Self.cellSizeBytesMax {
         throw .file(
-          line: firstLine, "a quote is opened and never closed",
+          line: line, "a quote is opened and never closed",
           hint: "A quote that begins a cell and is part of it is written \"\"\" (three of them).")
       }
-      let start = place
-      buffer.withUnsafeBufferPointer { bytes in
-        while place < end, bytes[place] != Self.quote {
-          if bytes[place] == 10 { line += 1 }
-          place += 1
-        }
-      }
-      record.append(buffer[start..<place])
-      guard place < end else { continue }
-      place += 1
-      if peek() == Self.quote {
-        record.append(Self.quote)
-        place += 1
-      } else {
-        isOpen = false
-      }
+      if isAtEnd { return field }
+      fill()
     }
-    endQuoted(&record)
   }
 
   private func endQuoted(_ record: inout Record) {
     quotedCount += 1
-    let isClean = peek().map { $0 == dialect.separator || $0 == 10 || $0 == 13 } ?? true
-    if !isClean {
-      readPlain(&record)
-      record.dropBlanksAtEnd()
-    }
+    line += record.openCell.count { $0 == 10 }
+    if buffer[place - 1] != Self.quote { record.dropBlanksAtEnd() }
     if dialect.lineEnd != .lineFeed, record.openCell.contains(13) {
       record.changeCell(Self.unifyLineEnds)
     }
@@ -157,8 +129,7 @@ final class DelimitedReader {
   }
 
   private func needsQuotes(_ cell: ArraySlice<UInt8>) -> Bool {
-    cell.first == 0x20 || cell.last == 0x20
-      || cell.contains { $0 == dialect.separator || $0 == Self.quote || $0 == 10 || $0 == 13 }
+    cell.first == 0x20 || cell.last == 0x20 || csv.needsQuotes(cell)
   }
 
   private func endLine() {
@@ -169,12 +140,22 @@ final class DelimitedReader {
 
   /// The next byte, read from the file if need be.
   private func peek() -> UInt8? {
-    if place == end {
-      end = buffer.withUnsafeMutableBytes { source.read(into: $0) }
-      place = 0
-      guard end > 0 else { return nil }
+    if place == end { fill() }
+    return place < end ? buffer[place] : nil
+  }
+
+  /// Reads until the unconsumed bytes have doubled, so that rescanning a field takes linear time.
+  private func fill() {
+    let kept = end - place
+    buffer.replaceSubrange(..<kept, with: Array(buffer[place..<end]))
+    (place, end) = (0, kept)
+    if buffer.count <= 2 * kept { buffer += repeatElement(0, count: buffer.count) }
+    while !isAtEnd, end <= 2 * kept, end < buffer.count {
+      let count = buffer.withUnsafeMutableBytes {
+        source.read(into: UnsafeMutableRawBufferPointer(rebasing: $0[end...]))
+      }
+      (end, isAtEnd) = (end + count, count == 0)
     }
-    return buffer[place]
   }
 
   private static func unifyLineEnds(_ cell: inout [UInt8]) {

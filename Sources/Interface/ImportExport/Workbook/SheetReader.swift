@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads the rows of a worksheet.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// An Excel workbook: what its sheets share.
 ///

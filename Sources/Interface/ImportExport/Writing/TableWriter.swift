@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Writes rows so that ``TableFile`` reads the same from them.
 public protocol TableWriter: AnyObject {
@@ -35,10 +36,9 @@ enum CellKind {
 ///
 /// **Source:** RFC 4180. **Differs:** lines end with a line feed alone.
 public final class DelimitedWriter: TableWriter {
-  private static let quote = UInt8(ascii: "\"")
-
   private let output: any TextOutput
   private let separator: UInt8
+  private let dialect: CSVDialect
   private let hasHeader: Bool
   private var columns: [Column] = []
   private var kinds: [CellKind] = []
@@ -49,6 +49,7 @@ public final class DelimitedWriter: TableWriter {
   public init(_ output: any TextOutput, separator: UInt8, hasHeader: Bool) {
     self.output = output
     self.separator = separator
+    dialect = CSVDialect(delimiter: separator)
     self.hasHeader = hasHeader
   }
 
@@ -65,9 +66,7 @@ public final class DelimitedWriter: TableWriter {
       if index > 0 { buffer.append(separator) }
       let name = ArraySlice(column.name.utf8)
       if let batch, kinds[index] == .text, !needsQuotes(name), isMistakable(batch, index) {
-        buffer.append(Self.quote)
-        buffer.append(contentsOf: name)
-        buffer.append(Self.quote)
+        dialect.append(name, forcesQuotes: true, to: &buffer)
       } else {
         append(name, .text)
       }
@@ -116,20 +115,14 @@ public final class DelimitedWriter: TableWriter {
     if kind == .boolean, let first = cell.first, cell.count == 1 {
       buffer.append(contentsOf: (first == UInt8(ascii: "t") ? "true" : "false").utf8)
     } else if needsQuotes(cell) || kind == .text && looksOtherwise(cell) {
-      buffer.append(Self.quote)
-      for byte in cell {
-        if byte == Self.quote { buffer.append(byte) }
-        buffer.append(byte)
-      }
-      buffer.append(Self.quote)
+      dialect.append(cell, forcesQuotes: true, to: &buffer)
     } else {
       buffer.append(contentsOf: cell)
     }
   }
 
   private func needsQuotes(_ cell: ArraySlice<UInt8>) -> Bool {
-    cell.isEmpty || cell.first == 0x20 || cell.last == 0x20
-      || cell.contains { $0 == separator || $0 == Self.quote || $0 == 10 || $0 == 13 }
+    cell.isEmpty || cell.first == 0x20 || cell.last == 0x20 || dialect.needsQuotes(cell)
   }
 
   private func looksOtherwise(_ cell: ArraySlice<UInt8>) -> Bool {

@@ -1,5 +1,6 @@
 import Compression
 import Core
+import DataFormats
 
 /// Writes rows as an Excel workbook with one sheet.
 ///
@@ -106,8 +107,7 @@ public final class WorkbookWriter: TableWriter {
         "export", .usage, "'\(sheet)' is not a valid sheet name",
         hint: "Use 1 to 31 characters, none of [ ] : * ? / \\, and no apostrophe at either end.")
     }
-    let entities: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", "\"": "&quot;"]
-    let name = sheet.unicodeScalars.map { entities[$0] ?? String($0) }.joined()
+    let name = XMLEntities.escaped(sheet)
     return (
       "xl/workbook.xml",
       Self.declaration + "<workbook xmlns=\"\(Self.namespace)\" xmlns:r=\"\(Self.office)\">"

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import DateTime
 
 /// Values without parts, as one types them in `mongosh`.
@@ -44,9 +45,7 @@ enum ShellScalar {
       let type = payload["subType"]?.stringValue.flatMap({ UInt8($0, radix: 16) })
     else { return nil }
     if type == 4, let bytes = Base64.bytes(of: text), bytes.count == 16 {
-      let hex = bytes.map { Hexadecimal.text(of: $0) }
-      let groups = [hex[..<4], hex[4..<6], hex[6..<8], hex[8..<10], hex[10...]]
-      return "UUID('\(groups.map { $0.joined() }.joined(separator: "-"))')"
+      return "UUID('\(UUIDText.text(bytes))')"
     }
     return "Binary.createFromBase64('\(text)', \(type))"
   }

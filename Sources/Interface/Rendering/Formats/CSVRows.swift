@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Comma-separated values with a header.
 ///
@@ -7,6 +8,7 @@ import Core
 /// **Source:** RFC 4180. **Differs:** lines end with a line feed alone, as everywhere on Unix.
 struct CSVRows: RowWriter {
   let nullText: [UInt8]
+  private let dialect = CSVDialect()
 
   init(nullText: String) { self.nullText = Array(nullText.utf8) }
 
@@ -31,17 +33,8 @@ struct CSVRows: RowWriter {
   }
 
   private func write(_ field: ArraySlice<UInt8>, to sink: inout LineSink) {
-    let mustQuote =
-      field.elementsEqual(nullText) || field.isEmpty
-      || field.contains {
-        $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: "\"") || $0 == 0x0A || $0 == 0x0D
-      } || field.first == 0x20 || field.last == 0x20
-    guard mustQuote else { return sink.append(field) }
-    sink.append(UInt8(ascii: "\""))
-    for byte in field {
-      if byte == UInt8(ascii: "\"") { sink.append(byte) }
-      sink.append(byte)
-    }
-    sink.append(UInt8(ascii: "\""))
+    let isAmbiguous =
+      field.elementsEqual(nullText) || field.isEmpty || field.first == 0x20 || field.last == 0x20
+    sink.append { dialect.append(field, forcesQuotes: isAmbiguous, to: &$0) }
   }
 }

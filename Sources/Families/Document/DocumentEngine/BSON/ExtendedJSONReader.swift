@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads Extended JSON of both versions, and plain JSON.
 ///
@@ -219,9 +220,5 @@ extension ExtendedJSONReader {
   }
 
   /// The sixteen bytes of `6ba7b810-9dad-11d1-80b4-00c04fd430c8`.
-  static func uuid(_ text: String) -> [UInt8]? {
-    let digits = text.utf8.filter { $0 != UInt8(ascii: "-") }
-    guard digits.count == 32 else { return nil }
-    return Hexadecimal.bytes(of: digits)
-  }
+  static func uuid(_ text: String) -> [UInt8]? { UUIDText.bytes(of: text, hyphens: .anywhere) }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Bytes as text, by the `format` that `$convert` is told.
 ///
@@ -30,7 +31,7 @@ enum BinaryFormat: String {
     switch self {
     case .utf8: found = Array(text.utf8)
     case .hex: found = Hexadecimal.bytes(of: Array(text.utf8))
-    case .uuid: found = text.utf8.count == 36 ? ExtendedJSONReader.uuid(text) : nil
+    case .uuid: found = UUIDText.bytes(of: text)
     case .base64: found = text.utf8.count % 4 == 0 ? Base64.bytes(of: text) : nil
     case .base64url:
       let isPlain = !text.contains("+") && !text.contains("/")
@@ -51,10 +52,8 @@ enum BinaryFormat: String {
       return String(letters.map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 })
     case .hex: return Hexadecimal.text(of: bytes).uppercased()
     case .uuid:
-      let digits = Array(Hexadecimal.text(of: bytes))
-      guard digits.count == 32 else { throw Conversion.fail("A UUID has 16 bytes") }
-      let parts = [0..<8, 8..<12, 12..<16, 16..<20, 20..<32].map { String(digits[$0]) }
-      return parts.joined(separator: "-")
+      guard bytes.count == 16 else { throw Conversion.fail("A UUID has 16 bytes") }
+      return UUIDText.text(bytes)
     case .utf8:
       guard let text = String(validating: bytes, as: UTF8.self) else {
         throw Conversion.fail("The bytes are no valid UTF-8")

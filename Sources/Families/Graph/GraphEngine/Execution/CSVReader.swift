@@ -1,9 +1,11 @@
-/// Reads CSV as LOAD CSV does: fields in quotes may have separators, line ends and doubled quotes.
+import DataFormats
+
+/// Reads the rows of a file for `LOAD CSV`. Blank lines and a byte order mark are skipped.
 struct CSVReader {
   private let bytes: [UInt8]
   private let separator: UInt8
   private var offset = 0
-  /// Of the line before.
+  /// The number of fields in the previous row.
   private var fieldCount = 0
 
   init(_ bytes: [UInt8], separator: UInt8) {
@@ -15,54 +17,25 @@ struct CSVReader {
   /// The names in the next line.
   mutating func names() -> [String] { next { String(decoding: $0, as: UTF8.self) } ?? [] }
 
-  /// What is made of the fields of the next line that has any; nil at the end.
+  /// Converts the fields of the next row; nil at the end.
   mutating func next<Field>(_ make: ([UInt8]) -> Field) -> [Field]? {
     while offset < bytes.count, bytes[offset] == 0x0A || bytes[offset] == 0x0D { offset += 1 }
     guard offset < bytes.count else { return nil }
+    let dialect = CSVDialect(delimiter: separator)
     var fields: [Field] = []
     fields.reserveCapacity(fieldCount)
-    while true {
-      fields.append(make(field()))
-      guard offset < bytes.count, bytes[offset] == separator else { break }
-      offset += 1
+    bytes.withUnsafeBufferPointer { text in
+      while true {
+        var copy: [UInt8] = []
+        let field = dialect.field(in: text, from: offset, scratch: &copy)
+        fields.append(
+          make(field.isCopied ? copy : Array(UnsafeBufferPointer(rebasing: text[field.range]))))
+        offset = field.end
+        guard offset < text.count, text[offset] == separator else { break }
+        offset += 1
+      }
     }
     fieldCount = fields.count
     return fields
-  }
-
-  private mutating func field() -> [UInt8] {
-    guard offset < bytes.count, bytes[offset] == UInt8(ascii: "\"") else {
-      let start = offset
-      while offset < bytes.count, bytes[offset] != separator, bytes[offset] != 0x0A,
-        bytes[offset] != 0x0D
-      {
-        offset += 1
-      }
-      return bytes.withUnsafeBufferPointer {
-        Array(UnsafeBufferPointer(rebasing: $0[start..<offset]))
-      }
-    }
-    return quotedField()
-  }
-
-  private mutating func quotedField() -> [UInt8] {
-    var field: [UInt8] = []
-    offset += 1
-    while offset < bytes.count {
-      let byte = bytes[offset]
-      offset += 1
-      if byte == UInt8(ascii: "\"") {
-        guard offset < bytes.count, bytes[offset] == byte else { break }
-        offset += 1
-      }
-      field.append(byte)
-    }
-    while offset < bytes.count, bytes[offset] != separator, bytes[offset] != 0x0A,
-      bytes[offset] != 0x0D
-    {
-      field.append(bytes[offset])
-      offset += 1
-    }
-    return field
   }
 }

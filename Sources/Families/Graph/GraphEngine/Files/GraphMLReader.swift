@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads GraphML as NetworkX, yEd, Gephi and APOC write it, piece by piece.
 ///
@@ -36,47 +37,50 @@ struct GraphMLReader {
   private(set) var edges: [Element] = []
 
   init(_ text: [UInt8]) throws(EngineError) {
-    var reader = XMLReader(text, "GraphML")
+    let reader = XMLReader(text, format: "GraphML")
     var (owner, element): (Owner, Element?) = (.node, nil)
     var hasGraph = false
-    while let tag = try reader.nextTag() {
-      switch tag.name {
-      case "graph": hasGraph = true
-      case "key" where !tag.isEnd: try addKey(tag, &reader)
-      case "node" where !tag.isEnd:
-        owner = .node
-        element = Element(id: tag["id"] ?? "", labels: Self.labels(tag["labels"] ?? ""))
-      case "edge" where !tag.isEnd:
-        guard let source = tag["source"], let target = tag["target"] else {
-          throw reader.wrong("an edge without ends")
-        }
-        owner = .edge
-        element = Element(
-          id: tag["id"] ?? "", source: source, target: target,
-          labels: Self.labels(tag["label"] ?? ""))
-      case "data" where !tag.isEnd && !tag.isEmpty:
-        let value = try reader.text()
-        if let id = tag["key"] { set(id, value, of: &element, owner) }
-      default: break
-      }
-      if let done = element, tag.name == owner.rawValue, tag.isEnd || tag.isEmpty {
+    while let event = try reader.next() {
+      if event == .close, let done = element, reader.name == owner.rawValue {
         add(done, owner)
         element = nil
       }
+      guard event == .open else { continue }
+      let tag = Dictionary(reader.attributes) { first, _ in first }
+      let id = tag["id"] ?? ""
+      switch reader.name {
+      case "graph": hasGraph = true
+      case "key":
+        keys.append(
+          Key(
+            id: id, owner: tag["for"] ?? "all", name: tag["attr.name"] ?? id,
+            type: tag["attr.type"] ?? "string"))
+      case "default" where !keys.isEmpty && element == nil:
+        keys[keys.count - 1].usual = try Self.content(reader)
+      case "node":
+        owner = .node
+        element = Element(id: id, labels: Self.labels(tag["labels"] ?? ""))
+      case "edge":
+        guard let source = tag["source"], let target = tag["target"] else {
+          throw reader.error("an edge has no source or target")
+        }
+        owner = .edge
+        element = Element(
+          id: id, source: source, target: target, labels: Self.labels(tag["label"] ?? ""))
+      case "data" where !reader.isSelfClosing:
+        let value = try Self.content(reader)
+        if let id = tag["key"] { set(id, value, of: &element, owner) }
+      default: break
+      }
     }
-    guard hasGraph else { throw reader.wrong("there is no <graph>") }
+    guard hasGraph else { throw reader.error("there is no <graph>") }
   }
 
-  private mutating func addKey(_ tag: XMLReader.Tag, _ reader: inout XMLReader) throws(EngineError)
-  {
-    let id = tag["id"] ?? ""
-    var key = Key(
-      id: id, owner: tag["for"] ?? "all", name: tag["attr.name"] ?? id,
-      type: tag["attr.type"] ?? "string")
-    if !tag.isEmpty, let inner = try reader.nextTag(), inner.name == "default", !inner.isEnd {
-      key.usual = try reader.text()
-    }
-    keys.append(key)
+  /// The text up to the next tag, which is consumed too.
+  private static func content(_ reader: XMLReader) throws(EngineError) -> String {
+    var text: [UInt8] = []
+    while try reader.next() == .text { text += reader.text }
+    return String(decoding: text, as: UTF8.self)
   }
 
   private static func labels(_ text: String) -> [String] {

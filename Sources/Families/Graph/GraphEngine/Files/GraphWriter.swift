@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Writes a part of a graph as a file that other programs read.
 struct GraphWriter {
@@ -41,21 +42,7 @@ struct GraphWriter {
 
   // GraphML, as APOC writes it.
 
-  static func escaped(_ text: String) -> String {
-    var result = ""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "&": result += "&amp;"
-      case "<": result += "&lt;"
-      case ">": result += "&gt;"
-      case "\"": result += "&quot;"
-      case let control where control.value < 32 && !"\t\n\r".unicodeScalars.contains(control):
-        result += " "
-      default: result.unicodeScalars.append(scalar)
-      }
-    }
-    return result
-  }
+  static func escaped(_ text: String) -> String { XMLEntities.escaped(text, replacement: " ") }
 
   /// Each name of a property once, with a type if all values have it.
   private func keys(of lists: [[Property]]) -> [(name: String, type: String)] {

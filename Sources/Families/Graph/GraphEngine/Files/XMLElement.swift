@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// A document of XML as a tree.
 struct XMLElement {
@@ -15,31 +16,31 @@ struct XMLElement {
 
   /// Reads a whole document: without recursion, and no deeper than values may be nested.
   init(parsing text: [UInt8], _ context: QueryContext) throws(EngineError) {
-    var reader = XMLReader(text)
+    let reader = XMLReader(text, format: "XML")
     var (open, root): ([XMLElement], XMLElement?) = ([], nil)
-    while true {
+    var content: [UInt8] = []
+    while let event = try reader.next() {
       try context.step()
-      let text = Self.trimmed(try reader.text())
+      guard event != .text else {
+        content += reader.text
+        continue
+      }
+      let text = Self.trimmed(String(decoding: content, as: UTF8.self))
+      content.removeAll()
       if !text.isEmpty, let last = open.indices.last { open[last].parts.append(.text(text)) }
-      guard let tag = try reader.nextTag() else { break }
-      if !tag.isEnd {
+      if event == .open {
         guard open.count < Lists.depthMax / 2 else { throw .tooDeep() }
-        var element = XMLElement(name: tag.name)
-        element.attributes = tag.attributes
-        open.append(element)
-      }
-      guard tag.isEnd || tag.isEmpty else { continue }
-      guard let done = open.popLast(), done.name == tag.name else {
-        throw reader.wrong("</\(tag.name)> ends nothing")
-      }
-      if let last = open.indices.last {
-        open[last].parts.append(.element(done))
+        open.append(XMLElement(name: reader.name))
+        open[open.count - 1].attributes = reader.attributes
+      } else if open.count > 1 {
+        let done = open.removeLast()
+        open[open.count - 1].parts.append(.element(done))
       } else {
+        let done = open.popLast()
         root = root ?? done
       }
     }
-    guard open.isEmpty else { throw reader.wrong("<\(open[0].name)> is not closed") }
-    guard let root else { throw reader.wrong("there is no element") }
+    guard let root else { throw reader.error("there is no element") }
     self = root
   }
 
@@ -87,6 +88,13 @@ struct XMLElement {
       map.set("_" + name, values.count == 1 ? values[0] : .list(values))
     }
     return .map(map)
+  }
+}
+
+extension XMLReader {
+  /// - Parameter format: what the file should be, for error messages.
+  convenience init(_ text: [UInt8], format: String) {
+    self.init(checking: text) { .argument("Invalid \(format) in line \($1): \($0)") }
   }
 }
 

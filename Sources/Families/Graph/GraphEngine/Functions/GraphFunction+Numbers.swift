@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 extension GraphFunction {
   private static let numbers: [ValueType] = [.integer, .float]
@@ -82,14 +83,7 @@ extension GraphFunction {
       }
       bytes[6] = bytes[6] & 0x0F | 0x40
       bytes[8] = bytes[8] & 0x3F | 0x80
-      let digits = Hexadecimal.text(of: bytes)
-      var (text, start) = ("", digits.startIndex)
-      for length in [8, 4, 4, 4, 12] {
-        let end = digits.index(start, offsetBy: length)
-        text += (text.isEmpty ? "" : "-") + digits[start..<end]
-        start = end
-      }
-      return .text(text)
+      return .text(UUIDText.text(bytes))
     },
     .many("timestamp", 0...0, .integer) { (_, frame) throws(EngineError) in
       .integer(frame.context.now)

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// A place, on a plane or on the earth.
 struct Point: Equatable, Sendable {
@@ -77,7 +78,7 @@ struct Point: Equatable, Sendable {
   /// `point({x: 1.0, y: 2.0, crs: 'cartesian'})`
   var text: String {
     let names = system.isGeographic ? ["longitude", "latitude", "height"] : ["x", "y", "z"]
-    let parts = zip(names, coordinates).map { "\($0): \(NumberText.text(of: $1))" }
+    let parts = zip(names, coordinates).map { "\($0): \(JavaNumber.text($1))" }
     return "point({" + parts.joined(separator: ", ") + ", crs: '\(system.name)'})"
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Values as text.
 enum ValueText {
@@ -7,7 +8,7 @@ enum ValueText {
     switch value {
     case .boolean(let value): value ? "true" : "false"
     case .integer(let value): String(value)
-    case .float(let value): NumberText.text(of: value)
+    case .float(let value): JavaNumber.text(value)
     case .text(let text): String(decoding: text, as: UTF8.self)
     case .temporal(let value): value.text
     case .point(let point): point.text

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads the rows of COPY's data one by one.
 ///
@@ -21,6 +22,7 @@ struct CopyScanner {
   private(set) var line = 0
   /// The row's line has nothing in it: that is a row of a table without columns.
   private(set) var isEmpty = false
+  private let dialect: CSVDialect
   private var place = 0
   private var isFirst = true
   private let keepsEmpty: [Bool]
@@ -29,6 +31,7 @@ struct CopyScanner {
   init(_ format: CopyText, _ columns: [String]) {
     self.format = format
     self.columns = columns
+    dialect = format.csvDialect
     keepsEmpty = columns.map { CopyText.applies(format.notNull, to: $0) }
     readsQuotedNull = columns.map { CopyText.applies(format.quotedNull, to: $0) }
   }
@@ -182,76 +185,18 @@ struct CopyScanner {
   // CSV.
 
   private mutating func readCSV(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) {
-    let (delimiter, quote) = (format.delimiter, format.quote)
     while true {
-      let start = place
-      while place < text.count {
-        let byte = text[place]
-        if byte == delimiter || byte == 10 || byte == quote || byte == 13 { break }
-        place &+= 1
-      }
-      if let end = cellEnd(text) {
-        finishCSV(
-          .plain(start..<end), UnsafeBufferPointer(rebasing: text[start..<end]), wasQuoted: false)
-      } else if text[place] != quote || place > start || !readQuoted(text) {
-        place = start
-        try remakeCSV(text)
-      }
-      place += 1
-      if place > text.count || text[place - 1] == 10 { return }
+      let field = dialect.field(in: text, from: place, scratch: &made)
+      if field.isUnterminated { throw .sql("22P04", "unterminated CSV quoted field") }
+      let looksNull =
+        field.isCopied
+        ? made[field.range].elementsEqual(format.null)
+        : Self.areEqual(UnsafeBufferPointer(rebasing: text[field.range]), format.null)
+      let cell = field.isCopied ? Cell.made(field.range) : .plain(field.range)
+      row.append(isNull(looksNull, wasQuoted: field.isQuoted) ? .null : cell)
+      place = field.end + 1
+      if place > text.count || text[field.end] == 10 { return }
     }
-  }
-
-  /// Reads a cell that is quoted as a whole and has no quote inside.
-  /// - Returns: false if it is another one.
-  private mutating func readQuoted(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-    let bytes = UnsafeRawBufferPointer(text)
-    guard let end = ByteSearch.firstIndex(of: format.quote, in: bytes, from: place + 1),
-      end + 1 == text.count || text[end + 1] == 10 || text[end + 1] == format.delimiter
-    else { return false }
-    let cell = UnsafeBufferPointer(rebasing: text[(place + 1)..<end])
-    if format.escape != format.quote, cell.contains(format.escape) { return false }
-    finishCSV(.plain((place + 1)..<end), cell, wasQuoted: true)
-    place = end + 1
-    return true
-  }
-
-  /// Reads any cell, byte by byte, up to what ends it.
-  private mutating func remakeCSV(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) {
-    let start = made.count
-    var wasQuoted = false
-    var isQuoted = false
-    while place < text.count, isQuoted || text[place] != 10 && text[place] != format.delimiter {
-      let byte = text[place]
-      place += 1
-      if isQuoted {
-        let next = place < text.count ? text[place] : 0
-        if byte == format.escape, place < text.count, next == format.quote || next == format.escape
-        {
-          made.append(next)
-          place += 1
-        } else if byte == format.quote {
-          isQuoted = false
-        } else {
-          made.append(byte)
-        }
-      } else if byte == format.quote {
-        isQuoted = true
-        wasQuoted = true
-      } else if byte != 13 || place < text.count && text[place] != 10 {
-        made.append(byte)
-      }
-    }
-    if isQuoted { throw .sql("22P04", "unterminated CSV quoted field") }
-    let isNull = isNull(made[start...].elementsEqual(format.null), wasQuoted: wasQuoted)
-    row.append(isNull ? .null : .made(start..<made.count))
-  }
-
-  private mutating func finishCSV(
-    _ cell: Cell, _ bytes: UnsafeBufferPointer<UInt8>, wasQuoted: Bool
-  ) {
-    let isNull = isNull(Self.areEqual(bytes, format.null), wasQuoted: wasQuoted)
-    row.append(isNull ? .null : cell)
   }
 
   /// Whether a cell that looks like NULL, or does not, is.

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import SQLSyntax
 
 /// How COPY writes a row on a line; ``CopyScanner`` reads it back.
@@ -107,6 +108,12 @@ struct CopyText {
     list?.contains(column) ?? true
   }
 
+  var csvDialect: CSVDialect {
+    CSVDialect(
+      delimiter: delimiter, quote: quote, escape: escape, opensQuotesAnywhere: true,
+      lineEnds: .lineFeed)
+  }
+
   // Writing.
 
   /// One line, without its end.
@@ -154,17 +161,7 @@ struct CopyText {
   private func appendCSV(
     _ cell: [UInt8], isForced: Bool, isAlone: Bool, to line: inout [UInt8]
   ) {
-    let isSpecial = cell.contains { $0 == delimiter || $0 == quote || $0 == 10 || $0 == 13 }
     let isEnd = isAlone && cell.elementsEqual("\\.".utf8)
-    guard isForced || isSpecial || cell == null || isEnd else {
-      line += cell
-      return
-    }
-    line.append(quote)
-    for byte in cell {
-      if byte == quote || byte == escape { line.append(escape) }
-      line.append(byte)
-    }
-    line.append(quote)
+    csvDialect.append(cell[...], forcesQuotes: isForced || cell == null || isEnd, to: &line)
   }
 }

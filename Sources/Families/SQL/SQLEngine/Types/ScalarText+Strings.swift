@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 extension ScalarText {
   /// Fits a text to `varchar(n)`; a cast cuts, an assignment refuses all but blanks.
@@ -47,31 +48,16 @@ extension ScalarText {
       guard body.last == UInt8(ascii: "}") else { throw .invalidText(text, for: "uuid") }
       body = body.dropFirst().dropLast()
     }
-    var digits: [UInt8] = []
-    for byte in body {
-      // A hyphen may stand after any group of four digits.
-      if byte == UInt8(ascii: "-"), !digits.isEmpty, digits.count % 4 == 0, digits.count < 32 {
-        continue
-      }
-      guard let digit = Hexadecimal.value(of: byte) else { throw .invalidText(text, for: "uuid") }
-      digits.append(digit)
+    guard let bytes = UUIDText.bytes(of: body, hyphens: .afterFourDigits) else {
+      throw .invalidText(text, for: "uuid")
     }
-    guard digits.count == 32 else { throw .invalidText(text, for: "uuid") }
-    let high = digits[..<16].reduce(UInt64(0)) { $0 << 4 | UInt64($1) }
-    let low = digits[16...].reduce(UInt64(0)) { $0 << 4 | UInt64($1) }
+    let high = bytes[..<8].reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+    let low = bytes[8...].reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
     return UUIDValue(high: high, low: low)
   }
 
   static func printUUID(_ value: UUIDValue) -> [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(36)
-    for index in 0..<16 {
-      let word = index < 8 ? value.high : value.low
-      if [4, 6, 8, 10].contains(index) { result.append(UInt8(ascii: "-")) }
-      let byte = UInt8(truncatingIfNeeded: word >> UInt64(56 - index % 8 * 8))
-      Hexadecimal.append(byte, to: &result)
-    }
-    return result
+    UUIDText.utf8(UInt128(value.high) << 64 | UInt128(value.low))
   }
 
   /// `\x…` in hexadecimal, or the escape form.

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import DateTime
 
 /// Buckets for steps of the same length, and of time.

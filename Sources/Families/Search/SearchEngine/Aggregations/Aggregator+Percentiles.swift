@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Where values lie among each other.
 extension Aggregator {

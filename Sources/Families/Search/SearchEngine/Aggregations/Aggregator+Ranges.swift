@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Buckets for ranges that a request names.
 extension Aggregator {

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Aggregations over what other aggregations gave.
 enum PipelineAggregations {

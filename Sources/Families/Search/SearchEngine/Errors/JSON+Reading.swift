@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// How requests are read: Elasticsearch takes `"5"` for 5 and `"true"` for true nearly everywhere.
 extension JSON {
@@ -129,35 +130,5 @@ extension StringProtocol {
     while let first = text.first, first.isWhitespace { text.removeFirst() }
     while let last = text.last, last.isWhitespace { text.removeLast() }
     return String(text)
-  }
-}
-
-/// Numbers as Java writes them, which clients compare.
-enum JavaNumber {
-  static func text(_ value: Double) -> String { adapt(value.description, value.magnitude) }
-
-  static func text(_ value: Float) -> String { adapt(value.description, Double(value.magnitude)) }
-
-  /// Swift goes over to exponents at 2^53, Java at 10^7, and writes `1.0E7`.
-  private static func adapt(_ text: String, _ size: Double) -> String {
-    guard size.isFinite else {
-      return size.isNaN ? "NaN" : text.first == "-" ? "-Infinity" : "Infinity"
-    }
-    guard size != 0, size >= 1e7 || size < 1e-3 else { return text }
-    let isNegative = text.hasPrefix("-")
-    var digits = text.filter(\.isNumber)
-    var exponent = 0
-    let mantissa = text.split(separator: "e")
-    if mantissa.count == 2 { exponent = Int(mantissa[1]) ?? 0 }
-    let whole = mantissa[0].filter { $0 != "-" }.split(separator: ".").first ?? "0"
-    if mantissa.count == 2 { digits = mantissa[0].filter(\.isNumber) }
-    exponent += whole.count - 1
-    while digits.count > 1, digits.first == "0" {
-      digits.removeFirst()
-      exponent -= 1
-    }
-    while digits.count > 1, digits.last == "0" { digits.removeLast() }
-    let first = digits.removeFirst()
-    return (isNegative ? "-" : "") + "\(first).\(digits.isEmpty ? "0" : digits)E\(exponent)"
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Processors that take texts apart.
 extension Processor {
@@ -181,26 +182,20 @@ extension Processor {
   static func cells(of line: String, separator: Character, quote: Character, trims: Bool)
     -> [String]
   {
-    var cells: [String] = []
-    var cell = ""
-    var isQuoted = false
-    var rest = line[...]
-    while let character = rest.popFirst() {
-      if character == quote {
-        if isQuoted, rest.first == quote {
-          cell.append(quote)
-          rest.removeFirst()
-        } else {
-          isQuoted.toggle()
-        }
-      } else if character == separator, !isQuoted {
-        cells.append(trims ? cell.trimmed : cell)
-        cell = ""
-      } else {
-        cell.append(character)
-      }
+    // Either mark may take several bytes, so bytes that UTF-8 never uses stand in for them.
+    let marks: [UInt8: [UInt8]] = [0xFE: Array(quote.utf8), 0xFF: Array(separator.utf8)]
+    let bytes = line.flatMap { $0 == quote ? [0xFE] : $0 == separator ? [0xFF] : Array($0.utf8) }
+    let csv = CSVDialect(delimiter: 0xFF, quote: 0xFE, opensQuotesAnywhere: true, lineEnds: .none)
+    var (cells, start) = ([String](), 0)
+    while start <= bytes.count {
+      var copy: [UInt8] = []
+      let field = bytes.withUnsafeBufferPointer { csv.field(in: $0, from: start, scratch: &copy) }
+      let value = (field.isCopied ? copy : bytes)[field.range].flatMap { marks[$0] ?? [$0] }
+      let cell = String(decoding: value, as: UTF8.self)
+      cells.append(trims ? cell.trimmed : cell)
+      start = field.end + 1
     }
-    return cells + [trims ? cell.trimmed : cell]
+    return cells
   }
 
   private static func columns(_ options: ProcessorOptions) throws(SearchFault) -> Action {

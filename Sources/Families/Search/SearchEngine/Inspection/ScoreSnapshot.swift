@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// A score taken apart.
 struct ScoreSnapshot: Snapshot {

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// What a column holds, by the names that answers give.
 enum ESQLType: String {

@@ -1,62 +1,18 @@
 import Core
+import DataFormats
 
-/// Addresses of 16 bytes; those of IPv4 stand behind `::ffff:`.
+/// The values of `ip` fields, which have 16 bytes. An IPv4 address is mapped to `::ffff:a.b.c.d`.
 enum IPAddress {
+  private static let mappedPrefix: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF]
+
   static func bytes(of text: String) -> [UInt8]? {
-    if !text.contains(":") {
-      return four(text).map { [UInt8](repeating: 0, count: 10) + [0xFF, 0xFF] + $0 }
-    }
-    let halves = text.components(separatedBy: "::")
-    guard halves.count <= 2, let head = words(halves[0]),
-      let tail = halves.count == 2 ? words(halves[1]) : []
-    else { return nil }
-    let missing = 16 - head.count - tail.count
-    guard halves.count == 2 ? missing >= 2 : missing == 0 else { return nil }
-    return head + [UInt8](repeating: 0, count: missing) + tail
-  }
-
-  private static func four(_ text: some StringProtocol) -> [UInt8]? {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    let bytes = parts.compactMap { $0.allSatisfy(\.isNumber) ? UInt8($0) : nil }
-    return parts.count == 4 && bytes.count == 4 ? bytes : nil
-  }
-
-  private static func words(_ text: String) -> [UInt8]? {
-    if text.isEmpty { return [] }
-    var bytes: [UInt8] = []
-    let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-    for (index, part) in parts.enumerated() {
-      if index == parts.count - 1, part.contains(".") {
-        guard let four = four(part) else { return nil }
-        bytes += four
-      } else {
-        guard 1...4 ~= part.count, let word = UInt16(part, radix: 16) else { return nil }
-        bytes += [UInt8(word >> 8), UInt8(word & 0xFF)]
-      }
-    }
-    return bytes
+    IPAddressText.bytes(of: text).map { $0.count == 4 ? mappedPrefix + $0 : $0 }
   }
 
   static func text(of bytes: [UInt8]) -> String {
     guard bytes.count == 16 else { return "" }
-    if bytes[..<10].allSatisfy({ $0 == 0 }), bytes[10] == 0xFF, bytes[11] == 0xFF {
-      return bytes[12...].map { "\($0)" }.joined(separator: ".")
-    }
-    let words = stride(from: 0, to: 16, by: 2).map {
-      UInt16(bytes[$0]) << 8 | UInt16(bytes[$0 + 1])
-    }
-    // The longest run of zeros, of two words at least, is left out.
-    var best = 0..<0
-    var start = 0
-    for place in 0...8 where place == 8 || words[place] != 0 {
-      if place - start > max(1, best.count) { best = start..<place }
-      start = place + 1
-    }
-    func hexadecimal(_ words: ArraySlice<UInt16>) -> String {
-      words.map { String($0, radix: 16) }.joined(separator: ":")
-    }
-    if best.isEmpty { return hexadecimal(words[...]) }
-    return hexadecimal(words[..<best.lowerBound]) + "::" + hexadecimal(words[best.upperBound...])
+    let address = bytes.starts(with: mappedPrefix) ? Array(bytes[12...]) : bytes
+    return IPAddressText.text(address, style: .compressed)
   }
 
   /// The first and the last address of `10.0.0.0/8`.

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 extension Router {
   static let languageRoutes: [(String, Handler)] = [
@@ -90,20 +91,12 @@ extension Router {
     }
   }
 
-  private static func lines(of table: ESQLTable, _ separator: String) -> Response {
-    func cell(_ value: ESQLValue) -> String {
-      if value.isNull { return "" }
-      let text = value.text
-      guard text.contains(where: { separator.contains($0) || "\"\n\r".contains($0) }) else {
-        return text
-      }
-      return "\"" + text.components(separatedBy: "\"").joined(separator: "\"\"") + "\""
-    }
-    let rows = [table.columns.map { ESQLValue.text($0.name) }] + table.rows
-    let text = rows.map { $0.map(cell).joined(separator: separator) + "\n" }.joined()
+  private static func lines(of table: ESQLTable, _ separator: Unicode.Scalar) -> Response {
+    let rows = table.rows.map { $0.map { $0.isNull ? "" : $0.text } }
+    let dialect = CSVDialect(delimiter: UInt8(ascii: separator))
     return Response(
       status: 200, contentType: separator == "," ? "text/csv" : "text/tab-separated-values",
-      body: Array(text.utf8))
+      body: ([table.columns.map(\.name)] + rows).flatMap(dialect.line))
   }
 
   /// Cells in the middle of their columns, as the console shows them.

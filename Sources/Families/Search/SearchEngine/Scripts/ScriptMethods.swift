@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Methods of Java's strings, and static methods of its classes.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import Storage
 
 /// What a write did: `\why` and TRACING.
@@ -83,6 +84,6 @@ extension WideColumnEngine {
     let count = store.trees.count
     return DefinitionSnapshot(
       statement: text, effect: "the schema has \(counted(count, "table")) now",
-      schemaVersion: UUIDValue.text(schemaVersion))
+      schemaVersion: UUIDText.text(schemaVersion))
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads `compaction = {…}`.
 ///
@@ -131,8 +132,8 @@ struct CompactionReader {
     let high = try float("bucket_high", "float") ?? 1.5
     guard high > low else {
       throw .configuration(
-        "bucket_high value (\(JavaNumberText.text(high))) is less than or equal to the bucket_low"
-          + " value (\(JavaNumberText.text(low)))")
+        "bucket_high value (\(JavaNumber.text(high))) is less than or equal to the bucket_low"
+          + " value (\(JavaNumber.text(low)))")
     }
   }
 

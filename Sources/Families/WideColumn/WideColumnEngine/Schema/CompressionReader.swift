@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads `compression = {…}`. It is kept and shown; tables are not compressed.
 ///
@@ -97,6 +98,6 @@ struct CompressionReader {
       throw .configuration(
         "min_compress_ratio can either be 0 or greater than or equal to 1")
     }
-    return ratio == 0 ? nil : JavaNumberText.text(ratio)
+    return ratio == 0 ? nil : JavaNumber.text(ratio)
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// When a read is sent to another replica too: `99p`, `50ms`, `MIN(99p,50ms)`. Kept and shown only.
 ///
@@ -49,7 +50,7 @@ enum RetryPolicy {
         "Invalid value \(text) for PERCENTILE option 'speculative_retry': must be between (0.0 and"
           + " 100.0)")
     }
-    let rounded = JavaNumberText.text((number * 10_000).rounded(.toNearestOrEven) / 10_000)
+    let rounded = JavaNumber.text((number * 10_000).rounded(.toNearestOrEven) / 10_000)
     return "\(rounded.hasSuffix(".0") ? String(rounded.dropLast(2)) : rounded)p"
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Reads what stands behind WITH for a table or a view.
 ///
@@ -12,7 +13,7 @@ enum TablePropertyReader {
     }
     let text = try PropertyValues(properties: options.properties).text("id")
     let property = options.properties.remove(at: index)
-    guard let id = text.flatMap(UUIDValue.bytes) else {
+    guard let id = text.flatMap({ UUIDText.bytes(of: $0) }) else {
       throw .configuration("Invalid table id", at: property.name.span)
     }
     return id
@@ -58,7 +59,7 @@ enum TablePropertyReader {
     _ values: PropertyValues, in properties: inout TableProperties
   ) throws(EngineError) {
     for name in ["bloom_filter_fp_chance", "crc_check_chance"] {
-      if let number = try values.double(name) { properties[name] = JavaNumberText.text(number) }
+      if let number = try values.double(name) { properties[name] = JavaNumber.text(number) }
     }
     for name in ["max_index_interval", "memtable_flush_period_in_ms", "min_index_interval"] {
       if let number = try values.integer(name) { properties[name] = "\(number)" }
@@ -109,13 +110,13 @@ enum TablePropertyReader {
     guard chance > 6.71e-5, chance <= 1 else {
       throw .configuration(
         "bloom_filter_fp_chance must be larger than 6.71E-5 and less than or equal to 1.0 (got"
-          + " \(JavaNumberText.text(chance)))")
+          + " \(JavaNumber.text(chance)))")
     }
     let checked = properties["crc_check_chance"].flatMap { Double($0) } ?? 0
     guard checked >= 0, checked <= 1 else {
       throw .configuration(
         "crc_check_chance must be larger than or equal to 0 and smaller than or equal to 1.0 (got"
-          + " \(JavaNumberText.text(checked)))")
+          + " \(JavaNumber.text(checked)))")
     }
     let lifetime = properties.defaultTimeToLiveSeconds
     try checkLeast("default_time_to_live", lifetime, 0)

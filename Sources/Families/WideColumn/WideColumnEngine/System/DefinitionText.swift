@@ -1,3 +1,5 @@
+import DataFormats
+
 /// Definitions as cqlsh's DESCRIBE writes them.
 ///
 /// **Source:** Cassandra 4.0, `SchemaCQLHelper` and cqlsh.
@@ -45,7 +47,7 @@ struct DefinitionText {
 
   private func options(_ table: TableSchema) -> String {
     var options: [String] = []
-    if hasInternals { options.append("ID = \(UUIDValue.text(table.uuid))") }
+    if hasInternals { options.append("ID = \(UUIDText.text(table.uuid))") }
     if table.properties.isCompact { options.append("COMPACT STORAGE") }
     if table.clusteringCount > 0 {
       let order = table.clusteringColumns.map {

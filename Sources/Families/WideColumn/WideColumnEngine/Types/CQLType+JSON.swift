@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import DateTime
 
 extension CQLType {
@@ -63,8 +64,8 @@ extension CQLType {
     case .tinyint: return BigEndian.integer(bytes, as: Int8.self).map { String($0) }
     case .varint: return BigDecimal(twosComplement: bytes[...])?.javaText
     case .decimal: return BigDecimal(bytes: bytes)?.javaText
-    case .float: return BigEndian.float(bytes).map(JavaNumberText.text)
-    case .double: return BigEndian.double(bytes).map(JavaNumberText.text)
+    case .float: return BigEndian.float(bytes).map(JavaNumber.text)
+    case .double: return BigEndian.double(bytes).map(JavaNumber.text)
     case .boolean: return bytes.first.map { $0 == 0 ? "false" : "true" }
     case .timestamp:
       return BigEndian.integer(bytes, as: Int64.self).map {
@@ -75,8 +76,8 @@ extension CQLType {
         CivilDate(daysSince1970: Int($0) - 1 << 31).text
       }
     case .time: return BigEndian.integer(bytes, as: Int64.self).map { TimeText.time($0) }
-    case .uuid, .timeuuid: return bytes.count == 16 ? UUIDValue.text(bytes) : nil
-    case .inet: return bytes.isEmpty ? nil : InternetAddress.text(bytes)
+    case .uuid, .timeuuid: return bytes.count == 16 ? UUIDText.text(bytes) : nil
+    case .inet: return bytes.isEmpty ? nil : IPAddressText.text(bytes, style: .full)
     case .duration: return DurationValue(bytes: bytes)?.description
     default: return nil
     }

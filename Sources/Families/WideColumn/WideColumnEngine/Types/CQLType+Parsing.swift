@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 extension CQLType {
   /// Whether a constant of a kind can be given to a place of this type.
@@ -79,10 +80,10 @@ extension CQLType {
     case .timestamp: return (Int64(text) ?? TimeText.milliseconds(of: text)).map(BigEndian.bytes)
     case .date: return Self.date(parsing: text).map(BigEndian.bytes)
     case .time: return Self.time(parsing: text).map(BigEndian.bytes)
-    case .uuid: return UUIDValue.bytes(of: text)
+    case .uuid: return UUIDText.bytes(of: text)
     case .timeuuid:
-      return UUIDValue.bytes(of: text).flatMap { UUIDValue.version($0) == 1 ? $0 : nil }
-    case .inet: return InternetAddress.bytes(of: text)
+      return UUIDText.bytes(of: text).flatMap { UUIDValue.version($0) == 1 ? $0 : nil }
+    case .inet: return IPAddressText.bytes(of: text)
     case .duration: return DurationValue(text)?.bytes
     default: return nil
     }
@@ -132,7 +133,7 @@ extension CQLType {
     case .time: "Unable to coerce '\(text)' to a formatted time (long)"
     case .uuid: "Unable to make UUID from '\(text)'"
     case .timeuuid:
-      UUIDValue.bytes(of: text) == nil
+      UUIDText.bytes(of: text) == nil
         ? "Unknown timeuuid representation: \(text)" : "TimeUUID supports only version 1 UUIDs"
     case .inet: "Unable to make inet address from '\(text)'"
     case .duration:

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// What Java's `BigDecimal` and `BigInteger` add: bytes, text forms, and bounds. An integer (a
 /// varint) is a number of scale 0.
@@ -19,7 +20,7 @@ extension BigDecimal {
   /// is not finite.
   init?(shortest value: Double) {
     guard value.isFinite else { return nil }
-    self.init(JavaNumberText.text(value).utf8)
+    self.init(JavaNumber.text(value).utf8)
   }
 
   /// The scale as an int, then the number without its point.

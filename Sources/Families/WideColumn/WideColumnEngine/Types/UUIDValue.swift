@@ -5,21 +5,6 @@ enum UUIDValue {
   /// Seconds between 1582-10-15, where the time of version 1 starts, and 1970, in 100 ns.
   static let ticksTo1970: Int64 = 122_192_928_000_000_000
 
-  /// 36 characters to 16 bytes; nil for anything else.
-  static func bytes(of text: String) -> [UInt8]? {
-    let text = Array(text.utf8)
-    guard text.count == 36 else { return nil }
-    for index in [8, 13, 18, 23] where text[index] != UInt8(ascii: "-") { return nil }
-    return Hexadecimal.bytes(of: text.filter { $0 != UInt8(ascii: "-") }).flatMap {
-      $0.count == 16 ? $0 : nil
-    }
-  }
-
-  static func text(_ bytes: [UInt8]) -> String {
-    [0..<4, 4..<6, 6..<8, 8..<10, 10..<16].map { Hexadecimal.text(of: bytes[$0]) }.joined(
-      separator: "-")
-  }
-
   static func version(_ bytes: [UInt8]) -> UInt8 { bytes[6] >> 4 }
 
   /// The upper half with the parts of the time in the order of their weight, the version on top.

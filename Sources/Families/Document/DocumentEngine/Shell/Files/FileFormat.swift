@@ -1,5 +1,6 @@
 import Compression
 import Core
+import DataFormats
 import DateTime
 import JavaScript
 
@@ -220,14 +221,5 @@ enum DelimitedDocuments {
     }
   }
 
-  private static func line(_ cells: [String]) -> [UInt8] {
-    let written = cells.map { cell in
-      cell.utf8.contains { $0 == 0x2C || $0 == 0x22 || $0 == 0x0A || $0 == 0x0D }
-        ? "\""
-          + cell.split(separator: "\"", omittingEmptySubsequences: false).joined(separator: "\"\"")
-          + "\""
-        : cell
-    }
-    return Array((written.joined(separator: ",") + "\n").utf8)
-  }
+  private static func line(_ cells: [String]) -> [UInt8] { CSVDialect().line(cells) }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 import JavaScript
 
 /// A BSON value that scripts have no type for: `ObjectId('…')`, `Long('5')`.
@@ -21,7 +22,7 @@ final class BSONScalar: HostObject {
     case .decimal128(let number): "Decimal128('\(number.text)')"
     case .binary(let bytes, let subtype):
       subtype == 4 && bytes.count == 16
-        ? "UUID('\(Self.uuidText(bytes))')"
+        ? "UUID('\(UUIDText.text(bytes))')"
         : "Binary.createFromBase64('\(Base64.text(of: bytes))', \(subtype))"
     case .timestamp(let moment): "Timestamp({ t: \(moment.seconds), i: \(moment.increment) })"
     case .minKey: "MinKey()"
@@ -32,12 +33,6 @@ final class BSONScalar: HostObject {
     case .dbPointer(let collection, let id): "DBRef('\(collection)', ObjectId('\(id.text)'))"
     default: "undefined"
     }
-  }
-
-  static func uuidText(_ bytes: [UInt8]) -> String {
-    let digits = Array(Hexadecimal.text(of: bytes))
-    let groups = [digits[0..<8], digits[8..<12], digits[12..<16], digits[16..<20], digits[20...]]
-    return groups.map { String($0) }.joined(separator: "-")
   }
 
   /// What operators make of it: numbers are numbers, so that `doc.views + 1` adds.
@@ -55,7 +50,7 @@ final class BSONScalar: HostObject {
     case .objectID(let id): id.text
     case .int64(let number): "\(number)"
     case .decimal128(let number): number.text
-    case .binary(let bytes, 4) where bytes.count == 16: Self.uuidText(bytes)
+    case .binary(let bytes, 4) where bytes.count == 16: UUIDText.text(bytes)
     case .binary(let bytes, _): Base64.text(of: bytes)
     case .javascript(let code), .symbol(let code): code
     default: text

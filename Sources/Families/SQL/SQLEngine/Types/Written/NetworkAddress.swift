@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// inet and cidr: an address, and how many of its bits are the network's.
 ///
@@ -57,10 +58,10 @@ struct NetworkAddress {
     let bits = parts.count == 2 ? Int(parts[1]) : nil
     if parts.count == 2, bits == nil { throw invalid() }
     if first.contains(":") {
-      guard let address = Self.version6(first) else { throw invalid() }
+      guard let address = IPAddressText.bytes(of: first) else { throw invalid() }
       self.init(address: address, bitCount: bits ?? 128)
     } else {
-      guard var address = Self.version4(first) else { throw invalid() }
+      guard var address = IPAddressText.octets(of: ArraySlice(first.utf8)) else { throw invalid() }
       let given = address.count
       guard isNetwork || given == 4 else { throw invalid() }
       address += [UInt8](repeating: 0, count: 4 - given)
@@ -82,70 +83,8 @@ struct NetworkAddress {
     return max(bits, givenBytes * 8)
   }
 
-  private static func version4(_ text: String) -> [UInt8]? {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    guard (1...4).contains(parts.count) else { return nil }
-    var bytes: [UInt8] = []
-    for part in parts {
-      guard part.utf8.allSatisfy(ASCII.isDigit), let byte = UInt8(part) else { return nil }
-      bytes.append(byte)
-    }
-    return bytes
-  }
-
-  private static func version6(_ text: String) -> [UInt8]? {
-    var halves: [[UInt8]] = [[]]
-    let parts = text.split(separator: ":", omittingEmptySubsequences: false)
-    guard parts.count >= 3 else { return nil }
-    for (index, part) in parts.enumerated() {
-      if part.isEmpty {
-        let isEdge =
-          index == 0 && parts[1].isEmpty
-          || index == parts.count - 1 && parts[index - 1].isEmpty
-        if isEdge { continue }
-        guard halves.count == 1 else { return nil }
-        halves.append([])
-      } else if part.contains(".") {
-        guard index == parts.count - 1, let last = version4(String(part)), last.count == 4 else {
-          return nil
-        }
-        halves[halves.count - 1] += last
-      } else {
-        guard part.count <= 4, let word = UInt16(part, radix: 16) else { return nil }
-        halves[halves.count - 1] += [UInt8(word >> 8), UInt8(word & 255)]
-      }
-    }
-    let count = halves.reduce(0) { $0 + $1.count }
-    guard halves.count == 2 ? count <= 14 : count == 16 else { return nil }
-    return halves[0] + [UInt8](repeating: 0, count: 16 - count)
-      + (halves.count == 2 ? halves[1] : [])
-  }
-
   /// The address alone.
-  var host: String {
-    guard isVersion6 else { return address.map { String($0) }.joined(separator: ".") }
-    let words = stride(from: 0, to: 16, by: 2).map {
-      UInt16(address[$0]) << 8 | UInt16(address[$0 + 1])
-    }
-    var best = 0..<0
-    var start = 0
-    for index in 0...words.count where index == words.count || words[index] != 0 {
-      if index - start > max(best.count, 1) { best = start..<index }
-      start = index + 1
-    }
-    // The old address in the new one is written in the old way.
-    let isMapped = best == 0..<5 && words[5] == 0xFFFF || best == 0..<6
-    let shown = isMapped ? Array(words[..<6]) : words
-    func hexadecimal(_ words: some Sequence<UInt16>) -> String {
-      words.map { String($0, radix: 16) }.joined(separator: ":")
-    }
-    let old = isMapped ? address[12...].map { String($0) }.joined(separator: ".") : ""
-    guard !best.isEmpty else { return hexadecimal(words) }
-    let tail = hexadecimal(shown[min(best.upperBound, shown.count)...])
-    let head = hexadecimal(words[..<best.lowerBound])
-    let separator = tail.isEmpty || old.isEmpty ? "" : ":"
-    return head + "::" + tail + separator + old
-  }
+  var host: String { IPAddressText.text(address, style: .mixed) }
 
   func text(isNetwork: Bool) -> String {
     isNetwork || bitCount < address.count * 8 ? "\(host)/\(bitCount)" : host
