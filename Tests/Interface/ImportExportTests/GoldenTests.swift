@@ -10,6 +10,19 @@ import Testing
     script.check { stage.reply($0) }
   }
 
+  @Test(
+    arguments: [("a.csv.gz", [0x1F, 0x8B]), ("a.CSV.ZST", [0x28, 0xB5])] as [(String, [UInt8])])
+  func `cells that span buffers survive a compressed file`(name: String, magic: [UInt8]) {
+    let stage = ImportStage()
+    _ = stage.reply(
+      "create table a as select g, repeat('x\",' || chr(10), g * g * 100) || 'y' as t"
+        + " from generate_series(1, 20) g")
+    _ = stage.reply("\\export a to \(name)")
+    #expect(stage.files.contents[name]?.starts(with: magic) == true)
+    #expect(stage.reply("\\import \(name) into b").contains("20 rows"))
+    #expect(stage.reply("select * from a except select * from b").contains("(0 rows)"))
+  }
+
   @Test func `the examples of help run as they stand`() {
     let stage = ImportStage()
     _ = stage.reply("file stock.csv id,name,price\\n1,nut,0.25\\n")

@@ -26,17 +26,24 @@ import Testing
     forAll(seeds: 0..<(isSlow ? 20_000 : 2_000)) { random in
       let words = (0..<1 + random.below(6)).map { _ in Gen.bytes(&random, countMax: 12) }
       let text = (0..<random.below(400)).flatMap { _ in Gen.oneOf(&random, words) }
-      var output = RawBuffer(capacity: 16)
-      defer { output.free() }
-      guard text.withUnsafeBytes({ LZ4.compress($0, into: &output) }) else {
-        return output.count == 0 ? nil : "something was left behind"
+      guard let block = text.withUnsafeBytes(TableFormat.compress) else { return nil }
+      var changed: [UInt8] = []
+      changed.append(littleEndian: UInt32(text.count))
+      changed += block
+      if changed.withUnsafeBytes(TableFormat.decompress) != text {
+        return "\(text.count) bytes came back otherwise"
       }
-      if LZ4.decompress(output.bytes) != text { return "\(text.count) bytes came back otherwise" }
-      var changed = Array(output.bytes)
       changed[random.below(changed.count)] ^= UInt8(1 + random.below(255))
-      _ = changed.withUnsafeBytes { LZ4.decompress($0) }
+      _ = changed.withUnsafeBytes { TableFormat.decompress($0) }
       return nil
     }
+  }
+
+  @Test func `a block that was compressed without liblz4 can be read`() throws {
+    let part = try #require(Base64.bytes(of: "SQEAAP8BjgUAAAABgAVhYmNkZWZnaAgA/yJQZWZnaAA="))
+    let text = Array(String(repeating: "abcdefgh", count: 40).utf8)
+    let expected: [UInt8] = [142, 5, 0, 0, 0, 1, 128, 5] + text + [0]
+    #expect(part.withUnsafeBytes(TableFormat.decompress) == expected)
   }
 
   @Test func `a memtable is a sorted list`() {

@@ -62,7 +62,8 @@ import Testing
     ("cut off", Array(batch(["a"]).dropLast()), 2),
     ("two of them", batch(["a"]) + batch(["b"]), 87),
     ("an end of a transaction", batch(["a"], .control), 87),
-    ("zstd", batch(["a"], BatchAttributes(.zstd)), 76),
+    ("an unknown codec", batch(["a"], BatchAttributes(rawValue: 5)), 76),
+    ("invalid zstd data", batch(["a"], BatchAttributes(.zstd)), 2),
     ("what is no gzip", batch(["a"], BatchAttributes(.gzip)), 2),
     ("a transaction of nobody", batch(["a"], .transactional, producer: 7, sequence: 0), 49),
     (

@@ -22,7 +22,7 @@ import Testing
       let messages = (0..<1 + random.below(20)).map { _ in Self.message(&random) }
       var builder = BatchBuilder()
       for message in messages { builder.append(message) }
-      let type = Gen.oneOf(&random, CompressionType.allCases.filter(\.isSupported))
+      let type = Gen.oneOf(&random, CompressionType.allCases)
       builder.compress(type)
       builder.finish(.init(baseOffset: 70, attributes: BatchAttributes(type), producerID: 5))
       var bytes = Array(builder.bytes)
@@ -60,14 +60,33 @@ import Testing
     let row = Self.packed[index]
     let bytes = try #require(Base64.bytes(of: row.text))
     let due = Array(repeatElement(Array("abcdefgh".utf8), count: row.count).joined())
-    #expect(bytes.withUnsafeBytes { row.type.unpacked($0) } == due)
+    #expect(try bytes.withUnsafeBytes { try row.type.decompress($0) } == due)
     forAll(seeds: 0..<100) { random in
       var broken = bytes
       broken[random.below(bytes.count)] = UInt8(random.below(256))
       broken.removeLast(random.below(bytes.count))
-      _ = broken.withUnsafeBytes { row.type.unpacked($0) }
+      _ = broken.withUnsafeBytes { try? row.type.decompress($0) }
       return nil
     }
+  }
+
+  @Test func `a segment that was compressed without the libraries can be read`() throws {
+    let segment =
+      "AAAAAAAAAAAAAABbAAAAAALT++elAAEAAAAAAAABorOc0dcAAAGis5zR1wAAAAAAAAPoAAAAAAAAAAAAAR+LCA"
+      + "AAAAAAAP/qY2VgYGBsYE1MSk5JTUvPGKXJCwcGwAACag0eSQEAAAAAAAAAAAABAAAAaQAAAAACd39JcQACAAAA"
+      + "AAAAAaKznNHvAAABorOc0e8AAAAAAAAD6AAAAAAAAQAAAAGCU05BUFBZAAAAAAEAAAABAAAAJMkCPI4FAAAAAY"
+      + "AFYWJjZGVmZ2j+CAD+QAD+QAD+QADeQAAAAAAAAAAAAAACAAAAXAAAAAAC/gSGugADAAAAAAAAAaKznNHzAAAB"
+      + "orOc0fMAAAAAAAAD6AAAAAAAAgAAAAEEIk0YYECCHAAAAP8BjgUAAAABgAVhYmNkZWZnaAgA/yJQZWZnaAAAAA"
+      + "AA"
+    var rest = try #require(Base64.bytes(of: segment))
+    for type in [CompressionType.gzip, .snappy, .lz4] {
+      let header = try #require(rest.withUnsafeBytes { BatchHeader($0) })
+      #expect(header.attributes.compression == type)
+      let expected = Array(String(repeating: "abcdefgh", count: 40).utf8)
+      #expect(try Self.read(rest)?.map(\.value) == [expected])
+      rest.removeFirst(header.sizeBytes)
+    }
+    #expect(rest.isEmpty)
   }
 
   /// Nil if the batch is not whole.
