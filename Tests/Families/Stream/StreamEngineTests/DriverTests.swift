@@ -109,6 +109,24 @@ import Testing
     }
   }
 
+  @Test func `zstd needs version 7 of Produce and version 10 of Fetch`() throws {
+    try client.run("topic create t")
+    try client.run("produce t x")
+    try client.run("produce t compression.type=zstd y")
+    let partition: Value = ["partition": 0, "offset": 0, "max_bytes": 1000]
+    let request: Value = ["max_bytes": 1000, "topics": [["name": "t", "partitions": [partition]]]]
+    let fetched = try [9, 10].map {
+      try ask("Fetch", $0, request)?.list("topics").first?.list("partitions").first
+    }
+    #expect(fetched.map { $0?.integer("error") } == [76, 0])
+    var builder = BatchBuilder()
+    builder.append(Message(timestamp: 0, key: nil, value: [65]))
+    builder.compress(.zstd)
+    builder.finish(.init(baseOffset: 0, attributes: BatchAttributes(.zstd)))
+    let produced = try [6, 7].map { try produce(Array(builder.bytes), version: $0) }
+    #expect(produced.map { $0?.integer("error") } == [76, 0])
+  }
+
   @Test func `what a consumer is told of transactions leaves out what was aborted`() throws {
     try client.run("topic create t")
     let id: Value = ["transactional_id": "T", "timeout": 1000]

@@ -67,6 +67,7 @@ enum FetchMessages {
           from: offset, isCommittedOnly: isCommittedOnly,
           sizeBytesMax: Int(min(limit - sizeBytes, fields.integer("max_bytes"))),
           isFirstWhole: sizeBytes == 0)
+        try call.checkCompression(of: batches.bytes, zstdVersion: 10)
         sizeBytes += Int64(batches.bytes.count)
         let aborted: Value? = isCommittedOnly ? log.aborted(from: offset, to: batches.end) : nil
         return [

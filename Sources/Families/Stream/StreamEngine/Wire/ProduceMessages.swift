@@ -40,7 +40,9 @@ enum ProduceMessages {
       }
       try call.session.demandReplicas(
         of: [.init(log: log, messages: [])], .init(acks: acks == -1 ? "all" : "\(acks)"))
-      let sent = try SentBatch(fields.bytes("records"), for: log, now: call.now)
+      let records = fields.bytes("records")
+      try call.checkCompression(of: records, zstdVersion: 7)
+      let sent = try SentBatch(records, for: log, now: call.now)
       let placement = try broker.stage(sent, for: log, in: &set, isSynced: acks == -1)
       return [
         "offset": .int64(placement.baseOffset), "start": .int64(log.startOffset),

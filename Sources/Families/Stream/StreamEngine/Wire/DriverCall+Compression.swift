@@ -1,0 +1,20 @@
+import Core
+
+extension DriverCall {
+  /// Refuses Zstandard batches in a request version whose clients may not know that codec.
+  ///
+  /// **Source:** KIP-110.
+  /// - Parameter zstdVersion: the first version of the request that allows them.
+  func checkCompression(of batches: [UInt8], zstdVersion: Int) throws(EngineError) {
+    guard form.version < zstdVersion else { return }
+    var rest = batches[...]
+    while let header = rest.withUnsafeBytes({ BatchHeader($0) }) {
+      guard header.attributes.compression != .zstd else {
+        throw .kafka(
+          "UnsupportedCompressionTypeException", .unsupported,
+          "Zstandard batches need version \(zstdVersion) of the \(message.name) request")
+      }
+      rest = rest.dropFirst(header.sizeBytes)
+    }
+  }
+}
