@@ -39,6 +39,8 @@ public struct CSVDialect: Sendable {
   private let escape: UInt8?
   private let opensQuotesAnywhere: Bool
   private let lineEnds: LineEnds
+  /// The quote if it can open inside a field; otherwise the delimiter, which ends a scan anyway.
+  private let midFieldQuote: UInt8
 
   /// - Parameters:
   ///   - quote: nil if fields are never quoted.
@@ -50,6 +52,7 @@ public struct CSVDialect: Sendable {
   ) {
     (self.delimiter, self.quote, self.escape) = (delimiter, quote, escape ?? quote)
     (self.opensQuotesAnywhere, self.lineEnds) = (opensQuotesAnywhere, lineEnds)
+    midFieldQuote = opensQuotesAnywhere ? quote ?? delimiter : delimiter
   }
 
   // Reading.
@@ -62,11 +65,10 @@ public struct CSVDialect: Sendable {
     if start < text.count, let quote, text[start] == quote {
       return simpleQuotedField(in: text, from: start, quote) ?? copyField(in: text, start, &scratch)
     }
-    let stop = opensQuotesAnywhere ? quote ?? delimiter : delimiter
     var index = start
     while index < text.count {
       let byte = text[index]
-      if byte == delimiter || byte == 10 || byte == stop || byte == 13 { break }
+      if byte == delimiter || byte == 10 || byte == midFieldQuote || byte == 13 { break }
       index &+= 1
     }
     guard let end = fieldEnd(in: text, at: index) else {
@@ -86,6 +88,7 @@ public struct CSVDialect: Sendable {
   }
 
   /// A field that is quoted as a whole and contains no quote or escape; nil for any other.
+  @inline(never)
   private func simpleQuotedField(
     in text: UnsafeBufferPointer<UInt8>, from start: Int, _ quote: UInt8
   ) -> Field? {
@@ -97,6 +100,7 @@ public struct CSVDialect: Sendable {
     return Field(range: (start + 1)..<close, end: end, isQuoted: true)
   }
 
+  @inline(never)
   private func copyField(in text: UnsafeBufferPointer<UInt8>, _ start: Int, _ value: inout [UInt8])
     -> Field
   {
@@ -124,13 +128,14 @@ public struct CSVDialect: Sendable {
   private func copyQuoted(
     in text: UnsafeBufferPointer<UInt8>, _ index: inout Int, _ value: inout [UInt8]
   ) -> Bool {
+    guard let quote, let escape else { return false }
     while true {
-      let start = index
-      while index < text.count, text[index] != quote, text[index] != escape { index &+= 1 }
-      value.append(contentsOf: UnsafeBufferPointer(rebasing: text[start..<index]))
-      guard index < text.count else { return false }
-      let byte = text[index]
-      index += 1
+      var end = index
+      while end < text.count, text[end] != quote, text[end] != escape { end &+= 1 }
+      value.append(contentsOf: UnsafeBufferPointer(rebasing: text[index..<end]))
+      index = min(end + 1, text.count)
+      guard end < text.count else { return false }
+      let byte = text[end]
       if byte == escape, index < text.count, text[index] == quote || text[index] == escape {
         value.append(text[index])
         index += 1
@@ -147,7 +152,9 @@ public struct CSVDialect: Sendable {
   /// Whether a value contains a delimiter, a quote or a line end.
   public func needsQuotes(_ value: ArraySlice<UInt8>) -> Bool {
     let quote = quote ?? delimiter
-    return value.contains { $0 == delimiter || $0 == quote || $0 == 10 || $0 == 13 }
+    return value.withUnsafeBufferPointer { bytes in
+      bytes.contains { $0 == delimiter || $0 == quote || $0 == 10 || $0 == 13 }
+    }
   }
 
   /// Appends a value, in quotes if it needs them or if they are forced.

@@ -91,7 +91,8 @@ final class DelimitedReader {
 
   /// Whether a cell is a word of databases for no value.
   private static func isMissing(_ cell: ArraySlice<UInt8>) -> Bool {
-    cell.elementsEqual("\\N".utf8) || cell.elementsEqual("NULL".utf8)
+    cell.count == 2 && cell.elementsEqual("\\N".utf8)
+      || cell.count == 4 && cell.elementsEqual("NULL".utf8)
   }
 
   /// Scans a field, and scans it again if it may continue beyond the buffer.
@@ -115,21 +116,20 @@ final class DelimitedReader {
 
   private func endQuoted(_ record: inout Record) {
     quotedCount += 1
-    line += record.openCell.count { $0 == 10 }
     if buffer[place - 1] != Self.quote { record.dropBlanksAtEnd() }
-    if dialect.lineEnd != .lineFeed, record.openCell.contains(13) {
-      record.changeCell(Self.unifyLineEnds)
+    var (form, hasCarriageReturn) = (Record.Form.text, false)
+    let separator = dialect.separator ?? 10
+    record.openCell.withUnsafeBufferPointer { cell in
+      if cell.first == 0x20 || cell.last == 0x20 { form = .quoted }
+      for byte in cell where byte == separator || byte == Self.quote || byte == 10 || byte == 13 {
+        form = .quoted
+        if byte == 10 { line += 1 }
+        if byte == 13 { hasCarriageReturn = true }
+      }
+      if dialect.quotesEverything { form = cell.isEmpty ? .missing : .plain }
     }
-    let cell = record.openCell
-    if dialect.quotesEverything {
-      record.endCell(cell.isEmpty ? .missing : .plain)
-    } else {
-      record.endCell(needsQuotes(cell) ? .quoted : .text)
-    }
-  }
-
-  private func needsQuotes(_ cell: ArraySlice<UInt8>) -> Bool {
-    cell.first == 0x20 || cell.last == 0x20 || csv.needsQuotes(cell)
+    if hasCarriageReturn, dialect.lineEnd != .lineFeed { record.changeCell(Self.unifyLineEnds) }
+    record.endCell(form)
   }
 
   private func endLine() {

@@ -68,8 +68,9 @@ struct CopyScanner {
     case .null: try take(nil)
     case .plain(let range): try take(UnsafeBufferPointer(rebasing: text[range]))
     case .made(let range):
-      let cell = Array(made[range])
-      try cell.withUnsafeBufferPointer { (cell) throws(EngineError) in try take(cell) }
+      try made.withUnsafeBufferPointer { (made) throws(EngineError) in
+        try take(UnsafeBufferPointer(rebasing: made[range]))
+      }
     }
   }
 
@@ -185,25 +186,25 @@ struct CopyScanner {
   // CSV.
 
   private mutating func readCSV(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) {
+    let (dialect, nullSize) = (dialect, format.null.count)
     while true {
       let field = dialect.field(in: text, from: place, scratch: &made)
       if field.isUnterminated { throw .sql("22P04", "unterminated CSV quoted field") }
-      let looksNull =
-        field.isCopied
-        ? made[field.range].elementsEqual(format.null)
-        : Self.areEqual(UnsafeBufferPointer(rebasing: text[field.range]), format.null)
-      let cell = field.isCopied ? Cell.made(field.range) : .plain(field.range)
-      row.append(isNull(looksNull, wasQuoted: field.isQuoted) ? .null : cell)
+      let isNull = field.range.count == nullSize && isNull(field, in: text)
+      row.append(isNull ? .null : field.isCopied ? .made(field.range) : .plain(field.range))
       place = field.end + 1
       if place > text.count || text[field.end] == 10 { return }
     }
   }
 
-  /// Whether a cell that looks like NULL, or does not, is.
-  private func isNull(_ looksSo: Bool, wasQuoted: Bool) -> Bool {
-    guard looksSo else { return false }
+  /// Whether a field is NULL, according to its text and the options for its column.
+  private func isNull(_ field: CSVDialect.Field, in text: UnsafeBufferPointer<UInt8>) -> Bool {
+    let looksNull =
+      field.isCopied
+      ? made[field.range].elementsEqual(format.null) : text[field.range].elementsEqual(format.null)
+    guard looksNull else { return false }
     let column = row.count
-    guard column < columns.count else { return !wasQuoted }
-    return wasQuoted ? readsQuotedNull[column] : !keepsEmpty[column]
+    guard column < columns.count else { return !field.isQuoted }
+    return field.isQuoted ? readsQuotedNull[column] : !keepsEmpty[column]
   }
 }
