@@ -9,10 +9,11 @@ struct HistoryJudge {
 
   func judge(_ paths: [String]) -> ExitStatus {
     let files = DirectoryFiles(interrupt: Signals.interrupt)
+    let budget = StatementBudget(interrupt: Signals.interrupt)
     var status = ExitStatus.ok
     for path in paths {
       let bytes: [UInt8]
-      do throws(EngineError) { bytes = try files.open(path).readAll() } catch {
+      do throws(EngineError) { bytes = try files.contents(of: path, budget) } catch {
         errors.write("loupe: \(error.message)\n")
         return .cannotOpen
       }

@@ -4,7 +4,7 @@ import Core
 /// Data files, which may be compressed with gzip or Zstandard.
 extension FileStore {
   /// Reads a whole file, and decompresses it if its first bytes say that it is compressed.
-  func contents(of path: String, after prefix: [UInt8] = [], _ budget: StatementBudget)
+  public func contents(of path: String, after prefix: [UInt8] = [], _ budget: StatementBudget)
     throws(EngineError) -> [UInt8]
   {
     let bytes = try open(path).readAll(behind: prefix)
