@@ -34,9 +34,11 @@ public struct CSVDialect: Sendable {
     public var isUnterminated = false
   }
 
-  private let delimiter: UInt8
+  let delimiter: UInt8
   private let quote: UInt8?
   private let escape: UInt8?
+  /// The escape, if it applies to any byte and also outside of quotes.
+  private let universalEscape: UInt8?
   private let opensQuotesAnywhere: Bool
   private let lineEnds: LineEnds
   /// The quote if it can open inside a field; otherwise the delimiter, which ends a scan anyway.
@@ -45,13 +47,15 @@ public struct CSVDialect: Sendable {
   /// - Parameters:
   ///   - quote: nil if fields are never quoted.
   ///   - escape: precedes a quote or itself inside quotes. By default, quotes are doubled.
+  ///   - escapesAnywhere: the escape applies to any byte, and also outside of quotes.
   ///   - opensQuotesAnywhere: if false, a quote is data unless it starts the field.
   public init(
     delimiter: UInt8 = UInt8(ascii: ","), quote: UInt8? = UInt8(ascii: "\""), escape: UInt8? = nil,
-    opensQuotesAnywhere: Bool = false, lineEnds: LineEnds = .any
+    escapesAnywhere: Bool = false, opensQuotesAnywhere: Bool = false, lineEnds: LineEnds = .any
   ) {
     (self.delimiter, self.quote, self.escape) = (delimiter, quote, escape ?? quote)
     (self.opensQuotesAnywhere, self.lineEnds) = (opensQuotesAnywhere, lineEnds)
+    universalEscape = escapesAnywhere && escape != quote ? escape : nil
     midFieldQuote = opensQuotesAnywhere ? quote ?? delimiter : delimiter
   }
 
@@ -62,6 +66,7 @@ public struct CSVDialect: Sendable {
   public func field(in text: UnsafeBufferPointer<UInt8>, from start: Int, scratch: inout [UInt8])
     -> Field
   {
+    if universalEscape != nil { return copyField(in: text, start, &scratch) }
     if start < text.count, let quote, text[start] == quote {
       return simpleQuotedField(in: text, from: start, quote) ?? copyField(in: text, start, &scratch)
     }
@@ -117,6 +122,9 @@ public struct CSVDialect: Sendable {
       if byte == quote, opensQuotesAnywhere || index == start + 1 {
         isQuoted = true
         isOpen = !copyQuoted(in: text, &index, &value)
+      } else if byte == universalEscape, index < text.count {
+        value.append(text[index])
+        index += 1
       } else {
         value.append(byte)
       }
@@ -136,7 +144,9 @@ public struct CSVDialect: Sendable {
       index = min(end + 1, text.count)
       guard end < text.count else { return false }
       let byte = text[end]
-      if byte == escape, index < text.count, text[index] == quote || text[index] == escape {
+      if byte == escape, index < text.count,
+        text[index] == quote || text[index] == escape || byte == universalEscape
+      {
         value.append(text[index])
         index += 1
       } else if byte == quote {
@@ -159,15 +169,16 @@ public struct CSVDialect: Sendable {
 
   /// Appends a value, in quotes if it needs them or if they are forced.
   public func append(_ value: ArraySlice<UInt8>, forcesQuotes: Bool, to line: inout [UInt8]) {
-    guard forcesQuotes || needsQuotes(value), let quote, let escape else {
+    let isQuoted = forcesQuotes || needsQuotes(value)
+    guard isQuoted || universalEscape != nil, let quote, let escape else {
       return line.append(contentsOf: value)
     }
-    line.append(quote)
+    if isQuoted { line.append(quote) }
     for byte in value {
       if byte == quote || byte == escape { line.append(escape) }
       line.append(byte)
     }
-    line.append(quote)
+    if isQuoted { line.append(quote) }
   }
 
   /// One line with its line feed. Only the values that need quotes get them.

@@ -20,7 +20,7 @@ import Testing
     _ = stage.reply("\\export a to \(name)")
     #expect(stage.files.contents[name]?.starts(with: magic) == true)
     #expect(stage.reply("\\import \(name) into b").contains("20 rows"))
-    #expect(stage.reply("select * from a except select * from b").contains("(0 rows)"))
+    #expect(stage.reply("select * from a except select * from b") == "g\tt")
   }
 
   @Test func `the examples of help run as they stand`() {

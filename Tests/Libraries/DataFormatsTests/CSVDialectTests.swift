@@ -6,6 +6,8 @@ import Testing
 @Suite struct CSVDialectTests {
   private static let copy = CSVDialect(opensQuotesAnywhere: true, lineEnds: .lineFeed)
   private static let backslash = CSVDialect(escape: UInt8(ascii: "\\"))
+  private static let cqlsh = CSVDialect(
+    escape: UInt8(ascii: "\\"), escapesAnywhere: true, opensQuotesAnywhere: true)
 
   /// The fields of the first line. An unterminated field ends in `…`.
   private static func fields(_ text: [UInt8], _ dialect: CSVDialect) -> [String] {
@@ -27,6 +29,7 @@ import Testing
     (CSVDialect(), "a\"b,\"c\"d\"e\rx", ["a\"b", "cd\"e"]), (CSVDialect(), "\"a,b", ["a,b…"]),
     (copy, "a\"b,\"c,d\re,\"f\"\r\nx", ["ab,c", "d\re", "f"]), (copy, "a\r", ["a"]),
     (backslash, #""a\"b\\","c\d""#, [#"a"b\"#, #"c\d"#]),
+    (cqlsh, #"a\,b,"c\d",e\"#, ["a,b", "cd", #"e\"#]),
     (CSVDialect(quote: nil), "\"a,b\"", ["\"a", "b\""]),
     (CSVDialect(lineEnds: .none), "a\nb,c\r", ["a\nb", "c\r"]),
   ]
@@ -37,7 +40,7 @@ import Testing
     #expect(Self.fields(Array(row.text.utf8), row.dialect) == row.fields)
   }
 
-  @Test(arguments: [CSVDialect(), copy, backslash])
+  @Test(arguments: [CSVDialect(), copy, backslash, cqlsh])
   func `a written line reads back unchanged`(dialect: CSVDialect) {
     forAll(seeds: 0..<300) { random in
       let values = (0...random.below(4)).map { _ in

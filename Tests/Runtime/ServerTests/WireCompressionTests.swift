@@ -78,8 +78,8 @@ import WideColumnFamily
 
   @Test(
     arguments: [
-      ("lz4", "AAAAI/AUAAAAHFNFTEVDVCBrZXkgRlJPTSBzeXN0ZW0ubG9jYWwAAQA=", "rows key=local"),
-      ("snappy", "I4gAAAAcU0VMRUNUIGtleSBGUk9NIHN5c3RlbS5sb2NhbAABAA==", "rows key=local"),
+      ("lz4", "AAAAI/AUAAAAHFNFTEVDVCBrZXkgRlJPTSBzeXN0ZW0ubG9jYWwAAQA=", "rows | key=local"),
+      ("snappy", "I4gAAAAcU0VMRUNUIGtleSBGUk9NIHN5c3RlbS5sb2NhbAABAA==", "rows | key=local"),
       ("snappy", "BQA=", "error a The compressed message is corrupt"),
       ("lz4", "f////wA=", "error a The compressed message decompresses to more than the limit"),
     ])
@@ -107,6 +107,6 @@ import WideColumnFamily
       + "dg"
     let output = harness.send(try #require(Base64.bytes(of: frame)), from: socket)
     let payload = try CQLFrame.read(output.span, usesLZ4: true)?.payload
-    #expect(try CQLAnswers.texts(in: payload ?? []) == ["rows key=local"])
+    #expect(try CQLAnswers.texts(in: payload ?? []) == ["rows | key=local"])
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 extension QueryCompiler {
   func addLine(_ operation: String, _ details: String = "", _ rows: Double = 1) {
@@ -335,9 +336,10 @@ extension QueryCompiler {
     addLine("LoadCSV", load.variable, 1000)
     let stage = rowStage { (frame, next) throws(EngineError) in
       let file = try frame.context.files.content(of: try address.evaluate(frame))
-      var reader = CSVReader(file, separator: load.separator)
+      var reader = CSVReader(file, CSVDialect(delimiter: load.separator))
       let names = load.hasHeaders ? reader.names() : []
-      while let cells = reader.next({ $0.isEmpty ? GraphValue.null : .text($0) }) {
+      while let cells = reader.next()?.map({ $0.value.isEmpty ? GraphValue.null : .text($0.value) })
+      {
         try frame.context.step()
         if load.hasHeaders {
           var map = GraphMap()

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Procedures over files that the shell has opened, and texts that are one.
 extension GraphProcedure {
@@ -107,11 +108,11 @@ extension GraphProcedure {
     }
     let hasHeader = if case .boolean(false)? = options["header"] { false } else { true }
     var reader = CSVReader(
-      try frame.context.files.content(of: arguments[0]), separator: separator)
+      try frame.context.files.content(of: arguments[0]), CSVDialect(delimiter: separator))
     let names = hasHeader ? reader.names() : []
     let (skip, limit) = (number("skip", 0), number("limit", .max))
     var line = 0
-    while line < limit, let fields = reader.next(GraphValue.text) {
+    while line < limit, let fields = reader.next()?.map({ GraphValue.text($0.value) }) {
       try frame.context.step()
       defer { line += 1 }
       if line < skip { continue }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Rows as lines of a file.
 final class CopiedRows: RowSource {
@@ -49,7 +50,7 @@ final class CopiedRows: RowSource {
     for (index, cell) in cells.enumerated() {
       if index > 0 { line.append(copy.form.delimiter) }
       if let cell {
-        DelimitedLines.append(cell, to: &line, copy.form)
+        copy.form.dialect.append(ArraySlice(cell.utf8), forcesQuotes: cell.isEmpty, to: &line)
       } else {
         line += copy.form.null.utf8
       }

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// COPY, and the commands of cqlsh that the workbench does.
 extension WideColumnSession {
@@ -102,7 +103,7 @@ extension WideColumnSession {
     _ copy: CopyStatement, _ names: [Identifier], _ table: TableSchema,
     _ context: StatementContext
   ) throws(EngineError) -> Outcome {
-    var lines = DelimitedLines(copy.data, copy.form)
+    var lines = CSVReader(copy.data, copy.form.dialect)
     if copy.form.hasHeader { _ = lines.next() }
     for _ in 0..<copy.skippedRowCount { _ = lines.next() }
     let kept = names.indices.filter { !copy.skippedColumns.contains(names[$0].text) }
@@ -161,9 +162,9 @@ extension WideColumnSession {
   }
 
   private func term(
-    _ cell: DelimitedLines.Cell, _ type: CQLType, _ form: CopyStatement.Form
+    _ cell: (value: [UInt8], isQuoted: Bool), _ type: CQLType, _ form: CopyStatement.Form
   ) throws(EngineError) -> Term {
-    let text = String(decoding: cell.text, as: UTF8.self)
+    let text = String(decoding: cell.value, as: UTF8.self)
     let span = SourceSpan(0..<0)
     if text == form.null, !cell.isQuoted || !text.isEmpty { return Term(kind: .null, span: span) }
     let kind: Constant.Kind
@@ -182,12 +183,20 @@ extension WideColumnSession {
     case .duration: kind = .duration
     case .float, .double, .decimal: kind = .float
     case .list, .set, .map, .tuple, .user:
-      var parser = CQLParser(cell.text)
+      var parser = CQLParser(cell.value)
       let term = try parser.term()
       if parser.token.kind != .end { throw parser.mismatch(expecting: "EOF") }
       return term
     default: kind = .integer
     }
     return Term(kind: .constant(Constant(kind: kind, text: text)), span: span)
+  }
+}
+
+extension CopyStatement.Form {
+  var dialect: CSVDialect {
+    CSVDialect(
+      delimiter: delimiter, quote: quote, escape: escape, escapesAnywhere: true,
+      opensQuotesAnywhere: true)
   }
 }
