@@ -71,7 +71,7 @@ var hasArchives: Bool {
 /// Without Lua 5.1 all works but the scripts of the kv family.
 var hasLua: Bool { areLibraries(["lua5.1"], ending: "so") }
 
-/// Without OpenSSL all works but TLS, and logging in to servers that ask by SCRAM or MD5.
+/// Without OpenSSL, everything works except TLS.
 var hasOpenSSL: Bool { areLibraries(["ssl", "crypto"], ending: "so") }
 
 func areLibraries(_ names: [String], ending: String) -> Bool {
@@ -153,7 +153,7 @@ let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
   module("Libraries/Compression", uses: ["CCompression", "Core"]),
   module("Libraries/Containers"),
-  module("Libraries/DataFormats", uses: ["Compression", "Core", "DateTime"]),
+  module("Libraries/DataFormats", uses: ["Core"]),
   module("Libraries/DateTime", uses: ["Core"]),
   module("Libraries/Digests", uses: ["Core"]),
   module("Libraries/Geo", uses: ["Core"]),
@@ -205,7 +205,9 @@ let interface: [Target] = [
     name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
     plugins: ["EmbedLessons"]),
   module("Interface/ImportExport", uses: ["Compression", "Core", "DataFormats", "DateTime"]),
-  module("Interface/Lessons", uses: ["Core", "EngineHost", "Rendering", "Shell", "Workbench"]),
+  module(
+    "Interface/Lessons",
+    uses: ["Core", "DataFormats", "EngineHost", "Rendering", "Shell", "Workbench"]),
   module("Interface/LineEditor", uses: ["CEdit", "Core"]),
   module("Interface/Rendering", uses: ["Core", "DataFormats", "DateTime"]),
   module("Interface/Samples", uses: ["Core"]),
@@ -266,6 +268,9 @@ let testTargets: [Target] = [
     swiftSettings: rules),
   .testTarget(name: "TidyTests", swiftSettings: rules),
   tests(of: "Base/Core", uses: ["DateTime"]),
+  tests(of: "Libraries/Compression"),
+  tests(of: "Libraries/DataFormats"),
+  tests(of: "Libraries/Digests"),
   tests(of: "Libraries/JavaScript"),
   tests(of: "Libraries/RegularExpressions"),
   tests(of: "Libraries/Storage"),

@@ -1,5 +1,6 @@
 import Compression
 import Core
+import DataFormats
 
 /// Writes rows as an Excel workbook with one sheet.
 ///
@@ -32,7 +33,7 @@ public final class WorkbookWriter: TableWriter {
   private var cells = WorkbookCell()
   private var rowNumber = 0
   // Of the part that is being written.
-  private var packer = DeflatedBytes()
+  private var compressor = Compressor(.deflate)
   private var checksum = CRC32()
   private var sizeBytes = 0
   private var partOffset = 0
@@ -106,8 +107,7 @@ public final class WorkbookWriter: TableWriter {
         "export", .usage, "'\(sheet)' is not a valid sheet name",
         hint: "Use 1 to 31 characters, none of [ ] : * ? / \\, and no apostrophe at either end.")
     }
-    let entities: [Unicode.Scalar: String] = ["&": "&amp;", "<": "&lt;", "\"": "&quot;"]
-    let name = sheet.unicodeScalars.map { entities[$0] ?? String($0) }.joined()
+    let name = XMLEntities.escaped(sheet)
     return (
       "xl/workbook.xml",
       Self.declaration + "<workbook xmlns=\"\(Self.namespace)\" xmlns:r=\"\(Self.office)\">"
@@ -156,7 +156,7 @@ public final class WorkbookWriter: TableWriter {
   // Parts.
 
   private func beginPart(_ name: String) {
-    (packer, checksum, sizeBytes) = (DeflatedBytes(), CRC32(), 0)
+    (compressor, checksum, sizeBytes) = (Compressor(.deflate), CRC32(), 0)
     partOffset = offset
     // Sizes follow behind the data (bit 3), names are UTF-8 (bit 11).
     write([(0x0403_4B50, 4), (20, 2), (0x0808, 2), (8, 2), (0, 2), (0x21, 2)])
@@ -167,14 +167,11 @@ public final class WorkbookWriter: TableWriter {
   private func add(_ bytes: [UInt8]) {
     checksum.add(bytes[...])
     sizeBytes += bytes.count
-    packer.add(bytes)
-    write(packer.output)
-    packer.output.removeAll(keepingCapacity: true)
+    write(bytes.withUnsafeBytes { compressor.compress($0, isLast: false) })
   }
 
   private func endPart(_ name: String) {
-    packer.finish()
-    write(packer.output)
+    write(compressor.compress(UnsafeRawBufferPointer(start: nil, count: 0), isLast: true))
     let packedSize = offset - partOffset - 30 - name.utf8.count
     entries.append(
       Entry(

@@ -62,7 +62,8 @@ import Testing
     ("cut off", Array(batch(["a"]).dropLast()), 2),
     ("two of them", batch(["a"]) + batch(["b"]), 87),
     ("an end of a transaction", batch(["a"], .control), 87),
-    ("zstd", batch(["a"], BatchAttributes(.zstd)), 76),
+    ("an unknown codec", batch(["a"], BatchAttributes(rawValue: 5)), 76),
+    ("invalid zstd data", batch(["a"], BatchAttributes(.zstd)), 2),
     ("what is no gzip", batch(["a"], BatchAttributes(.gzip)), 2),
     ("a transaction of nobody", batch(["a"], .transactional, producer: 7, sequence: 0), 49),
     (
@@ -106,6 +107,24 @@ import Testing
       let found = try log.fetch(from: 0, isCommittedOnly: false).messages
       #expect(found.map(\.offset) == [0, 1] && found.allSatisfy { $0.timestamp == now })
     }
+  }
+
+  @Test func `zstd needs version 7 of Produce and version 10 of Fetch`() throws {
+    try client.run("topic create t")
+    try client.run("produce t x")
+    try client.run("produce t compression.type=zstd y")
+    let partition: Value = ["partition": 0, "offset": 0, "max_bytes": 1000]
+    let request: Value = ["max_bytes": 1000, "topics": [["name": "t", "partitions": [partition]]]]
+    let fetched = try [9, 10].map {
+      try ask("Fetch", $0, request)?.list("topics").first?.list("partitions").first
+    }
+    #expect(fetched.map { $0?.integer("error") } == [76, 0])
+    var builder = BatchBuilder()
+    builder.append(Message(timestamp: 0, key: nil, value: [65]))
+    builder.compress(.zstd)
+    builder.finish(.init(baseOffset: 0, attributes: BatchAttributes(.zstd)))
+    let produced = try [6, 7].map { try produce(Array(builder.bytes), version: $0) }
+    #expect(produced.map { $0?.integer("error") } == [76, 0])
   }
 
   @Test func `what a consumer is told of transactions leaves out what was aborted`() throws {
