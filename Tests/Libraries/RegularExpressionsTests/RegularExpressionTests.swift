@@ -63,32 +63,4 @@ import Testing
     #expect(try longer.firstMatch(in: scalars(Array("abcabcd".utf8)), from: 3) == [3..<7])
     #expect(try longer.matches(in: scalars(Array("abcabcd".utf8))) == [[2..<3], [3..<7]])
   }
-
-  /// Pattern, options, text, and what matches (`-`: nothing, `!`: the pattern is refused).
-  private static let perl: [(String, String, String, String)] = [
-    ("\\bcat\\b", "", "a cat.", "cat"), ("\\bcat\\b", "", "concat", "-"),
-    ("a.c", "", "a\nc", "-"), ("a.c", "s", "a\nc", "a\nc"), ("^b$", "m", "a\nb\nc", "b"),
-    ("b$", "", "ab\n", "b"), ("b\\z", "", "ab\n", "-"), ("a(?i)b", "", "aB", "aB"),
-    ("(?:a(?i)b)c", "", "aBC", "-"), ("(?i:a)b", "", "Ab", "Ab"), ("(?i)ÄB", "", "Äb", "Äb"),
-    ("(?<year>\\d+)-\\k<year>", "", "19-20 20-20", "20-20"), ("\\Qa.b\\E+", "", "a.bb", "a.bb"),
-    ("\\x{e4}", "", "ä", "ä"), ("[^a]b", "", "\nb", "\nb"), ("[\\b]", "", "\u{8}", "\u{8}"),
-    ("a b # c", "x", "ab", "ab"), ("x*?y", "", "xxy", "xxy"),
-    ("\\S+@\\S+", "", "to a@b now", "a@b"),
-    ("(?>a)", "", "a", "!"), ("\\p{L}", "", "a", "!"), ("(?z)a", "", "a", "!"),
-    ("(a", "", "a", "!"),
-  ]
-
-  @Test func `Perl's dialect has its own escapes, options and groups`() throws {
-    for (pattern, letters, text, due) in Self.perl {
-      let options = try #require(RegularExpression.Options(perl: letters))
-      let characters = scalars(Array(text.utf8))
-      do throws(RegularExpressionFault) {
-        let expression = try RegularExpression(Array(pattern.utf8), options)
-        let match = try expression.firstMatch(in: characters, from: 0)
-        let found = match?[0].map { String(String.UnicodeScalarView(characters[$0])) }
-        #expect(found ?? "-" == due, "\(pattern)")
-      } catch { #expect("!" == due, "\(pattern): \(error)") }
-    }
-    #expect(RegularExpression.Options(perl: "q") == nil)
-  }
 }

@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import RegularExpressions
 import Workbench
 
 /// Finds the line to type for somebody who typed what another shell, or another family, knows.

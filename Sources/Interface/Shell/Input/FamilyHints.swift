@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import RegularExpressions
 import Workbench
 
 /// Tells the author of a script that a failed statement looks like another family's, and how to
@@ -42,7 +43,7 @@ public struct FamilyHints {
   private func home(of statement: String, from family: Family, _ workbench: Workbench) -> String? {
     let text = CommandAliases.normalized(String(statement.prefix(Self.lengthMax)))
     let whole = statement.hasSuffix(";") ? text + ";" : text
-    let match = Self.patterns.first { Glob($0.glob).match(whole) != nil }
+    let match = Self.patterns.first { Glob($0.glob).captures(of: whole) != nil }
     // cql and stream have SELECT, SET and comments of their own.
     if let match, match.family != "sql" || !family.sharedFileExtensions.contains("sql") {
       return workbench.families.canonicalName(of: match.family)

@@ -1,44 +1,31 @@
 import Core
 import RegularExpressions
 
-/// A regular expression's pattern, read once.
+/// The compiled pattern and the flags of a `RegExp`.
 final class CompiledExpression: Sendable {
   struct Fault: Error { var message: String }
 
   let source: String
   let flags: String
-  let expression: OrderedExpression
+  /// A valid pattern that Loupe cannot match fails only on use, because the host may just send it.
+  let pattern: Result<PCREPattern, RegularExpressionFault>
   let isGlobal: Bool
   let isSticky: Bool
 
-  init(_ pattern: String, flags: String) throws(Fault) {
-    var options = OrderedExpression.Options()
-    for flag in flags {
-      switch flag {
-      case "i": options.ignoresCase = true
-      case "m": options.anchorsAtNewlines = true
-      case "s": options.dotMatchesNewline = true
-      case "u", "v": options.isUnicode = true
-      // Not of the language, but of the patterns that a host may take.
-      case "x": options.ignoresBlanks = true
-      case "g", "y", "d": break
-      default:
-        throw Fault(message: "Invalid flags supplied to RegExp constructor '\(flags)'")
-      }
-    }
-    guard Set(flags).count == flags.count else {
+  var groupNames: [(name: String, index: Int)] { (try? pattern.get())?.groupNames ?? [] }
+
+  init(_ source: String, flags: String) throws(Fault) {
+    // `x` is not ECMAScript, but the host's patterns have it.
+    guard Set(flags).count == flags.count, flags.allSatisfy("dgimsuvxy".contains) else {
       throw Fault(message: "Invalid flags supplied to RegExp constructor '\(flags)'")
     }
-    do throws(RegularExpressionFault) { expression = try OrderedExpression(pattern, options) } catch
-    {
-      let reason: String
-      switch error {
-      case .invalid(let text), .unsupported(let text): reason = text
-      default: reason = "Regular expression too large"
-      }
-      throw Fault(message: "Invalid regular expression: /\(pattern)/\(flags): \(reason)")
+    pattern = Result { () throws(RegularExpressionFault) in
+      try PCREPattern(source, .ecmaScript, flags: flags.filter { $0 != "d" })
     }
-    source = pattern
+    if case .failure(.invalid(let reason)) = pattern {
+      throw Fault(message: "Invalid regular expression: /\(source)/\(flags): \(reason)")
+    }
+    self.source = source
     self.flags = String(flags.sorted())
     isGlobal = flags.contains("g")
     isSticky = flags.contains("y")
@@ -56,54 +43,52 @@ public final class ScriptExpression {
   public var flags: String { compiled.flags }
 }
 
-/// A text as its characters, with their places in units of UTF-16.
+/// Converts between the byte offsets of a match and JavaScript's UTF-16 indexes.
 struct SearchedText {
   let text: String
-  let scalars: [UInt32]
-  /// Where each character begins; empty if all take one unit.
-  private var places: [Int] = []
 
-  init(_ text: String) {
-    self.text = text
-    scalars = text.unicodeScalars.map(\.value)
-    guard text.utf16.count != scalars.count else { return }
-    var place = 0
-    for scalar in scalars {
-      places.append(place)
-      place += scalar > 0xFFFF ? 2 : 1
-    }
-    places.append(place)
+  init(_ text: String) { self.text = text }
+
+  var count: Int { text.utf8.count }
+
+  private func index(_ offset: Int) -> String.Index {
+    text.utf8.index(text.startIndex, offsetBy: offset)
   }
 
-  func unit(at index: Int) -> Int { places.isEmpty ? index : places[index] }
+  func unit(at offset: Int) -> Int { index(offset).utf16Offset(in: text) }
 
-  func scalar(atUnit unit: Int) -> Int {
-    if places.isEmpty { return unit }
-    return places.firstIndex { $0 >= unit } ?? scalars.count + 1
+  /// Past the end if the index is, and after the character if the index is inside one.
+  func offset(ofUnit unit: Int) -> Int {
+    guard unit <= text.unitCount else { return count + 1 }
+    let index = text.utf16.index(text.startIndex, offsetBy: unit)
+    if index < text.endIndex, UTF16.isTrailSurrogate(text.utf16[index]) {
+      return offset(ofUnit: unit + 1)
+    }
+    return text.utf8.distance(from: text.startIndex, to: index)
   }
 
   func piece(_ range: Range<Int>) -> String {
-    var result = ""
-    for value in scalars[range] {
-      result.unicodeScalars.append(Unicode.Scalar(value) ?? "\u{FFFD}")
-    }
-    return result
+    String(text.unicodeScalars[index(range.lowerBound)..<index(range.upperBound)])
   }
 }
 
 extension Realm {
-  typealias Match = [Range<Int>?]
+  typealias Match = PCREPattern.Match
 
-  func match(_ compiled: CompiledExpression, _ text: SearchedText, from start: Int)
-    throws(ScriptFault) -> Match?
-  {
+  func matches(
+    _ compiled: CompiledExpression, _ text: SearchedText, from start: Int = 0, isFirstOnly: Bool
+  ) throws(ScriptFault) -> [Match] {
+    let found: [Match]
     do throws(RegularExpressionFault) {
-      return try compiled.expression.firstMatch(
-        in: text.scalars, from: start, isSticky: compiled.isSticky, budget: budget)
+      found = try compiled.pattern.get().matches(
+        in: text.text, from: start, limit: isFirstOnly ? 1 : .max, isSticky: compiled.isSticky,
+        budget: budget)
     } catch {
-      if case .stopped = error { throw .ended(.interrupted()) }
-      throw unsupported("the regular expression /\(compiled.source)/ takes too long on this text")
+      if case .stopped(.interrupted) = error { throw .ended(.interrupted()) }
+      throw unsupported("the regular expression /\(compiled.source)/ failed: \(error.message)")
     }
+    try take(bytes: found.count * (32 + 24 * (found.first?.count ?? 0)))
+    return found
   }
 
   /// What `exec` answers.
@@ -114,9 +99,9 @@ extension Realm {
     result.define("index", .number(Double(text.unit(at: match[0]?.lowerBound ?? 0))))
     result.define("input", .string(text.text))
     var groups = ScriptValue.undefined
-    if !compiled.expression.groupNames.isEmpty {
+    if !compiled.groupNames.isEmpty {
       let named = try object()
-      for (name, index) in compiled.expression.groupNames {
+      for (name, index) in compiled.groupNames {
         named.define(name, match[index].map { .string(text.piece($0)) } ?? .undefined)
       }
       groups = .object(named)
@@ -125,30 +110,13 @@ extension Realm {
     return .object(result)
   }
 
-  /// All matches, one behind the other.
-  func matches(_ compiled: CompiledExpression, _ text: SearchedText, isFirstOnly: Bool)
-    throws(ScriptFault) -> [Match]
-  {
-    var result: [Match] = []
-    var start = 0
-    while start <= text.scalars.count, let match = try match(compiled, text, from: start),
-      let whole = match[0]
-    {
-      result.append(match)
-      if isFirstOnly { break }
-      start = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
-      try take(bytes: 32 + 24 * match.count)
-    }
-    return result
-  }
-
   func split(_ text: String, by expression: ScriptExpression) throws(ScriptFault) -> [ScriptValue] {
     let searched = SearchedText(text)
     var pieces: [ScriptValue] = []
     var start = 0
     for match in try matches(expression.compiled, searched, isFirstOnly: false) {
       guard let whole = match[0], !(whole.isEmpty && (whole.lowerBound == start && start == 0)),
-        whole.lowerBound < searched.scalars.count || !whole.isEmpty
+        whole.lowerBound < searched.count || !whole.isEmpty
       else { continue }
       if whole.isEmpty, whole.lowerBound == start { continue }
       pieces.append(.string(searched.piece(start..<whole.lowerBound)))
@@ -157,7 +125,7 @@ extension Realm {
       }
       start = whole.upperBound
     }
-    pieces.append(.string(searched.piece(start..<searched.scalars.count)))
+    pieces.append(.string(searched.piece(start..<searched.count)))
     return pieces
   }
 
@@ -176,8 +144,8 @@ extension Realm {
   {
     let compiled = expression.compiled
     let keepsPlace = compiled.isGlobal || compiled.isSticky
-    let start = keepsPlace ? text.scalar(atUnit: max(0, expression.lastIndex)) : 0
-    let match = start <= text.scalars.count ? try match(compiled, text, from: start) : nil
+    let start = keepsPlace ? text.offset(ofUnit: max(0, expression.lastIndex)) : 0
+    let match = try matches(compiled, text, from: start, isFirstOnly: true).first
     if keepsPlace { expression.lastIndex = match?[0].map { text.unit(at: $0.upperBound) } ?? 0 }
     return match
   }

@@ -1,5 +1,3 @@
-import RegularExpressions
-
 /// Methods of texts that take regular expressions.
 extension Realm {
   static var stringPatterns: KeyValuePairs<String, NativeFunction> {
@@ -31,7 +29,7 @@ extension Realm {
       "search": { call throws(ScriptFault) in
         let text = SearchedText(try subject(call))
         let compiled = try pattern(call, flags: "").compiled
-        let match = try call.realm.match(compiled, text, from: 0)
+        let match = try call.realm.matches(compiled, text, isFirstOnly: true).first
         return .number(match?[0].map { Double(text.unit(at: $0.lowerBound)) } ?? -1)
       },
       "replace": { call throws(ScriptFault) in try replaced(call, isAll: false) },
@@ -68,14 +66,14 @@ extension Realm {
       let whole = match[0] ?? 0..<0
       result += text.piece(end..<whole.lowerBound)
       let groups = match.map { $0.map { text.piece($0) } }
-      let names = compiled.expression.groupNames
+      let names = compiled.groupNames
       let replacement = Replacement(
         groups: groups, names: names, subject: subject,
         range: text.unit(at: whole.lowerBound)..<text.unit(at: whole.upperBound))
       try realm.append(try realm.text(of: replacement, call[1]), to: &result)
       end = whole.upperBound
     }
-    result += text.piece(end..<text.scalars.count)
+    result += text.piece(end..<text.count)
     try realm.checkTextLength(result.utf8.count)
     return .string(result)
   }

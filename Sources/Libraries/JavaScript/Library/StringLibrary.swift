@@ -1,3 +1,5 @@
+import UnicodeText
+
 /// `String`.
 extension Realm {
   func addStringMethods(to prototype: ScriptObject) {
@@ -178,7 +180,7 @@ extension Realm {
       },
       "localeCompare": { call throws(ScriptFault) in
         let (a, b) = (try subject(call), try call.realm.text(of: call[0]))
-        return .number(Double(LocaleOrder.compare(a, b)))
+        return .number(Double(try LocaleOrder(call).compare(a, b)))
       },
     ]
   }
@@ -221,7 +223,18 @@ extension Realm {
         }
         return .string(text)
       },
-      "normalize": { call throws(ScriptFault) in .string(try subject(call)) },
+      "normalize": { call throws(ScriptFault) in
+        let text = try subject(call)
+        let name = if case .undefined = call[0] { "NFC" } else { try call.realm.text(of: call[0]) }
+        guard let form = NormalizationForm(rawValue: name) else {
+          throw call.realm.rangeError(
+            "The normalization form should be one of NFC, NFD, NFKC, NFKD.")
+        }
+        try call.realm.take(bytes: form.workSizeBytes(for: text.utf8.count))
+        let result = form.normalize(text)
+        try call.realm.checkTextLength(result.utf8.count)
+        return .string(result)
+      },
       "toString": { call throws(ScriptFault) in .string(try subject(call)) },
       "valueOf": { call throws(ScriptFault) in .string(try subject(call)) },
     ]
@@ -237,30 +250,5 @@ extension Realm {
     let count = Int(missing)
     let times = count / filler.unitCount + 1
     return (text, String(repeating: filler, count: times).units(0..<count))
-  }
-}
-
-/// The order of words in a dictionary: letters before their case, lower case first.
-enum LocaleOrder {
-  static func compare(_ a: String, _ b: String) -> Int {
-    let (x, y) = (folded(a), folded(b))
-    if x != y { return x < y ? -1 : 1 }
-    if a.isSame(as: b) { return 0 }
-    for (first, second) in zip(a.unicodeScalars, b.unicodeScalars) where first != second {
-      return first.properties.isLowercase ? -1 : 1
-    }
-    return a.utf8.count < b.utf8.count ? -1 : 1
-  }
-
-  /// Signs before digits before letters, as dictionaries have them.
-  private static func folded(_ text: String) -> String {
-    var result = ""
-    for scalar in text.lowercased().unicodeScalars {
-      let rank: Unicode.Scalar =
-        scalar.properties.isAlphabetic ? "c" : scalar.properties.numericType != nil ? "b" : "a"
-      result.unicodeScalars.append(rank)
-      result.unicodeScalars.append(scalar)
-    }
-    return result
   }
 }

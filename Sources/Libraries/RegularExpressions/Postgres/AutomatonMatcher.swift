@@ -245,8 +245,6 @@ struct AutomatonMatcher {
     switch condition {
     case .textStart: place == 0
     case .textEnd: place == text.count
-    case .lastLineEnd:
-      place == text.count || place == text.count - 1 && text[place] == ScalarSet.newline
     case .lineStart: place == 0 || text[place - 1] == ScalarSet.newline
     case .lineEnd: place == text.count || text[place] == ScalarSet.newline
     case .wordStart: !isWord(place - 1) && isWord(place)

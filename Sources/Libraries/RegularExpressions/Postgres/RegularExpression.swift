@@ -1,6 +1,6 @@
 import Core
 
-/// Regular expressions: PostgreSQL's advanced ones (ARE), and those of Perl, Java and PCRE.
+/// A regular expression in PostgreSQL's dialect. All other dialects use ``PCREPattern``.
 ///
 /// Which part of a text matches is decided as POSIX does, not by the order in which alternatives
 /// are tried: the match starts as far to the left as possible; from there it is the longest or, if
@@ -15,9 +15,6 @@ import Core
 /// 3. Every step counts against ``stepCountMax``, and Ctrl-C is polled.
 ///
 /// **Source:** PostgreSQL 15, manual 9.7.3; Henry Spencer's regexec.
-///
-/// **Differs** from Perl, whatever the flavor: of alternatives the longest counts, not the first.
-/// Whether there is a match is the same.
 public struct RegularExpression: Sendable {
   /// How a pattern is read.
   public struct Options: Sendable, Hashable {
@@ -30,16 +27,11 @@ public struct RegularExpression: Sendable {
       case basic
       /// Every character stands for itself.
       case literal
-      /// What Perl, Java and PCRE share.
-      case perl
-
-      /// Whether there are lazy quantifiers, lookarounds and escapes with a meaning.
-      var isRich: Bool { self == .advanced || self == .perl }
     }
 
     public var flavor = Flavor.advanced
     public var ignoresCase = false
-    /// `.` does not match a newline, nor does `[^…]` but in Perl.
+    /// `.` does not match a newline, nor does `[^…]`.
     public var dotExcludesNewline = false
     /// `^` and `$` match around newlines too.
     public var anchorsAtNewlines = false

@@ -19,8 +19,6 @@ indirect enum RegularExpressionNode: Sendable {
   /// What must hold between two characters.
   enum Condition: Sendable {
     case textStart, textEnd, lineStart, lineEnd
-    /// The end, or before a newline that is the last character.
-    case lastLineEnd
     case wordStart, wordEnd, wordBoundary, notWordBoundary
   }
 

@@ -32,7 +32,7 @@ extension RegularExpressionParser {
     if options.ignoresCase { set = set.ignoringCase }
     if !isNegated { return set }
     set = set.inverted
-    return excludesNewline ? set.removing(ScalarSet.newline) : set
+    return options.dotExcludesNewline ? set.removing(ScalarSet.newline) : set
   }
 
   /// One character, which may begin a range; nil if it was a class and is in `ranges` now.
@@ -45,8 +45,7 @@ extension RegularExpressionParser {
       offset += 1
       return try parseNamed(kind, &ranges)
     }
-    guard scalar == "\\", options.flavor.isRich else { return scalar.value }
-    if options.flavor == .perl, skip("b") { return 8 }
+    guard scalar == "\\", options.flavor == .advanced else { return scalar.value }
     switch try parseEscape() {
     case .set(let set):
       if let only = set.ranges.first, set.ranges.count == 1, only.count == 1 {
@@ -110,12 +109,8 @@ extension RegularExpressionParser {
     "right-curly-bracket": 125, "tilde": 126, "DEL": 127,
   ]
 
-  /// Whether sets that say what they are not have no newline either.
-  private var excludesNewline: Bool { options.dotExcludesNewline && options.flavor != .perl }
-
   /// What follows a backslash.
   mutating func parseEscape() throws(RegularExpressionFault) -> Node {
-    if options.flavor == .perl { return try parsePerlEscape() }
     let invalid = RegularExpressionFault.invalid("invalid escape \\ sequence")
     guard let scalar = peek else { throw invalid }
     offset += 1
@@ -130,7 +125,7 @@ extension RegularExpressionParser {
     let lower = Unicode.Scalar(UInt8(truncatingIfNeeded: scalar.value | 32))
     if scalar.value < 91, let name = Self.shorthands[lower], let members = ScalarSet.classes[name] {
       let set = members.inverted
-      return .set(excludesNewline ? set.removing(ScalarSet.newline) : set)
+      return .set(options.dotExcludesNewline ? set.removing(ScalarSet.newline) : set)
     }
     switch scalar {
     case "B": return .set(ScalarSet(92))

@@ -1,6 +1,6 @@
 import Core
 
-/// Reads a regular expression of any flavor.
+/// Reads a regular expression in one of PostgreSQL's flavors.
 ///
 /// **Source:** PostgreSQL 15, manual 9.7.3; regcomp.c and regc_lex.c for what is an error.
 struct RegularExpressionParser {
@@ -16,14 +16,13 @@ struct RegularExpressionParser {
   var offset = 0
   /// How many groups were opened.
   private(set) var groupCount = 0
-  var groupNames: [String: Int] = [:]
   private var closedGroups: Set<Int> = []
   private var depth = 0
   /// In a lookaround no group is counted, and none may be referred to.
   private var lookDepth = 0
 
   init(_ pattern: [Unicode.Scalar], _ options: RegularExpression.Options) {
-    self.pattern = options.flavor == .perl ? Self.unquoted(pattern) : pattern
+    self.pattern = pattern
     self.options = options
   }
 
@@ -36,7 +35,7 @@ struct RegularExpressionParser {
     case .literal:
       return .sequence(pattern[offset...].map { .set(set(of: $0)) })
     case .basic: throw .unsupported("basic regular expressions are not supported yet")
-    case .advanced, .extended, .perl:
+    case .advanced, .extended:
       let node = try parseChoice()
       if offset < pattern.count { throw Self.unbalanced }
       return node
@@ -105,7 +104,7 @@ struct RegularExpressionParser {
           continue
         }
       }
-      guard options.flavor.isRich, isNext("(?#") else { return }
+      guard options.flavor == .advanced, isNext("(?#") else { return }
       skip(until: ")")
       if offset < pattern.count { offset += 1 }
     }
@@ -156,7 +155,7 @@ struct RegularExpressionParser {
     case .condition, .look: throw Self.badQuantifier
     default: break
     }
-    let isLazy = options.flavor.isRich && skip("?")
+    let isLazy = options.flavor == .advanced && skip("?")
     let prefers: Node.Preference? = isExact ? nil : isLazy ? .shortest : .longest
     skipIgnored()
     if let next = peek {
@@ -202,9 +201,7 @@ struct RegularExpressionParser {
       return .set(
         options.dotExcludesNewline ? ScalarSet.all.removing(ScalarSet.newline) : .all)
     case "^": return .condition(options.anchorsAtNewlines ? .lineStart : .textStart)
-    case "$":
-      let end: Node.Condition = options.flavor == .perl ? .lastLineEnd : .textEnd
-      return .condition(options.anchorsAtNewlines ? .lineEnd : end)
+    case "$": return .condition(options.anchorsAtNewlines ? .lineEnd : .textEnd)
     case "(": return try parseGroup()
     case "[":
       if isNext("[:<:]]") || isNext("[:>:]]") {
@@ -223,8 +220,7 @@ struct RegularExpressionParser {
   }
 
   private mutating func parseGroup() throws(RegularExpressionFault) -> Node {
-    guard options.flavor.isRich, skip("?") else { return try parseCounted() }
-    if options.flavor == .perl, let node = try parsePerlGroup() { return node }
+    guard options.flavor == .advanced, skip("?") else { return try parseCounted() }
     let isBehind = skip("<")
     switch peek {
     case ":" where !isBehind:
@@ -241,20 +237,16 @@ struct RegularExpressionParser {
   }
 
   /// A group whose match is told; the opening parenthesis is read.
-  mutating func parseCounted(name: String? = nil) throws(RegularExpressionFault) -> Node {
+  mutating func parseCounted() throws(RegularExpressionFault) -> Node {
     if lookDepth > 0 { return try parseInside() }
     groupCount += 1
     let index = groupCount
-    if let name { groupNames[name] = index }
     let inner = try parseInside()
     closedGroups.insert(index)
     return .group(inner, index: index)
   }
 
   mutating func parseInside() throws(RegularExpressionFault) -> Node {
-    // Options that are set in a group end with it.
-    let outer = options
-    defer { options = outer }
     let inner = try parseChoice()
     guard skip(")") else { throw Self.unbalanced }
     return inner

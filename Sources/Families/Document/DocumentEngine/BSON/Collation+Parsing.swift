@@ -1,4 +1,5 @@
 import Core
+import UnicodeText
 
 extension Collation {
   /// Reads `{locale: "en", strength: 2}`.
@@ -25,6 +26,22 @@ extension Collation {
       isUpperFirst: document["caseFirst"] == "upper",
       isNumeric: document["numericOrdering"] == true,
       isShifted: document["alternate"] == "shifted")
+  }
+
+  /// Reads the collation of a request, and refuses rules that Loupe does not have. A stored index
+  /// is not checked, so that it still opens.
+  init?(requested document: BSONDocument) throws(EngineError) {
+    try self.init(document)
+    let locale = document["locale"]?.text ?? ""
+    guard CollationLocale.hasRootOrder(locale) else {
+      throw .server(
+        .badValue, "the collation locale '\(locale)' is not supported",
+        hint: "Loupe has only the root collation, which locales such as en, de and fr use.")
+    }
+    guard document["backwards"] != true, !isShifted || document["maxVariable"] != "space" else {
+      throw .server(
+        .badValue, "the collation options backwards and maxVariable: 'space' are not supported")
+    }
   }
 
   /// Two are the same if they give the same keys.

@@ -1,4 +1,5 @@
 import Core
+import UnicodeText
 
 /// How texts are compared where somebody asked for a language's order: `{locale: "en",
 /// strength: 2}`.
@@ -75,8 +76,11 @@ struct Collation: Sendable, Equatable {
 
   /// A letter without its mark, and the mark.
   static func parts(of scalar: Unicode.Scalar) -> (Unicode.Scalar, Unicode.Scalar?) {
-    if scalar.isASCII { return (scalar, nil) }
-    let parts = Decomposition.parts(of: scalar)
+    // Index keys depend on this range: Latin-1, Latin Extended-A, and N with grave.
+    guard 0xC0...0x17F ~= scalar.value || 0x1F8...0x1F9 ~= scalar.value else {
+      return (scalar, nil)
+    }
+    let parts = Array(NormalizationForm.nfd.normalize(String(scalar)).unicodeScalars)
     return (parts.first ?? scalar, parts.count > 1 ? parts[1] : nil)
   }
 }

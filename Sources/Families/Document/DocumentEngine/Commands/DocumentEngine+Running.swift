@@ -26,7 +26,7 @@ extension DocumentEngine {
       ? client.transaction?.catalog ?? catalog : try snapshot(for: document, client) ?? catalog
     let context = context(for: database, catalog, seed: takeRandom())
     if let collation = document["collation"]?.document {
-      context.collation = try Collation(collation)
+      context.collation = try Collation(requested: collation)
     }
     let command = Command(self, client, name: name, document, context)
     if let limit = try command.integerField("maxTimeMS"), limit > 0 {

@@ -77,7 +77,9 @@ enum DocumentRules {
     }
     if try passes(document) { return }
     if options["validationLevel"]?.text == "moderate", let old, try !passes(old) { return }
-    let reason = document.withView { collection.schema?.complaint($0) }
+    let reason = try document.withView { (view) throws(EngineError) in
+      try collection.schema?.complaint(view)
+    }
     var error = EngineError.server(
       .documentValidationFailure, "Document failed validation", hint: reason)
     error.detail = ExtendedJSONWriter.text(

@@ -190,7 +190,7 @@ enum Writing {
     try command.context.spend()
     command.context.collation = nil
     if let collation = (statement["collation"] ?? command["collation"])?.document {
-      command.context.collation = try Collation(collation)
+      command.context.collation = try Collation(requested: collation)
     }
   }
 

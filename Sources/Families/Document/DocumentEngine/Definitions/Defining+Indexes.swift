@@ -33,6 +33,7 @@ extension Defining {
     for value in given {
       let document = try checked(value.document ?? [:])
       let definition = try IndexDefinition(document)
+      _ = try Collation(requested: document["collation"]?.document ?? [:])
       guard definition.fields.count <= 32 else {
         throw .server(13103, "too many compound keys")
       }

@@ -13,14 +13,16 @@ extension SpecialExpressions {
       .bool(try !pattern.matches(in: text, limit: 1).isEmpty)
     },
     "$regexFind": searching("$regexFind") { (text, pattern) throws(EngineError) in
-      try pattern.matches(in: text, limit: 1).first.map { found($0, text) } ?? .null
+      found(try pattern.matches(in: text, limit: 1), in: text).first ?? .null
     },
     "$regexFindAll": searching("$regexFindAll") { (text, pattern) throws(EngineError) in
-      // The search ends with the text: what is empty there is no match.
-      .array(
-        try pattern.matches(in: text, limit: .max)
-          .filter { text.isEmpty || ($0.first ?? nil)?.lowerBound != text.count }
-          .map { found($0, text) })
+      var matches = try pattern.matches(in: text, limit: .max)
+      // MongoDB does not search again from the end of the input.
+      if let previous = matches.dropLast().last?[0], matches.last?[0]?.lowerBound == text.count {
+        let rest = text[previous.upperBound...].count { !UTF8.isContinuation($0) }
+        if rest <= (previous.isEmpty ? 1 : 0) { matches.removeLast() }
+      }
+      return .array(found(matches, in: text))
     },
   ]
 
@@ -90,7 +92,7 @@ extension SpecialExpressions {
 
   private static func searching(
     _ name: String,
-    _ body: @escaping @Sendable ([Unicode.Scalar], Pattern) throws(EngineError) -> BSONValue
+    _ body: @escaping @Sendable ([UInt8], Pattern) throws(EngineError) -> BSONValue
   ) -> Parse {
     { (parser, value) throws(EngineError) in
       // A pattern that never changes is compiled once.
@@ -128,7 +130,7 @@ extension SpecialExpressions {
           default: return .array([])
           }
         }
-        return try body(Array(text.unicodeScalars), pattern)
+        return try body(Array(text.utf8), pattern)
       }
       return try read(parser, value)
     }
@@ -168,14 +170,17 @@ extension SpecialExpressions {
       }
       letters = text
     }
+    func compiled(_ source: String, _ options: String) throws(EngineError) -> Pattern {
+      try Pattern(source, options, context, operator: name)
+    }
     switch regex {
     case .regex(let source, let own)?:
       guard own.isEmpty || letters.isEmpty else {
         throw .server(
           51107, "\(name): found regex option(s) specified in both 'regex' and 'option' fields")
       }
-      return try Pattern(source, own + letters, context)
-    case .string(let source)?: return try Pattern(source, letters, context)
+      return try compiled(source, own + letters)
+    case .string(let source)?: return try compiled(source, letters)
     default:
       if ExpressionLibrary.isNull(regex) {
         // The options are looked at all the same.
@@ -186,17 +191,17 @@ extension SpecialExpressions {
     }
   }
 
-  private static func found(_ match: RegularExpression.Match, _ text: [Unicode.Scalar]) -> BSONValue
-  {
-    func part(_ range: Range<Int>) -> BSONValue {
-      var part = String.UnicodeScalarView()
-      part.append(contentsOf: text[range])
-      return .string(String(part))
+  /// `idx` counts code points.
+  private static func found(_ matches: [PCREPattern.Match], in text: [UInt8]) -> [BSONValue] {
+    var (offset, index) = (0, 0)
+    return matches.map { match in
+      let start = match[0]?.lowerBound ?? offset
+      index += text[offset..<start].count { !UTF8.isContinuation($0) }
+      offset = start
+      let parts: [BSONValue] = match.map {
+        $0.map { .string(String(decoding: text[$0], as: UTF8.self)) } ?? .null
+      }
+      return ["match": parts[0], "idx": .integer(index), "captures": .array(Array(parts[1...]))]
     }
-    let whole = (match.first ?? nil) ?? 0..<0
-    return [
-      "match": part(whole), "idx": .integer(whole.lowerBound),
-      "captures": .array(match.dropFirst().map { $0.map(part) ?? .null }),
-    ]
   }
 }

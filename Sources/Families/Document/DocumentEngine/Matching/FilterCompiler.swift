@@ -38,7 +38,8 @@ struct FilterCompiler {
     case .nor(let parts): return negated(any(compile(list: parts)))
     case .not(let part): return negated(compile(part))
     case .path(let text, let condition): return compile(text, condition)
-    case .schema(let schema): return { (document) throws(EngineError) in schema.accepts(document) }
+    case .schema(let schema):
+      return { (document) throws(EngineError) in try schema.accepts(document) }
     case .text(let query): return query.test(context)
     case .expression(let expression, _):
       let scope = scope

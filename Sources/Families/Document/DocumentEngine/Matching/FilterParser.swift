@@ -50,7 +50,7 @@ struct FilterParser {
       guard let document = value.document else {
         throw .server(.typeMismatch, "$jsonSchema must be an object")
       }
-      return .schema(try JSONSchema(document))
+      return .schema(try JSONSchema(document, context))
     case "$alwaysTrue": return .constant(true)
     case "$alwaysFalse": return .constant(false)
     case "$sampleRate":

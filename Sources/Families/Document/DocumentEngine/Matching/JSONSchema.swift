@@ -44,7 +44,7 @@ final class JSONSchema {
   ]
 
   /// - Throws: `FailedToParse` for what is no schema.
-  init(_ document: BSONDocument, depth: Int = 0) throws(EngineError) {
+  init(_ document: BSONDocument, _ context: CommandContext, depth: Int = 0) throws(EngineError) {
     guard depth < BSONChecker.depthMax else {
       throw .server(.overflow, "$jsonSchema is nested too deeply")
     }
@@ -56,12 +56,12 @@ final class JSONSchema {
           ? "$jsonSchema keyword '\(name)' is not currently supported"
           : "Unknown $jsonSchema keyword: \(name)")
     }
-    let parts = SchemaParts(document: document, depth: depth)
+    let parts = SchemaParts(document: document, context: context, depth: depth)
     types = try Self.types(document)
     properties = try parts.named("properties")
     var patterns: [(pattern: Pattern, schema: JSONSchema)] = []
     for (name, schema) in try parts.named("patternProperties") {
-      patterns.append((try Pattern(name, ""), schema))
+      patterns.append((try Pattern(name, "", context), schema))
     }
     patternProperties = patterns
     required = try parts.required()
@@ -75,7 +75,7 @@ final class JSONSchema {
     bounds = try Self.bounds(document)
     values = document["enum"]?.array
     pattern = try document["pattern"]?.text.map { (text) throws(EngineError) in
-      try Pattern(text, "")
+      try Pattern(text, "", context)
     }
     multipleOf = document["multipleOf"]?.number
     isUnique = document["uniqueItems"]?.isTrue ?? false
@@ -137,12 +137,12 @@ final class JSONSchema {
 
   // MARK: - Checking
 
-  func accepts(_ document: UnsafeRawPointer) -> Bool {
-    complaint(BSONView(.document, document)) == nil
+  func accepts(_ document: UnsafeRawPointer) throws(EngineError) -> Bool {
+    try complaint(BSONView(.document, document)) == nil
   }
 
   /// What is wrong with a value: `name: fails 'minimum'`; nil if nothing is.
-  func complaint(_ view: BSONView, at path: String = "") -> String? {
+  func complaint(_ view: BSONView, at path: String = "") throws(EngineError) -> String? {
     let place = path.isEmpty ? "the document" : "'\(path)'"
     if let types, !types.contains(view.type) {
       return "\(place) is of type \(view.type.name), not "
@@ -152,22 +152,27 @@ final class JSONSchema {
       return "\(place) is none of the values of 'enum'"
     }
     if let broken = boundComplaint(view, place) { return broken }
-    if view.type == .string, let pattern, (try? pattern.matches(view.utf8)) != true {
+    if view.type == .string, let pattern, try !pattern.matches(view.utf8) {
       return "\(place) does not match '\(pattern.source)'"
     }
     if let multipleOf, view.type.isNumber, !Self.isMultiple(view.value, of: multipleOf.value) {
       return "\(place) is no multiple of \(ExtendedJSONWriter.text(of: multipleOf.value))"
     }
-    if view.type == .document, let broken = fieldComplaint(view, path) { return broken }
-    if view.type == .array, let broken = itemComplaint(view, path) { return broken }
-    if let broken = all.lazy.compactMap({ $0.complaint(view, at: path) }).first { return broken }
-    if !any.isEmpty, !any.contains(where: { $0.complaint(view) == nil }) {
+    if view.type == .document, let broken = try fieldComplaint(view, path) { return broken }
+    if view.type == .array, let broken = try itemComplaint(view, path) { return broken }
+    for schema in all { if let broken = try schema.complaint(view, at: path) { return broken } }
+    func fittingCount(_ schemas: [JSONSchema]) throws(EngineError) -> Int {
+      var count = 0
+      for schema in schemas where try schema.complaint(view) == nil { count += 1 }
+      return count
+    }
+    if !any.isEmpty, try fittingCount(any) == 0 {
       return "\(place) fits nothing of 'anyOf'"
     }
-    if !one.isEmpty, one.count(where: { $0.complaint(view) == nil }) != 1 {
+    if !one.isEmpty, try fittingCount(one) != 1 {
       return "\(place) does not fit exactly one of 'oneOf'"
     }
-    if let not, not.complaint(view) == nil { return "\(place) fits what 'not' excludes" }
+    if let not, try not.complaint(view) == nil { return "\(place) fits what 'not' excludes" }
     return nil
   }
 
@@ -199,7 +204,7 @@ final class JSONSchema {
     return nil
   }
 
-  private func fieldComplaint(_ view: BSONView, _ path: String) -> String? {
+  private func fieldComplaint(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
     var names: Set<String> = []
     var elements = view.elements
     while let element = elements.next() {
@@ -209,16 +214,15 @@ final class JSONSchema {
       var isKnown = false
       if let property = properties.first(where: { $0.name == name }) {
         isKnown = true
-        if let broken = property.schema.complaint(element.view, at: inner) { return broken }
+        if let broken = try property.schema.complaint(element.view, at: inner) { return broken }
       }
-      for (pattern, schema) in patternProperties
-      where (try? pattern.matches(element.nameBytes)) == true {
+      for (pattern, schema) in patternProperties where try pattern.matches(element.nameBytes) {
         isKnown = true
-        if let broken = schema.complaint(element.view, at: inner) { return broken }
+        if let broken = try schema.complaint(element.view, at: inner) { return broken }
       }
       if isKnown { continue }
       if !allowsOthers { return "'\(inner)' is not among the properties" }
-      if let broken = others?.complaint(element.view, at: inner) { return broken }
+      if let broken = try others?.complaint(element.view, at: inner) { return broken }
     }
     if let missing = required.first(where: { !names.contains($0) }) {
       return "'\(path.isEmpty ? missing : path + "." + missing)' is missing"
@@ -227,25 +231,25 @@ final class JSONSchema {
       if let missing = fields.first(where: { !names.contains($0) }) {
         return "'\(name)' needs '\(missing)' beside it"
       }
-      if let broken = schema?.complaint(view, at: path) { return broken }
+      if let broken = try schema?.complaint(view, at: path) { return broken }
     }
     return nil
   }
 
-  private func itemComplaint(_ view: BSONView, _ path: String) -> String? {
+  private func itemComplaint(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
     var elements = view.elements
     var index = 0
     var seen = ValueSet()
     while let element = elements.next() {
       let inner = "\(path).\(index)"
       if isUnique, !seen.insert(element.view.value) { return "'\(inner)' is there twice" }
-      if let broken = items?.complaint(element.view, at: inner) { return broken }
+      if let broken = try items?.complaint(element.view, at: inner) { return broken }
       if let itemList {
         if index < itemList.count {
-          if let broken = itemList[index].complaint(element.view, at: inner) { return broken }
+          if let broken = try itemList[index].complaint(element.view, at: inner) { return broken }
         } else if !allowsMoreItems {
           return "'\(inner)' is one item too many"
-        } else if let broken = moreItems?.complaint(element.view, at: inner) {
+        } else if let broken = try moreItems?.complaint(element.view, at: inner) {
           return broken
         }
       }

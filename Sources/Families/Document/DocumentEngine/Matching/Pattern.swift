@@ -1,40 +1,55 @@
 import Core
 import RegularExpressions
 
-/// A regular expression with what it can be told by without running it.
+/// A PCRE pattern with its literal prefix, which gives index bounds and a fast path.
 ///
-/// **Source:** PCRE's options as MongoDB 7.0 takes them: `i`, `m`, `s`, `x`, `u`.
+/// **Source:** MongoDB 7.0, `$regex`. **Differs:** a query that reaches the match limit fails,
+/// where MongoDB treats the document as not matching.
 struct Pattern {
-  /// Compiling does not poll the budget, so its work is bounded. MongoDB's limit is lower.
   private static let sourceSizeBytesMax = 1 << 16
 
   let source: String
   let options: String
-  private let expression: RegularExpression
+  private let expression: PCREPattern
   /// The text that it stands for, if all of it is plain: `^abc`, `abc`.
   private let literal: [UInt8]
   private let isAnchored: Bool
   private let isLiteral: Bool
-  private let budget: StatementBudget?
+  private let context: CommandContext?
+
+  private var budget: StatementBudget? { context?.isInterruptible == true ? context?.budget : nil }
 
   /// - Parameter context: its budget can stop a search.
-  /// - Throws: code 51091 if it can't be read.
-  init(_ source: String, _ options: String, _ context: CommandContext? = nil) throws(EngineError) {
-    budget = context?.isInterruptible == true ? context?.budget : nil
+  /// - Parameter name: the aggregation operator, which has its own error for an invalid pattern.
+  init(
+    _ source: String, _ options: String, _ context: CommandContext? = nil,
+    operator name: String? = nil
+  ) throws(EngineError) {
+    func invalid(_ reason: String) -> EngineError {
+      name.map { .server(51111, "Invalid Regex in \($0): \(reason)") }
+        ?? .server(51091, "Regular expression is invalid: \(reason)")
+    }
+    self.context = context
     self.source = source
     self.options = options
-    guard let settings = RegularExpression.Options(perl: options) else {
+    guard options.allSatisfy("imsxu".contains) else {
       throw .server(51108, "invalid flag in regex options: \(options)")
     }
     if source.utf8.contains(0) {
       throw .server(51109, "Regular expression cannot contain an embedded null byte")
     }
     guard source.utf8.count <= Self.sourceSizeBytesMax else {
-      throw .server(51091, "Regular expression is invalid: pattern string is longer than the limit")
+      throw invalid("pattern string is longer than the limit")
     }
     do throws(RegularExpressionFault) {
-      expression = try RegularExpression(Array(source.utf8), settings)
-    } catch { throw .server(51091, "Regular expression is invalid: \(error)") }
+      expression = try PCREPattern(source, .pcre, flags: options)
+    } catch {
+      // A validator that an earlier release stored may have `\u0041` or an unbounded lookbehind.
+      guard context?.isInterruptible == false,
+        let stored = try? PCREPattern(source, .java, flags: options + "du")
+      else { throw invalid(error.message) }
+      expression = stored
+    }
     isAnchored = source.hasPrefix("^")
     let body = Array(source.utf8.dropFirst(isAnchored ? 1 : 0))
     let count = Self.plainCount(body)
@@ -50,8 +65,10 @@ struct Pattern {
       let isPlain = ASCII.isWord(byte) || byte >= 0x80 || " -_:;,@/=&%#'\"!<>~`".utf8.contains(byte)
       if isPlain { continue }
       if body.contains(UInt8(ascii: "|")) { return 0 }
-      let takesLast = "*?{".utf8.contains(byte)
-      return takesLast ? max(0, index - 1) : index
+      // A quantifier also reaches across a comment or an empty quotation.
+      let marks = ["*", "?", "{", "(?#", "\\E", "\\Q"]
+      guard marks.contains(where: { body[index...].starts(with: $0.utf8) }) else { return index }
+      return body[..<index].lastIndex { !UTF8.isContinuation($0) } ?? 0
     }
     return body.count
   }
@@ -67,26 +84,21 @@ struct Pattern {
       return isAnchored ? Self.starts(text, at: 0, with: literal) : Self.contains(text, literal)
     }
     if isAnchored, !literal.isEmpty, !Self.starts(text, at: 0, with: literal) { return false }
-    let scalars = Array(String(decoding: text, as: UTF8.self).unicodeScalars)
     do throws(RegularExpressionFault) {
-      return try expression.matches(scalars, budget: budget)
+      return try !expression.matches(in: text, limit: 1, budget: budget).isEmpty
     } catch { throw Self.error(error) }
   }
 
   /// All matches, or the first one.
-  func matches(in text: [Unicode.Scalar], limit: Int) throws(EngineError)
-    -> [RegularExpression.Match]
-  {
+  func matches(in text: [UInt8], limit: Int) throws(EngineError) -> [PCREPattern.Match] {
     do throws(RegularExpressionFault) {
       return try expression.matches(in: text, limit: limit, budget: budget)
     } catch { throw Self.error(error) }
   }
 
-  var groupCount: Int { expression.groupCount }
-
   private static func error(_ fault: RegularExpressionFault) -> EngineError {
     if case .stopped(let stop) = fault { return .stopped(stop) }
-    return .server(51156, "Error occurred while executing the regular expression: \(fault)")
+    return .server(51156, "Error occurred while executing the regular expression: \(fault.message)")
   }
 
   private static func starts(_ text: UnsafeRawBufferPointer, at start: Int, with word: [UInt8])

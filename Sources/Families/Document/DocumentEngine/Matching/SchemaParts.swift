@@ -3,13 +3,14 @@ import Core
 /// Reads the schemas that a schema is made of.
 struct SchemaParts {
   let document: BSONDocument
+  let context: CommandContext
   let depth: Int
 
   private func schema(_ value: BSONValue, _ name: String) throws(EngineError) -> JSONSchema {
     guard let document = value.document else {
       throw .server(.typeMismatch, "$jsonSchema keyword '\(name)' must be an object")
     }
-    return try JSONSchema(document, depth: depth + 1)
+    return try JSONSchema(document, context, depth: depth + 1)
   }
 
   /// The schema of a keyword; nil if it is not there.

@@ -93,32 +93,28 @@ extension QueryCompiler {
   }
 }
 
-/// The pattern of `=~`, read once.
+/// Keeps the last compiled pattern of `=~`, which has Java's syntax.
 final class PatternCache {
   private var source: [UInt8] = []
-  private var expression: RegularExpression?
+  private var compiled: PCREPattern?
 
-  /// Whether all of a text is as a pattern says.
+  /// Whether the pattern matches the whole text.
   func matches(_ text: [UInt8], _ pattern: [UInt8], _ context: QueryContext?) throws(EngineError)
     -> Bool
   {
-    try context?.charge(12 * text.count)
-    if expression == nil || source != pattern {
-      var options = RegularExpression.Options()
-      options.flavor = .perl
-      options.dotExcludesNewline = true
+    try context?.charge(text.count)
+    if compiled == nil || source != pattern {
+      let written = String(decoding: pattern, as: UTF8.self)
       do throws(RegularExpressionFault) {
-        expression = try RegularExpression(Array("^(?:".utf8) + pattern + Array(")$".utf8), options)
-      } catch {
-        throw .syntax("Invalid Regex: \(String(decoding: pattern, as: UTF8.self))")
-      }
+        compiled = try PCREPattern(written, .java, matchesWhole: true)
+      } catch { throw .syntax("Invalid Regex: \(written): \(error.message)") }
       source = pattern
     }
     do throws(RegularExpressionFault) {
-      return try expression?.matches(Texts.characters(text), budget: context?.budget) == true
+      return try compiled?.matches(in: text, limit: 1, budget: context?.budget).isEmpty == false
     } catch {
       try context?.checkInterrupt()
-      throw .argument("The pattern takes too long on this text")
+      throw .argument("The regular expression failed: \(error.message)")
     }
   }
 }

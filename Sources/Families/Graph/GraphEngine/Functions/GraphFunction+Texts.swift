@@ -1,4 +1,5 @@
 import Core
+import UnicodeText
 
 extension GraphFunction {
   private static func text(
@@ -90,6 +91,31 @@ extension GraphFunction {
       default: return .null
       }
     },
-    .many("normalize", 1...2, .text) { (arguments, _) throws(EngineError) in arguments[0] },
+    .many("normalize", 1...2, .text) { (arguments, frame) throws(EngineError) in
+      if arguments[0].isNull { return .null }
+      guard let text = try normalized(arguments, frame) else {
+        throw .argument("normalize() expects a string")
+      }
+      return .text(text)
+    },
+    // `IS NORMALIZED`. The space keeps queries from calling it by name.
+    .many("is normalized", 2...2, .boolean) { (arguments, frame) throws(EngineError) in
+      guard case .text(let text) = arguments[0] else { return .null }
+      return .boolean(try normalized(arguments, frame) == text)
+    },
   ]
+
+  /// The parser passes the keyword of the form as a string.
+  /// - Returns: nil if the first argument is not a string.
+  private static func normalized(_ arguments: [GraphValue], _ frame: Frame) throws(EngineError)
+    -> [UInt8]?
+  {
+    guard case .text(let text) = arguments[0] else { return nil }
+    let name = arguments.count > 1 ? ValueText.plain(arguments[1]) : "NFC"
+    guard let form = NormalizationForm(rawValue: name) else {
+      throw .argument("Unknown normal form. Valid values are: NFC, NFD, NFKC, NFKD.")
+    }
+    try frame.context.charge(form.workSizeBytes(for: text.count))
+    return form.normalize(text)
+  }
 }

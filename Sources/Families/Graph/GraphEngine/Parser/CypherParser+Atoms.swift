@@ -1,4 +1,5 @@
 import Core
+import UnicodeText
 
 extension CypherParser {
   /// A literal, a variable, a call, or something in brackets.
@@ -216,6 +217,12 @@ extension CypherParser {
       arguments = try list { (parser) throws(EngineError) in try parser.inBrackets() }
     }
     try expectSymbol(")")
+    if name.lowercased() == "normalize", arguments.count == 2,
+      case .variable(let word) = arguments[1].kind,
+      let form = NormalizationForm(rawValue: word.uppercased())
+    {
+      arguments[1] = Expression(.text(Array(form.rawValue.utf8)), at: arguments[1].place)
+    }
     if name.lowercased() == "size", let first = arguments.first,
       case .pattern(let path) = first.kind
     {

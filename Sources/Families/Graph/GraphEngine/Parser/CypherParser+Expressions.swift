@@ -1,4 +1,5 @@
 import Core
+import UnicodeText
 
 /// Expressions, from the operator that binds least to the one that binds most.
 extension CypherParser {
@@ -87,13 +88,22 @@ extension CypherParser {
     }
   }
 
-  /// Behind `IS`: `NULL`, `NOT NULL`, `:: INTEGER`.
+  /// Behind `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`.
   private mutating func isPredicate(_ operand: Expression, from start: Int) throws(EngineError)
     -> Expression
   {
     let isNegated = take("NOT")
     if take("NULL") {
       return Expression(.isNull(operand, isNegated: isNegated), at: place(from: start))
+    }
+    let form: NormalizationForm? =
+      take("NFC") ? .nfc : take("NFD") ? .nfd : take("NFKC") ? .nfkc : take("NFKD") ? .nfkd : nil
+    if form != nil || isAt("NORMALIZED") {
+      try expect("NORMALIZED")
+      let name = Expression(.text(Array((form ?? .nfc).rawValue.utf8)), at: place(from: start))
+      let test = Expression(
+        .function("is normalized", [operand, name], isDistinct: false), at: place(from: start))
+      return isNegated ? Expression(.not(test), at: test.place) : test
     }
     guard takeSymbol("::") || take("TYPED") else { throw unexpected("NULL") }
     var words = [try expectName().uppercased()]

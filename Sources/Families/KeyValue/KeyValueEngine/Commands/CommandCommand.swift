@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// COMMAND: the table of commands about itself.
 enum CommandCommand {

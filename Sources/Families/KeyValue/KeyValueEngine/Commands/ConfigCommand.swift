@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// CONFIG: the settings that have a meaning here, under Redis's names.
 enum ConfigCommand {

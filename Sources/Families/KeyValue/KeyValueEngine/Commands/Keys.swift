@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 extension CommandTable {
   static let keys: [Command] = [

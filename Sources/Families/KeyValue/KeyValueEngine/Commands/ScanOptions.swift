@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// The arguments of SCAN, SSCAN, HSCAN and ZSCAN behind the cursor: MATCH, COUNT and, for SCAN,
 /// TYPE.

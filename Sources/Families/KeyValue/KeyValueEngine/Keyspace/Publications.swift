@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Channels and patterns, and the sessions that listen to them: in the order in which they were
 /// opened, which a copy has too.

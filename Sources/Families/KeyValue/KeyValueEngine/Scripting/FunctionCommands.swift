@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// FCALL and FUNCTION.
 enum FunctionCommands {

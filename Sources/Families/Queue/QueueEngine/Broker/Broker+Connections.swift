@@ -119,9 +119,7 @@ extension Broker {
   ) throws(EngineError) {
     let host = connection.host
     let name = kind == "exchange" && name.isEmpty ? "amq.default" : name
-    if let permissions = connection.user.permissions[host.name], permissions.allows(action, name) {
-      return
-    }
+    if try connection.user.permissions[host.name]?.allows(action, name) == true { return }
     throw .amqp(
       .accessRefused,
       "access to \(host.resource(kind, name)) refused for user '\(connection.user.name)'")

@@ -56,7 +56,8 @@ struct Policy {
   }
 
   func matches(_ name: String, isQueue: Bool) -> Bool {
-    target != (isQueue ? .exchanges : .queues) && pattern.matches(name)
+    // Policies are also applied during recovery, so a pattern that reaches a limit must not fail.
+    target != (isQueue ? .exchanges : .queues) && (try? pattern.matches(name)) == true
   }
 
   /// A policy with a setting that a type of queue does not know is none for it.

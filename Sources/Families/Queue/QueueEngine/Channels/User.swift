@@ -30,11 +30,11 @@ struct Permissions {
   let write: NamePattern
   let read: NamePattern
 
-  func allows(_ action: Action, _ name: String) -> Bool {
+  func allows(_ action: Action, _ name: String) throws(EngineError) -> Bool {
     switch action {
-    case .configure: configure.matches(name)
-    case .write: write.matches(name)
-    case .read: read.matches(name)
+    case .configure: try configure.matches(name)
+    case .write: try write.matches(name)
+    case .read: try read.matches(name)
     }
   }
 
@@ -48,7 +48,7 @@ struct Permissions {
 struct NamePattern: Sendable {
   let text: String
   /// Nil where every name matches.
-  private let expression: RegularExpression?
+  private let expression: PCREPattern?
 
   /// - Throws: `usage` for what is no regular expression.
   init(_ text: String) throws(EngineError) {
@@ -57,21 +57,21 @@ struct NamePattern: Sendable {
       expression = nil
       return
     }
-    var options = RegularExpression.Options()
-    options.flavor = .perl
     // An empty pattern of a permission lets nothing through.
-    let pattern = Array((text.isEmpty ? "^$" : text).utf8)
-    do throws(RegularExpressionFault) {
-      expression = try RegularExpression(pattern, options)
-    } catch {
-      let reason = if case .invalid(let words) = error { ": \(words)" } else { "" }
-      throw .usage("'\(text)' is no regular expression\(reason)")
+    let source = text.isEmpty ? "^$" : text
+    do throws(RegularExpressionFault) { expression = try PCREPattern(source, .pcre) } catch {
+      // A definition that an earlier release stored may have `\u0041` or an unbounded lookbehind.
+      guard let stored = try? PCREPattern(source, .java) else {
+        throw .usage("'\(text)' is no regular expression: \(error.message)")
+      }
+      expression = stored
     }
   }
 
-  func matches(_ name: String) -> Bool {
-    guard let expression else { return true }
-    // A search that takes too many steps lets nobody in.
-    return (try? expression.matches(Array(name.unicodeScalars))) == true
+  /// - Throws: 403 if matching reaches a limit.
+  func matches(_ name: String) throws(EngineError) -> Bool {
+    do throws(RegularExpressionFault) {
+      return try expression?.hasMatch(in: name, budget: nil) ?? true
+    } catch { throw .amqp(.accessRefused, "pattern '\(text)' failed: \(error.message)") }
   }
 }

@@ -1,5 +1,6 @@
 import Core
 import SQLSyntax
+import UnicodeText
 
 /// COLLATE: what order text has.
 ///
@@ -8,10 +9,6 @@ import SQLSyntax
 extension Binder {
   /// Collations that order by bytes.
   private static let byteOrders: Set<String> = ["C", "POSIX", "default", "ucs_basic", "C.utf8"]
-  /// Languages for which ICU changes nothing in its root collation.
-  private static let rootLanguages: Set<String> = [
-    "und", "en", "de", "fr", "it", "pt", "nl", "id", "ms", "ga", "lb", "sw", "zu",
-  ]
 
   func bindCollation(_ operand: Expression, _ name: QualifiedName) throws(EngineError)
     -> BoundExpression
@@ -41,7 +38,7 @@ extension Binder {
       throw .sql(
         "42704", "collation \"\(text)\" for encoding \"UTF8\" does not exist", at: name.span)
     }
-    guard Self.rootLanguages.contains(String(parts[0])) else {
+    guard CollationLocale.hasRootOrder(parts.dropLast(2).joined(separator: "-")) else {
       throw .unsupported("the collation \"\(text)\"", at: name.span)
     }
     return false

@@ -1,43 +1,38 @@
 import Core
-@_spi(_Unicode) import Swift
+import UnicodeText
 
-/// `normalize` and `IS NORMALIZED`, in the forms that keep what a letter is.
+/// `normalize` and `IS NORMALIZED`.
 ///
 /// **Source:** Unicode Standard Annex 15.
 enum NormalFormFunctions {
   static let functions: [FunctionDefinition] = [
-    function("normalize(text) text") { a, _ throws(EngineError) in .text(try normal(a[0], "NFC")) },
-    function("normalize(text, text) text") { a, _ throws(EngineError) in
-      .text(try normal(a[0], name(a[1])))
+    function("normalize(text) text") { a, context throws(EngineError) in
+      .text(try normal(a[0], "NFC", context))
     },
-    function("is_normalized(text) bool") { a, _ throws(EngineError) in
-      .bool(try normal(a[0], "NFC") == bytes(a[0]))
+    function("normalize(text, text) text") { a, context throws(EngineError) in
+      .text(try normal(a[0], name(a[1]), context))
     },
-    function("is_normalized(text, text) bool") { a, _ throws(EngineError) in
-      .bool(try normal(a[0], name(a[1])) == bytes(a[0]))
+    function("is_normalized(text) bool") { a, context throws(EngineError) in
+      .bool(try normal(a[0], "NFC", context) == a[0].bytes)
+    },
+    function("is_normalized(text, text) bool") { a, context throws(EngineError) in
+      .bool(try normal(a[0], name(a[1]), context) == a[0].bytes)
     },
   ]
 
-  private static func bytes(_ value: SQLValue) -> [UInt8] {
-    if case .text(let bytes) = value { bytes } else { [] }
-  }
-
   private static func name(_ value: SQLValue) -> String {
-    String(decoding: bytes(value), as: UTF8.self).uppercased()
+    String(decoding: value.bytes, as: UTF8.self).uppercased()
   }
 
-  private static func normal(_ value: SQLValue, _ form: String) throws(EngineError) -> [UInt8] {
-    let bytes = bytes(value)
-    if bytes.allSatisfy({ $0 < 0x80 }) { return bytes }
-    let text = String(decoding: bytes, as: UTF8.self)
-    var result: [UInt8] = []
-    func add(_ scalar: Unicode.Scalar) { result += Array(UTF8.encode(scalar) ?? .init()) }
-    switch form {
-    case "NFC": for scalar in text._nfc { add(scalar) }
-    case "NFD": for scalar in text._nfd { add(scalar) }
-    case "NFKC", "NFKD": throw .unsupported("the normalization form \(form)")
-    default: throw .sql("22023", "invalid normalization form: \(form)")
+  private static func normal(_ value: SQLValue, _ name: String, _ context: EvaluationContext)
+    throws(EngineError) -> [UInt8]
+  {
+    guard let form = NormalizationForm(rawValue: name) else {
+      throw .sql("22023", "invalid normalization form: \(name)")
     }
-    return result
+    if let stop = context.budget.poll(taking: form.workSizeBytes(for: value.bytes.count)) {
+      throw .stopped(stop)
+    }
+    return form.normalize(value.bytes)
   }
 }

@@ -12,7 +12,7 @@ extension Aggregator {
       ? runner.targets.lazy.compactMap {
         $0.index.mapping.field(definition.options["field"]?.text ?? "")
       }.first : try field(source, found)
-    let selection = try Selection(definition, field)
+    let selection = try Selection(definition, field, runner.context.budget)
     let significance = try Significance(definition.options)
     func counts(_ parts: [FoundDocuments]) throws(SearchFault) -> [BucketKey: Int] {
       try isText ? textCounts(field, parts) : counted(source, parts, selection)
@@ -28,7 +28,8 @@ extension Aggregator {
       others?.documentCount ?? runner.targets.reduce(0) { $0 + $1.index.visibleCount }
     let least = try definition.count("min_doc_count", 3)
     var scored: [(key: BucketKey, score: Double, background: Int)] = []
-    for (key, count) in own where count >= least && selection.accepts(key) {
+    for (key, count) in own where count >= least {
+      guard try selection.accepts(key) else { continue }
       let background = othersCounts.map { $0[key] ?? 0 } ?? self.background(key, field)
       let score = significance.score(count, of: subset, background: background, of: superset)
       if score > 0 { scored.append((key, score, background)) }

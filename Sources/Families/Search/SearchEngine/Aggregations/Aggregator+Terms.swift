@@ -17,16 +17,20 @@ extension BucketKey {
 extension Aggregator {
   /// Which values count: names, a pattern, or a part of all.
   struct Selection {
-    var include: ((BucketKey) -> Bool)?
-    var exclude: ((BucketKey) -> Bool)?
+    private typealias Test = (BucketKey) throws(SearchFault) -> Bool
 
-    init(_ definition: Definition, _ field: Field?) throws(SearchFault) {
-      include = try Self.test(definition.options["include"], definition, field)
-      exclude = try Self.test(definition.options["exclude"], definition, field)
+    private let include: Test?
+    private let exclude: Test?
+
+    init(_ definition: Definition, _ field: Field?, _ budget: StatementBudget) throws(SearchFault) {
+      include = try Self.test(definition.options["include"], definition, field, budget)
+      exclude = try Self.test(definition.options["exclude"], definition, field, budget)
     }
 
-    private static func test(_ json: JSON?, _ definition: Definition, _ field: Field?)
-      throws(SearchFault) -> ((BucketKey) -> Bool)?
+    private static func test(
+      _ json: JSON?, _ definition: Definition, _ field: Field?, _ budget: StatementBudget
+    )
+      throws(SearchFault) -> Test?
     {
       guard let json else { return nil }
       if json.isObject {
@@ -53,11 +57,16 @@ extension Aggregator {
             + "include/exclude settings as they can only be applied to string fields. Use an array "
             + "of values for include/exclude clauses")
       }
-      let expression = try TermExpression(json.text ?? "")
-      return { key in if case .term(let bytes) = key { expression.matches(bytes) } else { false } }
+      let expression = try Pattern(term: json.text ?? "")
+      return { (key) throws(SearchFault) in
+        if case .term(let bytes) = key { try expression.hasMatch(in: bytes, budget) } else { false }
+      }
     }
 
-    func accepts(_ key: BucketKey) -> Bool { include?(key) ?? true && !(exclude?(key) ?? false) }
+    func accepts(_ key: BucketKey) throws(SearchFault) -> Bool {
+      if try include?(key) == false { return false }
+      return try exclude?(key) != true
+    }
   }
 
   /// The name that clients know buckets of a type by.
@@ -77,15 +86,16 @@ extension Aggregator {
     var counts: [BucketKey: Int] = [:]
     for part in found {
       if let quick = try countedByOrdinal(source, part) {
-        for (key, count) in quick where selection.accepts(key) { counts[key, default: 0] += count }
+        for (key, count) in quick { counts[key, default: 0] += count }
         continue
       }
       var last: (document: UInt32, keys: Set<BucketKey>) = (.max, [])
       try source.forEach(part) { document, key in
         if document != last.document { last = (document, []) }
-        if last.keys.insert(key).inserted, selection.accepts(key) { counts[key, default: 0] += 1 }
+        if last.keys.insert(key).inserted { counts[key, default: 0] += 1 }
       }
     }
+    for key in counts.keys where try !selection.accepts(key) { counts[key] = nil }
     return counts
   }
 
@@ -137,7 +147,7 @@ extension Aggregator {
     if definition.options["field"]?.text == "_index" { return try indices(definition, found) }
     let source = try ValueSource(definition.options, context, kind: definition.type)
     let field = try field(source, found)
-    let selection = try Selection(definition, field)
+    let selection = try Selection(definition, field, runner.context.budget)
     var counts = try counted(source, found, selection)
     let isRare = definition.type == "rare_terms"
     let least = try definition.count("min_doc_count", 1)
@@ -145,7 +155,7 @@ extension Aggregator {
       let most = try definition.count("max_doc_count", 1)
       counts = counts.filter { $0.value <= most }
     } else {
-      if least == 0 { addUnfound(to: &counts, field, selection) }
+      if least == 0 { try addUnfound(to: &counts, field, selection) }
       counts = counts.filter { $0.value >= least }
     }
     let size = isRare ? Int.max : try definition.count("size", 10, from: 1)
@@ -182,7 +192,7 @@ extension Aggregator {
   /// Values that no found document has, where buckets without any are wanted.
   private func addUnfound(
     to counts: inout [BucketKey: Int], _ field: Field?, _ selection: Selection
-  ) {
+  ) throws(SearchFault) {
     guard let field else { return }
     for target in runner.targets {
       for reader in target.readers {
@@ -190,7 +200,9 @@ extension Aggregator {
         let keys: [BucketKey] =
           index.numbers.map { $0.values.map { ValueSource.key($0, field) } }
           ?? (0..<index.terms.count).map { .term(Array(index.terms[$0])) }
-        for key in keys where counts[key] == nil && selection.accepts(key) { counts[key] = 0 }
+        for key in keys where counts[key] == nil {
+          if try selection.accepts(key) { counts[key] = 0 }
+        }
       }
     }
   }

@@ -33,6 +33,9 @@ final class AnalysisMeter {
     return fault == nil
   }
 
+  /// Stops analysis with an error, except for a stored document.
+  func fail(_ error: SearchFault) { if budget != nil, fault == nil { fault = error } }
+
   /// Appends a token, unless analysis has to stop.
   @discardableResult
   func add(_ token: AnalyzedToken, to tokens: inout [AnalyzedToken]) -> Bool {

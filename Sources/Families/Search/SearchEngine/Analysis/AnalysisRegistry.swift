@@ -13,9 +13,22 @@ final class AnalysisRegistry {
   /// Filters inside of the outermost open multiplexer; nested ones multiply.
   private var multiplexedCount = 0
 
+  /// The member that marks the definitions of an existing index, for ``Pattern``.
+  static let storedMark = "\0stored"
+
   /// - Parameter index: the settings of an index, below `index`.
-  init(_ index: JSON = .object([])) throws(SearchFault) {
-    settings = index["analysis"] ?? .object([])
+  /// - Parameter isStored: the settings were accepted earlier, possibly by another release.
+  init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchFault) {
+    var settings = index["analysis"] ?? .object([])
+    for kind in settings.members where isStored {
+      let marked = kind.value.members.map { member in
+        var definition = member.value
+        if definition["pattern"] != nil { definition.set(Self.storedMark, true) }
+        return JSON.Member(member.name, definition)
+      }
+      settings.set(kind.name, .object(marked))
+    }
+    self.settings = settings
     gramDifference = index["max_ngram_diff"] ?? 1
     for kind in ["tokenizer", "char_filter", "filter"] {
       for member in settings[kind]?.members ?? [] {

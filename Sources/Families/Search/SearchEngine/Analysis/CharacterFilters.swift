@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Elasticsearch's character filters.
 enum CharacterFilters {
@@ -9,8 +10,7 @@ enum CharacterFilters {
     case "html_strip": return CharacterFilter(name: name, apply: withoutTags)
     case "mapping": return CharacterFilter(name: name, apply: try mapping(settings))
     case "pattern_replace":
-      let pattern = try Pattern(
-        settings["pattern"]?.text ?? "", flags: settings["flags"]?.text ?? "")
+      let pattern = try Pattern(definition: settings)
       let replacement = settings["replacement"]?.text ?? ""
       return CharacterFilter(name: name) { replace(pattern, replacement, in: $0, $1) }
     default: throw .illegalArgument("failed to find global char_filter under [\(name)]")
@@ -27,30 +27,26 @@ enum CharacterFilters {
   /// `$1` in a replacement stands for a group.
   /// - Returns: nil if the text would become too large.
   static func replace(
-    _ pattern: Pattern, _ replacement: String, in text: FilteredText, sizeBytesMax: Int,
-    _ meter: AnalysisMeter
+    _ pattern: Pattern, _ replacement: String, in text: FilteredText, limit: Int = .max,
+    sizeBytesMax: Int, _ meter: AnalysisMeter
   ) -> FilteredText? {
+    let matches = pattern.matches(in: text.bytes, limit: limit, meter)
+    guard !matches.isEmpty else { return text }
+    let template: JavaReplacement
+    do throws(RegularExpressionFault) {
+      template = try JavaReplacement(replacement, for: pattern.compiled)
+    } catch {
+      meter.fail(.illegalArgument(error.message))
+      return text
+    }
     var changes: [(range: Range<Int>, bytes: [UInt8])] = []
     var size = text.bytes.count
-    for match in pattern.matches(in: text.bytes, meter) {
+    for match in matches {
       guard let whole = match[0] else { continue }
-      var bytes: [UInt8] = []
-      var scalars = Array(replacement.utf8)[...]
-      while let byte = scalars.popFirst() {
-        if byte == UInt8(ascii: "\\"), let next = scalars.popFirst() {
-          bytes.append(next)
-        } else if byte == UInt8(ascii: "$"), let digit = scalars.first, ASCII.isDigit(digit) {
-          scalars.removeFirst()
-          let group = Int(digit - 0x30)
-          if group < match.count, let range = match[group] { bytes += text.bytes[range] }
-          guard bytes.count <= sizeBytesMax else { return nil }
-        } else {
-          bytes.append(byte)
-        }
-      }
-      size += bytes.count - whole.count
-      guard size <= sizeBytesMax, meter.take(96 + bytes.count) else { return nil }
-      changes.append((whole, bytes))
+      let sizeBytes = template.sizeBytes(for: match)
+      size += sizeBytes - whole.count
+      guard size <= sizeBytesMax, meter.take(96 + sizeBytes) else { return nil }
+      changes.append((whole, template.bytes(for: match, in: text.bytes)))
     }
     return text.replacing(changes, meter)
   }

@@ -139,12 +139,14 @@ enum TokenFilters {
 
   private static func replacing(_ name: String, _ settings: JSON) throws(SearchFault) -> TokenFilter
   {
-    let pattern = try Pattern(settings["pattern"]?.text ?? "", flags: "")
+    let pattern = try Pattern(definition: settings)
+    let limit = settings["all"]?.bool == false ? 1 : Int.max
     let replacement = settings["replacement"]?.text ?? ""
     return TokenFilter(name) { tokens, meter in
       for index in tokens.indices where meter.take(0) {
         let result = CharacterFilters.replace(
-          pattern, replacement, in: FilteredText(tokens[index].bytes), sizeBytesMax: 1 << 20, meter)
+          pattern, replacement, in: FilteredText(tokens[index].bytes), limit: limit,
+          sizeBytesMax: 1 << 20, meter)
         if let result { tokens[index].bytes = result.bytes }
       }
     }

@@ -1,5 +1,4 @@
 import Core
-import RegularExpressions
 import TextAnalysis
 
 /// Elasticsearch's tokenizers.
@@ -40,13 +39,13 @@ enum Tokenizers {
       return try grams(name, isEdge: type.hasPrefix("edge"), settings)
     case "path_hierarchy", "PathHierarchy": return paths(name, settings)
     case "pattern":
-      let separator = try Pattern(
-        settings["pattern"]?.text ?? "\\W+", flags: settings["flags"]?.text ?? "")
+      let separator = try Pattern(definition: settings, default: "\\W+")
       return pattern(name, separator, group: try settings.count("group", -1, from: -1))
     case "simple_pattern":
-      return pattern(name, try Pattern(settings["pattern"]?.text ?? "", flags: ""), group: 0)
+      return pattern(name, try Pattern(definition: settings, Pattern.lucene), group: 0)
     case "simple_pattern_split":
-      return pattern(name, try Pattern(settings["pattern"]?.text ?? "", flags: ""), group: -1)
+      return pattern(
+        name, try Pattern(definition: settings, Pattern.lucene), group: -1, splitsAtEmpty: false)
     case "char_group":
       let marks = settings["tokenize_on_chars"]?.list.compactMap(\.text) ?? []
       let classes = CharacterClasses(marks)
@@ -154,7 +153,9 @@ enum Tokenizers {
   }
 
   /// - Parameter group: -1 where the pattern stands between words.
-  private static func pattern(_ name: String, _ pattern: Pattern, group: Int) -> Tokenizer {
+  private static func pattern(
+    _ name: String, _ pattern: Pattern, group: Int, splitsAtEmpty: Bool = true
+  ) -> Tokenizer {
     Tokenizer(name: name) { text, meter in
       var tokens: [AnalyzedToken] = []
       func add(_ range: Range<Int>) {
@@ -168,6 +169,7 @@ enum Tokenizers {
       for match in pattern.matches(in: text, meter) {
         guard let whole = match[0] else { continue }
         if group < 0 {
+          if whole.isEmpty, !splitsAtEmpty { continue }
           add(place..<whole.lowerBound)
           place = whole.upperBound
         } else if group < match.count, let range = match[group] {
@@ -256,49 +258,6 @@ struct GramSizes {
       for end in stride(from: start + min, through: Swift.min(start + max, count), by: 1) {
         guard body(starts[start]..<starts[end]) else { return }
       }
-    }
-  }
-}
-
-/// A regular expression over bytes, as Java writes them.
-struct Pattern {
-  let source: String
-  private let expression: RegularExpression
-
-  init(_ pattern: String, flags: String) throws(SearchFault) {
-    source = pattern
-    var options = RegularExpression.Options()
-    options.flavor = .perl
-    options.ignoresCase = flags.contains("CASE_INSENSITIVE")
-    do throws(RegularExpressionFault) {
-      expression = try RegularExpression(Array(pattern.utf8), options)
-    } catch {
-      throw .illegalArgument("'\(pattern)' is no regular expression")
-    }
-  }
-
-  /// Ranges of bytes: the whole match, then its groups.
-  func matches(in text: [UInt8], _ meter: AnalysisMeter) -> [[Range<Int>?]] {
-    guard meter.take(24 * text.count) else { return [] }
-    let scalars = Array(String(decoding: text, as: UTF8.self).unicodeScalars)
-    var offsets = [0]
-    for scalar in scalars { offsets.append(offsets[offsets.count - 1] + UTF8.width(scalar)) }
-    var found: [RegularExpression.Match] = []
-    var start = 0
-    // In batches, since a pattern may match at every character.
-    let batchCount = max(1 << 14, scalars.count / 32)
-    while true {
-      let batch = try? expression.matches(
-        in: scalars, from: start, limit: batchCount, budget: meter.budget)
-      guard meter.take((batch?.count ?? 0) * (128 + 48 * expression.groupCount)), let batch else {
-        return []
-      }
-      found += batch
-      guard batch.count == batchCount, let whole = batch[batchCount - 1][0] else { break }
-      start = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
-    }
-    return found.map { match in
-      match.map { $0.map { offsets[$0.lowerBound]..<offsets[$0.upperBound] } }
     }
   }
 }

@@ -1,5 +1,5 @@
 import Core
-@_spi(_Unicode) import Swift
+import UnicodeText
 
 /// Documents by their ids: a hash table with open addressing.
 ///
@@ -55,9 +55,7 @@ struct DocumentTable {
 
   /// Texts are equal whose letters are only composed in other ways, so their hashes are, too.
   private static func hash(_ id: String) -> Int {
-    let isASCII = id.utf8.allSatisfy { $0 < 0x80 }
-    let normal = isASCII ? id : String(String.UnicodeScalarView(id._nfd))
-    return Int(truncatingIfNeeded: StableHash.hash(normal))
+    Int(truncatingIfNeeded: StableHash.hash(NormalizationForm.nfd.normalize(id)))
   }
 
   /// The slot of an id, or the free one where it belongs.

@@ -63,7 +63,8 @@ final class SearchIndex {
     self.settings = settings
     self.mapping = mapping
     self.aliases = aliases
-    analysis = FieldAnalysis(try AnalysisRegistry(settings.nested["index"] ?? .object([])))
+    analysis = FieldAnalysis(
+      try AnalysisRegistry(settings.nested["index"] ?? .object([]), isStored: true))
     try Self.check(mapping, analysis)
     noteSettings()
   }
@@ -112,7 +113,8 @@ final class SearchIndex {
     // New fields need no new analyzers.
     let registry =
       settings == nil
-      ? analysis.registry : try AnalysisRegistry(newSettings.nested["index"] ?? .object([]))
+      ? analysis.registry
+      : try AnalysisRegistry(newSettings.nested["index"] ?? .object([]), isStored: true)
     let analysis = FieldAnalysis(registry)
     try Self.check(newMapping, analysis)
     if !documents.isEmpty, newMapping.findsMore(than: self.mapping) {

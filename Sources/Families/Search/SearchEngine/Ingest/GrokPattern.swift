@@ -11,17 +11,29 @@ struct GrokPattern {
     var type: String?
   }
 
-  private var groups: [Group] = []
-  private let expression: OrderedExpression
+  private let groups: [Group]
+  private let expression: Pattern
 
   /// - Parameter definitions: patterns of the request, by their names.
   init(_ source: String, _ definitions: [String: String] = [:]) throws(SearchFault) {
     var expansion = Expansion(definitions: definitions)
     try expansion.add(Array(source), depth: 0)
-    groups = expansion.groups
     do throws(RegularExpressionFault) {
-      expression = try OrderedExpression(expansion.text)
-    } catch { throw .illegalArgument("Invalid regex pattern found in: [\(source)]") }
+      expression = Pattern(source, compiled: try PCREPattern(expansion.text, .oniguruma))
+    } catch {
+      throw .illegalArgument("Invalid regex pattern found in: [\(source)]. \(error.message)")
+    }
+    groups = expression.compiled.groupNames.map { Self.group($0.index, named: $0.name) }
+  }
+
+  /// The name of a group is `field` or `field:type`. `[client][ip]` is the field `client.ip`.
+  private static func group(_ index: Int, named text: String) -> Group {
+    let parts = text.components(separatedBy: ":")
+    let name =
+      parts[0].hasPrefix("[")
+      ? String(parts[0].dropFirst().dropLast()).components(separatedBy: "][").joined(separator: ".")
+      : parts[0]
+    return Group(index: index, name: name, type: parts.dropFirst().first)
   }
 
   /// What a query has of it, each name once.
@@ -45,18 +57,11 @@ struct GrokPattern {
   func match(_ text: String, _ budget: StatementBudget) throws(SearchFault) -> [(
     name: String, value: JSON
   )]? {
-    let scalars = Array(text.unicodeScalars)
-    let found: [Range<Int>?]?
-    do throws(RegularExpressionFault) {
-      found = try expression.firstMatch(in: scalars.map(\.value), from: 0, budget: budget)
-    } catch {
-      try PlanRunner.poll(budget)
-      throw .illegalArgument("grok pattern matching was interrupted: it takes too many steps")
-    }
-    guard let found else { return nil }
+    let bytes = Array(text.utf8)
+    guard let found = try expression.matches(in: bytes, limit: 1, budget).first else { return nil }
     return groups.compactMap { group in
-      guard group.index < found.count, let range = found[group.index] else { return nil }
-      let value = String(String.UnicodeScalarView(scalars[range]))
+      guard let range = found[group.index] else { return nil }
+      let value = String(decoding: bytes[range], as: UTF8.self)
       switch group.type {
       case "int", "integer", "long": return Int64(value).map { (group.name, .int($0)) }
       case "float", "double": return Double(value).map { (group.name, .double($0)) }
@@ -70,39 +75,22 @@ struct GrokPattern {
   func replace(
     in text: String, _ budget: StatementBudget, by replacement: (String) -> String
   ) throws(SearchFault) -> String {
-    let scalars = Array(text.unicodeScalars)
-    let values = scalars.map(\.value)
-    var result = String.UnicodeScalarView()
-    var place = 0
-    while place < scalars.count {
-      let found: [Range<Int>?]?
-      do throws(RegularExpressionFault) {
-        found = try expression.firstMatch(in: values, from: place, budget: budget)
-      } catch {
-        try PlanRunner.poll(budget)
-        throw .illegalArgument("grok pattern matching was interrupted: it takes too many steps")
-      }
-      guard let found, let whole = found[0], !whole.isEmpty else { break }
+    let bytes = Array(text.utf8)
+    var (result, end) = ([UInt8](), 0)
+    for found in try expression.matches(in: bytes, budget) where found[0]?.isEmpty == false {
       for group in groups {
-        guard group.index < found.count, let range = found[group.index], range.lowerBound >= place
-        else { continue }
-        result += scalars[place..<range.lowerBound]
-        result += replacement(group.name).unicodeScalars
-        place = range.upperBound
+        guard let range = found[group.index], range.lowerBound >= end else { continue }
+        result += bytes[end..<range.lowerBound] + replacement(group.name).utf8
+        end = range.upperBound
       }
-      result += scalars[place..<max(place, whole.upperBound)]
-      place = max(place, whole.upperBound)
     }
-    result += scalars[place...]
-    return String(result)
+    return String(decoding: result + bytes[end...], as: UTF8.self)
   }
 
-  /// Puts expressions in the place of names, and counts groups.
+  /// Puts expressions in the place of names.
   private struct Expansion {
     let definitions: [String: String]
     var text = ""
-    var groups: [Group] = []
-    private var groupCount = 0
 
     init(definitions: [String: String]) { self.definitions = definitions }
 
@@ -122,8 +110,6 @@ struct GrokPattern {
         {
           try add(reference: String(source[(place + 2)..<end]), depth: depth)
           place = end + 1
-        } else if !isInClass, character == "(" {
-          place = open(source, place)
         } else {
           if character == "[" { isInClass = true } else if character == "]" { isInClass = false }
           text.append(character)
@@ -138,40 +124,10 @@ struct GrokPattern {
       guard let definition = definitions[parts[0]] ?? GrokLibrary.patterns[parts[0]] else {
         throw .illegalArgument("Unable to find pattern [\(parts[0])] in Grok's pattern dictionary")
       }
-      if parts.count > 1, !parts[1].isEmpty {
-        groupCount += 1
-        groups.append(
-          Group(
-            index: groupCount, name: Self.path(parts[1]), type: parts.count > 2 ? parts[2] : nil))
-        text += "("
-      } else {
-        text += "(?:"
-      }
+      let isNamed = parts.count > 1 && !parts[1].isEmpty
+      text += isNamed ? "(?<\(parts[1...].joined(separator: ":"))>" : "(?:"
       try add(Array(definition), depth: depth + 1)
       text += ")"
-    }
-
-    /// `[client][ip]` is `client.ip`.
-    private static func path(_ name: String) -> String {
-      name.hasPrefix("[")
-        ? String(name.dropFirst().dropLast()).components(separatedBy: "][").joined(separator: ".")
-        : name
-    }
-
-    /// A bracket, and the name of its group if it has one.
-    private mutating func open(_ source: [Character], _ place: Int) -> Int {
-      text += "("
-      guard place + 1 < source.count, source[place + 1] == "?" else {
-        groupCount += 1
-        return place + 1
-      }
-      guard place + 3 < source.count, source[place + 2] == "<", !"=!".contains(source[place + 3]),
-        let end = source[place...].firstIndex(of: ">")
-      else { return place + 1 }
-      groupCount += 1
-      groups.append(
-        Group(index: groupCount, name: String(source[(place + 3)..<end]), type: nil))
-      return end + 1
     }
   }
 }

@@ -149,8 +149,8 @@ extension Processor {
 
   private static func keyValues(_ options: ProcessorOptions) throws(SearchFault) -> Action {
     let field = try options.requiredText("field")
-    let between = try Pattern(try options.requiredText("field_split"), flags: "")
-    let inside = try Pattern(try options.requiredText("value_split"), flags: "")
+    let between = try Pattern(try options.requiredText("field_split"))
+    let inside = try Pattern(try options.requiredText("value_split"))
     let target = options.text("target_field").map { $0 + "." } ?? ""
     let prefix = options.text("prefix") ?? ""
     let included = options.take("include_keys")?.list.compactMap(\.text)
@@ -224,25 +224,6 @@ extension Processor {
         }
       }
     }
-  }
-}
-
-extension Pattern {
-  /// The parts of a text between its matches.
-  func split(_ text: String, _ budget: StatementBudget, countMax: Int = .max) throws(SearchFault)
-    -> [String]
-  {
-    let meter = AnalysisMeter(budget)
-    let bytes = Array(text.utf8)
-    var parts: [String] = []
-    var place = 0
-    for match in matches(in: bytes, meter) where parts.count + 1 < countMax {
-      guard let range = match[0], !range.isEmpty else { continue }
-      parts.append(String(decoding: bytes[place..<range.lowerBound], as: UTF8.self))
-      place = range.upperBound
-    }
-    try meter.check()
-    return parts + [String(decoding: bytes[place...], as: UTF8.self)]
   }
 }
 

@@ -85,7 +85,7 @@ extension Processor {
   }
 
   private static func replace(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let pattern = try Pattern(try options.requiredText("pattern"), flags: "")
+    let pattern = try Pattern(try options.requiredText("pattern"))
     let replacement = try options.requiredText("replacement")
     return try text(options) { (text) throws(SearchFault) in
       let meter = AnalysisMeter(options.budget)
@@ -99,11 +99,11 @@ extension Processor {
   }
 
   private static func split(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let separator = try Pattern(try options.requiredText("separator"), flags: "")
+    let separator = try Pattern(try options.requiredText("separator"))
     let keepsTrailing = options.flag("preserve_trailing")
     return try text(options) { (text) throws(SearchFault) in
       var parts = try separator.split(text, options.budget)
-      if !keepsTrailing { while parts.count > 1, parts.last == "" { parts.removeLast() } }
+      if !keepsTrailing { while !text.isEmpty, parts.last == "" { parts.removeLast() } }
       return .array(parts.map { .string($0) })
     }
   }

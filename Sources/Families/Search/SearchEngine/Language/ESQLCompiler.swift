@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// An expression whose columns have been found.
 struct ESQLExpression {

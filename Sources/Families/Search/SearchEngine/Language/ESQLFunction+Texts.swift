@@ -75,7 +75,7 @@ extension ESQLFunction {
     "replace": ESQLFunction(3, 3, .keyword) { (arguments, context) throws(SearchFault) in
       let meter = AnalysisMeter(context.budget)
       let result = CharacterFilters.replace(
-        try Pattern(arguments[1].text, flags: ""), arguments[2].text,
+        try Pattern(arguments[1].text), arguments[2].text,
         in: FilteredText(Array(arguments[0].text.utf8)), sizeBytesMax: sizeBytesMax, meter)
       try meter.check()
       return result.map { .text(String(decoding: $0.bytes, as: UTF8.self)) } ?? .null

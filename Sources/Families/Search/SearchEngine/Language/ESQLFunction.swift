@@ -1,5 +1,6 @@
 import Core
 import DateTime
+import RegularExpressions
 
 /// A function over the values of one row.
 struct ESQLFunction: Sendable {
@@ -172,10 +173,11 @@ extension ESQLFunction {
       return isFound ? .bool(true) : arguments.contains(.null) ? .null : .bool(false)
     },
     "like": ESQLFunction(2, 2, .boolean) { arguments, _ in
-      .bool(Wildcard(arguments[1].text).matches(Array(arguments[0].text.utf8)))
+      .bool(Glob(arguments[1].text, .lucene).matches(arguments[0].text))
     },
-    "rlike": ESQLFunction(2, 2, .boolean) { (arguments, _) throws(SearchFault) in
-      .bool(try TermExpression(arguments[1].text).matches(Array(arguments[0].text.utf8)))
+    "rlike": ESQLFunction(2, 2, .boolean) { (arguments, context) throws(SearchFault) in
+      let pattern = try Pattern(term: arguments[1].text)
+      return .bool(try pattern.hasMatch(in: Array(arguments[0].text.utf8), context.budget))
     },
   ]
 

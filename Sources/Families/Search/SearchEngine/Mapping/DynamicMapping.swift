@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Describes the fields of a document that a mapping does not know yet.
 struct DynamicMapping {
@@ -73,7 +74,7 @@ struct DynamicMapping {
           return
         }
         guard try mayAdd(name, dynamic) else { return }
-        if let description = description(of: element, name) { try add(description, name) }
+        if let description = try description(of: element, name) { try add(description, name) }
         return
       }
     }
@@ -105,10 +106,10 @@ struct DynamicMapping {
     found.set(name, description)
   }
 
-  private func description(of value: JSON, _ name: String) -> JSON? {
+  private func description(of value: JSON, _ name: String) throws(SearchFault) -> JSON? {
     let type = type(of: value)
     for template in mapping.description["dynamic_templates"]?.list ?? [] {
-      guard let rule = template.members.first?.value, Self.matches(rule, name, type) else {
+      guard let rule = template.members.first?.value, try Self.matches(rule, name, type) else {
         continue
       }
       return Self.filled(rule["mapping"] ?? .object([]), name, type)
@@ -152,15 +153,21 @@ struct DynamicMapping {
 
   // Templates.
 
-  private static func matches(_ rule: JSON, _ name: String, _ type: String) -> Bool {
+  private static func matches(_ rule: JSON, _ name: String, _ type: String) throws(SearchFault)
+    -> Bool
+  {
     let own = name.split(separator: ".").last.map(String.init) ?? name
-    func fits(_ key: String, _ text: String) -> Bool? {
-      guard let pattern = rule[key]?.text else { return nil }
-      return Glob(pattern).matches(text)
-    }
     if let wanted = rule["match_mapping_type"]?.text, wanted != "*", wanted != type { return false }
-    return fits("match", own) ?? true && !(fits("unmatch", own) ?? false)
-      && fits("path_match", name) ?? true && !(fits("path_unmatch", name) ?? false)
+    for key in ["match", "unmatch", "path_match", "path_unmatch"] {
+      guard let pattern = rule[key]?.text else { continue }
+      let text = key.hasPrefix("path") ? name : own
+      let fits =
+        rule["match_pattern"]?.text == "regex"
+        ? try Pattern(pattern, matchesWhole: true).hasMatch(in: Array(text.utf8), nil)
+        : Glob(pattern).matches(text)
+      if fits == key.hasSuffix("unmatch") { return false }
+    }
+    return true
   }
 
   private static func filled(_ json: JSON, _ name: String, _ type: String) -> JSON {

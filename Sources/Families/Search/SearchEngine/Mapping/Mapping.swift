@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// What an index knows of its fields.
 ///
@@ -184,43 +185,12 @@ struct Mapping {
   var nestedPaths: [String] { objects.filter(\.value.isNested).keys.sorted() }
 }
 
-/// Names with `*` in them.
-struct Glob {
-  private let parts: [[UInt8]]
-  let pattern: String
+extension Glob {
+  var isPlain: Bool { !pattern.utf8.contains(UInt8(ascii: "*")) }
 
-  init(_ pattern: String) {
-    self.pattern = pattern
-    parts = pattern.utf8.split(separator: UInt8(ascii: "*"), omittingEmptySubsequences: false)
-      .map(Array.init)
-  }
-
-  var isPlain: Bool { parts.count == 1 }
-
-  /// Whether a name may fit that begins with another one and a dot.
+  /// Whether the pattern could match a field inside the named object.
   func mayMatch(below name: String) -> Bool {
-    let beginning = Array((name + ".").utf8)
-    guard let first = parts.first else { return false }
-    return first.starts(with: beginning) || !isPlain && beginning.starts(with: first)
-  }
-
-  func matches(_ name: String) -> Bool {
-    let name = Array(name.utf8)
-    guard let first = parts.first, let last = parts.last else { return false }
-    guard parts.count > 1 else { return name == first }
-    guard name.count >= first.count + last.count, name.starts(with: first),
-      name.suffix(last.count).elementsEqual(last)
-    else { return false }
-    var place = first.count
-    let end = name.count - last.count
-    for part in parts.dropFirst().dropLast() where !part.isEmpty {
-      guard
-        let found = (place...max(place, end - part.count)).first(where: {
-          $0 + part.count <= end && name[$0..<($0 + part.count)].elementsEqual(part)
-        })
-      else { return false }
-      place = found + part.count
-    }
-    return true
+    let (parent, prefix) = ((name + ".").utf8, pattern.utf8.prefix { $0 != UInt8(ascii: "*") })
+    return prefix.starts(with: parent) || !isPlain && parent.starts(with: prefix)
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Stretches of a text in which something stands: what `intervals` and `span_…` queries look for.
 indirect enum IntervalSource {
@@ -13,7 +14,7 @@ indirect enum IntervalSource {
   }
 
   /// Any of some terms.
-  case terms(([UInt8]) -> Bool)
+  case terms(TermTest)
   case term([UInt8])
   case any([IntervalSource])
   case all([IntervalSource], isOrdered: Bool, gapCountMax: Int)
@@ -131,8 +132,8 @@ extension QueryCompiler {
       let prefix = normalized("prefix")
       source = .terms { $0.starts(with: prefix) }
     case "wildcard":
-      let wildcard = Wildcard(String(decoding: normalized("pattern"), as: UTF8.self))
-      source = .terms(wildcard.matches)
+      let wildcard = Glob(String(decoding: normalized("pattern"), as: UTF8.self), .lucene)
+      source = .terms { wildcard.matches($0) }
     case "fuzzy":
       let term = normalized("term")
       let automaton = LevenshteinAutomaton(
@@ -166,18 +167,21 @@ extension QueryCompiler {
       let terms = index.terms
       var ranges: [[Int]] = []
       // Which terms are meant is found out once for a segment.
-      func resolve(_ source: IntervalSource) {
+      func resolve(_ source: IntervalSource) throws(SearchFault) {
         switch source {
         case .term(let term): ranges.append(terms.find(term).map { [$0] } ?? [])
         case .terms(let isWanted):
-          ranges.append((0..<terms.count).filter { isWanted(Array(terms[$0])) })
-        case .any(let parts), .all(let parts, _, _): parts.forEach(resolve)
+          ranges.append(
+            try Array(0..<terms.count).kept { (term) throws(SearchFault) in
+              try isWanted(Array(terms[term]))
+            })
+        case .any(let parts), .all(let parts, _, _): for part in parts { try resolve(part) }
         case .filtered(let inner, _, let other):
-          resolve(inner)
-          resolve(other)
+          try resolve(inner)
+          try resolve(other)
         }
       }
-      resolve(source)
+      try resolve(source)
       var place = 0
       return try index.documents.kept { (document) throws(SearchFault) in
         if place % 256 == 0 { try PlanRunner.poll(budget) }
@@ -251,8 +255,8 @@ extension QueryCompiler {
       let text = (value["value"] ?? value[inner.name] ?? value).text ?? ""
       switch inner.name {
       case "prefix": return .terms { $0.starts(with: text.utf8) }
-      case "wildcard": return .terms(Wildcard(text).matches)
-      case "regexp": return .terms(try TermExpression(text).matches)
+      case "wildcard": return .terms { Glob(text, .lucene).matches($0) }
+      case "regexp": return .terms(try termTest(regexp: text, value))
       default: throw .unsupported("[span_multi] over [\(inner.name)]")
       }
     default: throw .unsupported("the span query [\(member.name)]")

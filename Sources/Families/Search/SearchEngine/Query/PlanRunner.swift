@@ -71,11 +71,14 @@ struct PlanRunner {
   static func poll(
     _ budget: StatementBudget, taking sizeBytes: Int = StatementBudget.batchSizeBytes
   ) throws(SearchFault) {
-    switch budget.poll(taking: sizeBytes) {
-    case nil: return
-    case .interrupted?: throw SearchFault(.interrupted())
-    case .memory(let wanted, let free)?:
-      throw SearchFault(
+    if let stop = budget.poll(taking: sizeBytes) { throw fault(for: stop) }
+  }
+
+  static func fault(for stop: StatementBudget.Stop) -> SearchFault {
+    switch stop {
+    case .interrupted: SearchFault(.interrupted())
+    case .memory(let wanted, let free):
+      SearchFault(
         "circuit_breaking_exception",
         "[parent] Data too large: \(wanted) bytes are wanted, and \(max(0, free)) are left",
         status: 429)

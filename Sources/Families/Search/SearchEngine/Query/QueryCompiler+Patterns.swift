@@ -19,7 +19,7 @@ extension QueryCompiler {
   }
 
   /// Documents with a term that something is true of, all with the same score.
-  func multiple(_ field: Field, _ boost: Float, _ isWanted: @escaping ([UInt8]) -> Bool) -> Plan {
+  func multiple(_ field: Field, _ boost: Float, _ isWanted: @escaping TermTest) -> Plan {
     want(.matching(isWanted), in: field.name)
     let budget = context.budget
     return filter(boost) { (reader) throws(SearchFault) in
@@ -27,7 +27,7 @@ extension QueryCompiler {
       var found: [Int] = []
       for term in 0..<terms.count {
         if term % 4096 == 0 { try PlanRunner.poll(budget) }
-        if isWanted(Array(terms[term])) { found.append(term) }
+        if try isWanted(Array(terms[term])) { found.append(term) }
       }
       return terms.documents(of: found, documentCount: reader.segment.count)
     }
@@ -104,7 +104,7 @@ extension QueryCompiler {
   {
     guard let field = try textField(name, "wildcard") else { return .nothing }
     let pattern = field.type.isKeyword ? try normalized(text, field) : text
-    let wildcard = Wildcard(ignoresCase ? pattern.lowercased() : pattern)
+    let wildcard = Glob(ignoresCase ? pattern.lowercased() : pattern, .lucene)
     return multiple(field, boost) {
       wildcard.matches(ignoresCase ? Folding.lowercased($0) : $0)
     }
@@ -113,12 +113,10 @@ extension QueryCompiler {
   func regexp(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
     try checkExpensive("[regexp] queries")
     let (name, text, options) = try pattern(json, "regexp", "regexp")
-    return try regexp(
-      text, in: name, boost: ownBoost(options, boost),
-      ignoresCase: options["case_insensitive"]?.bool ?? false)
+    return try regexp(text, in: name, boost: ownBoost(options, boost), options: options)
   }
 
-  func regexp(_ text: String, in name: String, boost: Float, ignoresCase: Bool = false)
+  func regexp(_ text: String, in name: String, boost: Float, options: JSON = .object([]))
     throws(SearchFault) -> Plan
   {
     guard let field = try textField(name, "regexp") else { return .nothing }
@@ -127,8 +125,12 @@ extension QueryCompiler {
         "The length of regex [\(text.count)] used in the Regexp Query request has exceeded the "
           + "allowed maximum of [1000].")
     }
-    let expression = try TermExpression(text, ignoresCase: ignoresCase)
-    return multiple(field, boost, expression.matches)
+    return multiple(field, boost, try termTest(regexp: text, options))
+  }
+
+  func termTest(regexp text: String, _ options: JSON) throws(SearchFault) -> TermTest {
+    let (pattern, budget) = (try Pattern(term: text, options), context.budget)
+    return { (term) throws(SearchFault) in try pattern.hasMatch(in: term, budget) }
   }
 
   // Words with mistakes in them.
@@ -192,75 +194,5 @@ struct Fuzziness {
   }
 }
 
-/// `*` for any characters, `?` for one.
-struct Wildcard {
-  private enum Part: Equatable {
-    case any, one
-    case scalar(Unicode.Scalar)
-  }
-
-  private let parts: [Part]
-
-  init(_ pattern: String) {
-    var parts: [Part] = []
-    var isEscaped = false
-    for scalar in pattern.unicodeScalars {
-      if isEscaped {
-        parts.append(.scalar(scalar))
-        isEscaped = false
-      } else if scalar == "\\" {
-        isEscaped = true
-      } else {
-        parts.append(scalar == "*" ? .any : scalar == "?" ? .one : .scalar(scalar))
-      }
-    }
-    self.parts = parts
-  }
-
-  func matches(_ term: [UInt8]) -> Bool {
-    let text = Array(String(decoding: term, as: UTF8.self).unicodeScalars)
-    var (place, part) = (0, 0)
-    // Where to go on when the last `*` takes one more.
-    var retry: (place: Int, part: Int)?
-    while place < text.count {
-      if part < parts.count, parts[part] == .any {
-        retry = (place, part + 1)
-        part += 1
-      } else if part < parts.count, parts[part] == .one || parts[part] == .scalar(text[place]) {
-        (place, part) = (place + 1, part + 1)
-      } else if let last = retry {
-        retry = (last.place + 1, last.part)
-        (place, part) = (last.place + 1, last.part)
-      } else {
-        return false
-      }
-    }
-    return parts[part...].allSatisfy { $0 == .any }
-  }
-}
-
-/// A regular expression for whole terms, in Lucene's language: `^` and `$` are characters there.
-struct TermExpression {
-  private let expression: RegularExpression
-
-  init(_ pattern: String, ignoresCase: Bool = false) throws(SearchFault) {
-    var options = RegularExpression.Options()
-    options.flavor = .perl
-    options.ignoresCase = ignoresCase
-    var text = ""
-    var (isEscaped, isInClass) = (false, false)
-    for scalar in pattern.unicodeScalars {
-      if !isEscaped, !isInClass, scalar == "^" || scalar == "$" { text += "\\" }
-      if !isEscaped, scalar == "[" || scalar == "]" { isInClass = scalar == "[" }
-      isEscaped = !isEscaped && scalar == "\\"
-      text.unicodeScalars.append(scalar)
-    }
-    do throws(RegularExpressionFault) {
-      expression = try RegularExpression(Array("^(?:\(text))$".utf8), options)
-    } catch { throw .illegalArgument("invalid regular expression [\(pattern)]") }
-  }
-
-  func matches(_ term: [UInt8]) -> Bool {
-    (try? expression.matches(Array(String(decoding: term, as: UTF8.self).unicodeScalars))) ?? false
-  }
-}
+/// Selects the terms of a query such as `wildcard` or `regexp`.
+typealias TermTest = ([UInt8]) throws(SearchFault) -> Bool

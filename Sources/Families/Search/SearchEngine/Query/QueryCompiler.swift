@@ -263,7 +263,7 @@ struct InnerHits {
 enum WantedTerm {
   case exactly([UInt8])
   case prefix([UInt8])
-  case matching(([UInt8]) -> Bool)
+  case matching(TermTest)
   /// Marked only where all are in a row.
   case phrase([[[UInt8]]], slop: Int)
 }

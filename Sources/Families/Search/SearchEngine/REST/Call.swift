@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// A request on its way through the family: what it asks for, and what it changes.
 final class Call {

@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Which index a change goes to.
 extension DocumentWriter {

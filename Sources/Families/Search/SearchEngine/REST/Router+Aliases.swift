@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 extension Router {
   static let aliasRoutes: [(String, Handler)] = [

@@ -1,5 +1,6 @@
 import Core
 import DateTime
+import RegularExpressions
 
 extension Router {
   static let catRoutes: [(String, Handler)] = [

@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Indices that take the place of others.
 extension Router {

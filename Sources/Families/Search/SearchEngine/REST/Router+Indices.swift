@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 extension Router {
   static let indexRoutes: [(String, Handler)] = [
@@ -159,6 +160,9 @@ extension Router {
         merged.merge(settings)
       }
       try IndexSettings.check(merged)
+      if settings.values.keys.contains(where: { $0.hasPrefix("index.analysis.") }) {
+        _ = try AnalysisRegistry(merged.nested["index"] ?? .object([]))
+      }
       try index.change(settings: merged)
       call.note(.index(index.name, index.description))
     }

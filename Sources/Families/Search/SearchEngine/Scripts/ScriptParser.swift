@@ -11,6 +11,8 @@ indirect enum ScriptNode {
   case call(ScriptNode?, String, [ScriptNode])
   case unary(String, ScriptNode)
   case binary(String, ScriptNode, ScriptNode)
+  /// `=~` and `==~`.
+  case match(ScriptNode, Pattern)
   case choice(ScriptNode, ScriptNode, ScriptNode)
   /// With the operator before `=`, empty for none.
   case assign(ScriptNode, String, ScriptNode)
@@ -32,6 +34,7 @@ indirect enum ScriptNode {
 struct ScriptParser {
   enum Token: Equatable {
     case name(String), number(String), text(String), sign(String), end
+    case pattern(String, flags: String)
   }
 
   private var tokens: [Token]
@@ -219,7 +222,7 @@ struct ScriptParser {
 
   private static let levels = [
     ["||"], ["&&"], ["==", "!=", "===", "!=="], ["<", ">", "<=", ">="], ["+", "-"],
-    ["*", "/", "%"],
+    ["=~", "==~"], ["*", "/", "%"],
   ]
 
   private mutating func binary(_ level: Int) throws(SearchFault) -> ScriptNode {
@@ -228,7 +231,12 @@ struct ScriptParser {
     while case .sign(let sign) = peek, Self.levels[level].contains(sign) {
       place += 1
       try link()
-      left = .binary(sign, left, try binary(level + 1))
+      guard case .pattern(let text, let flags) = peek else {
+        left = .binary(sign, left, try binary(level + 1))
+        continue
+      }
+      place += 1
+      left = .match(left, try Pattern(text, flags: flags, matchesWhole: sign == "==~"))
     }
     return left
   }
@@ -309,6 +317,7 @@ struct ScriptParser {
     case .number(let text):
       return .value(Int64(text).map { .int($0) } ?? .double(Double(text) ?? 0))
     case .text(let text): return .value(.string(text))
+    case .pattern: throw fault("unexpected pattern")
     case .sign("("):
       let inner = try expression()
       try expect(")")

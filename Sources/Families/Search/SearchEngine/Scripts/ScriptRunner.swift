@@ -136,6 +136,8 @@ struct ScriptRunner {
     case .index(let owner, let index): return try element(of: try run(owner), try run(index))
     case .unary(let sign, let operand): return try unary(sign, try run(operand))
     case .binary(let sign, let left, let right): return try binary(sign, left, right)
+    case .match(let subject, let pattern):
+      return .bool(try pattern.hasMatch(in: Array(try run(subject).text.utf8), budget))
     case .choice(let condition, let yes, let no):
       return try run(condition).isTrue ? try run(yes) : try run(no)
     case .assign(let target, let sign, let value): return try assign(target, sign, value).new

@@ -1,13 +1,16 @@
 /// Cuts a script into names, numbers, texts and signs.
 struct ScriptScanner {
   private static let signs = [
-    "===", "!==", "&&", "||", "==", "!=", "<=", ">=", "+=", "-=", "*=", "/=", "%=", "++", "--",
+    "===", "==~", "=~", "!==", "&&", "||", "==", "!=", "<=", ">=", "+=", "-=", "*=", "/=", "%=",
+    "++", "--",
     "?:", "?.", "->",
   ]
 
   private let source: String
   private let text: [Unicode.Scalar]
   private var place = 0
+  /// After `=~` and `==~`, a slash begins a pattern.
+  private var expectsPattern = false
 
   init(_ source: String) {
     self.source = source
@@ -19,13 +22,28 @@ struct ScriptScanner {
     skipBlanks()
     guard place < text.count else { return nil }
     let first = text[place]
+    if expectsPattern { return try pattern() }
     if first == "'" || first == "\"" { return .text(try quoted(first)) }
     if Self.isDigit(first) { return .number(number()) }
     if Self.isLetter(first) { return .name(take { Self.isLetter($0) || Self.isDigit($0) }) }
     let sign =
       Self.signs.first { text[place...].starts(with: $0.unicodeScalars) } ?? String(first)
     place += sign.unicodeScalars.count
+    expectsPattern = sign.hasSuffix("=~")
     return .sign(sign)
+  }
+
+  /// `/pattern/flags`
+  private mutating func pattern() throws(SearchFault) -> ScriptParser.Token {
+    expectsPattern = false
+    var end = place + 1
+    while end < text.count, text[end] != "/" { end += text[end] == "\\" ? 2 : 1 }
+    guard text[place] == "/", end < text.count else {
+      throw ScriptParser.fault(source, "expected a pattern such as /a+/")
+    }
+    let pattern = String(String.UnicodeScalarView(text[(place + 1)..<end]))
+    place = end + 1
+    return .pattern(pattern, flags: take { "ilmsUux".unicodeScalars.contains($0) })
   }
 
   private static func isLetter(_ scalar: Unicode.Scalar) -> Bool {

@@ -98,7 +98,7 @@ struct Highlighter {
         field.type.isKeyword
         ? [AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)]
         : try analyzer?.tokens(in: text, compiler.context.budget) ?? []
-      let marks = Self.merged(Self.marks(in: tokens, terms))
+      let marks = Self.merged(try Self.marks(in: tokens, terms))
       found += Self.pieces(of: Array(text.utf8), marks, options)
     }
     if options.isOrderedByScore { found.sort { $0.score > $1.score } }
@@ -108,7 +108,9 @@ struct Highlighter {
     return found.prefix(max(1, options.fragmentCount)).map(\.text)
   }
 
-  private static func marks(in tokens: [AnalyzedToken], _ terms: [WantedTerm]) -> [Range<Int>] {
+  private static func marks(in tokens: [AnalyzedToken], _ terms: [WantedTerm]) throws(SearchFault)
+    -> [Range<Int>]
+  {
     var marks: [Range<Int>] = []
     for term in terms {
       switch term {
@@ -117,7 +119,9 @@ struct Highlighter {
       case .prefix(let bytes):
         marks += tokens.filter { $0.bytes.starts(with: bytes) }.map { $0.start..<$0.end }
       case .matching(let isWanted):
-        marks += tokens.filter { isWanted($0.bytes) }.map { $0.start..<$0.end }
+        for token in tokens where try isWanted(token.bytes) {
+          marks.append(token.start..<token.end)
+        }
       case .phrase(let places, let slop):
         for start in tokens.indices where places[0].contains(tokens[start].bytes) {
           var own = [tokens[start]]

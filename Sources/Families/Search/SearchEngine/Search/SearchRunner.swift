@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Runs a search over some indices.
 ///

@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// Which parts of a document are shown: `"_source": ["user.*"]`.
 struct SourceFilter {

@@ -10,8 +10,8 @@ struct Suggester {
     var result: [JSON.Member] = []
     for member in json.members where member.name != "text" {
       let options = member.value
-      let text =
-        (options["text"] ?? options["prefix"] ?? options["regex"] ?? json["text"])?.text ?? ""
+      guard options["regex"] == nil else { throw .unsupported("[regex] in a suggester") }
+      let text = (options["text"] ?? options["prefix"] ?? json["text"])?.text ?? ""
       let (kind, entries): (String, [JSON])
       if let completion = options["completion"] {
         (kind, entries) = ("completion", try completions(text, completion))

@@ -1,4 +1,5 @@
 import Core
+import RegularExpressions
 
 /// The words of a document, field by field: `_termvectors`.
 struct TermVectors {

@@ -51,21 +51,17 @@ extension KafkaCLI {
     if let topic = broker.topics[pattern] {
       return showsInternal || !topic.isInternal ? [topic] : []
     }
-    var flavor = RegularExpression.Options()
-    flavor.flavor = .perl
     let alternatives = String(pattern.map { $0 == "," ? "|" : $0 })
     var found: [StreamTopic] = []
     do throws(RegularExpressionFault) {
-      let expression = try RegularExpression(Array("^(?:\(alternatives))$".utf8), flavor)
+      let expression = try PCREPattern(alternatives, .java, matchesWhole: true)
       for topic in all
-      where try expression.matches(
-        Array(topic.name.unicodeScalars), budget: broker.environment.budget)
-      {
+      where try expression.hasMatch(in: topic.name, budget: broker.environment.budget) {
         found.append(topic)
       }
     } catch {
       try broker.environment.budget.mayGoOn()
-      throw .usage("\(pattern.prefix(60)) is an invalid regex")
+      throw .usage("\(pattern.prefix(60)) is an invalid regex: \(error.message)")
     }
     if found.isEmpty, mustExist { _ = try broker.topic(pattern) }
     return found

@@ -6,24 +6,27 @@ import Core
 /// and the caller must call ``check(taking:)`` before it uses any result.
 final class QueryMeter {
   let budget: StatementBudget
-  private var stop: StatementBudget.Stop?
+  private var failure: EngineError?
 
   init(_ budget: StatementBudget) { self.budget = budget }
 
   /// Whether evaluation may continue and allocate this much memory.
   func allows(_ sizeBytes: Int = 0) -> Bool {
-    if stop == nil { stop = budget.poll(taking: sizeBytes) }
-    return stop == nil
+    if failure == nil, let stop = budget.poll(taking: sizeBytes) { failure = .stopped(stop) }
+    return failure == nil
   }
+
+  /// Stops evaluation, and makes the next check throw.
+  func fail(_ error: EngineError) { failure = failure ?? error }
 
   /// Whether evaluation may build a string, which is copied a few times on its way to the result.
   func allowsText(_ sizeBytes: Int) -> Bool { allows(4 * sizeBytes) }
 
   /// - Throws: if the budget has refused since the last check, or refuses now.
   func check(taking sizeBytes: Int = 0) throws(EngineError) {
-    guard !allows(sizeBytes), let refusal = stop else { return }
-    stop = nil
-    throw .stopped(refusal)
+    guard !allows(sizeBytes), let error = failure else { return }
+    failure = nil
+    throw error
   }
 
   /// The positions of the occurrences of a part that do not overlap; nil if the budget refuses.

@@ -1,4 +1,5 @@
 import Core
+import TextAnalysis
 
 /// Where statements end.
 ///
@@ -94,7 +95,7 @@ enum StatementScanner {
         }
       case UInt8(ascii: "{"), UInt8(ascii: "["):
         if place == start || ASCII.isSpace(text[place - 1]) || text[place - 1] == 0x3D {
-          guard let end = WordSplitter.endOfBrackets(text, from: place) else { return nil }
+          guard let end = CommandLineSplitter.endOfJSON(in: text, from: place) else { return nil }
           place = end - 1
         }
       default: break

@@ -10,7 +10,7 @@ func searching<Result>(
     switch error {
     case .invalid(let reason): throw .sql("2201B", "invalid regular expression: \(reason)")
     case .unsupported(let reason): throw .sql("0A000", reason)
-    case .tooManySteps:
+    case .tooManySteps, .tooMuchMemory:
       throw .sql("2201B", "regular expression failed: regular expression is too complex")
     case .stopped(let stop): throw .stopped(stop)
     }

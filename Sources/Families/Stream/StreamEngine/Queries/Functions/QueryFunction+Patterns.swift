@@ -18,99 +18,73 @@ extension QueryFunction {
   ]
 
   private static let firstFinding: MeteredBody = { values, meter in
-    guard let found = matches(values[0], values[1], meter, limit: 1)?.first else { return .null }
-    return found.group(values.count > 2 ? values[2].wholeNumber ?? 0 : 0)
+    search(values[1], for: values[0], meter, limit: 1) { text, matches, _ in
+      matches.first.map { group(values.dropFirst(2).first, of: $0, in: text) } ?? .null
+    }
   }
 
   private static let allFindings: MeteredBody = { values, meter in
-    let group = values.count > 2 ? values[2].wholeNumber ?? 0 : 0
-    return matches(values[0], values[1], meter).map { .list($0.map { $0.group(group) }) } ?? .null
+    search(values[1], for: values[0], meter) { text, matches, _ in
+      .list(matches.map { group(values.dropFirst(2).first, of: $0, in: text) })
+    }
   }
 
   private static let gaps: MeteredBody = { values, meter in
-    guard let found = matches(values[1], values[0], meter), let text = values[0].plainText else {
-      return .null
-    }
-    let letters = Array(text.unicodeScalars)
-    let starts = [0] + found.map(\.range.upperBound)
-    let ends = found.map(\.range.lowerBound) + [letters.count]
-    return .list(zip(starts, ends).map { .text(Finding.text(letters[$0..<max($0, $1)])) })
-  }
-
-  /// One place where a pattern fits.
-  private struct Finding {
-    var letters: [Unicode.Scalar]
-    var match: RegularExpression.Match
-
-    var range: Range<Int> { match[0] ?? 0..<0 }
-
-    func group(_ number: Int64) -> QueryValue {
-      guard number >= 0, number < Int64(match.count), let range = match[Int(number)] else {
-        return .null
-      }
-      return .text(Self.text(letters[range]))
-    }
-
-    static func text(_ letters: ArraySlice<Unicode.Scalar>) -> String {
-      String(String.UnicodeScalarView(letters))
-    }
-  }
-
-  /// - Returns: nil for a pattern that is none, or takes too long.
-  private static func matches(
-    _ pattern: QueryValue, _ value: QueryValue, _ meter: QueryMeter, limit: Int = .max
-  ) -> [Finding]? {
-    guard let pattern = pattern.plainText, let text = value.plainText else { return nil }
-    var options = RegularExpression.Options()
-    options.flavor = .perl
-    // At worst, every character is a match.
-    guard meter.allows(min(limit, text.utf8.count) * 128) else { return nil }
-    let letters = Array(text.unicodeScalars)
-    do throws(RegularExpressionFault) {
-      let expression = try RegularExpression(Array(pattern.utf8), options)
-      return try expression.matches(in: letters, limit: limit, budget: meter.budget).map {
-        Finding(letters: letters, match: $0)
-      }
-    } catch {
-      // Records an interruption, so that it is not mistaken for a null result.
-      _ = meter.allows()
-      return nil
+    search(values[0], for: values[1], meter) { text, matches, _ in
+      // Java does not split at an empty match at the start.
+      let ranges = matches.compactMap { $0[0] }.drop { $0.upperBound == 0 }
+      let (starts, ends) = ([0] + ranges.map(\.upperBound), ranges.map(\.lowerBound) + [text.count])
+      return .list(zip(starts, ends).map { .text(String(decoding: text[$0..<$1], as: UTF8.self)) })
     }
   }
 
   private static let replaced: MeteredBody = { values, meter in
-    guard let found = matches(values[1], values[0], meter), let text = values[0].plainText,
-      let template = values[2].plainText.map({ Array($0.unicodeScalars) })
-    else { return .null }
-    let letters = Array(text.unicodeScalars)
-    var output = ""
-    var place = 0
-    let references = template.count { $0 == "$" }
-    let sizeBytes = found.reduce(0) { $0 + template.count + references * $1.range.count }
-    guard meter.allowsText(sizeBytes) else { return .null }
-    for finding in found {
-      output += Finding.text(letters[place..<finding.range.lowerBound])
-      output += filled(template, finding)
-      place = finding.range.upperBound
+    guard let template = values[2].plainText else { return .null }
+    return search(values[0], for: values[1], meter) {
+      (text, matches, pattern) throws(RegularExpressionFault) in
+      guard !matches.isEmpty else { return values[0] }
+      let replacement = try JavaReplacement(template, for: pattern)
+      guard meter.allowsText(matches.reduce(0) { $0 + replacement.sizeBytes(for: $1) }) else {
+        return .null
+      }
+      var (output, end) = ([UInt8](), 0)
+      for match in matches {
+        guard let range = match[0] else { continue }
+        output += text[end..<range.lowerBound] + replacement.bytes(for: match, in: text)
+        end = range.upperBound
+      }
+      return .text(String(decoding: output + text[end...], as: UTF8.self))
     }
-    return .text(output + Finding.text(letters[place...]))
   }
 
-  /// `$1` stands for the first group.
-  private static func filled(_ template: [Unicode.Scalar], _ finding: Finding) -> String {
-    var output = String.UnicodeScalarView()
-    var place = 0
-    while place < template.count {
-      if template[place] == "$", place + 1 < template.count,
-        let digit = Int64(String(template[place + 1]))
-      {
-        output.append(contentsOf: (finding.group(digit).plainText ?? "").unicodeScalars)
-        place += 2
-      } else {
-        output.append(template[place])
-        place += 1
+  private static func group(_ number: QueryValue?, of match: PCREPattern.Match, in text: [UInt8])
+    -> QueryValue
+  {
+    let index = Int(number?.wholeNumber ?? 0)
+    guard match.indices.contains(index), let range = match[index] else { return .null }
+    return .text(String(decoding: text[range], as: UTF8.self))
+  }
+
+  /// As in ksqlDB, an invalid pattern gives null. A limit fails the statement.
+  private static func search(
+    _ value: QueryValue, for source: QueryValue, _ meter: QueryMeter, limit: Int = .max,
+    _ body: ([UInt8], [PCREPattern.Match], PCREPattern) throws(RegularExpressionFault) -> QueryValue
+  ) -> QueryValue {
+    guard let source = source.plainText, let text = value.plainText.map({ Array($0.utf8) }),
+      // At worst, every character is a match.
+      meter.allows(min(limit, text.count) * 128)
+    else { return .null }
+    do throws(RegularExpressionFault) {
+      let pattern = try PCREPattern(source, .java)
+      let matches = try pattern.matches(in: text, limit: limit, budget: meter.budget)
+      return try body(text, matches, pattern)
+    } catch {
+      switch error {
+      case .invalid: break
+      case .stopped(let stop): meter.fail(.stopped(stop))
+      default: meter.fail(.usage("the regular expression failed: \(error.message)"))
       }
+      return .null
     }
-    return String(output)
   }
 }

@@ -1,14 +1,45 @@
 import Core
 
-/// Redis's patterns: `*`, `?`, `[abc]`, `[^a-z]`, and `\` before a character that stands for
-/// itself.
+/// A wildcard pattern in which `*` matches any text.
 ///
-/// **Source:** Redis, util.c, stringmatchlen. **Differs:** a star never tries again after a later
-/// star has matched, so the work is O(pattern · text) and no pattern can be made slow.
-enum Glob {
+/// After a later star has matched, an earlier one is never tried again. So matching takes
+/// O(pattern × text) time and no memory.
+///
+/// **Source:** Redis, util.c, stringmatchlen.
+public struct Glob: Sendable {
+  /// The special characters besides `*`.
+  public enum Syntax: Sendable {
+    /// None, as in Elasticsearch's names of indexes and fields.
+    case starOnly
+    /// `?` for one character and `\` as the escape, as in Lucene's wildcard queries.
+    case lucene
+    /// `?` for one byte, classes such as `[^a-z]`, and `\` as the escape.
+    case redis
+  }
+
+  public typealias Bytes = UnsafeRawBufferPointer
+
+  public let pattern: String
+  private let syntax: Syntax
+
+  public init(_ pattern: String, _ syntax: Syntax = .starOnly) {
+    (self.pattern, self.syntax) = (pattern, syntax)
+  }
+
+  public func matches(_ text: String) -> Bool { matches(Array(text.utf8)) }
+
+  public func matches(_ text: [UInt8]) -> Bool {
+    var pattern = pattern
+    return pattern.withUTF8 { pattern in
+      text.withUnsafeBytes { Self.matches(Bytes(pattern), $0, syntax) }
+    }
+  }
+
+  /// - Parameter ignoringCase: folds ASCII letters only.
   /// - Parameter interrupt: once it is set, the result is false and must be discarded.
-  static func matches(
-    _ pattern: Word, _ text: Word, ignoringCase: Bool = false, interrupt: InterruptFlag? = nil
+  public static func matches(
+    _ pattern: Bytes, _ text: Bytes, _ syntax: Syntax = .redis, ignoringCase: Bool = false,
+    interrupt: InterruptFlag? = nil
   ) -> Bool {
     var patternIndex = 0
     var textIndex = 0
@@ -22,10 +53,13 @@ enum Glob {
         continue
       }
       if patternIndex < pattern.count,
-        let next = step(pattern, patternIndex, text[textIndex], ignoringCase)
+        let next = step(pattern, patternIndex, text[textIndex], syntax, ignoringCase)
       {
-        patternIndex = next
         textIndex += 1
+        while syntax == .lucene, pattern[patternIndex] == UInt8(ascii: "?"), textIndex < text.count,
+          UTF8.isContinuation(text[textIndex])
+        { textIndex += 1 }
+        patternIndex = next
         continue
       }
       guard starPattern >= 0 else { return false }
@@ -40,21 +74,23 @@ enum Glob {
     return patternIndex == pattern.count
   }
 
-  /// Where the pattern goes on if its next element matches a byte; nil if it does not.
+  /// The index after an element of the pattern, if that element matches a byte.
   private static func step(
-    _ pattern: Word, _ index: Int, _ byte: UInt8, _ ignoringCase: Bool
+    _ pattern: Bytes, _ index: Int, _ byte: UInt8, _ syntax: Syntax, _ ignoringCase: Bool
   ) -> Int? {
     switch pattern[index] {
-    case UInt8(ascii: "?"): return index + 1
-    case UInt8(ascii: "["): return matchClass(pattern, index + 1, byte, ignoringCase)
-    case UInt8(ascii: "\\") where index + 1 < pattern.count:
+    case UInt8(ascii: "?") where syntax != .starOnly:
+      return syntax == .lucene && UTF8.isContinuation(byte) ? nil : index + 1
+    case UInt8(ascii: "[") where syntax == .redis:
+      return matchClass(pattern, index + 1, byte, ignoringCase)
+    case UInt8(ascii: "\\") where syntax != .starOnly && index + 1 < pattern.count:
       return same(pattern[index + 1], byte, ignoringCase) ? index + 2 : nil
     default: return same(pattern[index], byte, ignoringCase) ? index + 1 : nil
     }
   }
 
   private static func matchClass(
-    _ pattern: Word, _ start: Int, _ byte: UInt8, _ ignoringCase: Bool
+    _ pattern: Bytes, _ start: Int, _ byte: UInt8, _ ignoringCase: Bool
   ) -> Int? {
     var index = start
     let isNegated = index < pattern.count && pattern[index] == UInt8(ascii: "^")
