@@ -1,4 +1,5 @@
 import Core
+import TextAnalysis
 
 /// What the prompt offers: names of commands, options, queues and exchanges.
 extension QueueSession: Prompting {
