@@ -1,5 +1,6 @@
 import Core
 import EngineHost
+import RegularExpressions
 import Workbench
 
 /// Suggests the line to type when a user enters a command of another shell or another family.
