@@ -156,12 +156,12 @@ let libraries: [Target] = [
   module("Libraries/DataFormats", uses: ["Core"]),
   module("Libraries/DateTime", uses: ["Core"]),
   module("Libraries/Digests", uses: ["Core"]),
-  module("Libraries/Geo", uses: ["Core"]),
+  module("Libraries/Geo"),
   module("Libraries/JavaScript", uses: ["Core", "DateTime", "RegularExpressions", "UnicodeText"]),
   module("Libraries/RegularExpressions", uses: ["CPCRE2", "Core"]),
-  module("Libraries/Storage", uses: ["Compression", "Containers", "Core"]),
-  module("Libraries/TextAnalysis", uses: ["Core", "CStemmer", "UnicodeText"], library: "stemmer"),
-  module("Libraries/UnicodeText", uses: ["CUTF8Proc", "Core"]),
+  module("Libraries/Storage", uses: ["Compression", "Core"]),
+  module("Libraries/TextAnalysis", uses: ["CStemmer", "Core", "UnicodeText"], library: "stemmer"),
+  module("Libraries/UnicodeText", uses: ["CUTF8Proc"]),
 ]
 
 /// The libraries that every engine may import.
@@ -188,7 +188,7 @@ func targets(of family: Family) -> [Target] {
 let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["Core"]),
   module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
-  module("Runtime/Server", uses: ["Core", "EngineHost", "TLS", "Workbench"]),
+  module("Runtime/Server", uses: ["Core", "Digests", "EngineHost", "Workbench"]),
   module("Runtime/Workbench", uses: ["ChangeCapture", "Core", "EngineHost", "Topologies"]),
 ]
 
@@ -196,8 +196,8 @@ let lab: [Target] = [
   module("Lab/ChangeCapture", uses: ["Core"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
   module("Lab/Demos", uses: ["ChangeCapture", "Core", "Simulation", "Topologies"]),
-  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "Core", "Digests"]),
-  module("Lab/Topologies", uses: ["Containers", "Core", "Digests", "Simulation"]),
+  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Core"]),
+  module("Lab/Topologies", uses: ["Core", "Simulation"]),
 ]
 
 let interface: [Target] = [
@@ -214,13 +214,13 @@ let interface: [Target] = [
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Core", "Demos", "EngineHost", "ImportExport", "Rendering",
-      "RegularExpressions", "Samples", "Simulation", "Topologies", "Workbench",
+      "ChangeCapture", "Compression", "Core", "DateTime", "Demos", "EngineHost", "ImportExport",
+      "RegularExpressions", "Rendering", "Samples", "Simulation", "Topologies", "Workbench",
     ]),
 ]
 
 let platform: [Target] = [
-  module("Platform/Sockets", uses: ["Core", "CSockets", "TLS"]),
+  module("Platform/Sockets", uses: ["CSockets", "Core", "TLS"]),
   module("Platform/TLS", uses: ["COpenSSL", "Core", "Digests"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),

@@ -1,4 +1,3 @@
-import Cluster
 import Compression
 import Core
 import Server

@@ -1,10 +1,10 @@
-import Cluster
 import Core
 import EngineHost
 import KeyValueFamily
 import QueueFamily
 import SearchFamily
 import Server
+import Topologies
 import Workbench
 
 /// Clients without sockets: what they send goes in, what they are to get comes out, and time stands

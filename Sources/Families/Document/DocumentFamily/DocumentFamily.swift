@@ -1,5 +1,4 @@
 import ChangeCapture
-import Cluster
 import Core
 import DocumentEngine
 import MongoWire

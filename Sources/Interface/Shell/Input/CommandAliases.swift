@@ -49,7 +49,7 @@ struct CommandAliases {
 
   private func line(for text: String, in family: Family) -> String? {
     let programs = { (family: Family) in family.shellSupport.clientPrograms.map { Glob($0) } }
-    let home = workbench.families.first { programs($0).contains { $0.match(text) != nil } }
+    let home = workbench.families.first { programs($0).contains { $0.captures(of: text) != nil } }
     if let home { return home.name == family.name ? "You are there: type a statement." : home.name }
     let equivalents = family.shellSupport.equivalents
     for alias in CommandAlias.all {

@@ -34,7 +34,7 @@ public struct FamilyHints {
     let text = CommandAliases.normalized(String(statement.prefix(Self.lengthMax)))
     let whole = statement.hasSuffix(";") ? text + ";" : text
     let match = workbench.families.first { other in
-      other.shellSupport.typicalStatements.contains { Glob($0).match(whole) != nil }
+      other.shellSupport.typicalStatements.contains { Glob($0).captures(of: whole) != nil }
     }
     // A family whose scripts share a language's file extension also has its keywords and comments.
     if let match,

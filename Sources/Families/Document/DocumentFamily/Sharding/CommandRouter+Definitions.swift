@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import DocumentEngine
+import Topologies
 
 /// Commands that change, list and measure collections and indexes.
 extension CommandRouter {

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import DocumentEngine
+import Topologies
 
 /// `find`, `aggregate`, `count`, `distinct` and `explain`.
 ///

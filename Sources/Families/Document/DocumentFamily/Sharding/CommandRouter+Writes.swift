@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import DocumentEngine
+import Simulation
+import Topologies
 
 /// `insert`, `update`, `delete` and `findAndModify`.
 ///

@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import DocumentEngine
+import Topologies
 
 /// The field that a collection is sharded by, and what documents and filters say about its value.
 struct ShardKeyPattern: Equatable {

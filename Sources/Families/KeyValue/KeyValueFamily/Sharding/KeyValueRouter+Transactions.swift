@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import KeyValueEngine
+import Topologies
 
 /// MULTI and WATCH. A transaction runs on one shard.
 ///

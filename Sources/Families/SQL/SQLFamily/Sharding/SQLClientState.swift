@@ -1,5 +1,6 @@
-import Cluster
 import Core
+import Simulation
+import Topologies
 
 /// The part of a client's session that the router keeps, because it must not depend on which shard
 /// ran the last statement.

@@ -1,7 +1,7 @@
-import Cluster
 import Core
 import SQLEngine
 import SQLSyntax
+import Topologies
 
 /// Prepared statements and cursors.
 ///

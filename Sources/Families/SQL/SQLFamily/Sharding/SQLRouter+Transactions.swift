@@ -1,6 +1,7 @@
-import Cluster
 import Core
 import SQLSyntax
+import Simulation
+import Topologies
 
 /// Transactions. A shard joins one when it first runs a statement of it.
 extension SQLRouter {

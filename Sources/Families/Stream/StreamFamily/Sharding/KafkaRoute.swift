@@ -1,6 +1,6 @@
-import Cluster
 import Core
 import StreamEngine
+import Topologies
 
 /// A Kafka client's request on its way to the brokers. The client sees one broker.
 ///

@@ -1,4 +1,5 @@
 import Core
+import DataFormats
 
 /// Decoding from the protocol, and the form that journals store.
 ///
@@ -208,7 +209,7 @@ struct ServerPlace: Equatable {
     guard let colon = text.lastIndex(of: ":"), let port = Int32(text[text.index(after: colon)...])
     else { return }
     let host = text[..<colon].filter { $0 != "[" && $0 != "]" }
-    guard let address = InternetAddress.bytes(of: host) else { return }
+    guard let address = IPAddressText.bytes(of: host) else { return }
     (self.address, self.port) = (address, port)
   }
 }
