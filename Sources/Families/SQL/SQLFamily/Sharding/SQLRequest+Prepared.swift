@@ -109,7 +109,8 @@ extension SQLRequest {
     let text =
       "DECLARE \(Deparser.quoted(declare.name.text)) \(options)SCROLL CURSOR "
       + "\(declare.isHeld ? "WITH HOLD " : "")FOR SELECT \(items.joined(separator: ", ")) "
-      + "FROM (VALUES \(values.joined(separator: ", "))) AS gathered\(rows.isEmpty ? " LIMIT 0" : "");"
+      + "FROM (VALUES \(values.joined(separator: ", "))) AS gathered"
+      + (rows.isEmpty ? " LIMIT 0;" : ";")
     return try run([(try cluster.home(), ClientStatement(Array(text.utf8)))], isWrite: false)
   }
 }

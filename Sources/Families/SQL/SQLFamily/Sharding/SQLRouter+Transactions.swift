@@ -68,7 +68,8 @@ extension SQLRouter {
     guard level == "serializable" || level == "repeatable read", !request.state.readNodes.isEmpty
     else { return [] }
     return [
-      "WARNING:  \(level.uppercased()) held only within each shard: the shards took their snapshots at different times"
+      "WARNING:  \(level.uppercased()) held only within each shard: "
+        + "the shards took their snapshots at different times"
     ]
   }
 
