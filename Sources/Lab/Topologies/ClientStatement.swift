@@ -42,11 +42,6 @@ package struct ClientStatement: Sendable {
     if case .text(_, let parameters) = content { parameters } else { .none }
   }
 
-  /// The parameters of a text.
-  package var parameters: Parameters {
-    if case .text(_, let parameters) = content { parameters } else { .none }
-  }
-
   /// The same with another text.
   package func replacingText(with new: [UInt8]) -> ClientStatement {
     guard case .text(_, let parameters) = content else { return self }
