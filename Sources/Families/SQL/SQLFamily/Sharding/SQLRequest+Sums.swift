@@ -1,5 +1,6 @@
 import Core
 import SQLSyntax
+import Simulation
 import Topologies
 
 /// Counts and sums: each shard adds up its own rows, and only the results move.

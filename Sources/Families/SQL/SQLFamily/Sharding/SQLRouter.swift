@@ -1,6 +1,7 @@
 import Core
 import SQLEngine
 import SQLSyntax
+import Simulation
 import Topologies
 
 /// Routes sql statements, using the engine's parser. Tables with the shard key are distributed by

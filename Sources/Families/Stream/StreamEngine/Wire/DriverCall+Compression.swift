@@ -12,7 +12,7 @@ extension DriverCall {
       guard header.attributes.compression != .zstd else {
         throw .kafka(
           "UnsupportedCompressionTypeException", .unsupported,
-          "Zstandard batches need version \(zstdVersion) of the \(message.name) request")
+          "Zstandard batches need version \(zstdVersion) of the \(sent.name) request")
       }
       rest = rest.dropFirst(header.sizeBytes)
     }
