@@ -17,29 +17,8 @@ struct IndexCommands {
     }
     try session.names.refuseSystem(relation)
     let builder = RelationBuilder(session: session, relation: relation)
-    var keys: [IndexDefinition.Key] = []
-    var names: [String] = []
-    for element in statement.elements {
-      var attribute: Int?
-      if case .column(let reference) = element.expression.kind, reference.table == nil {
-        guard let index = relation.attribute(named: reference.column.text) else {
-          throw .undefinedColumn(reference.column.text, at: reference.span)
-        }
-        attribute = index
-      }
-      let bound = try builder.bindOwn(element.expression, .index)
-      if bound.isVolatile {
-        throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
-      }
-      names.append(attribute.map { relation.columns[$0].name } ?? "expr")
-      let isDescending = element.direction == .descending
-      keys.append(
-        IndexDefinition.Key(
-          attribute: attribute, syntax: element.expression, bound: bound,
-          isDescending: isDescending,
-          nullsFirst: element.nulls == .unspecified ? isDescending : element.nulls == .first,
-          operatorClass: element.unusualClass))
-    }
+    let keys = try keys(of: statement, on: relation, builder)
+    let names = keys.map { $0.attribute.map { relation.columns[$0].name } ?? "expr" }
     let name =
       statement.name?.text
       ?? session.names.freeName([relation.name] + names + ["idx"], in: relation.schema)
@@ -50,8 +29,7 @@ struct IndexCommands {
     }
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: relation.schema, name: name,
-      relation: relation.id,
-      keys: keys, isUnique: statement.isUnique)
+      relation: relation.id, keys: keys, isUnique: statement.isUnique)
     index.isNullsDistinct = !statement.nullsNotDistinct
     index.method = statement.method?.text ?? "btree"
     if let filter = statement.filter {
@@ -70,6 +48,33 @@ struct IndexCommands {
       relation.isPartitioned && !statement.isOnly ? session.catalog.children(of: relation.id) : []
     for child in heirs { try session.partitions.equip(child, withIndex: index.id, of: relation) }
     return session.tag("CREATE INDEX")
+  }
+
+  private func keys(
+    of statement: CreateIndexStatement, on relation: Relation, _ builder: RelationBuilder
+  ) throws(EngineError) -> [IndexDefinition.Key] {
+    var keys: [IndexDefinition.Key] = []
+    for element in statement.elements {
+      var attribute: Int?
+      if case .column(let reference) = element.expression.kind, reference.table == nil {
+        guard let index = relation.attribute(named: reference.column.text) else {
+          throw .undefinedColumn(reference.column.text, at: reference.span)
+        }
+        attribute = index
+      }
+      let bound = try builder.bindOwn(element.expression, .index)
+      if bound.isVolatile {
+        throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
+      }
+      let isDescending = element.direction == .descending
+      keys.append(
+        IndexDefinition.Key(
+          attribute: attribute, syntax: element.expression, bound: bound,
+          isDescending: isDescending,
+          nullsFirst: element.nulls == .unspecified ? isDescending : element.nulls == .first,
+          operatorClass: element.unusualClass))
+    }
+    return keys
   }
 
   func alter(_ index: IndexDefinition, _ actions: [AlterTableAction])
