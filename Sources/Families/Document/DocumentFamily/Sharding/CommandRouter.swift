@@ -31,6 +31,8 @@ struct CommandRouter {
   }
 
   func run() throws(EngineError) -> BSONDocument {
+    // Every command of the transaction was refused, so there is nothing to roll back.
+    if command.name == "abortTransaction" { return ["ok": 1.0] }
     try checkSupport()
     switch command.name {
     case "renameCollection": return try rename()
