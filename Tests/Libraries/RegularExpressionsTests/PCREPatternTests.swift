@@ -46,7 +46,8 @@ import Testing
       (#"\Qa.\E+"#, "", "ab a..", "ab <a..>"), ("a.", "l", "aba.", "ab<a.>"),
       (#"\uD83D\uDE00\0101"#, "", "😀A", "<😀A>"), ("(?<=a{1,3})b", "", "b aab", "b aa<b>"),
       (#"(a)\11"#, "", "aa1", "<aa1>"), ("a{", "", "", "invalid"), (#"\y"#, "", "", "invalid"),
-      ("a)(b", "", "", "invalid"), (#"\p{InGreek}"#, "", "", "unsupported"),
+      ("a)(b", "", "", "invalid"), ("(?i)*", "", "", "invalid"), ("[a&&]", "", "a", "<a>"),
+      (#"a\Z?"#, "", "ab", "<a>b"), (#"\p{InGreek}"#, "", "", "unsupported"),
     ]
     check(rows, .java)
     check([("a|ab", "", "ab", "<ab>"), ("a", "", "a\n", "a\n")], .java, matchesWhole: true)
@@ -70,11 +71,15 @@ import Testing
       (#"(?<=\$\s*)\d+"#, "", "1 $ 22", "1 $ <22>"), ("(?<!^é*)b", "", "éébb", "ééb<b>"),
       (#"[\w--\d]+"#, "v", "a1", "<a>1"), (#"[\u0080-\uffff]"#, "", "😀", "<😀>"),
       ("a++", "", "", "invalid"), ("(?i)a", "", "", "invalid"), (#"\y"#, "u", "", "invalid"),
-      (#"[\uD800-\uDBFF]"#, "", "", "unsupported"), ("(?<=(a+))b", "", "", "unsupported"),
+      (#"[\uD800-\uDBFF]"#, "", "", "unsupported"), (#"(a)(?<=\1+)"#, "", "", "unsupported"),
+      (#"[\w-a]"#, "u", "", "invalid"),
     ]
     check(rows, .ecmaScript)
     let loop = try PCREPattern("(?:(a)|(?<x>b))*", .ecmaScript)
     #expect(try loop.matches(in: "ab", limit: 1, budget: nil) == [[0..<2, nil, 1..<2]])
+    #expect(try PCREPattern("(a*)?b", .ecmaScript).matches(in: "b", budget: nil) == [[0..<1, nil]])
+    let behind = try PCREPattern("(?<=(é+)(x)?)(b)", .ecmaScript)
+    #expect(try behind.matches(in: "aééb", budget: nil) == [[5..<6, 1..<5, nil, 5..<6]])
   }
 
   @Test func `Lucene has its own operators and takes the longest match`() {

@@ -43,7 +43,9 @@ extension PatternTranslator {
         try addItem(to: &set, allowsNesting: hasOperators)
         continue
       }
-      if first == nil {
+      if !isScript, set.members.isEmpty, set.nested.isEmpty {
+        // Java ignores a missing operand.
+      } else if first == nil {
         first = set
       } else {
         conditions += "(?\(isSubtracting ? "!" : "=")\(set.pattern))"
@@ -51,8 +53,8 @@ extension PatternTranslator {
       if isEnd { break }
       (set, isSubtracting) = (CharacterSet(), isMinus)
     }
-    if let first, !conditions.isEmpty {
-      set = CharacterSet(nested: ["(?:\(conditions)\(first.pattern))"])
+    if let first {
+      set = conditions.isEmpty ? first : CharacterSet(nested: ["(?:\(conditions)\(first.pattern))"])
     }
     return (isNegated ? set.inverted : set).pattern
   }
@@ -69,9 +71,13 @@ extension PatternTranslator {
     if allowsNesting, !isQuoting, reader.skip("[") {
       return set.nested.append(try characterClass())
     }
-    guard let low = try classCharacter(orAddTo: &set) else { return }
+    let low = try classCharacter(orAddTo: &set)
     let isRange =
       !isQuoting && !reader.isAt("-]") && !(allowsNesting && reader.isAt(isScript ? "--" : "-["))
+    guard let low else {
+      if isStrict, isRange, reader.isAt("-") { throw .invalid("Invalid character class") }
+      return
+    }
     guard isRange, reader.skip("-") else { return set.members += try members(checking: low...low) }
     if let high = try classCharacter(orAddTo: &set) {
       guard low <= high else { throw .invalid("Range out of order in character class") }

@@ -6,8 +6,8 @@ import CPCRE2
 /// PCRE2 with another meaning. Group `N` is emitted with the name `gN`.
 ///
 /// **Source:** `java.util.regex.Pattern` of Java 21; ECMAScript 2024, 22.2 and annex B.1.2.
-/// **Differs:** ECMAScript patterns match code points even without the `u` flag, and a loop may end
-/// with an empty iteration.
+/// **Differs:** ECMAScript patterns match code points even without the `u` flag, and a `+` loop may
+/// end with an empty iteration.
 struct PatternTranslator {
   /// A translated part of a pattern.
   struct Fragment {
@@ -65,6 +65,7 @@ struct PatternTranslator {
 
   private mutating func parse() throws(RegularExpressionFault) {
     result.text = try alternatives().forward
+    result.groupCount = groupCount
     guard reader.peek == nil else { throw .invalid("Unmatched ')'") }
   }
 
@@ -118,8 +119,13 @@ struct PatternTranslator {
   private mutating func term() throws(RegularExpressionFault) -> Fragment {
     let firstGroup = groupCount + 1
     let isGroup = !isQuoting && reader.isAt("(")
-    let isAssertion = ["^", "$", #"\b"#, #"\B"#, "(?<=", "(?<!"].contains(where: reader.isAt)
+    let isAssertion =
+      ["^", "$", #"\b"#, #"\B"#, "(?<=", "(?<!"].contains(where: reader.isAt)
+      || isStrict && (reader.isAt("(?=") || reader.isAt("(?!"))
+      || !isScript && [#"\A"#, #"\z"#, #"\Z"#, #"\G"#].contains(where: reader.isAt)
     var fragment = try atom()
+    // Inline flags cannot be repeated.
+    if fragment.forward.isEmpty { return fragment }
     skipIgnored()
     var isRepeated = false
     while !isQuoting, let quantifier = try quantifier() {
@@ -127,6 +133,9 @@ struct PatternTranslator {
       if isScript, groupCount >= firstGroup {
         fragment = fragment.wrapped("(?<loop\(result.loops.count)>", ")")
         result.loops.append(firstGroup..<groupCount + 1)
+        if ["*", "?", "{0,"].contains(where: quantifier.hasPrefix) {
+          fragment = fragment.wrapped("(?:", "(?=(?C\(Translation.emptyIterationCallout))))")
+        }
       }
       if isRepeated || isAssertion { fragment = fragment.wrapped("(?:", ")") }
       if isRepeated, dialect == .java, !quantifier.hasPrefix("{") {
@@ -191,7 +200,7 @@ struct PatternTranslator {
     if reader.skip(">") { return Fragment(forward: "(?>\(try groupBody().forward))") }
     let outer = flags
     readFlags()
-    if reader.skip(")") { return .symmetric("(?:)") }
+    if reader.skip(")") { return .symmetric("") }
     guard reader.skip(":") else { throw .invalid("Unknown inline modifier") }
     defer { flags = outer }
     return try groupBody().wrapped("(?:", ")")
@@ -230,7 +239,7 @@ struct PatternTranslator {
       }
       result.groupNames.append((name, index))
     }
-    return Fragment(forward: "(?<g\(index)>\(try groupBody().forward))")
+    return try groupBody().wrapped("(?<g\(index)>", ")")
   }
 
   private static func isNameCharacter(_ character: Character) -> Bool {
@@ -245,10 +254,11 @@ struct PatternTranslator {
     guard PCRECode.error(in: native) == PCRE2_ERROR_LOOKBEHIND_NOT_FIXED_LENGTH else {
       return Fragment(forward: native, backward: mirrored)
     }
-    guard let backward = body.backward, result.lookbehinds.count < 254 else {
-      throw .unsupported("a capturing group in a lookbehind of variable length is not supported")
+    guard let backward = body.backward, result.lookbehinds.count < 250 else {
+      throw .unsupported("a lookbehind of variable length is not supported with this content")
     }
     result.lookbehinds.append(try PCRECode(backward, result.options))
-    return Fragment(forward: "(?\(sign)(?C\(result.lookbehinds.count)))", backward: mirrored)
+    let number = result.lookbehinds.count
+    return Fragment(forward: "(?\(sign)(?C\(number))(?<behind\(number)>))", backward: mirrored)
   }
 }

@@ -17,7 +17,11 @@ final class PCRECode: Sendable {
       // Callouts take space. One callout per starting position still allows an interrupt.
       (code, status) = Self.compile("(?C0)" + text, options)
     }
-    guard let code else { throw .invalid(Self.message(for: status)) }
+    guard let code else {
+      let reason = Self.message(for: status)
+      throw status == PCRE2_ERROR_LOOKBEHIND_NOT_FIXED_LENGTH
+        ? .unsupported(reason) : .invalid(reason)
+    }
     address = UInt(bitPattern: code)
   }
 
@@ -29,6 +33,7 @@ final class PCRECode: Sendable {
     return Int(count)
   }
 
+  /// 0 if the pattern has no such group.
   func number(ofGroup name: String) -> Int {
     max(0, Int(pcre2_substring_number_from_name_8(pointer, name)))
   }

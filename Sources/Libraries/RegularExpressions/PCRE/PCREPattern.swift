@@ -35,7 +35,7 @@ public struct PCREPattern: Sendable {
   /// Lookbehinds of variable length, compiled to match the reversed subject.
   let lookbehinds: [PCRECode]
   let findsLongest: Bool
-  /// PCRE2's number for each group, starting with the whole match.
+  /// PCRE2's number for each group, starting with the whole match; 0 inside ``lookbehinds``.
   private let groupNumbers: [Int]
   private let loops: [(number: Int, groups: Range<Int>)]
   /// The named groups of a translated pattern, in order.
@@ -68,10 +68,11 @@ public struct PCREPattern: Sendable {
     lookbehinds = translation.lookbehinds
     findsLongest = if case .lucene = dialect { true } else { false }
     groupNames = translation.groupNames
-    groupNumbers = (0...code.groupCount - translation.loops.count).map {
+    groupNumbers = (0...(dialect == .pcre ? code.groupCount : translation.groupCount)).map {
       $0 == 0 || dialect == .pcre ? $0 : code.number(ofGroup: "g\($0)")
     }
     loops = translation.loops.enumerated().map { (code.number(ofGroup: "loop\($0)"), $1) }
+      .filter { $0.0 > 0 }
   }
 
   /// The matches that do not overlap, from left to right.
@@ -125,9 +126,9 @@ public struct PCREPattern: Sendable {
 
   /// Reads PCRE2's vector of offsets, in which an unset group has -1.
   func match(from offsets: UnsafeMutablePointer<Int>) -> Match {
-    var match = groupNumbers.map { number -> Range<Int>? in
+    var match = groupNumbers.enumerated().map { index, number -> Range<Int>? in
       let (start, end) = (offsets[2 * number], offsets[2 * number + 1])
-      return start < 0 ? nil : min(start, end)..<end
+      return start < 0 || index > 0 && number == 0 ? nil : min(start, end)..<end
     }
     for (number, groups) in loops {
       for group in groups where match[group]?.lowerBound ?? 0 < offsets[2 * number] {
@@ -140,10 +141,14 @@ public struct PCREPattern: Sendable {
 
 /// A pattern in PCRE2's syntax, with what is needed to report its groups as the original would.
 struct Translation {
+  /// Fails if the last captured group is empty: ECMAScript rejects an empty optional iteration.
+  static let emptyIterationCallout = 254
+
   var text = ""
+  var groupCount = 0
   var options: UInt32 = 0
   var groupNames: [(name: String, index: Int)] = []
-  /// The callout `(?C1)` runs the first one, and so on.
+  /// The callout `(?C1)` runs the first one, and the hidden group `behind1` records where.
   var lookbehinds: [PCRECode] = []
   /// ECMAScript clears a loop's groups on each iteration, and PCRE2 does not. So the hidden group
   /// `loopN` captures the last iteration, and groups that begin before it are cleared afterward.

@@ -35,7 +35,9 @@ final class PCRESearch {
   {
     let allocator = makeContexts()
     let data = pcre2_match_data_create_from_pattern_8(pattern.code.pointer, allocator)
-    if !pattern.lookbehinds.isEmpty { lookbehindData = pcre2_match_data_create_8(1, allocator) }
+    if let groupCount = pattern.lookbehinds.map(\.groupCount).max() {
+      lookbehindData = pcre2_match_data_create_8(UInt32(groupCount + 1), allocator)
+    }
     defer {
       pcre2_match_data_free_8(data)
       pcre2_match_data_free_8(lookbehindData)
@@ -49,7 +51,7 @@ final class PCRESearch {
       while offset < subject.count, UTF8.isContinuation(subject[offset]) { offset += 1 }
       remainingSteps = Self.stepCountMax + 64 * subject.count
       guard try run(code, subject, from: offset, isAnchored: isSticky, data) else { break }
-      let match = pattern.match(from: pcre2_get_ovector_pointer_8(data))
+      let match = try readMatch(pcre2_get_ovector_pointer_8(data))
       guard let whole = match[0] else { break }
       found.append(match)
       offset = max(offset + 1, whole.isEmpty ? whole.upperBound + 1 : whole.upperBound)
@@ -60,6 +62,27 @@ final class PCRESearch {
       }
     }
     return found
+  }
+
+  /// Runs each reversed lookbehind again where it last matched, to get its groups.
+  private func readMatch(_ offsets: UnsafeMutablePointer<Int>) throws(RegularExpressionFault)
+    -> PCREPattern.Match
+  {
+    var match = pattern.match(from: offsets)
+    for (index, code) in pattern.lookbehinds.enumerated() where code.groupCount > 0 {
+      let marker = pattern.code.number(ofGroup: "behind\(index + 1)")
+      guard marker > 0, offsets[2 * marker] >= 0,
+        try matchesBackward(code, from: offsets[2 * marker]),
+        let reversed = pcre2_get_ovector_pointer_8(lookbehindData)
+      else { continue }
+      for group in match.indices {
+        let number = code.number(ofGroup: "g\(group)")
+        guard number > 0, reversed[2 * number] >= 0 else { continue }
+        match[group] =
+          subject.count - reversed[2 * number + 1]..<subject.count - reversed[2 * number]
+      }
+    }
+    return match
   }
 
   /// Sets ``context``, and returns the general context that holds the allocator.
@@ -78,7 +101,7 @@ final class PCRESearch {
       context,
       { block, this in
         guard let block, let search = PCRESearch.at(this) else { return PCRE2_ERROR_CALLOUT }
-        return search.callout(Int(block.pointee.callout_number), at: block.pointee.current_position)
+        return search.callout(block)
       }, this)
     return allocator
   }
@@ -114,7 +137,8 @@ final class PCRESearch {
   }
 
   /// - Returns: 0 to continue, 1 to backtrack, or an error to end the match.
-  private func callout(_ number: Int, at offset: Int) -> Int32 {
+  private func callout(_ block: UnsafeMutablePointer<pcre2_callout_block_8>) -> Int32 {
+    let (number, offset) = (Int(block.pointee.callout_number), block.pointee.current_position)
     remainingSteps -= 1
     // One item, such as `a*`, can cross the whole subject.
     workSincePoll += 16 + abs(offset - lastOffset)
@@ -123,6 +147,9 @@ final class PCRESearch {
       workSincePoll = 0
       if remainingSteps < 0 { fault = .tooManySteps }
       guard poll(taking: 0) else { return PCRE2_ERROR_CALLOUT }
+    }
+    if number == Translation.emptyIterationCallout, block.pointee.capture_last > 0 {
+      return block.pointee.offset_vector[2 * Int(block.pointee.capture_last)] == offset ? 1 : 0
     }
     guard number > 0, number <= pattern.lookbehinds.count else { return 0 }
     do throws(RegularExpressionFault) {
