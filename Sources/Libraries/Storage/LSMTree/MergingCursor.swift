@@ -1,8 +1,10 @@
+import Containers
+
 /// Shows the entries of several sources as one ordered sequence: a heap of cursors.
 ///
 /// A plain value without an owner: whoever made it frees it. ``next()`` follows a seek forwards,
 /// ``previous()`` one backwards; to turn, seek.
-struct MergingCursor {
+struct MergingCursor: HeapOrder {
   let sources: [SourceCursor]
   /// Indices of the valid sources, the one whose turn it is first.
   private let heap: UnsafeMutablePointer<Int>
@@ -98,21 +100,11 @@ struct MergingCursor {
 
   @inline(__always)
   private func sink(_ start: Int) {
-    var place = start
-    let moved = heap[start]
-    while true {
-      var child = 2 &* place &+ 1
-      if child >= count { break }
-      if child &+ 1 < count, isBefore(heap[child &+ 1], heap[child]) { child &+= 1 }
-      if !isBefore(heap[child], moved) { break }
-      heap[place] = heap[child]
-      place = child
-    }
-    heap[place] = moved
+    siftDown(start, in: UnsafeMutableBufferPointer(start: heap, count: count))
   }
 
   @inline(__always)
-  private func isBefore(_ a: Int, _ b: Int) -> Bool {
+  func precedes(_ a: Int, _ b: Int) -> Bool {
     let x = entries[a]
     let y = entries[b]
     if x.pointee.prefix != y.pointee.prefix {

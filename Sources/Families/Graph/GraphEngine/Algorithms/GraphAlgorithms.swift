@@ -1,3 +1,4 @@
+import Containers
 import Core
 
 /// Algorithms over a projected graph. Each polls the budget once a round.
@@ -153,10 +154,10 @@ enum GraphAlgorithms {
   ) throws(EngineError) -> (places: [Int], costs: [Double])? {
     var distances = [Double](repeating: .infinity, count: graph.count)
     var before = [Int](repeating: -1, count: graph.count)
-    var queue = NodeQueue()
+    var queue = BinaryHeap(NearestFirst())
     distances[start] = 0
-    queue.insert(start, estimate(start))
-    while let (node, distance) = queue.popNearest() {
+    queue.insert((start, estimate(start)))
+    while let (node, distance) = queue.popFirst() {
       if node == end { break }
       guard distance == distances[node] + estimate(node) else { continue }
       try context.step()
@@ -166,7 +167,7 @@ enum GraphAlgorithms {
         guard total < distances[neighbour] else { continue }
         distances[neighbour] = total
         before[neighbour] = node
-        queue.insert(neighbour, total + estimate(neighbour))
+        queue.insert((neighbour, total + estimate(neighbour)))
       }
     }
     guard distances[end].isFinite else { return nil }
@@ -215,36 +216,8 @@ enum GraphAlgorithms {
   }
 }
 
-/// Nodes by their distance, the nearest first: a binary heap.
-struct NodeQueue {
-  private var entries: [(node: Int, distance: Double)] = []
+private struct NearestFirst: HeapOrder {
+  typealias Element = (node: Int, distance: Double)
 
-  mutating func insert(_ node: Int, _ distance: Double) {
-    entries.append((node, distance))
-    var place = entries.count - 1
-    while place > 0, entries[(place - 1) / 2].distance > entries[place].distance {
-      entries.swapAt(place, (place - 1) / 2)
-      place = (place - 1) / 2
-    }
-  }
-
-  mutating func popNearest() -> (node: Int, distance: Double)? {
-    guard let first = entries.first, let last = entries.popLast() else { return nil }
-    guard !entries.isEmpty else { return first }
-    entries[0] = last
-    var place = 0
-    while true {
-      let (left, right) = (2 * place + 1, 2 * place + 2)
-      var smallest = place
-      if left < entries.count, entries[left].distance < entries[smallest].distance {
-        smallest = left
-      }
-      if right < entries.count, entries[right].distance < entries[smallest].distance {
-        smallest = right
-      }
-      if smallest == place { return first }
-      entries.swapAt(place, smallest)
-      place = smallest
-    }
-  }
+  func precedes(_ a: Element, _ b: Element) -> Bool { a.distance < b.distance }
 }

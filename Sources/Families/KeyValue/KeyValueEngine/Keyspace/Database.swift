@@ -71,9 +71,7 @@ struct Database {
     table.replace(entry, with: newEntry, hash: table.hash(newEntry.key))
     if let expiry { newEntry.setExpiry(expiry) }
     switch (entry.hasExpiry, expiry != nil) {
-    case (true, true):
-      expiries.replace(entry, with: newEntry)
-      expiries.reorder(newEntry)
+    case (true, true): expiries.replace(entry, with: newEntry)
     case (true, false): expiries.remove(entry)
     case (false, true): expiries.insert(newEntry)
     case (false, false): break

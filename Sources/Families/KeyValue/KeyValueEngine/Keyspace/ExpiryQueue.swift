@@ -1,3 +1,4 @@
+import Containers
 import Core
 
 /// The entries of a database that expire, soonest first: a binary heap that knows where each entry
@@ -10,82 +11,39 @@ import Core
 /// 1. A parent is due no later than its children.
 /// 2. `entries[i].queueIndex == i`.
 struct ExpiryQueue {
-  private(set) var entries: [Entry] = []
+  private struct SoonestFirst: HeapOrder {
+    func precedes(_ a: Entry, _ b: Entry) -> Bool { a.expiry ?? .max < b.expiry ?? .max }
+    func didStore(_ entry: Entry, at index: Int) { entry.queueIndex = index }
+  }
 
-  var count: Int { entries.count }
+  private var heap = BinaryHeap(SoonestFirst())
+
+  var entries: [Entry] { heap.elements }
+  var count: Int { heap.count }
 
   /// The entry that is due first.
-  var first: Entry? { entries.first }
+  var first: Entry? { heap.first }
 
   /// Puts in an entry that has an expiry.
-  mutating func insert(_ entry: Entry) {
-    entry.queueIndex = entries.count
-    entries.append(entry)
-    siftUp(entries.count - 1)
-  }
+  mutating func insert(_ entry: Entry) { heap.insert(entry) }
 
-  mutating func remove(_ entry: Entry) {
-    let index = entry.queueIndex
-    let last = entries.removeLast()
-    guard index < entries.count else { return }
-    put(last, at: index)
-    siftUp(index)
-    siftDown(last.queueIndex)
-  }
+  mutating func remove(_ entry: Entry) { heap.remove(at: entry.queueIndex) }
 
-  /// Finds the place of an entry whose expiry was changed.
-  mutating func reorder(_ entry: Entry) {
-    siftUp(entry.queueIndex)
-    siftDown(entry.queueIndex)
-  }
+  /// Restores the order after an entry's expiry has changed.
+  mutating func reorder(_ entry: Entry) { replace(entry, with: entry) }
 
-  /// Puts an entry where another with the same expiry stood (it was reallocated).
+  /// Replaces an entry that was reallocated. The new one may have another expiry.
   mutating func replace(_ entry: Entry, with newEntry: Entry) {
-    put(newEntry, at: entry.queueIndex)
+    heap.replace(at: entry.queueIndex, with: newEntry)
   }
 
-  mutating func removeAll() { entries.removeAll() }
-
-  private mutating func put(_ entry: Entry, at index: Int) {
-    entries[index] = entry
-    entry.queueIndex = index
-  }
-
-  private func due(_ index: Int) -> Int64 { entries[index].expiry ?? .max }
-
-  private mutating func siftUp(_ start: Int) {
-    var index = start
-    let entry = entries[index]
-    let time = entry.expiry ?? .max
-    while index > 0 {
-      let parent = (index - 1) / 2
-      guard due(parent) > time else { break }
-      put(entries[parent], at: index)
-      index = parent
-    }
-    put(entry, at: index)
-  }
-
-  private mutating func siftDown(_ start: Int) {
-    var index = start
-    let entry = entries[index]
-    let time = entry.expiry ?? .max
-    while true {
-      var child = 2 * index + 1
-      guard child < entries.count else { break }
-      if child + 1 < entries.count, due(child + 1) < due(child) { child += 1 }
-      guard due(child) < time else { break }
-      put(entries[child], at: index)
-      index = child
-    }
-    put(entry, at: index)
-  }
+  mutating func removeAll() { self = ExpiryQueue() }
 
   /// Checks the invariants; for tests.
   func checkInvariants() {
     for (index, entry) in entries.enumerated() {
       precondition(entry.queueIndex == index, "an entry knows its place in the queue")
-      precondition(index == 0 || due((index - 1) / 2) <= due(index), "a parent is due first")
+      precondition(!heap.order.precedes(entry, entries[(index - 1) / 2]), "a parent is due first")
     }
   }
 }

@@ -1,3 +1,5 @@
+import Containers
+
 /// What is to happen later, the next first.
 ///
 /// A binary heap. What was set and means nothing any more stays in it: whoever handles a timer
@@ -20,11 +22,13 @@ struct TimerQueue {
     /// Tells apart what is due at one time: what was set first goes first.
     var order: UInt64
     var duty: Duty
-
-    static func < (a: Timer, b: Timer) -> Bool { (a.due, a.order) < (b.due, b.order) }
   }
 
-  private var heap: [Timer] = []
+  private struct EarliestFirst: HeapOrder {
+    func precedes(_ a: Timer, _ b: Timer) -> Bool { (a.due, a.order) < (b.due, b.order) }
+  }
+
+  private var heap = BinaryHeap(EarliestFirst())
   private var lastOrder: UInt64 = 0
 
   /// In milliseconds since 1970; nil if there is nothing to come.
@@ -32,30 +36,15 @@ struct TimerQueue {
 
   mutating func add(_ duty: Duty, due: Int64) {
     lastOrder += 1
-    heap.append(Timer(due: due, order: lastOrder, duty: duty))
-    var index = heap.count - 1
-    while index > 0, heap[index] < heap[(index - 1) / 2] {
-      heap.swapAt(index, (index - 1) / 2)
-      index = (index - 1) / 2
-    }
+    heap.insert(Timer(due: due, order: lastOrder, duty: duty))
   }
 
   /// All timers, the next first.
-  var all: [(due: Int64, duty: Duty)] { heap.sorted { $0 < $1 }.map { ($0.due, $0.duty) } }
+  var all: [(due: Int64, duty: Duty)] {
+    heap.elements.sorted(by: heap.order.precedes).map { ($0.due, $0.duty) }
+  }
 
   mutating func popFirst() -> (due: Int64, duty: Duty)? {
-    guard let first = heap.first, let last = heap.popLast() else { return nil }
-    if heap.isEmpty { return (first.due, first.duty) }
-    heap[0] = last
-    var index = 0
-    while true {
-      let children = [2 * index + 1, 2 * index + 2].filter { $0 < heap.count }
-      guard let least = children.min(by: { heap[$0] < heap[$1] }), heap[least] < heap[index] else {
-        break
-      }
-      heap.swapAt(index, least)
-      index = least
-    }
-    return (first.due, first.duty)
+    heap.popFirst().map { ($0.due, $0.duty) }
   }
 }

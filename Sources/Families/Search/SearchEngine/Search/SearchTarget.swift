@@ -1,3 +1,4 @@
+import Containers
 import Core
 
 /// An index as a search sees it, with the plan that it is asked by.
@@ -21,14 +22,18 @@ struct Hit {
 
 /// Keeps the first hits of all, in order.
 struct TopHits {
-  private let isBefore: (Hit, Hit) -> Bool
+  private struct WorstFirst: HeapOrder {
+    let isBefore: (Hit, Hit) -> Bool
+
+    func precedes(_ a: Hit, _ b: Hit) -> Bool { isBefore(b, a) }
+  }
+
   private let countMax: Int
-  /// The last one first: what comes later takes its place, or is no hit.
-  private var heap: [Hit] = []
+  private var heap: BinaryHeap<WorstFirst>
 
   init(_ countMax: Int, isBefore: @escaping (Hit, Hit) -> Bool) {
     self.countMax = countMax
-    self.isBefore = isBefore
+    heap = BinaryHeap(WorstFirst(isBefore: isBefore))
   }
 
   /// What a later hit must be better than; nil while there is room.
@@ -37,32 +42,12 @@ struct TopHits {
   }
 
   mutating func add(_ hit: Hit) {
-    guard countMax > 0 else { return }
     if heap.count < countMax {
-      heap.append(hit)
-      var place = heap.count - 1
-      while place > 0, isBefore(heap[(place - 1) / 2], heap[place]) {
-        heap.swapAt(place, (place - 1) / 2)
-        place = (place - 1) / 2
-      }
-    } else if isBefore(hit, heap[0]) {
-      heap[0] = hit
-      sink()
+      heap.insert(hit)
+    } else if let worst = heap.first, heap.order.isBefore(hit, worst) {
+      heap.replace(at: 0, with: hit)
     }
   }
 
-  private mutating func sink() {
-    var place = 0
-    while true {
-      var last = place
-      for child in [2 * place + 1, 2 * place + 2] where child < heap.count {
-        if isBefore(heap[last], heap[child]) { last = child }
-      }
-      if last == place { return }
-      heap.swapAt(place, last)
-      place = last
-    }
-  }
-
-  var sorted: [Hit] { heap.sorted(by: isBefore) }
+  var sorted: [Hit] { heap.elements.sorted(by: heap.order.isBefore) }
 }
