@@ -65,7 +65,14 @@ extension GraphFunction {
   @Sendable private static func distance(
     _ first: [UInt8], _ second: [UInt8], _ context: QueryContext
   ) throws(EngineError) -> GraphValue {
-    .integer(Int64(try EditDistance.between(first, second, context)))
+    .integer(Int64(try editDistance(first, second, context)))
+  }
+
+  private static func editDistance(_ a: [UInt8], _ b: [UInt8], _ context: QueryContext)
+    throws(EngineError) -> Int
+  {
+    let (a, b) = (Texts.characters(a).map(\.value), Texts.characters(b).map(\.value))
+    return try EditDistance().between(a, b) { () throws(EngineError) in try context.poll() }
   }
 
   /// Pairs of letters that two texts share, of all that they have.
@@ -144,7 +151,7 @@ extension GraphFunction {
       texts("levenshteinDistance", .integer, distance), texts("distance", .integer, distance),
       texts("levenshteinSimilarity", .float) { (first, second, context) throws(EngineError) in
         let length = max(1, Texts.count(first), Texts.count(second))
-        let distance = try EditDistance.between(first, second, context)
+        let distance = try editDistance(first, second, context)
         return .float(1 - Double(distance) / Double(length))
       },
       .many("apoc.text.join", 2...2, .text) { (arguments, frame) throws(EngineError) in

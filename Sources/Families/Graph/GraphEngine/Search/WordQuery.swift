@@ -50,9 +50,12 @@ indirect enum WordQuery {
         same(index.fields[field].words { Self.matches($0[...], pattern[...]) }, field)
       }
     case .similar(let word, let distance):
-      let table = EditDistance(to: word)
+      let target = Texts.characters(word).map(\.value)
       return sum { field in
-        same(index.fields[field].words { table.from($0) <= distance }, field)
+        let words = index.fields[field].words {
+          EditDistance().between(Texts.characters($0).map(\.value), target) <= distance
+        }
+        return same(words, field)
       }
     case .range(let from, let to, let isInclusive):
       return sum { field in

@@ -9,37 +9,22 @@ enum FuzzyExtension {
     name: "fuzzystrmatch", version: "1.1",
     comment: "determine similarities and distance between strings", functions: functions)
 
-  private struct Costs {
-    var insertion = 1
-    var deletion = 1
-    var substitution = 1
-  }
-
-  /// Wagner and Fischer's table, a row at a time.
-  private static func distance(_ a: [SQLValue], _ costs: Costs, _ budget: StatementBudget)
+  private static func distance(_ a: [SQLValue], _ costs: EditDistance = EditDistance())
     throws(EngineError) -> Int
   {
-    let source = UTF8Text.scalars(a[0].bytes)
-    let target = UTF8Text.scalars(a[1].bytes)
+    let source = UTF8Text.scalars(a[0].bytes).map(\.value)
+    let target = UTF8Text.scalars(a[1].bytes).map(\.value)
     guard source.count <= 255, target.count <= 255 else {
       throw .sql("22023", "levenshtein argument exceeds maximum length of 255 characters")
     }
-    var row = (0...target.count).map { $0 * costs.insertion }
-    for (place, letter) in source.enumerated() {
-      var previous = row[0]
-      row[0] = (place + 1) * costs.deletion
-      for (column, other) in target.enumerated() {
-        let replaced = previous + (letter == other ? 0 : costs.substitution)
-        previous = row[column + 1]
-        row[column + 1] = min(
-          replaced, previous + costs.deletion, row[column] + costs.insertion)
-      }
-    }
-    return row[target.count]
+    return costs.between(source, target)
   }
 
-  private static func costs(_ a: [SQLValue]) -> Costs {
-    Costs(insertion: a[2].position, deletion: a[3].position, substitution: a[4].position)
+  private static func costs(_ a: [SQLValue]) -> EditDistance {
+    var costs = EditDistance()
+    (costs.insertion, costs.deletion) = (a[2].position, a[3].position)
+    costs.replacement = a[4].position
+    return costs
   }
 
   /// The first letter and three digits for the consonants behind it.
@@ -61,14 +46,14 @@ enum FuzzyExtension {
   }
 
   private static let functions: [FunctionDefinition] = [
-    function("levenshtein(text, text) int4") { a, context throws(EngineError) in
-      .int(try distance(a, Costs(), context.budget))
+    function("levenshtein(text, text) int4") { a, _ throws(EngineError) in
+      .int(try distance(a))
     },
-    function("levenshtein(text, text, int4, int4, int4) int4") { a, context throws(EngineError) in
-      .int(try distance(a, costs(a), context.budget))
+    function("levenshtein(text, text, int4, int4, int4) int4") { a, _ throws(EngineError) in
+      .int(try distance(a, costs(a)))
     },
-    function("levenshtein_less_equal(text, text, int4) int4") { a, context throws(EngineError) in
-      .int(min(try distance(a, Costs(), context.budget), max(a[2].position, -1) + 1))
+    function("levenshtein_less_equal(text, text, int4) int4") { a, _ throws(EngineError) in
+      .int(min(try distance(a), max(a[2].position, -1) + 1))
     },
     function("soundex(text) text") { a, _ in .text(soundex(a[0].bytes)) },
     function("difference(text, text) int4") { a, _ in
