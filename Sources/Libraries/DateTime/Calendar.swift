@@ -59,7 +59,11 @@ public enum Calendar {
 
   /// How many days a month has.
   public static func dayCount(year: Int, month: Int) -> Int {
-    [31, isLeap(year) ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1]
+    switch month {
+    case 2: isLeap(year) ? 29 : 28
+    case 4, 6, 9, 11: 30
+    default: 31
+    }
   }
 
   /// 0 is Sunday.

@@ -55,12 +55,7 @@ public enum DateText {
 
   /// `2024-01-15T10:30:00.000Z`
   public static func iso(_ time: Double) -> String {
-    let parts = Parts(time)
-    let year =
-      (0...9999).contains(parts.year)
-      ? padded(parts.year, 4) : (parts.year < 0 ? "-" : "+") + padded(abs(parts.year), 6)
-    return "\(year)-\(padded(parts.month + 1))-\(padded(parts.day))T\(clock(parts))."
-      + "\(padded(parts.millisecond, 3))Z"
+    InstantText.text(ofMilliseconds: Int64(time), extendsYear: true)
   }
 
   static func padded(_ number: Int, _ count: Int = 2) -> String {
@@ -112,83 +107,29 @@ public enum DateText {
   /// What a text says; NaN if it is no date. Forms with `-` are ISO's; others are read by their
   /// words and numbers: `Jan 15, 2024 10:30`, `1/15/2024`.
   public static func time(of text: String) -> Double {
-    isoTime(Array(text.utf8)) ?? looseTime(text) ?? .nan
+    isoTime(text) ?? looseTime(text) ?? .nan
   }
 
-  private static func isoTime(_ text: [UInt8]) -> Double? {
-    var scanner = ByteScanner(text)
-    var numbers: [Double] = []
-    func number(_ count: Int) -> Double? {
-      var value = 0.0
-      for _ in 0..<count {
-        guard ASCII.isDigit(scanner.peek()) else { return nil }
-        value = value * 10 + Double(scanner.peek() - 0x30)
-        scanner.advance()
-      }
-      return value
-    }
-    func skip(_ sign: Unicode.Scalar) -> Bool {
-      guard scanner.peek() == UInt8(ascii: sign), !scanner.isAtEnd else { return false }
-      scanner.advance()
-      return true
-    }
-    let isExtended = scanner.peek() == UInt8(ascii: "+") || scanner.peek() == UInt8(ascii: "-")
-    let isNegative = skip("-")
-    if isExtended, !isNegative { _ = skip("+") }
-    guard let year = number(isExtended ? 6 : 4) else { return nil }
-    numbers = [isNegative ? -year : year, 0, 1]
-    if skip("-") {
-      guard let month = number(2), (1...12).contains(month) else { return nil }
-      numbers[1] = month - 1
-      if skip("-") {
-        guard let day = number(2), (1...31).contains(day) else { return nil }
-        numbers[2] = day
-      }
-    }
-    if scanner.isAtEnd { return exact(numbers) }
-    guard skip("T") || skip("t") || skip(" "), let hour = number(2), skip(":"),
-      let minute = number(2), hour <= 24, minute < 60
+  private static let syntax = ISO8601(
+    [
+      .partialDate, .dayOverflow, .spaceSeparator, .lowercaseSeparator, .hour24, .decimalComma,
+      .anyFractionLength,
+    ], signedYearDigits: 6...6)
+
+  private static func isoTime(_ text: String) -> Double? {
+    var scanner = DateScanner(text)
+    guard let fields = syntax.dateTime(&scanner), scanner.isAtEnd || fields.hour != nil,
+      let offset = zone(&scanner)
     else { return nil }
-    numbers += [hour, minute]
-    if skip(":") {
-      guard let second = number(2), second < 60 else { return nil }
-      numbers.append(second)
-      if skip(".") || skip(",") {
-        var scale = 100.0
-        var milliseconds = 0.0
-        while let digit = number(1) {
-          milliseconds += digit * scale
-          scale /= 10
-        }
-        numbers.append(milliseconds.rounded(.down))
-      }
-    }
-    guard let offset = zone(&scanner) else { return nil }
-    return exact(numbers) - offset
+    return clipped(Double(fields.resolved().localMilliseconds) - offset)
   }
 
-  /// Years below 100 stand for themselves in ISO's forms.
-  private static func exact(_ numbers: [Double]) -> Double {
-    guard numbers[0] >= 0, numbers[0] < 100 else { return time(numbers) }
-    var later = numbers
-    later[0] += 400
-    return time(later) - 146_097 * 86_400_000
-  }
-
-  /// Milliseconds east of Greenwich: `Z`, `+01:00`, or nothing.
-  private static func zone(_ scanner: inout ByteScanner) -> Double? {
-    while scanner.peek() == 0x20 { scanner.advance() }
-    if scanner.isAtEnd { return 0 }
-    let sign = scanner.peek()
-    scanner.advance()
-    if sign | 0x20 == UInt8(ascii: "z") { return scanner.isAtEnd ? 0 : nil }
-    guard sign == UInt8(ascii: "+") || sign == UInt8(ascii: "-") else { return nil }
-    let digits = scanner.bytes[scanner.offset...].filter { $0 != UInt8(ascii: ":") }
-    guard digits.count == 4 || digits.count == 2, digits.allSatisfy(ASCII.isDigit),
-      let value = Int(String(decoding: digits, as: UTF8.self))
-    else { return nil }
-    let minutes = digits.count == 2 ? value * 60 : value / 100 * 60 + value % 100
-    return Double(minutes * 60_000) * (sign == UInt8(ascii: "-") ? -1 : 1)
+  /// Reads the rest of the text as milliseconds east of UTC: `Z`, `+01:00`, or nothing.
+  private static func zone(_ scanner: inout DateScanner) -> Double? {
+    scanner.read { $0 == 0x20 }
+    let isUTC = scanner.isAtEnd || scanner.skip("Z") || scanner.skip("z")
+    let east = isUTC ? 0 : scanner.utcOffset(hourMax: nil)
+    return scanner.isAtEnd ? east.map { Double($0 * 1000) } : nil
   }
 
   private static func looseTime(_ text: String) -> Double? {
@@ -208,7 +149,7 @@ public enum DateText {
       } else if lower.hasPrefix("gmt") || lower.hasPrefix("utc") || lower.hasPrefix("+")
         || lower == "z" || lower.hasPrefix("(")
       {
-        var scanner = ByteScanner(Array(lower.drop { $0.isLetter }.utf8))
+        var scanner = DateScanner(String(lower.drop { $0.isLetter }))
         offset = zone(&scanner) ?? 0
       } else if word.contains("/") {
         let date = word.split(separator: "/").compactMap { Double($0) }

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Keys of `{"$**": 1}`: each value below the root has one that begins with its path.
 ///

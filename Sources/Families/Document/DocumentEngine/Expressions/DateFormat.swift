@@ -22,7 +22,7 @@ enum DateFormat {
   static func text(_ moment: Int64, _ format: String, _ zone: TimeZone) throws(EngineError)
     -> String
   {
-    let time = LocalTime(zone.local(moment))
+    let time = LocalTime(zone.local(milliseconds: moment))
     guard (0...9999).contains(time.date.year) else {
       throw .server(
         18537, "$dateToString is only defined on year 0-9999, tried to use year \(time.date.year)")
@@ -73,12 +73,12 @@ enum DateFormat {
 /// Reads moments: by a format, or in the forms that people write.
 struct DateReader {
   private let text: String
-  private let bytes: [UInt8]
-  private var place = 0
+  private var scanner: DateScanner
+  private var place: Int { scanner.offset }
 
   private init(_ text: String) {
     self.text = text
-    bytes = Array(text.utf8)
+    scanner = DateScanner(text)
   }
 
   private func fault(_ reason: String) -> EngineError {
@@ -93,7 +93,7 @@ struct DateReader {
     var reader = DateReader(text)
     var parts = Parts()
     if let format { try reader.read(format, &parts) } else { try reader.read(&parts) }
-    guard reader.place == reader.bytes.count else {
+    guard reader.scanner.isAtEnd else {
       throw reader.fault("\(reader.place): Trailing data '\(reader.rest)'")
     }
     if parts.zone != nil, zone != nil {
@@ -107,10 +107,10 @@ struct DateReader {
     guard let time = parts.time else {
       throw reader.fault("an incomplete date/time string has been found")
     }
-    return (parts.zone ?? zone ?? .utc).moment(local: time.local)
+    return (parts.zone ?? zone ?? .utc).universal(milliseconds: time.local)
   }
 
-  private var rest: String { String(decoding: bytes[place...], as: UTF8.self) }
+  private var rest: String { scanner.restText }
 
   /// What has been read so far.
   private struct Parts {
@@ -143,36 +143,24 @@ struct DateReader {
   }
 
   private mutating func number(_ countMax: Int, min countMin: Int = 1) -> Int? {
-    var (value, count) = (0, 0)
-    while count < countMax, place < bytes.count, ASCII.isDigit(bytes[place]) {
-      value = value * 10 + Int(bytes[place] - 48)
-      place += 1
-      count += 1
-    }
-    return count >= countMin ? value : nil
+    scanner.number(digits: countMin...countMax)
   }
 
-  private mutating func skip(_ sign: UInt8) -> Bool {
-    guard place < bytes.count, bytes[place] == sign else { return false }
-    place += 1
-    return true
-  }
+  private mutating func skip(_ sign: UInt8) -> Bool { scanner.skip(Unicode.Scalar(sign)) }
 
   private mutating func monthName() -> Int? {
-    let start = place
-    while place < bytes.count, ASCII.isLetter(bytes[place]) { place += 1 }
-    let word = String(decoding: bytes[start..<place], as: UTF8.self).lowercased()
+    let word = String(decoding: scanner.rest.prefix(while: ASCII.isLetter), as: UTF8.self)
+      .lowercased()
     let found = Calendar.monthNames.firstIndex { name in
       word.count >= 3 && (name.lowercased() == word || name.lowercased().prefix(3) == word)
     }
-    if found == nil { place = start }
+    if found != nil { scanner.advance(by: word.count) }
     return found.map { $0 + 1 }
   }
 
   private mutating func readZone() throws(EngineError) -> TimeZone? {
     let start = place
-    while place < bytes.count, !ASCII.isSpace(bytes[place]) { place += 1 }
-    let word = String(decoding: bytes[start..<place], as: UTF8.self)
+    let word = String(decoding: scanner.read { !ASCII.isSpace($0) }, as: UTF8.self)
     do throws(EngineError) { return try TimeZone(word == "z" ? "Z" : word) } catch {
       throw fault("\(start): The timezone could not be found in the database '\(word)'")
     }
@@ -207,12 +195,9 @@ struct DateReader {
     case "M": return keep(number(2), 0...59) { parts.milliseconds += $0 * 60_000 }
     case "S": return keep(number(2), 0...60) { parts.milliseconds += $0 * 1000 }
     case "L":
-      let start = place
-      // It is a fraction: `.5` is half a second.
-      let unit = { (count: Int) in [1000, 100, 10, 1][min(count, 3)] }
-      guard let value = number(3) else { return false }
-      parts.milliseconds += value * unit(place - start)
-      return true
+      return keep(scanner.fraction(digits: 1...3), 0...999_000_000) {
+        parts.milliseconds += $0 / 1_000_000
+      }
     case "j": return keep(number(3), 1...999) { parts.dayOfYear = $0 }
     case "G": return keep(number(4), 0...9999) { parts.isoYear = $0 }
     case "V": return keep(number(2), 1...53) { parts.isoWeek = $0 }
@@ -222,8 +207,7 @@ struct DateReader {
       parts.zone = try readZone()
       return true
     case "Z":
-      let sign = skip(UInt8(ascii: "-")) ? -1 : 1
-      if sign > 0 { _ = skip(UInt8(ascii: "+")) }
+      let sign = scanner.sign()
       guard let minutes = number(4) else { return false }
       let hours = "\(100 + minutes / 60)".suffix(2) + ":" + "\(100 + minutes % 60)".suffix(2)
       parts.zone = try TimeZone((sign < 0 ? "-" : "+") + hours)
@@ -235,9 +219,7 @@ struct DateReader {
   // MARK: - The usual forms
 
   private mutating func skipBlanks() {
-    while place < bytes.count, ASCII.isSpace(bytes[place]) || bytes[place] == UInt8(ascii: ",") {
-      place += 1
-    }
+    scanner.read { ASCII.isSpace($0) || $0 == UInt8(ascii: ",") }
   }
 
   /// `2017-02-08T12:10:40.787Z`, `2017-02-08 12:10`, `02/08/2017`, `February 08, 2017`,
@@ -257,14 +239,11 @@ struct DateReader {
     } else {
       throw fault("\(place): Unexpected character '\(rest)'")
     }
-    let hasTime = skip(UInt8(ascii: "T")) || skip(UInt8(ascii: "t"))
+    let hasTime = scanner.skip("T") || scanner.skip("t")
     skipBlanks()
-    if place < bytes.count, hasTime || ASCII.isDigit(bytes[place]) {
-      try readTime(&parts)
-      readHalf(&parts)
-    }
+    if !scanner.isAtEnd, hasTime || scanner.isAtDigit { try readTime(&parts) }
     skipBlanks()
-    if place < bytes.count { parts.zone = try readZone() }
+    if !scanner.isAtEnd { parts.zone = try readZone() }
   }
 
   private mutating func readDate(_ first: Int, digitCount: Int, _ parts: inout Parts)
@@ -272,20 +251,20 @@ struct DateReader {
   {
     if digitCount == 8 {
       (parts.year, parts.month, parts.day) = (first / 10_000, first / 100 % 100, first % 100)
-    } else if digitCount == 4, skip(UInt8(ascii: "-")) || skip(UInt8(ascii: "/")) {
+    } else if digitCount == 4, scanner.skip("-") || scanner.skip("/") {
       parts.year = first
       parts.month = number(2)
-      if skip(UInt8(ascii: "-")) || skip(UInt8(ascii: "/")) { parts.day = number(2) }
-    } else if digitCount <= 2, skip(UInt8(ascii: "/")) {
+      if scanner.skip("-") || scanner.skip("/") { parts.day = number(2) }
+    } else if digitCount <= 2, scanner.skip("/") {
       parts.month = first
       parts.day = number(2)
-      if skip(UInt8(ascii: "/")) { parts.year = number(4, min: 4) }
+      if scanner.skip("/") { parts.year = number(4, min: 4) }
     } else if digitCount <= 2 {
-      _ = skip(UInt8(ascii: "-"))
+      _ = scanner.skip("-")
       skipBlanks()
       parts.day = first
       parts.month = monthName()
-      _ = skip(UInt8(ascii: "-"))
+      _ = scanner.skip("-")
       skipBlanks()
       parts.year = number(4, min: 4)
     } else {
@@ -295,41 +274,19 @@ struct DateReader {
 
   /// `th` behind `4th`.
   private mutating func skipOrdinal() {
-    let word = String(decoding: bytes[place...].prefix(2), as: UTF8.self).lowercased()
-    if ["st", "nd", "rd", "th"].contains(word) { place += 2 }
+    let word = String(decoding: scanner.rest.prefix(2), as: UTF8.self).lowercased()
+    if ["st", "nd", "rd", "th"].contains(word) { scanner.advance(by: 2) }
   }
 
-  /// `11am`, `3:30 PM`.
-  private mutating func readHalf(_ parts: inout Parts) {
-    let start = place
+  /// `12:10:40.787`, `11am`, `3:30 PM`.
+  private mutating func readTime(_ parts: inout Parts) throws(EngineError) {
+    let syntax = ISO8601([.singleDigits, .hourOnly, .hour24, .leapSecond])
+    guard let time = syntax.time(&scanner) else { throw fault("\(place): Unexpected character") }
+    parts.milliseconds = Int(time.resolved().nanosecondOfDay / 1_000_000)
     skipBlanks()
-    let word = String(decoding: bytes[place...].prefix(2), as: UTF8.self).lowercased()
-    guard word == "am" || word == "pm" else {
-      place = start
-      return
-    }
-    place += 2
+    guard let start = scanner.halfDayStart() else { return }
     let noon = 12 * 3_600_000
     if parts.milliseconds >= noon { parts.milliseconds -= noon }
-    if word == "pm" { parts.milliseconds += noon }
-  }
-
-  private mutating func readTime(_ parts: inout Parts) throws(EngineError) {
-    guard let hour = number(2), hour <= 24 else { throw fault("\(place): Unexpected character") }
-    parts.milliseconds = hour * 3_600_000
-    guard skip(UInt8(ascii: ":")) else { return }
-    guard let minute = number(2), minute < 60 else { throw fault("\(place): Unexpected character") }
-    parts.milliseconds += minute * 60_000
-    guard skip(UInt8(ascii: ":")) else { return }
-    guard let second = number(2), second <= 60 else {
-      throw fault("\(place): Unexpected character")
-    }
-    parts.milliseconds += second * 1000
-    guard skip(UInt8(ascii: ".")) else { return }
-    let start = place
-    guard let fraction = number(9) else { throw fault("\(place): Unexpected character") }
-    var scaled = Double(fraction)
-    for _ in 0..<(place - start) { scaled /= 10 }
-    parts.milliseconds += Int((scaled * 1000).rounded(.down))
+    parts.milliseconds += start * 3_600_000
   }
 }

@@ -111,7 +111,7 @@ enum DateUnit: String {
     }
     // Beyond this no date is left.
     guard amount.magnitude < 4_000_000_000 else { throw overflow }
-    var time = LocalTime(zone.local(moment))
+    var time = LocalTime(zone.local(milliseconds: moment))
     if months > 0 {
       guard (amount * months).magnitude < 3_500_000_000 else { throw overflow }
       time.date = time.date.adding(months: amount * months)
@@ -120,7 +120,7 @@ enum DateUnit: String {
       time.date = CivilDate(daysSince1970: time.date.daysSince1970 + days)
     }
     guard (-290_000_000...290_000_000).contains(time.date.year) else { throw overflow }
-    return zone.moment(local: time.local)
+    return zone.universal(milliseconds: time.local)
   }
 
   // MARK: - Differences
@@ -164,7 +164,9 @@ enum DateUnit: String {
       let offset = Int64(zone.secondsEast(atMilliseconds: start)) * 1000
       return floor(end &+ offset, milliseconds) - floor(start &+ offset, milliseconds)
     }
-    let (first, second) = (LocalTime(zone.local(start)).date, LocalTime(zone.local(end)).date)
+    let (first, second) = (
+      LocalTime(zone.local(milliseconds: start)).date, LocalTime(zone.local(milliseconds: end)).date
+    )
     if months > 0 {
       let unit = Int64(months)
       return floor(Int64(second.year * 12 + second.month - 1), unit)
@@ -228,7 +230,7 @@ enum DateUnit: String {
     }
     let reference = CivilDate(year: 2000, month: 1, day: 1).daysSince1970
     if isClock {
-      let start = zone.moment(local: Int64(reference) * Calendar.millisecondsPerDay)
+      let start = zone.universal(milliseconds: Int64(reference) * Calendar.millisecondsPerDay)
       let (unit, isLarge) = milliseconds.multipliedReportingOverflow(by: Int64(size))
       if isLarge { throw .server(5_439_006, "$dateTrunc: 'binSize' of \(size) is too large") }
       let (offset, isFar) = moment.subtractingReportingOverflow(start)
@@ -237,19 +239,19 @@ enum DateUnit: String {
       if isFar || isEarly { throw .server(5_439_000, "dateTrunc overflowed") }
       return result
     }
-    let date = LocalTime(zone.local(moment)).date
+    let date = LocalTime(zone.local(milliseconds: moment)).date
     if months > 0 {
       let count = floor((date.year - 2000) * 12 + date.month - 1, months * size)
       guard count.magnitude < Self.monthCountMax else { return .max }
       let start = CivilDate(year: 2000, month: 1, day: 1).adding(months: count)
-      return zone.moment(local: LocalTime(date: start, milliseconds: 0).local)
+      return zone.universal(milliseconds: LocalTime(date: start, milliseconds: 0).local)
     }
     // 2000-01-01 was a Saturday; weeks are counted from the first one that begins there or later.
     let first = self == .week ? reference + (startOfWeek + 1) % 7 : reference
     let day = first + floor(date.daysSince1970 - first, size * (self == .week ? 7 : 1))
     guard day.magnitude < Self.monthCountMax * 30 else { return .max }
-    return zone.moment(
-      local: LocalTime(date: CivilDate(daysSince1970: day), milliseconds: 0).local)
+    return zone.universal(
+      milliseconds: LocalTime(date: CivilDate(daysSince1970: day), milliseconds: 0).local)
   }
 }
 
@@ -306,7 +308,7 @@ enum DateParts {
     let local =
       Int64(days) * Calendar.millisecondsPerDay + Int64(seconds) * 1000
       + Int64(part("millisecond", 0))
-    return .date(zone.moment(local: local))
+    return .date(zone.universal(milliseconds: local))
   }
 
   private static func check(_ name: String, _ number: Int) throws(EngineError) {

@@ -99,7 +99,7 @@ extension SpecialExpressions {
         guard let zone = try ExpressionLibrary.zone(values[1], isGiven: hasZone, name) else {
           return .null
         }
-        return body(LocalTime(zone.local(moment)))
+        return body(LocalTime(zone.local(milliseconds: moment)))
       }
     }
   }
@@ -188,7 +188,7 @@ extension SpecialExpressions {
       isISO = value
     }
     if ExpressionLibrary.isNull(operands["date"]) { return .null }
-    let time = LocalTime(zone.local(try ExpressionLibrary.moment(operands["date"])))
+    let time = LocalTime(zone.local(milliseconds: try ExpressionLibrary.moment(operands["date"])))
     let clock: [(String, BSONValue)] = [
       ("hour", .integer(time.hour)), ("minute", .integer(time.minute)),
       ("second", .integer(time.second)), ("millisecond", .integer(time.millisecond)),

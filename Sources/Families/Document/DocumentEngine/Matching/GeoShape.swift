@@ -1,9 +1,8 @@
 import Core
+import Geo
 
-/// A place on the plane or, as longitude and latitude, on the sphere.
-struct GeoPoint: Equatable {
-  var x: Double
-  var y: Double
+extension GeoPoint {
+  static let earthRadiusMeters = 6_378_100.0
 
   /// Reads `[x, y]`, `{lng: x, lat: y}` or a GeoJSON point.
   init?(_ value: BSONValue?) {
@@ -15,28 +14,6 @@ struct GeoPoint: Equatable {
       return nil
     }
     self.init(x: x, y: y)
-  }
-
-  init(x: Double, y: Double) {
-    self.x = x
-    self.y = y
-  }
-
-  static let earthRadiusMeters = 6_378_100.0
-
-  /// The angle between two places, seen from the middle of the earth.
-  ///
-  /// **Source:** the haversine formula.
-  func angle(to other: GeoPoint) -> Double {
-    let unit = Double.pi / 180
-    let first = Math.sin((other.y - y) * unit / 2)
-    let second = Math.sin((other.x - x) * unit / 2)
-    let square = first * first + Math.cos(y * unit) * Math.cos(other.y * unit) * second * second
-    return 2 * Math.asin(min(1, square.squareRoot()))
-  }
-
-  func distance(to other: GeoPoint) -> Double {
-    ((x - other.x) * (x - other.x) + (y - other.y) * (y - other.y)).squareRoot()
   }
 }
 
@@ -62,7 +39,7 @@ enum GeoShape {
 
     func distance(to point: GeoPoint) -> Double {
       isSphere
-        ? center.angle(to: point) * GeoPoint.earthRadiusMeters : center.distance(to: point)
+        ? center.angle(to: point) * GeoPoint.earthRadiusMeters : center.planarDistance(to: point)
     }
   }
 
@@ -183,7 +160,7 @@ enum GeoShape {
   func contains(_ point: GeoPoint) -> Bool {
     switch self {
     case .circle(let center, let radius, let isSphere):
-      return (isSphere ? center.angle(to: point) : center.distance(to: point)) <= radius
+      return (isSphere ? center.angle(to: point) : center.planarDistance(to: point)) <= radius
     case .near(let query):
       return query.allows(query.distance(to: point))
     case .polygons(let polygons):
@@ -194,25 +171,11 @@ enum GeoShape {
     }
   }
 
-  /// Counts how often a ray from the point crosses the ring; the border belongs to the inside.
+  /// The boundary counts as inside.
   private static func contains(_ ring: [GeoPoint], _ point: GeoPoint) -> Bool {
-    if ring.contains(point) { return true }
-    guard var last = ring.last else { return false }
-    var isInside = false
-    for corner in ring {
-      let cross =
-        (corner.x - last.x) * (point.y - last.y) - (corner.y - last.y) * (point.x - last.x)
-      if cross == 0, min(corner.x, last.x) <= point.x, point.x <= max(corner.x, last.x),
-        min(corner.y, last.y) <= point.y, point.y <= max(corner.y, last.y)
-      {
-        return true
-      }
-      if (corner.y > point.y) != (last.y > point.y) {
-        let place = (last.x - corner.x) * (point.y - corner.y) / (last.y - corner.y) + corner.x
-        if point.x < place { isInside.toggle() }
-      }
-      last = corner
+    if ring.contains(point) || point.isInside(ring) { return true }
+    return ring.indices.contains {
+      GeoSegment(ring[$0], ring[($0 + 1) % ring.count]).contains(point, tolerance: 0)
     }
-    return isInside
   }
 }

@@ -46,7 +46,7 @@ extension GraphFunction {
     switch argument {
     case .null: return .null
     case .text(let text):
-      guard let value = TemporalReader.read(text, as: kind, defaultZone: .utc) else {
+      guard let value = TemporalReader.read(text, as: kind) else {
         throw .argument(
           "Text cannot be parsed to a \(kind.name): '\(String(decoding: text, as: UTF8.self))'")
       }

@@ -1,41 +1,29 @@
 import Core
+import DateTime
 
 /// Reads a duration: `P1Y2M3DT4H5M6.5S`, with signs and with fractions, or `P2012-02-02T14:37:21`.
 enum DurationReader {
   static func read(_ text: [UInt8]) -> Duration? {
-    var bytes = text[...]
-    var sign = 1.0
-    if let first = bytes.first, first == UInt8(ascii: "-") || first == UInt8(ascii: "+") {
-      sign = first == UInt8(ascii: "-") ? -1 : 1
-      bytes.removeFirst()
+    var scanner = DateScanner(text[...])
+    let sign = Double(scanner.sign())
+    let body = scanner.rest
+    if scanner.skip("P"), scanner.number(digits: 4...4) != nil, scanner.isAt("-") {
+      return readParts(body, sign: Int(sign))
     }
-    guard bytes.popFirst() == UInt8(ascii: "P"), !bytes.isEmpty else { return nil }
-    if bytes.prefix(4).allSatisfy(ASCII.isDigit), bytes.dropFirst(4).first == UInt8(ascii: "-") {
-      return readParts(Array(bytes), sign: Int(sign))
+    let duration = ISODuration(body, .plusAndComma)
+    guard duration.failure == nil, duration.components.allSatisfy(\.hasDesignator) else {
+      return nil
     }
     var (months, days, seconds) = (0.0, 0.0, 0.0)
-    var isTime = false
-    while !bytes.isEmpty {
-      if bytes.first == UInt8(ascii: "T") {
-        guard !isTime, bytes.count > 1 else { return nil }
-        isTime = true
-        bytes.removeFirst()
-        continue
-      }
-      let number = bytes.prefix { ASCII.isDigit($0) || "+-.,".utf8.contains($0) }
-      let digits = String(
-        decoding: number.map { $0 == UInt8(ascii: ",") ? 0x2E : $0 }, as: UTF8.self)
-      bytes.removeFirst(number.count)
-      guard let value = Double(digits), let unit = bytes.popFirst() else { return nil }
-      switch (Unicode.Scalar(unit), isTime) {
-      case ("Y", false): months += value * 12
-      case ("M", false): months += value
-      case ("W", false): days += value * 7
-      case ("D", false): days += value
-      case ("H", true): seconds += value * 3600
-      case ("M", true): seconds += value * 60
-      case ("S", true): seconds += value
-      default: return nil
+    for component in duration.components {
+      switch component.unit {
+      case .year: months += component.value * 12
+      case .month: months += component.value
+      case .week: days += component.value * 7
+      case .day: days += component.value
+      case .hour: seconds += component.value * 3600
+      case .minute: seconds += component.value * 60
+      case .second: seconds += component.value
       }
     }
     let whole = seconds.rounded(.towardZero)
@@ -44,28 +32,17 @@ enum DurationReader {
       nanoseconds: sign * ((seconds - whole) * 1e9).rounded())
   }
 
-  /// `2012-02-02T14:37:21.545`: how many of each.
-  private static func readParts(_ text: [UInt8], sign: Int) -> Duration? {
+  /// `P2012-02-02T14:37:21.545`, in which the time must be a valid time of day.
+  private static func readParts(_ text: ArraySlice<UInt8>, sign: Int) -> Duration? {
     let parts = text.split(separator: UInt8(ascii: "T"), maxSplits: 1)
-    let date = parts[0].split(separator: UInt8(ascii: "-")).map(number)
-    guard date.count == 3, let years = date[0], let months = date[1], let days = date[2],
-      max(months, days) < 1 << 32
+    let date = ISODuration(parts[0])
+    let counts = date.components.compactMap(\.integer).map(Int.init)
+    guard date.failure == nil, counts.count == 3, max(counts[1], counts[2]) < 1 << 32,
+      let time = parts.count > 1
+        ? TemporalReader.read(Array(parts[1]), as: .localTime)?.nanoseconds : 0
     else { return nil }
-    var (seconds, nanoseconds) = (0, 0)
-    if parts.count > 1 {
-      guard
-        let time = TemporalReader.read(Array(parts[1]), as: .localTime, defaultZone: .utc)?
-          .nanoseconds
-      else { return nil }
-      seconds = Int(time / Temporal.nanosecondsPerSecond)
-      nanoseconds = Int(time % Temporal.nanosecondsPerSecond)
-    }
     return Duration(
-      months: sign * (years * 12 + months), days: sign * days, seconds: sign * seconds,
-      nanoseconds: sign * nanoseconds)
-  }
-
-  private static func number(_ digits: ArraySlice<UInt8>) -> Int? {
-    Int(String(decoding: digits, as: UTF8.self))
+      months: sign * (counts[0] * 12 + counts[1]), days: sign * counts[2], seconds: 0,
+      nanoseconds: sign * Int(time))
   }
 }

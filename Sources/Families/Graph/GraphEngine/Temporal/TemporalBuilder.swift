@@ -168,21 +168,21 @@ struct TemporalBuilder {
     let result: Int?
     if let week = try field("week") {
       let (baseYear, _) = Calendar.isoWeek(julianDay: day + Calendar.unixEpochDay)
-      result = DayParts.day(
+      result = Calendar.day(
         ofWeek: week, weekday: try field("dayOfWeek") ?? (hasBaseDay ? weekday : 1),
         in: year ?? baseYear)
     } else if let ordinal = try field("ordinalDay") {
-      result = DayParts.day(ofYear: ordinal, in: year ?? date.year)
+      result = Calendar.day(ofYear: ordinal, in: year ?? date.year)
     } else if let quarter = try field("quarter") {
       let first = CivilDate(year: date.year, month: (date.month - 1) / 3 * 3 + 1, day: 1)
       let baseDay = hasBaseDay ? day - first.daysSince1970 + 1 : 1
-      result = DayParts.day(
+      result = Calendar.day(
         ofQuarter: quarter, day: try field("dayOfQuarter") ?? baseDay, in: year ?? date.year)
     } else if let weekday = try field("dayOfWeek"), hasBaseDay {
       let (baseYear, week) = Calendar.isoWeek(julianDay: day + Calendar.unixEpochDay)
-      result = DayParts.day(ofWeek: week, weekday: weekday, in: year ?? baseYear)
+      result = Calendar.day(ofWeek: week, weekday: weekday, in: year ?? baseYear)
     } else if let dayOfQuarter = try field("dayOfQuarter"), hasBaseDay {
-      result = DayParts.day(
+      result = Calendar.day(
         ofQuarter: (date.month + 2) / 3, day: dayOfQuarter, in: year ?? date.year)
     } else {
       result = try composeMonthDay(date, year)

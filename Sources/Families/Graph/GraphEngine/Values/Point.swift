@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// A place, on a plane or on the earth.
 struct Point: Equatable, Sendable {
@@ -53,14 +54,8 @@ struct Point: Equatable, Sendable {
       return zip(coordinates, other.coordinates).map { ($0 - $1) * ($0 - $1) }.reduce(0, +)
         .squareRoot()
     }
-    let radians = Double.pi / 180
-    let (firstLatitude, secondLatitude) = (coordinates[1] * radians, other.coordinates[1] * radians)
-    let latitudes = Math.sin((secondLatitude - firstLatitude) / 2)
-    let longitudes = Math.sin((other.coordinates[0] - coordinates[0]) * radians / 2)
-    let haversine =
-      latitudes * latitudes
-      + Math.cos(firstLatitude) * Math.cos(secondLatitude) * longitudes * longitudes
-    let angle = 2 * Math.asin(min(1, haversine.squareRoot()))
+    let angle = GeoPoint(x: coordinates[0], y: coordinates[1]).angle(
+      to: GeoPoint(x: other.coordinates[0], y: other.coordinates[1]), .convertLatitudesFirst)
     guard system == .wgs84With3D else { return angle * Self.earthRadiusMeters }
     let height = (coordinates[2] + other.coordinates[2]) / 2
     let arc = angle * (Self.earthRadiusMeters + height)

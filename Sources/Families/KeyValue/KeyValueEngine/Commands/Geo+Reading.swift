@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// GEOADD, GEOPOS, GEODIST and GEOHASH.
 enum GeoReading {
@@ -22,7 +23,7 @@ enum GeoReading {
     for index in 1..<first { words.append(call[index].copied) }
     for index in stride(from: first, to: call.count, by: 3) {
       let point = try point(call, at: index)
-      words.append(Array(String(GeoHash(point).bits).utf8))
+      words.append(Array(String(GeoHash(mercator: point).bits).utf8))
       words.append(call[index + 2].copied)
     }
     var splitter = WordSplitter()
@@ -36,7 +37,8 @@ enum GeoReading {
   static func point(_ call: Call, at index: Int) throws(EngineError) -> GeoPoint {
     let point = GeoPoint(
       longitude: try call.double(at: index), latitude: try call.double(at: index + 1))
-    guard GeoHash.longitudes.contains(point.longitude), GeoHash.latitudes.contains(point.latitude)
+    guard GeoHash.longitudes.contains(point.longitude),
+      GeoHash.mercatorLatitudes.contains(point.latitude)
     else {
       let longitude = Math.format(point.longitude, decimals: 6)
       let latitude = Math.format(point.latitude, decimals: 6)
@@ -50,7 +52,7 @@ enum GeoReading {
     return .array(
       call.words(from: 2).map { member in
         guard let score = set?.score(of: member) else { return .nullArray }
-        return position(GeoHash(score: score).area.center, call)
+        return position(GeoHash(score: score).center, call)
       })
   }
 
@@ -66,8 +68,8 @@ enum GeoReading {
     guard let set = try call.findSortedSet(call[1]), let first = set.score(of: call[2]),
       let second = set.score(of: call[3])
     else { return .null }
-    let meters = GeoHash(score: first).area.center.distance(
-      to: GeoHash(score: second).area.center)
+    let meters = GeoHash(score: first).center.distance(
+      to: GeoHash(score: second).center)
     return distanceReply(meters / unit)
   }
 
@@ -88,7 +90,7 @@ enum GeoReading {
     return .array(
       call.words(from: 2).map { member in
         guard let score = set?.score(of: member) else { return .null }
-        return .text(GeoHash(score: score).text)
+        return .text(GeoHash(score: score).standardText)
       })
   }
 }

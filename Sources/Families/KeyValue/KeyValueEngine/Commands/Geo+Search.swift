@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// GEOSEARCH, GEOSEARCHSTORE and the older GEORADIUS forms.
 enum GeoSearch {
@@ -122,7 +123,7 @@ enum GeoSearch {
       let ranks = set.ranks(in: hash.scores)
       set.forEach(ranks) { member, score in
         guard matches.count < limit else { return }
-        let point = GeoHash(score: score).area.center
+        let point = GeoHash(score: score).center
         guard let meters = request.shape.distance(of: point) else { return }
         matches.append(
           Match(member: member.copied, score: score, point: point, meters: meters))

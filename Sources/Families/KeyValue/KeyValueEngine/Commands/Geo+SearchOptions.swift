@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// The options of geo searches.
 extension GeoSearch {
@@ -85,7 +86,7 @@ extension GeoSearch {
     guard let score = set.score(of: member) else {
       throw .reply("ERR could not decode requested zset member")
     }
-    return GeoHash(score: score).area.center
+    return GeoHash(score: score).center
   }
 
   static func readRadius(

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// What is searched around a place: a circle, or a box along the parallels.
 struct GeoShape {
@@ -33,10 +34,10 @@ struct GeoShape {
   var hashes: [GeoHash] {
     let bounds = bounds
     var step = stepEstimate
-    var hash = GeoHash(center, step: step)
+    var hash = GeoHash(mercator: center, step: step)
     if step > 1, isTooFine(hash, bounds) {
       step -= 1
-      hash = GeoHash(center, step: step)
+      hash = GeoHash(mercator: center, step: step)
     }
     let area = hash.area
     let skips = step >= 2

@@ -1,4 +1,6 @@
 import Core
+import DateTime
+import Geo
 
 /// Buckets of several values at once, page by page.
 extension Aggregator {
@@ -10,7 +12,7 @@ extension Aggregator {
     var isDescending: Bool
     var includesMissing: Bool
     var format: DateFormat?
-    var zone: Zone
+    var zone: TimeZone
     private var interval = 1.0
     private var dates: DateSteps?
     private var zoom = 0
@@ -31,7 +33,7 @@ extension Aggregator {
       format = try options["format"]?.text.map { (text) throws(SearchFault) in
         try DateFormat(text)
       }
-      zone = options["time_zone"]?.text.flatMap { Zone($0) } ?? .utc
+      zone = options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
       switch self.kind {
       case "histogram":
         interval = options["interval"]?.double ?? 0

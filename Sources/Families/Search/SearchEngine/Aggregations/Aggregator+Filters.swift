@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Buckets for what queries find.
 extension Aggregator {

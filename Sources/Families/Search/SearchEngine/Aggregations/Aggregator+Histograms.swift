@@ -137,13 +137,13 @@ extension Aggregator {
   func dateHistogram(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
     -> Result
   {
-    let zone = definition.options["time_zone"]?.text.flatMap { Zone($0) } ?? .utc
+    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
     return try dateHistogram(
       definition, found, try DateSteps(definition.options, in: zone), in: zone)
   }
 
   private func dateHistogram(
-    _ definition: Definition, _ found: [FoundDocuments], _ steps: DateSteps, in zone: Zone
+    _ definition: Definition, _ found: [FoundDocuments], _ steps: DateSteps, in zone: TimeZone
   ) throws(SearchFault) -> Result {
     let options = definition.options
     let source = try ValueSource(options, context, kind: definition.type)
@@ -208,7 +208,7 @@ extension Aggregator {
     -> Result
   {
     let source = try ValueSource(definition.options, context, kind: definition.type)
-    let zone = definition.options["time_zone"]?.text.flatMap { Zone($0) } ?? .utc
+    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
     var values: [Int64] = []
     for part in found {
       let field = try source.field(in: part.index)

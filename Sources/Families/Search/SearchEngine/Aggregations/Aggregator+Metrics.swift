@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Aggregations that give numbers.
 extension Aggregator {

@@ -1,4 +1,6 @@
 import Core
+import DateTime
+import Geo
 
 /// Buckets for ranges that a request names.
 extension Aggregator {
@@ -13,7 +15,7 @@ extension Aggregator {
       try definition.options["format"]?.text.map { (text) throws(SearchFault) in
         try DateFormat(text)
       } ?? field.format
-    let zone = definition.options["time_zone"]?.text.flatMap { Zone($0) } ?? .utc
+    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
     func bound(_ json: JSON?) throws(SearchFault) -> Double? {
       guard let json, json != .null else { return nil }
       guard isDate || field.type.isDate else { return json.double }

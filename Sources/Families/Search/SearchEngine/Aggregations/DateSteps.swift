@@ -12,10 +12,10 @@ struct DateSteps {
 
   private let length: Length
   private let offset: Int64
-  private let zone: Zone
+  private let zone: TimeZone
 
   /// - Parameter options: `calendar_interval` or `fixed_interval`, `offset`, `time_zone`.
-  init(_ options: JSON, in zone: Zone) throws(SearchFault) {
+  init(_ options: JSON, in zone: TimeZone) throws(SearchFault) {
     let text = (options["calendar_interval"] ?? options["interval"] ?? options["fixed_interval"])?
       .text
     guard let text else {
@@ -36,7 +36,7 @@ struct DateSteps {
   }
 
   /// Steps of several months or years, the first of which begins with a date's own.
-  init(monthCount: Int, from milliseconds: Int64, in zone: Zone) {
+  init(monthCount: Int, from milliseconds: Int64, in zone: TimeZone) {
     (offset, self.zone) = (0, zone)
     let number = Self.monthNumber(
       zone.local(Calendar.floorDivide(Instant.nearest(milliseconds), 1000).quotient))
@@ -47,13 +47,13 @@ struct DateSteps {
   }
 
   private static func monthNumber(_ local: Int64) -> Int {
-    let time = WallTime(local)
+    let time = LocalDateTime(local)
     return time.year * 12 + time.month - 1
   }
 
   private func start(ofMonth number: Int) -> Int64 {
     let (year, month) = Calendar.floorDivide(Int64(number), 12)
-    var time = WallTime()
+    var time = LocalDateTime()
     (time.year, time.month) = (Int(year), Int(month) + 1)
     return zone.universal(time.localSeconds) * 1000
   }
@@ -94,7 +94,7 @@ struct DateSteps {
       return self.start(ofMonth: Self.monthNumber(zone.local(seconds)) + count)
     case .unit(let unit):
       let (seconds, rest) = Calendar.floorDivide(start, 1000)
-      let next = unit.adding(1, to: zone.local(seconds)).map(zone.universal) ?? seconds
+      let next = unit.adding(1, to: zone.local(seconds)).map(zone.universal(_:)) ?? seconds
       return max(next * 1000 + rest, start + 1)
     }
   }

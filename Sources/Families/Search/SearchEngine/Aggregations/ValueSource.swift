@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A value that buckets are told apart by.
 enum BucketKey: Hashable {
@@ -171,7 +172,7 @@ struct ValueSource {
 
   /// A key as answers show it: itself, and a text where it has another one.
   static func members(
-    _ key: BucketKey, _ field: Field?, format: DateFormat? = nil, in zone: Zone = .utc
+    _ key: BucketKey, _ field: Field?, format: DateFormat? = nil, in zone: TimeZone = .utc
   )
     -> [JSON.Member]
   {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Processors that take texts apart.
 extension Processor {
@@ -10,13 +11,14 @@ extension Processor {
   // Dates.
 
   /// Reads a date by the first of some formats that fits.
-  private static func moment(_ text: String, _ formats: [String], _ zone: Zone) throws(SearchFault)
+  private static func moment(_ text: String, _ formats: [String], _ zone: TimeZone)
+    throws(SearchFault)
     -> Instant
   {
     for name in formats {
       let moment: Instant?
       switch name {
-      case "ISO8601": moment = ISOMoment.read(text, in: zone, end: false)
+      case "ISO8601": moment = Instant(iso: text, in: zone)
       case "UNIX": moment = try DateFormat("epoch_second").moment(text)
       case "UNIX_MS": moment = try DateFormat("epoch_millis").moment(text)
       default: moment = try DateFormat(name).moment(text, in: zone)
@@ -26,9 +28,9 @@ extension Processor {
     throw .illegalArgument("unable to parse date [\(text)]")
   }
 
-  private static func zone(_ name: String?) throws(SearchFault) -> Zone {
+  private static func zone(_ name: String?) throws(SearchFault) -> TimeZone {
     guard let name else { return .utc }
-    guard let zone = Zone(name) else {
+    guard let zone = TimeZone(name) else {
       throw .illegalArgument("Unknown time-zone ID: \(name)")
     }
     return zone

@@ -41,7 +41,7 @@ enum ESQLBuckets {
       let step = length * Int64(min(count, 1_000_000))
       return Calendar.floorDivide(seconds, step).quotient * step * 1000
     }
-    var time = WallTime(unit.start(of: seconds))
+    var time = LocalDateTime(unit.start(of: seconds))
     let months = unit == .year ? 12 : unit == .quarter ? 3 : 1
     let step = Int64(months * min(count, 100_000))
     let first = Calendar.floorDivide(Int64(time.year * 12 + time.month - 1), step).quotient * step
@@ -86,7 +86,7 @@ enum ESQLBuckets {
     -> Double
   {
     guard let unitLength = unit.secondCount else {
-      let (a, b) = (WallTime(from.seconds), WallTime(to.seconds))
+      let (a, b) = (LocalDateTime(from.seconds), LocalDateTime(to.seconds))
       let isBegun = to.seconds > unit.start(of: to.seconds)
       return Double((b.year - a.year) * 12 + b.month - a.month + (isBegun ? 1 : 0))
     }

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Functions that make one type of another. What can't be converted is null.
 extension ESQLFunction {

@@ -13,7 +13,7 @@ extension ESQLFunction {
   }
 
   private static func part(_ name: String, of moment: Instant) -> Int64? {
-    let time = WallTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
+    let time = LocalDateTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
     let day = Calendar.julianDay(year: time.year, month: time.month, day: time.day)
     switch name.lowercased() {
     case "year": return Int64(time.year)
@@ -120,9 +120,9 @@ enum DateDifference {
       let total = seconds * 1_000_000_000 + Int128(end.nanoseconds - start.nanoseconds)
       return Int64(exactly: total / Int128(length))
     case .months(let length):
-      let (a, b) = (WallTime(start.seconds), WallTime(end.seconds))
+      let (a, b) = (LocalDateTime(start.seconds), LocalDateTime(end.seconds))
       var months = (b.year - a.year) * 12 + b.month - a.month
-      func rest(_ time: WallTime, _ moment: Instant) -> (Int, Int64, Int64) {
+      func rest(_ time: LocalDateTime, _ moment: Instant) -> (Int, Int64, Int64) {
         (time.day, Calendar.floorDivide(moment.seconds, 86_400).remainder, moment.nanoseconds)
       }
       if months > 0, rest(b, end) < rest(a, start) { months -= 1 }

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Reads documents as rows, with the columns that a query needs and no others.
 struct ESQLSource {

@@ -14,7 +14,7 @@ struct DateFormat: Equatable, Sendable {
     /// ISO 8601, of which all behind the year may be missing.
     case iso
     case epoch(perSecond: Int64)
-    case letters([DatePart])
+    case letters(DatePattern)
   }
 
   let source: String
@@ -47,26 +47,26 @@ struct DateFormat: Equatable, Sendable {
     case "epoch_second": return .epoch(perSecond: 1)
     default:
       let plain = name.hasPrefix("strict_") ? String(name.dropFirst(7)) : name
-      guard let parts = DatePart.parts(of: named[plain] ?? name) else {
+      guard let pattern = DatePattern(named[plain] ?? name) else {
         throw .illegalArgument("Invalid format: [\(name)]: Unknown pattern letter")
       }
-      return .letters(parts)
+      return .letters(pattern)
     }
   }
 
   private static let named = [
-    "basic_date": "yyyyMMdd", "basic_date_time": "yyyyMMdd'T'HHmmss.SSSZ",
-    "basic_date_time_no_millis": "yyyyMMdd'T'HHmmssZ", "basic_ordinal_date": "yyyyDDD",
-    "date": "yyyy-MM-dd", "date_hour": "yyyy-MM-dd'T'HH",
-    "date_hour_minute": "yyyy-MM-dd'T'HH:mm",
-    "date_hour_minute_second": "yyyy-MM-dd'T'HH:mm:ss",
-    "date_hour_minute_second_fraction": "yyyy-MM-dd'T'HH:mm:ss.SSS",
-    "date_hour_minute_second_millis": "yyyy-MM-dd'T'HH:mm:ss.SSS",
-    "date_time": "yyyy-MM-dd'T'HH:mm:ss.SSSXXX", "date_time_no_millis": "yyyy-MM-dd'T'HH:mm:ssXXX",
+    "basic_date": "uuuuMMdd", "basic_date_time": "uuuuMMdd'T'HHmmss.SSSZ",
+    "basic_date_time_no_millis": "uuuuMMdd'T'HHmmssZ", "basic_ordinal_date": "uuuuDDD",
+    "date": "uuuu-MM-dd", "date_hour": "uuuu-MM-dd'T'HH",
+    "date_hour_minute": "uuuu-MM-dd'T'HH:mm",
+    "date_hour_minute_second": "uuuu-MM-dd'T'HH:mm:ss",
+    "date_hour_minute_second_fraction": "uuuu-MM-dd'T'HH:mm:ss.SSS",
+    "date_hour_minute_second_millis": "uuuu-MM-dd'T'HH:mm:ss.SSS",
+    "date_time": "uuuu-MM-dd'T'HH:mm:ss.SSSXXX", "date_time_no_millis": "uuuu-MM-dd'T'HH:mm:ssXXX",
     "hour": "HH", "hour_minute": "HH:mm", "hour_minute_second": "HH:mm:ss",
-    "hour_minute_second_millis": "HH:mm:ss.SSS", "ordinal_date": "yyyy-DDD",
-    "time": "HH:mm:ss.SSSXXX", "time_no_millis": "HH:mm:ssXXX", "year": "yyyy",
-    "year_month": "yyyy-MM", "year_month_day": "yyyy-MM-dd",
+    "hour_minute_second_millis": "HH:mm:ss.SSS", "ordinal_date": "uuuu-DDD",
+    "time": "HH:mm:ss.SSSXXX", "time_no_millis": "HH:mm:ssXXX", "year": "uuuu",
+    "year_month": "uuuu-MM", "year_month_day": "uuuu-MM-dd",
   ]
 
   // Reading.
@@ -74,13 +74,13 @@ struct DateFormat: Equatable, Sendable {
   /// - Parameters:
   ///   - zone: of a text that names none.
   ///   - end: what is missing stands for its last value: `2024-02` for the end of February.
-  func moment(_ text: String, in zone: Zone = .utc, end: Bool = false) -> Instant? {
+  func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
     for pattern in patterns {
       let moment: Instant? =
         switch pattern {
-        case .iso: ISOMoment.read(text, in: zone, end: end)
+        case .iso: Instant(iso: text, in: zone, end: end)
         case .epoch(let perSecond): Self.epoch(text, perSecond)
-        case .letters(let parts): DatePart.read(text, parts, in: zone, end: end)
+        case .letters(let pattern): Instant(text, pattern: pattern, in: zone, end: end)
         }
       if let moment, moment.isValid { return moment }
     }
@@ -107,7 +107,8 @@ struct DateFormat: Equatable, Sendable {
 
   // Writing.
 
-  func text(_ moment: Instant, in zone: Zone = .utc) -> String {
+  func text(_ moment: Instant, in zone: TimeZone = .utc) -> String {
+    let pattern: DatePattern?
     switch patterns[0] {
     case .epoch(1): return "\(moment.seconds)"
     case .epoch:
@@ -118,100 +119,13 @@ struct DateFormat: Equatable, Sendable {
       while bytes.last == UInt8(ascii: "0") { bytes.removeLast() }
       return "\(moment.milliseconds)." + String(decoding: bytes, as: UTF8.self)
     case .iso:
-      return DatePart.text(
-        moment, source.hasPrefix("strict_date_optional_time_nanos") ? Self.isoNanos : Self.isoParts,
-        in: zone)
-    case .letters(let parts): return DatePart.text(moment, parts, in: zone)
+      pattern = source.hasPrefix("strict_date_optional_time_nanos") ? Self.isoNanos : Self.isoMillis
+    case .letters(let letters): pattern = letters
     }
+    return pattern?.text(seconds: moment.seconds, nanosecond: Int(moment.nanoseconds), in: zone)
+      ?? ""
   }
 
-  private static let isoParts = DatePart.parts(of: "yyyy-MM-dd'T'HH:mm:ss.SSSXXX") ?? []
-  private static let isoNanos = DatePart.parts(of: "yyyy-MM-dd'T'HH:mm:ss.SSSSSSSSSXXX") ?? []
-}
-
-/// ISO 8601 as `strict_date_optional_time` takes it: `2024`, `2024-02-01`, `2024-02-01T10:30Z`.
-enum ISOMoment {
-  static func read(_ text: String, in zone: Zone, end: Bool) -> Instant? {
-    var reader = DigitReader(text)
-    var time = end ? DatePart.lastOfYear : WallTime()
-    guard let year = reader.number(digits: 4...9) else { return nil }
-    time.year = year
-    if reader.skip("-") {
-      guard let month = reader.number(digits: 1...2) else { return nil }
-      time.month = month
-      if reader.skip("-") {
-        guard let day = reader.number(digits: 1...2) else { return nil }
-        time.day = day
-      } else if end, 1...12 ~= month {
-        time.day = Calendar.dayCount(year: year, month: month)
-      }
-    }
-    if reader.skip("T") {
-      guard readTime(&reader, &time) else { return nil }
-    }
-    var zone = zone
-    if !reader.isAtEnd {
-      guard let own = Zone(reader.rest), reader.rest.first != "U" else { return nil }
-      zone = own
-    }
-    guard time.isValid else { return nil }
-    return Instant(
-      seconds: zone.universal(time.localSeconds), nanoseconds: Int64(time.nanosecond))
-  }
-
-  private static func readTime(_ reader: inout DigitReader, _ time: inout WallTime) -> Bool {
-    guard let hour = reader.number(digits: 1...2) else { return reader.isAtEnd }
-    time.hour = hour
-    guard reader.skip(":") else { return true }
-    guard let minute = reader.number(digits: 1...2) else { return false }
-    time.minute = minute
-    guard reader.skip(":") else { return true }
-    guard let second = reader.number(digits: 1...2) else { return false }
-    time.second = second
-    guard reader.skip(".") || reader.skip(",") else { return true }
-    guard let fraction = reader.fraction() else { return false }
-    time.nanosecond = fraction
-    return true
-  }
-}
-
-/// Digits and marks of a text, one after the other.
-struct DigitReader {
-  private let bytes: [UInt8]
-  var offset = 0
-
-  init(_ text: String) { bytes = Array(text.utf8) }
-
-  var isAtEnd: Bool { offset == bytes.count }
-  var peek: UInt8? { offset < bytes.count ? bytes[offset] : nil }
-  var rest: String { String(decoding: bytes[offset...], as: UTF8.self) }
-
-  mutating func skip(_ sign: Unicode.Scalar) -> Bool {
-    guard peek == UInt8(ascii: sign) else { return false }
-    offset += 1
-    return true
-  }
-
-  mutating func skip(text: String) -> Bool {
-    guard bytes[offset...].starts(with: text.utf8) else { return false }
-    offset += text.utf8.count
-    return true
-  }
-
-  mutating func number(digits: ClosedRange<Int>) -> Int? {
-    let start = offset
-    var value = 0
-    while offset < bytes.count, ASCII.isDigit(bytes[offset]), offset - start < digits.upperBound {
-      value = value * 10 + Int(bytes[offset] - 0x30)
-      offset += 1
-    }
-    return offset - start >= digits.lowerBound ? value : nil
-  }
-
-  /// Digits behind a point, as nanoseconds.
-  mutating func fraction(digits: Int = 9) -> Int? {
-    let start = offset
-    guard let value = number(digits: 1...digits) else { return nil }
-    return (offset - start..<9).reduce(value) { value, _ in value * 10 }
-  }
+  private static let isoMillis = DatePattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX")
+  private static let isoNanos = DatePattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSSXXX")
 }

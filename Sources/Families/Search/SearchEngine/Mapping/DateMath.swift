@@ -5,7 +5,7 @@ import DateTime
 enum DateMath {
   /// - Parameter roundsUp: `/d` is the end of the day, and a date without a time its last moment.
   static func moment(
-    _ text: String, _ format: DateFormat, in zone: Zone, now: Int64, roundsUp: Bool
+    _ text: String, _ format: DateFormat, in zone: TimeZone, now: Int64, roundsUp: Bool
   ) throws(SearchFault) -> Instant {
     var moment: Instant
     var steps: Substring
@@ -110,7 +110,7 @@ enum CalendarUnit: CaseIterable {
       return Calendar.floorDivide(local + 3 * 86_400, 604_800).quotient * 604_800 - 3 * 86_400
     }
     if let secondCount { return Calendar.floorDivide(local, secondCount).quotient * secondCount }
-    var time = WallTime(local)
+    var time = LocalDateTime(local)
     (time.day, time.hour, time.minute, time.second) = (1, 0, 0, 0)
     time.month = (time.month - 1) / monthCount * monthCount + 1
     return time.localSeconds
@@ -123,7 +123,7 @@ enum CalendarUnit: CaseIterable {
       return nil
     }
     if let secondCount { return local + secondCount * Int64(count) }
-    var time = WallTime(local)
+    var time = LocalDateTime(local)
     let months = time.year * 12 + time.month - 1 + count * monthCount
     let (year, month) = Calendar.floorDivide(Int64(months), 12)
     (time.year, time.month) = (Int(year), Int(month) + 1)

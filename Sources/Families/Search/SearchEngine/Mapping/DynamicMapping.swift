@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// Describes the fields of a document that a mapping does not know yet.
 struct DynamicMapping {
@@ -144,10 +145,10 @@ struct DynamicMapping {
   private static func isDate(_ text: String) -> Bool {
     guard text.utf8.count >= 10, text.utf8.prefix(4).allSatisfy(ASCII.isDigit) else { return false }
     let bytes = Array(text.utf8)
-    if bytes[4] == UInt8(ascii: "-") { return ISOMoment.read(text, in: .utc, end: false) != nil }
-    guard bytes[4] == UInt8(ascii: "/"), let parts = DatePart.parts(of: "yyyy/MM/dd[ HH:mm:ss[ Z]]")
+    if bytes[4] == UInt8(ascii: "-") { return Instant(iso: text) != nil }
+    guard bytes[4] == UInt8(ascii: "/"), let pattern = DatePattern("yyyy/MM/dd[ HH:mm:ss[ Z]]")
     else { return false }
-    return DatePart.read(text, parts, in: .utc, end: false) != nil
+    return Instant(text, pattern: pattern) != nil
   }
 
   // Templates.

@@ -1,14 +1,8 @@
 import Core
+import Geo
 
-/// A place on the earth, to a ten-millionth of a degree.
-struct GeoPoint: Equatable {
-  var latitude: Double
-  var longitude: Double
-
-  init(latitude: Double, longitude: Double) {
-    (self.latitude, self.longitude) = (latitude, longitude)
-  }
-
+/// The `geo_point` field type, which stores coordinates to a ten-millionth of a degree.
+extension GeoPoint {
   /// `{"lat": 41, "lon": -71}`, `"41,-71"`, `[-71, 41]`, `"POINT (-71 41)"`, a geohash
   init?(_ json: JSON) {
     switch json {
@@ -16,20 +10,20 @@ struct GeoPoint: Equatable {
       guard let latitude = json["lat"]?.double, let longitude = json["lon"]?.double else {
         return nil
       }
-      self.init(latitude: latitude, longitude: longitude)
+      self.init(longitude: longitude, latitude: latitude)
     case .array(let values):
       guard 2...3 ~= values.count, let longitude = values[0].double, let latitude = values[1].double
       else { return nil }
-      self.init(latitude: latitude, longitude: longitude)
+      self.init(longitude: longitude, latitude: latitude)
     case .string(let text):
       let numbers = text.split { ", ()".contains($0) }
       if text.uppercased().hasPrefix("POINT"), numbers.count >= 3, let x = Double(numbers[1]),
         let y = Double(numbers[2])
       {
-        self.init(latitude: y, longitude: x)
+        self.init(longitude: x, latitude: y)
       } else if numbers.count == 2, let y = Double(numbers[0]), let x = Double(numbers[1]) {
-        self.init(latitude: y, longitude: x)
-      } else if let point = GeoPoint(geohash: text) {
+        self.init(longitude: x, latitude: y)
+      } else if let point = GeoHash.center(of: text) {
         self = point
       } else {
         return nil
@@ -39,51 +33,10 @@ struct GeoPoint: Equatable {
     guard latitude.magnitude <= 90, longitude.magnitude <= 180 else { return nil }
   }
 
-  private static let letters = Array("0123456789bcdefghjkmnpqrstuvwxyz")
-
-  private init?(geohash: String) {
-    let letters = Self.letters
-    var (south, north, west, east) = (-90.0, 90.0, -180.0, 180.0)
-    var isEast = true
-    guard 1...12 ~= geohash.count else { return nil }
-    for letter in geohash {
-      guard let value = letters.firstIndex(of: letter) else { return nil }
-      for bit in stride(from: 4, through: 0, by: -1) {
-        let isUpper = value >> bit & 1 == 1
-        if isEast {
-          let middle = (west + east) / 2
-          if isUpper { west = middle } else { east = middle }
-        } else {
-          let middle = (south + north) / 2
-          if isUpper { south = middle } else { north = middle }
-        }
-        isEast.toggle()
-      }
-    }
-    self.init(latitude: (south + north) / 2, longitude: (west + east) / 2)
-  }
-
-  /// The cell that it is in, of a grid whose cells are halved five times for each letter.
+  /// The name of the point's cell. The northern and eastern edges belong to the last cells.
   func geohash(length: Int) -> String {
-    var (south, north, west, east) = (-90.0, 90.0, -180.0, 180.0)
-    var isEast = true
-    return String(
-      (0..<length).map { _ in
-        var value = 0
-        for _ in 0..<5 {
-          let middle = isEast ? (west + east) / 2 : (south + north) / 2
-          let isUpper = (isEast ? longitude : latitude) >= middle
-          value = value << 1 | (isUpper ? 1 : 0)
-          switch (isEast, isUpper) {
-          case (true, true): west = middle
-          case (true, false): east = middle
-          case (false, true): south = middle
-          case (false, false): north = middle
-          }
-          isEast.toggle()
-        }
-        return Self.letters[value]
-      })
+    let inner = GeoPoint(longitude: min(longitude, 180 - 1e-9), latitude: min(latitude, 90 - 1e-9))
+    return GeoHash(inner, step: 30).text(length: length)
   }
 
   /// How long the names of cells are, from the options of an aggregation.
@@ -111,19 +64,13 @@ struct GeoPoint: Equatable {
   }
 
   init(stored: Int64) {
-    latitude = Double(stored >> 32) / 1e7
-    longitude = Double(Int32(truncatingIfNeeded: stored)) / 1e7
+    self.init(
+      longitude: Double(Int32(truncatingIfNeeded: stored)) / 1e7,
+      latitude: Double(stored >> 32) / 1e7)
   }
 
-  /// Metres along the surface, by the haversine formula.
-  func distance(to other: GeoPoint) -> Double {
-    let radians = Double.pi / 180
-    let dy = Math.sin((other.latitude - latitude) * radians / 2)
-    let dx = Math.sin((other.longitude - longitude) * radians / 2)
-    let h =
-      dy * dy + Math.cos(latitude * radians) * Math.cos(other.latitude * radians) * dx * dx
-    return 2 * 6_371_008.7714 * Math.asin(min(1, h.squareRoot()))
-  }
+  /// The great-circle distance in meters.
+  func distance(to other: GeoPoint) -> Double { angle(to: other) * 6_371_008.7714 }
 
   /// The zoom that a grid of tiles asks for.
   static func zoom(_ options: JSON) throws(SearchFault) -> Int {

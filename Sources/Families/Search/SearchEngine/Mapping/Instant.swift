@@ -51,14 +51,40 @@ struct Instant: Equatable, Comparable, Sendable {
   }
 }
 
-/// Where a day begins: a distance from UTC, or the rules of a place.
-enum Zone: Equatable, Sendable {
-  case fixed(secondsEast: Int)
-  case place(String, TimeZoneRules)
+extension Instant {
+  /// Parses ISO 8601 as `strict_date_optional_time` does: `2024`, `2024-02-01T10:30Z`.
+  /// - Parameters:
+  ///   - zone: applies if the text names none.
+  ///   - end: missing fields take their last values.
+  init?(iso text: String, in zone: TimeZone = .utc, end: Bool = false) {
+    let syntax = ISO8601(
+      [.partialDate, .singleDigits, .emptyTime, .hourOnly, .hour24, .decimalComma],
+      yearDigits: 4...9)
+    var scanner = DateScanner(text)
+    guard let fields = syntax.dateTime(&scanner), !scanner.isAt("U"),
+      fields.hour != nil || !scanner.isAt("T"),
+      let zone = scanner.isAtEnd ? zone : TimeZone(scanner.restText)
+    else { return nil }
+    self.init(fields.resolved(roundsUp: end), in: zone)
+  }
 
-  static let utc = Zone.fixed(secondsEast: 0)
+  init?(_ text: String, pattern: DatePattern, in zone: TimeZone = .utc, end: Bool = false) {
+    guard
+      let parsed = pattern.parse(text, isLenient: true, roundsUp: end, zoneNamed: { TimeZone($0) })
+    else { return nil }
+    self.init(parsed.time, in: parsed.zone ?? zone)
+  }
 
-  /// `+02:00`, `-0530`, `Z`, `Europe/Berlin`
+  private init?(_ time: LocalDateTime, in zone: TimeZone) {
+    guard time.year <= 200_000_000 else { return nil }
+    self.init(seconds: zone.universal(time.localSeconds), nanoseconds: Int64(time.nanosecond))
+  }
+}
+
+extension TimeZone {
+  /// `+02:00`, `-0530`, `+2`, `Z`, `Europe/Berlin`
+  ///
+  /// Offsets are read loosely, because recovery parses the dates of stored documents again.
   init?(_ text: String) {
     if text == "Z" || text == "UTC" {
       self = .utc
@@ -67,70 +93,8 @@ enum Zone: Equatable, Sendable {
       guard let number = Int(digits), 1...4 ~= digits.count else { return nil }
       let minutes = digits.count > 2 ? number / 100 * 60 + number % 100 : number * 60
       self = .fixed(secondsEast: (first == "-" ? -60 : 60) * minutes)
-    } else if let (name, rules) = TimeZoneTable.zone(named: text) {
-      self = .place(name, rules)
     } else {
-      return nil
+      self.init(region: text)
     }
-  }
-
-  func secondsEast(at seconds: Int64) -> Int64 {
-    switch self {
-    case .fixed(let east): Int64(east)
-    case .place(_, let rules): Int64(rules.kind(atUnixSeconds: Int(seconds)).secondsEast)
-    }
-  }
-
-  /// What a clock on a wall there shows, as seconds.
-  func local(_ seconds: Int64) -> Int64 { seconds &+ secondsEast(at: seconds) }
-
-  /// When a clock there shows it; in a gap, when it is over.
-  func universal(_ local: Int64) -> Int64 {
-    switch self {
-    case .fixed(let east): local &- Int64(east)
-    case .place(_, let rules): local &- Int64(rules.secondsEast(atLocalSeconds: Int(local)))
-    }
-  }
-
-  /// `Z`, `+02:00`
-  func text(at seconds: Int64) -> String {
-    let east = secondsEast(at: seconds)
-    if east == 0 { return "Z" }
-    var bytes: [UInt8] = [UInt8(ascii: east < 0 ? "-" : "+")]
-    ASCII.append(Int(east.magnitude) / 3600, digits: 2, to: &bytes)
-    bytes.append(UInt8(ascii: ":"))
-    ASCII.append(Int(east.magnitude) / 60 % 60, digits: 2, to: &bytes)
-    return String(decoding: bytes, as: UTF8.self)
-  }
-}
-
-/// Date and time as a clock on the wall shows them.
-struct WallTime: Equatable, Sendable {
-  var year = 1970
-  var month = 1
-  var day = 1
-  var hour = 0
-  var minute = 0
-  var second = 0
-  var nanosecond = 0
-
-  init() {}
-
-  init(_ localSeconds: Int64, nanosecond: Int = 0) {
-    let (days, rest) = Calendar.floorDivide(localSeconds, 86_400)
-    let date = Calendar.date(julianDay: Int(days) + Calendar.unixEpochDay)
-    (year, month, day) = date
-    (hour, minute, second) = (Int(rest) / 3600, Int(rest) / 60 % 60, Int(rest) % 60)
-    self.nanosecond = nanosecond
-  }
-
-  var isValid: Bool {
-    1...12 ~= month && 1...Calendar.dayCount(year: year, month: month) ~= day && 0...24 ~= hour
-      && 0...59 ~= minute && 0...59 ~= second && (-200_000_000...200_000_000) ~= year
-  }
-
-  var localSeconds: Int64 {
-    let days = Calendar.julianDay(year: year, month: month, day: day) - Calendar.unixEpochDay
-    return Int64(days) * 86_400 + Int64(hour * 3600 + minute * 60 + second)
   }
 }

@@ -1,4 +1,6 @@
 import Core
+import DateTime
+import Geo
 
 /// A value of a field as it is indexed.
 enum FieldValue {
@@ -117,7 +119,8 @@ enum ValueReader {
 
   /// - Parameter now: nil where dates are not reckoned.
   static func date(
-    _ json: JSON, _ field: Field, format: DateFormat? = nil, in zone: Zone = .utc, roundsUp: Bool,
+    _ json: JSON, _ field: Field, format: DateFormat? = nil, in zone: TimeZone = .utc,
+    roundsUp: Bool,
     now: Int64?
   ) throws(SearchFault) -> Instant {
     let format = format ?? field.format

@@ -1,4 +1,6 @@
 import Core
+import DateTime
+import Geo
 
 /// The values of a document's fields as requests and scripts see them.
 enum DocumentValues {
@@ -38,7 +40,7 @@ enum DocumentValues {
   }
 
   static func json(
-    of stored: Int64, _ field: Field, format: DateFormat? = nil, in zone: Zone = .utc
+    of stored: Int64, _ field: Field, format: DateFormat? = nil, in zone: TimeZone = .utc
   ) -> JSON {
     switch field.type {
     case .boolean: return .bool(stored != 0)

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Queries that give scores of their own.
 extension QueryCompiler {

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 import RegularExpressions
 import TextAnalysis
 
@@ -257,7 +258,7 @@ extension QueryCompiler {
       let format = try options["format"]?.text.map { (text) throws(SearchFault) in
         try DateFormat(text)
       }
-      let zone = options["time_zone"]?.text.flatMap { Zone($0) } ?? .utc
+      let zone = options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
       // `gt` a day begins behind it, `lte` ends with it.
       let moment = try ValueReader.date(
         value, field, format: format, in: zone, roundsUp: isUpper == includes, now: context.now)

@@ -26,7 +26,7 @@ enum ScriptDates {
 
   /// `date.year`; nil if dates have no such part.
   static func part(_ name: String, of moment: Instant) -> ScriptValue? {
-    let time = WallTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
+    let time = LocalDateTime(moment.seconds, nanosecond: Int(moment.nanoseconds))
     let weekday = Calendar.weekday(
       julianDay: Calendar.julianDay(year: time.year, month: time.month, day: time.day))
     let number: Int
@@ -88,12 +88,12 @@ enum ScriptDates {
       result.seconds += distance * length
     } else {
       guard unit == "months" || unit == "years" else { return nil }
-      var time = WallTime(moment.seconds)
+      var time = LocalDateTime(moment.seconds)
       let (year, month) = Calendar.floorDivide(
         Int64(time.year * 12 + time.month - 1) + distance * (unit == "years" ? 12 : 1), 12)
       (time.year, time.month) = (Int(year), Int(month) + 1)
       time.day = min(time.day, Calendar.dayCount(year: time.year, month: time.month))
-      guard time.isValid else { return nil }
+      guard time.year.magnitude <= 200_000_000 else { return nil }
       result.seconds = time.localSeconds
     }
     return result.isValid ? result : nil
@@ -114,7 +114,7 @@ enum ScriptDates {
     }
     switch (type, name) {
     case ("ZonedDateTime", "parse"), ("Instant", "parse"):
-      return ISOMoment.read(first.text, in: .utc, end: false).map { .date($0) }
+      return Instant(iso: first.text).map { .date($0) }
     case ("ZonedDateTime", "ofInstant"):
       guard case .date(let moment) = first else { return nil }
       return call("atZone", on: moment, Array(arguments.dropFirst()))

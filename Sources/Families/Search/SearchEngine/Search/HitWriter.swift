@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// Shows hits as the answer has them.
 struct HitWriter {

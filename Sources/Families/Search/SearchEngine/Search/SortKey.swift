@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// What hits are put in order by.
 struct SortKey {

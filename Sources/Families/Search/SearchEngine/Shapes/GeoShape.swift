@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 /// An area, a line or places on a map, of straight edges between degrees of longitude and latitude.
 ///
@@ -9,15 +10,10 @@ import Core
 /// the
 /// line where longitudes begin again.
 struct GeoShape: Equatable {
-  struct Point: Equatable {
-    var x: Double
-    var y: Double
-  }
-
-  private(set) var points: [Point] = []
-  private(set) var lines: [[Point]] = []
+  private(set) var points: [GeoPoint] = []
+  private(set) var lines: [[GeoPoint]] = []
   /// Each with its outline first, then its holes.
-  private(set) var areas: [[[Point]]] = []
+  private(set) var areas: [[[GeoPoint]]] = []
 
   private static let depthMax = 20
 
@@ -52,7 +48,7 @@ struct GeoShape: Equatable {
         throw Self.fault("[envelope] takes its upper left and its lower right corner")
       }
       let (a, b) = (corners[0], corners[1])
-      areas.append([[a, Point(x: b.x, y: a.y), b, Point(x: a.x, y: b.y), a]])
+      areas.append([[a, GeoPoint(x: b.x, y: a.y), b, GeoPoint(x: a.x, y: b.y), a]])
     case "geometrycollection":
       for shape in json["geometries"]?.list ?? [] { try add(shape, depth: depth + 1) }
     case "circle":
@@ -62,7 +58,7 @@ struct GeoShape: Equatable {
     }
   }
 
-  private static func point(_ json: JSON) throws(SearchFault) -> Point {
+  private static func point(_ json: JSON) throws(SearchFault) -> GeoPoint {
     guard 2...3 ~= json.list.count, let x = json.list[0].double, let y = json.list[1].double else {
       throw fault("a place is two numbers: longitude and latitude")
     }
@@ -72,14 +68,14 @@ struct GeoShape: Equatable {
     guard x.magnitude <= 180 else {
       throw .illegalArgument("invalid longitude \(x); must be between -180.0 and 180.0")
     }
-    return Point(x: x, y: y)
+    return GeoPoint(x: x, y: y)
   }
 
-  private static func points(_ json: JSON) throws(SearchFault) -> [Point] {
+  private static func points(_ json: JSON) throws(SearchFault) -> [GeoPoint] {
     try json.list.map { (place) throws(SearchFault) in try point(place) }
   }
 
-  private static func line(_ json: JSON) throws(SearchFault) -> [Point] {
+  private static func line(_ json: JSON) throws(SearchFault) -> [GeoPoint] {
     let points = try points(json)
     guard points.count >= 2 else {
       throw fault("invalid number of points in LineString (found [\(points.count)] - must be >= 2)")
@@ -87,7 +83,7 @@ struct GeoShape: Equatable {
     return points
   }
 
-  private static func area(_ json: JSON) throws(SearchFault) -> [[Point]] {
+  private static func area(_ json: JSON) throws(SearchFault) -> [[GeoPoint]] {
     let rings = try json.list.map { (ring) throws(SearchFault) in try points(ring) }
     for ring in rings {
       guard ring.count >= 4 else {
@@ -103,54 +99,25 @@ struct GeoShape: Equatable {
 
   // How shapes lie to each other.
 
-  private struct Edge {
-    var a: Point
-    var b: Point
+  /// Absorbs rounding errors when testing whether a point is on an edge.
+  private static let tolerance = 1e-12
 
-    /// Above 0 for places on the left.
-    func side(_ point: Point) -> Double {
-      (b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x)
-    }
-
-    func holds(_ point: Point) -> Bool {
-      side(point).magnitude < 1e-12 && min(a.x, b.x) <= point.x && point.x <= max(a.x, b.x)
-        && min(a.y, b.y) <= point.y && point.y <= max(a.y, b.y)
-    }
-
-    /// Whether both go through each other, and don't only touch.
-    func crosses(_ other: Edge) -> Bool {
-      side(other.a) * side(other.b) < 0 && other.side(a) * other.side(b) < 0
-    }
-
-    func meets(_ other: Edge) -> Bool {
-      guard max(a.x, b.x) >= min(other.a.x, other.b.x), max(other.a.x, other.b.x) >= min(a.x, b.x)
-      else { return false }
-      return crosses(other) || holds(other.a) || holds(other.b) || other.holds(a) || other.holds(b)
-    }
+  private static func edges(of line: [GeoPoint]) -> [GeoSegment] {
+    zip(line, line.dropFirst()).map { GeoSegment($0, $1) }
   }
 
-  private static func edges(of line: [Point]) -> [Edge] {
-    zip(line, line.dropFirst()).map { Edge(a: $0, b: $1) }
-  }
+  private var edges: [GeoSegment] { (lines + areas.flatMap { $0 }).flatMap(Self.edges) }
 
-  private var edges: [Edge] { (lines + areas.flatMap { $0 }).flatMap(Self.edges) }
+  private var vertices: [GeoPoint] { points + (lines + areas.flatMap { $0 }).flatMap { $0 } }
 
-  private var vertices: [Point] { points + (lines + areas.flatMap { $0 }).flatMap { $0 } }
-
-  /// Whether a place is inside of a closed line, by how many of its edges lie on one side.
-  private static func isInside(_ point: Point, _ ring: [Point]) -> Bool {
-    var isInside = false
-    for edge in edges(of: ring) where (edge.a.y > point.y) != (edge.b.y > point.y) {
-      let x = edge.a.x + (point.y - edge.a.y) / (edge.b.y - edge.a.y) * (edge.b.x - edge.a.x)
-      if point.x < x { isInside.toggle() }
+  func covers(_ point: GeoPoint) -> Bool {
+    if points.contains(point)
+      || edges.contains(where: { $0.contains(point, tolerance: Self.tolerance) })
+    {
+      return true
     }
-    return isInside
-  }
-
-  func covers(_ point: Point) -> Bool {
-    if points.contains(point) || edges.contains(where: { $0.holds(point) }) { return true }
     return areas.contains { rings in
-      Self.isInside(point, rings[0]) && !rings.dropFirst().contains { Self.isInside(point, $0) }
+      point.isInside(rings[0]) && !rings.dropFirst().contains { point.isInside($0) }
     }
   }
 
@@ -159,18 +126,20 @@ struct GeoShape: Equatable {
       return true
     }
     let others = other.edges
-    return edges.contains { edge in others.contains(where: edge.meets) }
+    return edges.contains { edge in
+      others.contains { edge.intersects($0, tolerance: Self.tolerance) }
+    }
   }
 
   func isWithin(_ other: GeoShape) -> Bool {
     let (own, others) = (edges, other.edges)
-    let middles = own.map { Point(x: ($0.a.x + $0.b.x) / 2, y: ($0.a.y + $0.b.y) / 2) }
+    let middles = own.map { GeoPoint(x: ($0.a.x + $0.b.x) / 2, y: ($0.a.y + $0.b.y) / 2) }
     guard (vertices + middles).allSatisfy(other.covers) else { return false }
     if own.contains(where: { edge in others.contains(where: edge.crosses) }) { return false }
     // A hole of the other one inside of this one is missing there.
     let holes = other.areas.flatMap { $0.dropFirst() }
     return !holes.contains { hole in
-      areas.contains { Self.isInside(hole[0], $0[0]) }
+      areas.contains { hole[0].isInside($0[0]) }
     }
   }
 }

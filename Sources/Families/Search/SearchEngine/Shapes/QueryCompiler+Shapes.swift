@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 extension QueryCompiler {
   /// Documents whose shapes or places lie to another shape as a request says: `geo_shape`.

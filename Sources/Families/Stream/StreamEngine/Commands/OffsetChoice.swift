@@ -51,50 +51,29 @@ enum OffsetChoice: Equatable, Sendable {
 
   /// `PT1H30M`, `P2D` in milliseconds.
   static func duration(_ text: String) -> Int64? {
-    guard text.hasPrefix("P"), text.utf8.count > 2 else { return nil }
-    let units: [(UInt8, Bool, Int64)] = [
-      (UInt8(ascii: "D"), false, 86_400_000), (UInt8(ascii: "H"), true, 3_600_000),
-      (UInt8(ascii: "M"), true, 60_000), (UInt8(ascii: "S"), true, 1000),
+    let duration = ISODuration(ArraySlice(text.utf8))
+    guard duration.failure == nil else { return nil }
+    let units: [ISODuration.Unit: Int64] = [
+      .day: 86_400_000, .hour: 3_600_000, .minute: 60_000, .second: 1000,
     ]
-    var (total, number, isTime, hasDigits) = (Int64(0), Int64(0), false, false)
-    for byte in text.utf8.dropFirst() {
-      if ASCII.isDigit(byte) {
-        guard number < 1 << 40 else { return nil }
-        number = number * 10 + Int64(byte - 48)
-        hasDigits = true
-      } else if byte == UInt8(ascii: "T"), !isTime, !hasDigits {
-        isTime = true
-      } else {
-        guard hasDigits, let unit = units.first(where: { $0.0 == byte && $0.1 == isTime }) else {
-          return nil
-        }
-        let (part, isBeyond) = number.multipliedReportingOverflow(by: unit.2)
-        guard !isBeyond, part < 1 << 60, total < 1 << 60 else { return nil }
-        total += part
-        (number, hasDigits) = (0, false)
-      }
+    var total: Int64 = 0
+    for component in duration.components {
+      guard component.hasDesignator, let count = component.integer,
+        let unit = units[component.unit],
+        count < (1 << 60) / unit, total < 1 << 60
+      else { return nil }
+      total += count * unit
     }
-    return hasDigits ? nil : total
+    return total
   }
 
   /// A date, or a date and a time, in UTC.
   static func moment(_ text: String) -> Int64? {
-    let parts = text.replacingSuffix("Z", with: "").split { $0 == "T" || $0 == " " }
-    let date = (parts.first ?? "").split(separator: "-").map { Int($0) }
-    guard parts.count <= 2, date.count == 3, let year = date[0], let month = date[1],
-      let day = date[2], (0...9999).contains(year)
-    else { return nil }
-    let civil = CivilDate(year: year, month: month, day: day)
-    guard civil.isValid else { return nil }
-    var milliseconds = Int64(civil.daysSince1970) * Calendar.millisecondsPerDay
-    guard parts.count == 2 else { return milliseconds }
-    let clock = parts[1].split(separator: ":")
-    guard (2...3).contains(clock.count), let hour = Int64(clock[0]), let minute = Int64(clock[1]),
-      (0..<24).contains(hour), (0..<60).contains(minute)
-    else { return nil }
-    milliseconds += hour * 3_600_000 + minute * 60_000
-    guard clock.count == 3 else { return milliseconds }
-    guard let second = Double(clock[2]), second >= 0, second < 60 else { return nil }
-    return milliseconds + Int64(second * 1000)
+    let syntax = ISO8601(
+      [.singleDigits, .spaceSeparator, .emptyTime, .anyFractionLength], yearDigits: 1...4)
+    var scanner = DateScanner(
+      text.replacingSuffix("Z", with: "").split(separator: " ").joined(separator: " "))
+    guard let fields = syntax.dateTime(&scanner), scanner.isAtEnd else { return nil }
+    return fields.resolved().localMilliseconds
   }
 }

@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 extension DurationValue {
   /// `1y2mo3w4d5h6m7s8ms9us10ns`, `P1Y2M3DT4H5M6S`, `P3W`, `P0001-02-03T04:05:06`, each with a
@@ -9,17 +10,9 @@ extension DurationValue {
     if isNegative { bytes.removeFirst() }
     guard let first = bytes.first else { return nil }
     var builder = Builder(isNegative: isNegative)
-    var scanner = ByteScanner(bytes)
-    let isRead: Bool
-    if first | 0x20 == UInt8(ascii: "p") {
-      scanner.advance()
-      isRead =
-        bytes.contains(UInt8(ascii: "-"))
-        ? builder.readCalendar(&scanner) : builder.readISO(&scanner)
-    } else {
-      isRead = builder.readUnits(&scanner)
-    }
-    guard isRead, scanner.isAtEnd, let value = builder.value else { return nil }
+    let isRead =
+      first | 0x20 == UInt8(ascii: "p") ? builder.readISO(bytes) : builder.readUnits(bytes)
+    guard isRead, let value = builder.value else { return nil }
     self = value
   }
 
@@ -85,7 +78,8 @@ extension DurationValue {
     }
 
     /// Numbers with units, each unit smaller than the one before.
-    mutating func readUnits(_ scanner: inout ByteScanner) -> Bool {
+    mutating func readUnits(_ bytes: [UInt8]) -> Bool {
+      var scanner = ByteScanner(bytes)
       let units = ["y", "mo", "w", "d", "h", "m", "s", "ms", "us", "ns"]
       var next = 0
       while !scanner.isAtEnd {
@@ -115,41 +109,23 @@ extension DurationValue {
       }
     }
 
-    /// Behind `P`: `1Y2M3W4DT5H6M7S`.
-    mutating func readISO(_ scanner: inout ByteScanner) -> Bool {
-      var isTime = false
-      var hasParts = false
-      while !scanner.isAtEnd {
-        if scanner.peek() | 0x20 == UInt8(ascii: "t"), !isTime {
-          isTime = true
-          scanner.advance()
-        }
-        guard let count = number(&scanner) else { return false }
-        hasParts = true
-        switch (ASCII.uppercased(scanner.peek()), isTime) {
-        case (UInt8(ascii: "Y"), false): addUnit("y", count)
-        case (UInt8(ascii: "M"), false): addUnit("mo", count)
-        case (UInt8(ascii: "W"), false): addUnit("w", count)
-        case (UInt8(ascii: "D"), false): addUnit("d", count)
-        case (UInt8(ascii: "H"), true): addUnit("h", count)
-        case (UInt8(ascii: "M"), true): addUnit("m", count)
-        case (UInt8(ascii: "S"), true): addUnit("s", count)
-        default: return false
-        }
-        scanner.advance()
+    /// Whole numbers with designators, or all six fields of the alternative format.
+    mutating func readISO(_ bytes: [UInt8]) -> Bool {
+      let duration = ISODuration(bytes.map(ASCII.uppercased)[...])
+      let positionalCount = duration.components.count { !$0.hasDesignator }
+      guard duration.failure == nil, positionalCount == 0 || positionalCount == 6 else {
+        return false
       }
-      return hasParts
-    }
-
-    /// Behind `P`: `0001-02-03T04:05:06`.
-    mutating func readCalendar(_ scanner: inout ByteScanner) -> Bool {
-      let signs: [UInt8] = Array("--T::".utf8)
-      for (index, unit) in ["y", "mo", "d", "h", "m", "s"].enumerated() {
-        guard let count = number(&scanner) else { return false }
-        addUnit(unit, count)
-        if index < signs.count {
-          guard ASCII.uppercased(scanner.peek()) == signs[index] else { return false }
-          scanner.advance()
+      for component in duration.components {
+        guard let count = component.integer else { return false }
+        switch component.unit {
+        case .year: addUnit("y", count)
+        case .month: addUnit("mo", count)
+        case .week: addUnit("w", count)
+        case .day: addUnit("d", count)
+        case .hour: addUnit("h", count)
+        case .minute: addUnit("m", count)
+        case .second: addUnit("s", count)
         }
       }
       return true

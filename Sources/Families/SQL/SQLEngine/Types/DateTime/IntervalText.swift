@@ -28,7 +28,7 @@ enum IntervalText {
       isSQLStandard: settings.intervalStyle == .sqlStandard)
     if text.first == UInt8(ascii: "P"), text.count > 1 {
       var iso = parser
-      do throws(DateTimeFault) { return try iso.parseISO(Array(text.dropFirst())) } catch {
+      do throws(DateTimeFault) { return try iso.parseISO(text) } catch {
         guard case .format = error else { throw error }
       }
     }

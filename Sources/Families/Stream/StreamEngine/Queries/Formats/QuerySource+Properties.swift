@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// What stands behind `WITH`.
 extension QuerySource {
@@ -62,7 +63,7 @@ extension QuerySource {
       timestampColumn = column
     }
     guard let text = properties["TIMESTAMP_FORMAT"] else { return }
-    guard let pattern = InstantPattern(text) else {
+    guard let pattern = DatePattern(query: text) else {
       throw .query("Invalid date-time format pattern: \(text)", hint: "yyyy-MM-dd HH:mm:ss")
     }
     timestampPattern = pattern

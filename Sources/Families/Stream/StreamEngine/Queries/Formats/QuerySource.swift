@@ -1,4 +1,5 @@
 import Core
+import DateTime
 
 /// A stream or a table: a topic, and how its records are read.
 struct QuerySource: Equatable {
@@ -20,7 +21,7 @@ struct QuerySource: Equatable {
   var columns: [Column]
   /// The column that has the time of a record; nil for the record's own.
   var timestampColumn: String?
-  var timestampPattern: InstantPattern?
+  var timestampPattern: DatePattern?
   /// The query that writes into it.
   var queryID: String?
   var window: Window?
@@ -106,7 +107,7 @@ struct QuerySource: Equatable {
       ("KAFKA_TOPIC", topic), ("VALUE_FORMAT", format.rawValue), ("KEY_FORMAT", keyFormat.rawValue),
     ]
     if let timestampColumn { properties.append(("TIMESTAMP", timestampColumn)) }
-    if let timestampPattern { properties.append(("TIMESTAMP_FORMAT", timestampPattern.pattern)) }
+    if let timestampPattern { properties.append(("TIMESTAMP_FORMAT", timestampPattern.source)) }
     switch window {
     case .sized(let size)?:
       properties += [("WINDOW_TYPE", "TUMBLING"), ("WINDOW_SIZE", "\(size) MILLISECONDS")]

@@ -1,4 +1,5 @@
 import Core
+import Geo
 
 extension QueryFunction {
   static let numbers: [QueryFunction] = [
@@ -54,13 +55,12 @@ extension QueryFunction {
 
   /// On a ball, along its surface.
   private static let distance: Body = { values in
-    let places = values.prefix(4).compactMap { $0.number.map { $0 * .pi / 180 } }
-    guard places.count == 4 else { return .null }
-    let height = Math.sin((places[2] - places[0]) / 2)
-    let width = Math.sin((places[3] - places[1]) / 2)
-    let share = height * height + Math.cos(places[0]) * Math.cos(places[2]) * width * width
+    let degrees = values.prefix(4).compactMap(\.number)
+    guard degrees.count == 4 else { return .null }
+    let angle = GeoPoint(longitude: degrees[1], latitude: degrees[0]).angle(
+      to: GeoPoint(longitude: degrees[3], latitude: degrees[2]), .multiplyByPiFirst)
     let unit = values.count > 4 ? values[4].plainText?.uppercased() ?? "KM" : "KM"
     let radius = unit.hasPrefix("MI") ? 3958.8 : 6371.0
-    return .double(2 * radius * Math.asin(min(1, share.squareRoot())))
+    return .double(angle * radius)
   }
 }

@@ -18,9 +18,7 @@ extension QueryFunction {
       guard let local = time(values[0]), let from = zone(values, 1), let to = zone(values, 2) else {
         return .null
       }
-      let seconds = from.secondsEast(atLocalSeconds: Calendar.floorDivide(local, 1000).quotient)
-      let moment = local - Int64(seconds) * 1000
-      return .integer(moment + Int64(to.kind(atMilliseconds: moment).secondsEast) * 1000)
+      return .integer(to.local(milliseconds: from.universal(milliseconds: local)))
     },
   ]
 
@@ -30,21 +28,25 @@ extension QueryFunction {
   }
 
   /// - Returns: nil for a zone that there is not.
-  private static func zone(_ values: [QueryValue], _ index: Int) -> QueryZone? {
+  private static func zone(_ values: [QueryValue], _ index: Int) -> TimeZone? {
     guard index < values.count else { return .utc }
-    return values[index].plainText.flatMap { QueryZone($0) }
+    return values[index].plainText.flatMap { TimeZone($0) }
   }
 
   private static let written: Body = { values in
     guard let time = time(values[0]), let zone = zone(values, 2) else { return .null }
     guard values.count > 1 else { return .text(InstantText.text(ofMilliseconds: time)) }
-    guard let pattern = values[1].plainText.flatMap({ InstantPattern($0) }) else { return .null }
-    return .text(pattern.text(ofMilliseconds: time, in: zone))
+    guard let pattern = values[1].plainText.flatMap({ DatePattern(query: $0) }) else {
+      return .null
+    }
+    let (seconds, rest) = Calendar.floorDivide(time, 1000)
+    return .text(
+      pattern.text(seconds: seconds, nanosecond: Int(rest) * 1_000_000, in: zone, utcName: "UTC"))
   }
 
   private static let read: Body = { values in
     guard let text = values[0].plainText, let zone = zone(values, 2),
-      let pattern = values[1].plainText.flatMap({ InstantPattern($0) })
+      let pattern = values[1].plainText.flatMap({ DatePattern(query: $0) })
     else { return .null }
     return pattern.milliseconds(of: text, in: zone).map { .integer($0) } ?? .null
   }

@@ -1,0 +1,22 @@
+/// Days since 1970 of week, quarter and ordinal dates.
+extension Calendar {
+  /// - Returns: nil if the year has no such week or the week no such day.
+  public static func day(ofWeek week: Int, weekday: Int, in year: Int) -> Int? {
+    guard 1...53 ~= week, 1...7 ~= weekday else { return nil }
+    let start = isoYearStart(year)
+    guard start + (week - 1) * 7 < isoYearStart(year + 1) else { return nil }
+    return start - unixEpochDay + (week - 1) * 7 + weekday - 1
+  }
+
+  public static func day(ofQuarter quarter: Int, day: Int, in year: Int) -> Int? {
+    guard 1...4 ~= quarter, day >= 1 else { return nil }
+    let first = CivilDate(year: year, month: quarter * 3 - 2, day: 1)
+    let result = first.daysSince1970 + day - 1
+    return result < first.adding(months: 3).daysSince1970 ? result : nil
+  }
+
+  public static func day(ofYear ordinal: Int, in year: Int) -> Int? {
+    guard 1...(isLeap(year) ? 366 : 365) ~= ordinal else { return nil }
+    return CivilDate(year: year, month: 1, day: 1).daysSince1970 + ordinal - 1
+  }
+}
