@@ -1,9 +1,13 @@
-import Core
 import DateTime
-import TestKit
 import Testing
 
 @Suite struct TimeTests {
+  private func check(_ holds: Bool, _ what: String) { #expect(holds, "\(what)") }
+
+  private func checkEqual<Value: Equatable>(_ actual: Value, _ expected: Value, _ what: String) {
+    #expect(actual == expected, "\(what)")
+  }
+
   @Test func `each day of the calendar follows the one before`() {
     var date = CivilDate(daysSince1970: -1_000_000)
     for day in -999_999..<1_000_000 {
