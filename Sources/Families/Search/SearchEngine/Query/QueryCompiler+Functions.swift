@@ -1,5 +1,6 @@
 import Core
 import DataFormats
+import Geo
 
 /// Queries that give scores of their own.
 extension QueryCompiler {
