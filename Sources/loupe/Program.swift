@@ -32,7 +32,7 @@ struct Program {
     case .later(let name): return refuse("loupe \(name) is not there yet", hint: nil)
     case .histories:
       Signals.install()
-      let status = HistoryJudge(output: output, errors: errors).judge(options.histories)
+      let status = HistoryChecker(output: output, errors: errors).judge(options.histories)
       return (hasLostOutput() ? .cannotOpen : status).rawValue
     case .demo:
       Signals.install()

@@ -41,11 +41,11 @@ struct RowStream {
 
   mutating func next(_ record: inout Record) throws(EngineError) -> Bool {
     while true {
-      if pollCountdown == 0 { try budget.mayGoOn() }
+      if pollCountdown == 0 { try budget.checkLimits() }
       pollCountdown = (pollCountdown + 1) & 1023
       guard try reader.next(&record) else {
         // Ctrl-C ends the input, too.
-        try budget.mayGoOn()
+        try budget.checkLimits()
         return false
       }
       if leftCount > 0 {

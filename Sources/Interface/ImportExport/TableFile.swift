@@ -195,7 +195,7 @@ public final class TableFile {
 
   private func readAll() throws(EngineError) -> [UInt8] {
     let source = try open()
-    try budget.mayGoOn(taking: source.sizeBytes ?? 0)
+    try budget.checkLimits(taking: source.sizeBytes ?? 0)
     if let compressed = source as? DecompressingInput { return try compressed.decompressAll() }
     return try source.readAll()
   }

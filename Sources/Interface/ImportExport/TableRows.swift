@@ -23,7 +23,7 @@ public final class TableRows: RowSource {
     }
   }
 
-  public var isMadeWhileRead: Bool { true }
+  public var isStreaming: Bool { true }
 
   public func nextBatch() throws(EngineError) -> RowBatch? {
     do throws(EngineError) { return try readBatch() } catch { throw error.inFile(file.name) }

@@ -16,15 +16,15 @@ package protocol ChangeTarget: Sendable {
   func open(_ shape: FlowShape, _ databases: any Databases) throws(EngineError)
   /// Runs one of its statements.
   /// - Throws: if the statement failed.
-  func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError)
-  func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement]
+  func run(_ statement: RawStatement, _ databases: any Databases) throws(EngineError)
+  func statements(for change: Change, _ shape: FlowShape) -> [RawStatement]
   /// The offset of the next change in the topic; nil if no flow has written here.
   func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int?
-  func saving(place: Int, _ shape: FlowShape) -> IntakeStatement
+  func saving(place: Int, _ shape: FlowShape) -> RawStatement
 }
 
 extension ChangeTarget {
-  package func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError) {
+  package func run(_ statement: RawStatement, _ databases: any Databases) throws(EngineError) {
     _ = try databases.run(statement, in: family)
   }
 

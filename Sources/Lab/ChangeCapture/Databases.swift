@@ -3,7 +3,7 @@ import Core
 /// Runs statements in databases of several families, each addressed by its family name.
 public protocol Databases: AnyObject {
   /// Runs a statement in a session that belongs to the pattern.
-  func run(_ statement: IntakeStatement, in family: String) throws(EngineError) -> Outcome
+  func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome
 }
 
 extension Databases {
@@ -16,7 +16,7 @@ extension Databases {
   }
 
   /// The cells of all rows that a statement gives; nil for NULL.
-  package func rows(_ statement: IntakeStatement, in family: String) throws(EngineError)
+  package func rows(_ statement: RawStatement, in family: String) throws(EngineError)
     -> [[String?]]
   {
     guard case .rows(let source) = try run(statement, in: family) else { return [] }

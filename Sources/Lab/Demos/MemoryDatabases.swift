@@ -19,7 +19,7 @@ public final class MemoryDatabases: Databases {
   private let budget: StatementBudget
   private var places: [Place]
   /// So many statements run yet, then the power fails; nil if it holds.
-  public var statementsUntilPowerCut: Int?
+  public var statementsUntilCrash: Int?
 
   static let powerFailure = EngineError("power", .device, "the power has failed")
 
@@ -30,18 +30,18 @@ public final class MemoryDatabases: Databases {
     places = families.map { _ in Place() }
   }
 
-  public func run(_ statement: IntakeStatement, in family: String) throws(EngineError) -> Outcome {
+  public func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome {
     try run(statement, in: family, as: "pattern")
   }
 
   /// Runs a statement of one of several clients.
-  func run(_ statement: IntakeStatement, in family: String, as client: String) throws(EngineError)
+  func run(_ statement: RawStatement, in family: String, as client: String) throws(EngineError)
     -> Outcome
   {
-    try budget.mayGoOn()
-    if let left = statementsUntilPowerCut {
+    try budget.checkLimits()
+    if let left = statementsUntilCrash {
       guard left > 0 else { throw Self.powerFailure }
-      statementsUntilPowerCut = left - 1
+      statementsUntilCrash = left - 1
     }
     guard let index = families.firstIndex(where: { $0.name == family }) else {
       throw EngineError("reference", .reference, "there is no family '\(family)'")
@@ -89,7 +89,7 @@ public final class MemoryDatabases: Databases {
 
   /// The power is back: what was not on a disk is gone, and the engines open again when needed.
   public func restart() throws(EngineError) {
-    statementsUntilPowerCut = nil
+    statementsUntilCrash = nil
     for index in places.indices {
       (places[index].engine, places[index].sessions) = (nil, [:])
       do throws(DiskError) { try places[index].disk.crash() } catch { throw .device(error) }

@@ -35,7 +35,7 @@ public final class DecompressingInput: InputSource {
     do throws(EngineError) {
       while true {
         let count = try decompress(into: output)
-        try budget.mayGoOn(taking: count)
+        try budget.checkLimits(taking: count)
         if count > 0 { return count }
         pending = 0..<buffer.withUnsafeMutableBytes { source.read(into: $0) }
         if pending.isEmpty { break }
@@ -49,7 +49,7 @@ public final class DecompressingInput: InputSource {
   public func decompressAll(after prefix: [UInt8] = []) throws(EngineError) -> [UInt8] {
     var (bytes, chunk) = (prefix, [UInt8](repeating: 0, count: Codec.chunkSizeBytes))
     while case let count = chunk.withUnsafeMutableBytes({ read(into: $0) }), count > 0 {
-      if bytes.count + count > bytes.capacity { try budget.mayGoOn(taking: 2 * bytes.capacity) }
+      if bytes.count + count > bytes.capacity { try budget.checkLimits(taking: 2 * bytes.capacity) }
       bytes += chunk[..<count]
     }
     if let failure { throw failure }
@@ -72,7 +72,7 @@ public final class DecompressingInput: InputSource {
   private func finish() throws(EngineError) {
     if let failure = source.failure { throw failure }
     // An interrupt also ends the source early.
-    try budget.mayGoOn()
+    try budget.checkLimits()
     do throws(DecompressionError) { try decompressor.finish() } catch { throw makeError(error) }
     if let expectedChecksum, checksum.value != expectedChecksum { throw makeError(.corrupt) }
   }

@@ -40,10 +40,10 @@ public final class SocketServer: Sendable {
   ///     ends. Nil leaves them to the owner.
   ///   - wake: is called by the deputy when there are events.
   public init(
-    tls: TLSContext?, glance: @escaping @Sendable ([UInt8]) -> [UInt8]?,
+    tls: TLSContext?, handleEarly: @escaping @Sendable ([UInt8]) -> [UInt8]?,
     wake: @escaping @Sendable () -> Void
   ) {
-    table = Mutex(SocketTable(poller: descriptor, tls: tls, glance: glance))
+    table = Mutex(SocketTable(poller: descriptor, tls: tls, handleEarly: handleEarly))
     self.wake = wake
     _ = QuietThread { [self] in deputize() }
   }

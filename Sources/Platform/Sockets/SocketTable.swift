@@ -26,7 +26,7 @@ struct SocketTable {
 
   let poller: Int32
   private let tls: TLSContext?
-  private let glance: @Sendable ([UInt8]) -> [UInt8]?
+  private let handleEarly: @Sendable ([UInt8]) -> [UInt8]?
   /// Ports by their descriptors.
   private var listeners: [Int32: Int] = [:]
   /// By their descriptors, which are small numbers.
@@ -37,8 +37,8 @@ struct SocketTable {
   private var spare = open("/dev/null", O_RDONLY | O_CLOEXEC)
   private(set) var events: [SocketEvent] = []
 
-  init(poller: Int32, tls: TLSContext?, glance: @escaping @Sendable ([UInt8]) -> [UInt8]?) {
-    (self.poller, self.tls, self.glance) = (poller, tls, glance)
+  init(poller: Int32, tls: TLSContext?, handleEarly: @escaping @Sendable ([UInt8]) -> [UInt8]?) {
+    (self.poller, self.tls, self.handleEarly) = (poller, tls, handleEarly)
   }
 
   /// An id is the count of all connections so far, with the descriptor in its low half.
@@ -103,7 +103,7 @@ struct SocketTable {
         guard send([], to: socket), !bytes.isEmpty else { return }
       }
     } catch { return end(socket) }
-    if socket.isNew, let answer = glance(bytes) {
+    if socket.isNew, let answer = handleEarly(bytes) {
       if answer.isEmpty { end(socket) } else { send(answer, to: socket) }
       return
     }

@@ -63,7 +63,7 @@ public final class TLSSession {
 
   /// Goes on with the handshake.
   /// - Returns: whether it is over.
-  public func shake(with bytes: [UInt8]) throws(EngineError) -> Bool {
+  public func handshake(with bytes: [UInt8]) throws(EngineError) -> Bool {
     loupe_tls_feed(session, bytes, Int32(bytes.count))
     let result = loupe_tls_shake(session)
     guard result >= 0 else { throw failure }

@@ -88,7 +88,7 @@ extension EngineHost {
 
   func sessionRecipes() -> [UndoHistory.SessionRecipe]? {
     var recipes: [UndoHistory.SessionRecipe] = []
-    for conversation in conversations {
+    for conversation in hostedSessions {
       guard !conversation.isWaiting, let preamble = conversation.session.preamble else {
         return nil
       }

@@ -39,7 +39,7 @@ extension EngineHost {
       session.close()
     }
     for recipe in segment.sessions {
-      let conversation = try addConversation(recipe.name, journal.number(ofSession: recipe.name))
+      let conversation = try addSession(recipe.name, journal.number(ofSession: recipe.name))
       for statement in recipe.preamble { _ = try conversation.session.execute(statement) }
       if !recipe.savedState.isEmpty { try conversation.session.restore(recipe.savedState) }
     }
@@ -50,13 +50,13 @@ extension EngineHost {
     let name = event.session < names.count ? names[event.session] : HostedSession.mainName
     switch event.kind {
     case .statement, .words:
-      try replayStatement(event, parameters, in: try conversationForReplay(name))
-    case .open: _ = try conversationForReplay(name)
+      try replayStatement(event, parameters, in: try sessionForReplay(name))
+    case .open: _ = try sessionForReplay(name)
     case .close:
-      if let conversation = openConversation(named: name) { remove(conversation) }
+      if let conversation = existingSession(named: name) { remove(conversation) }
     case .cancelWait:
-      openConversation(named: name)?.session.cancelWait()
-      openConversation(named: name)?.waitCount = 0
+      existingSession(named: name)?.session.cancelWait()
+      existingSession(named: name)?.waitCount = 0
     case .advance: try? engine.advance()
     case .checkpoint: _ = try? engine.perform(.checkpoint)
     case .flush: _ = try? engine.perform(.flush)
@@ -67,9 +67,9 @@ extension EngineHost {
     _ = takeFinishedWaits()
   }
 
-  private func conversationForReplay(_ name: String) throws(EngineError) -> HostedSession {
-    if let open = openConversation(named: name) { return open }
-    return try addConversation(name, journal.number(ofSession: name))
+  private func sessionForReplay(_ name: String) throws(EngineError) -> HostedSession {
+    if let open = existingSession(named: name) { return open }
+    return try addSession(name, journal.number(ofSession: name))
   }
 
   /// Runs a statement again; that it fails is part of what happened.

@@ -62,8 +62,8 @@ extension EngineHost {
 
   /// Stops cleanly and starts again; all connections are gone.
   public func restart() throws(EngineError) {
-    for conversation in conversations.reversed() { conversation.session.close() }
-    forgetConversations()
+    for conversation in hostedSessions.reversed() { conversation.session.close() }
+    forgetSessions()
     try engine.close()
     try reopen(cause: "\\restart") { (_) throws(DiskError) in }
   }
@@ -74,7 +74,7 @@ extension EngineHost {
     recipe.clock.set(clock)
     // A disk that refuses has changed nothing: then everything goes on as it is.
     do throws(DiskError) { try change(disk) } catch { throw .device(error) }
-    forgetConversations()
+    forgetSessions()
     undone.removeAll()
     try openEngineAnew()
     beginJournal(

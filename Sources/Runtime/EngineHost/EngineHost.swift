@@ -41,7 +41,7 @@ public final class EngineHost {
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
   public private(set) var engine: any Engine
-  public private(set) var conversations: [HostedSession] = []
+  public private(set) var hostedSessions: [HostedSession] = []
   public internal(set) var journal: UndoHistory
   /// Futures that were left, the last one at the end; empty again after the next change.
   public internal(set) var undone: [Undone] = []
@@ -99,11 +99,11 @@ public final class EngineHost {
   /// Takes the place of itself: engine, sessions, clock and journal of a host that stands elsewhere
   /// in time.
   func become(_ other: EngineHost, _ disk: any Disk) {
-    forgetConversations()
+    forgetSessions()
     (engine, clock, journal) = (other.engine, other.clock, other.journal)
     self.disk = disk
-    conversations = other.conversations
-    for conversation in conversations {
+    hostedSessions = other.hostedSessions
+    for conversation in hostedSessions {
       conversation.host = self
       byName[conversation.name] = conversation
     }
@@ -112,23 +112,23 @@ public final class EngineHost {
   // Sessions.
 
   /// The open session of a name, nil if there is none.
-  public func openConversation(named name: String) -> HostedSession? { byName[name] }
+  public func existingSession(named name: String) -> HostedSession? { byName[name] }
 
   /// The session of a name, opened if need be.
   /// - Throws: what the engine says if it lets no such session in.
-  public func conversation(named name: String) throws(EngineError) -> HostedSession {
+  public func hostedSession(named name: String) throws(EngineError) -> HostedSession {
     if let open = byName[name] { return open }
     let number = journal.number(ofSession: name)
-    let conversation = try addConversation(name, number)
+    let conversation = try addSession(name, number)
     journal.record(.open, isStep: false, by: origin(number, isStep: false))
     return conversation
   }
 
-  func addConversation(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {
+  func addSession(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {
     let conversation = HostedSession(
       name: name, session: try engine.openSession(named: name), host: self, journalNumber: number,
       interrupt: InterruptFlag.Holder(of: recipe.budget.interrupt))
-    conversations.append(conversation)
+    hostedSessions.append(conversation)
     byName[name] = conversation
     return conversation
   }
@@ -143,13 +143,13 @@ public final class EngineHost {
     conversation.session.close()
     byName[conversation.name] = nil
     _ = engine.events.take { $0.session == conversation.name }
-    conversations.removeAll { $0 === conversation }
+    hostedSessions.removeAll { $0 === conversation }
   }
 
   /// Lets go of all sessions, without a word to the engine: it is gone, or soon will be.
-  public func forgetConversations() {
-    for conversation in conversations { conversation.isOpen = false }
-    conversations.removeAll()
+  public func forgetSessions() {
+    for conversation in hostedSessions { conversation.isOpen = false }
+    hostedSessions.removeAll()
     byName.removeAll()
   }
 
@@ -171,7 +171,7 @@ public final class EngineHost {
     do throws(EngineError) {
       let outcome = try conversation.session.execute(statement, parameters: parameters)
       finish(conversation, engine, changes, outcome)
-      guard case .rows(let rows) = outcome, rows.isMadeWhileRead else { return outcome }
+      guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, of: self))
     } catch {
       finish(changes, error)

@@ -51,7 +51,7 @@ final class HandoverDisk: Disk {
 
   func crash() throws(DiskError) { try disk.crash() }
 
-  func imageAfterPowerCut() throws(DiskError) -> DiskImage { try disk.imageAfterPowerCut() }
+  func imageAfterCrash() throws(DiskError) -> DiskImage { try disk.imageAfterCrash() }
 }
 
 private final class HandoverFile: DiskFile {

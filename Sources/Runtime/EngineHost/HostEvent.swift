@@ -10,9 +10,9 @@ public enum HostEvent {
 
 extension EngineHost {
   /// Hands what happened to sessions with a listener to it.
-  public func tellListeners() {
+  public func notifyListeners() {
     if engine.events.isEmpty { return }
-    let events = engine.events.take { openConversation(named: $0.session)?.listener != nil }
+    let events = engine.events.take { existingSession(named: $0.session)?.listener != nil }
     for event in events { _ = hosted(event) }
   }
 
@@ -40,7 +40,7 @@ extension EngineHost {
   }
 
   private func hosted(_ event: EngineEvent) -> HostEvent? {
-    guard let conversation = openConversation(named: event.session) else { return nil }
+    guard let conversation = existingSession(named: event.session) else { return nil }
     let hosted: HostEvent
     switch event {
     case .finished(let wait):

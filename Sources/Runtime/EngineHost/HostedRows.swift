@@ -17,7 +17,7 @@ final class HostedRows: RowSource {
   var columns: [Column] { rows.columns }
   var tag: String? { rows.tag }
   var notices: [String] { rows.notices }
-  var isMadeWhileRead: Bool { true }
+  var isStreaming: Bool { true }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     do throws(EngineError) { return try rows.nextBatch() } catch {

@@ -62,7 +62,7 @@ extension RowSource {
 }
 
 /// A statement that lists names of a server, and the statements that make the same names here.
-package struct CatalogQuestion: Sendable {
+package struct CatalogQuery: Sendable {
   var statement: String
   /// The field that holds the name, if the result consists of records.
   var field = ""

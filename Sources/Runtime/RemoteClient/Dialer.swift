@@ -8,7 +8,7 @@ package final class Dialer {
   package let network: any Network
   package let budget: StatementBudget
   /// Warnings of the driver that the session has not shown yet.
-  package var remarks: [String] = []
+  package var notices: [String] = []
 
   init(_ settings: ConnectionSettings, _ network: any Network, _ budget: StatementBudget) {
     (self.address, self.settings) = (settings.address, settings)
@@ -42,10 +42,10 @@ package final class Dialer {
     let link = try network.open(
       place.host, port: place.port, timeoutMilliseconds: timeoutMilliseconds)
     let wire = Wire(link, to: place, budget)
-    wire.patienceMilliseconds = timeoutMilliseconds
+    wire.waitLimitMilliseconds = timeoutMilliseconds
     if !settings.negotiatesTLS, encryption.level != .none { try wire.encrypt(encryption) }
     try begin(wire)
-    wire.patienceMilliseconds = nil
+    wire.waitLimitMilliseconds = nil
     return wire
   }
 

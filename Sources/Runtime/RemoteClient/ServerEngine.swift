@@ -19,7 +19,7 @@ final class ServerEngine: RemoteEngine {
   private let standIn: any Engine
   private(set) var sessions: [ServerSession] = []
   var events = EventQueue()
-  var remarks: [String] = []
+  var notices: [String] = []
   /// How the last connection was made.
   var connection = RemoteConnection()
   private var lookedMilliseconds: Int64 = 0
@@ -32,7 +32,7 @@ final class ServerEngine: RemoteEngine {
     (self.system, self.settings, self.family) = (system, settings, family)
     (self.network, self.environment) = (network, environment)
     standIn = try Self.emptyEngine(family, environment, network)
-    remarks = settings.ignoredOptions.map {
+    notices = settings.ignoredOptions.map {
       "the option '\($0)' of the address is not used"
     }
   }
@@ -82,7 +82,7 @@ final class ServerEngine: RemoteEngine {
   func close() { for session in sessions { session.close() } }
 
   func takeRemarks() -> [String] {
-    defer { remarks = [] }
-    return remarks
+    defer { notices = [] }
+    return notices
   }
 }

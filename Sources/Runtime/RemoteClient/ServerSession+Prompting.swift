@@ -54,17 +54,17 @@ extension ServerSession: ImportExportSupport {
     try importing?.fileTransfer(text)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     guard let importing else {
       throw .onlyHere(
         "\\import into this family",
         hint: "A server could not take a file back that turns out to be wrong.")
     }
-    guard engine.system.importNeedsCatalog else { return try importing.intake(for: table) }
+    guard engine.system.importNeedsCatalog else { return try importing.bulkLoader(for: table) }
     let session = try freshMirror().session
     mirror?.isStale = true
     if driver?.isInTransaction == true { _ = try session.execute("BEGIN") }
-    return try session.importExport?.intake(for: table)
+    return try session.importExport?.bulkLoader(for: table)
   }
 
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {

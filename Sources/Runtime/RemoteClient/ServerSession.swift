@@ -155,15 +155,15 @@ final class ServerSession: Session, RemoteServer {
     let restored = lost.setup.isEmpty ? "" : " and restored the session's settings"
     let made = try connect()
     if !engine.system.isStateless {
-      engine.remarks.append("reconnected to \(made.wire.place)\(restored)")
+      engine.notices.append("reconnected to \(made.wire.place)\(restored)")
     }
     return made
   }
 
   /// Passes on the driver's warnings.
   func takeRemarks() {
-    engine.remarks += dialer.remarks
-    dialer.remarks = []
+    engine.notices += dialer.notices
+    dialer.notices = []
   }
 
   var expectsEvents: Bool { driver.map { $0.isWaiting || $0.isListening } ?? false }
@@ -187,7 +187,7 @@ final class ServerSession: Session, RemoteServer {
       if wasWaiting {
         engine.events.append(.init(session: name, result: .failure(error)))
       } else if wasListening {
-        engine.remarks.append("\(error.message); session \(name) listens no more")
+        engine.notices.append("\(error.message); session \(name) listens no more")
       }
     }
   }

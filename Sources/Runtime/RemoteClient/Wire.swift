@@ -16,7 +16,7 @@ package final class Wire {
   private var input: [UInt8] = []
   private var start = 0
   /// How long the server may say nothing; nil for ever.
-  package var patienceMilliseconds: Int?
+  package var waitLimitMilliseconds: Int?
   /// Off while a driver waits for what the server says to Ctrl-C.
   package var hearsInterrupt = true
 
@@ -35,7 +35,7 @@ package final class Wire {
       try TLSContext(verifies: verifies, rootsPath: encryption.rootsPath), host: place.host,
       checksHost: encryption.level == .verified)
     while true {
-      let isOver = try session.shake(with: try take(input.count - start))
+      let isOver = try session.handshake(with: try take(input.count - start))
       try link.send(session.takeOutput())
       if isOver { break }
       try fill()
@@ -109,8 +109,8 @@ package final class Wire {
     var waited = 0
     repeat {
       if hearsInterrupt, budget.interrupt.isSet { throw .interrupted() }
-      if let patienceMilliseconds, waited >= patienceMilliseconds {
-        throw .connection("\(place) has not answered for \(patienceMilliseconds / 1000) s")
+      if let waitLimitMilliseconds, waited >= waitLimitMilliseconds {
+        throw .connection("\(place) has not answered for \(waitLimitMilliseconds / 1000) s")
       }
       waited += Self.sliceMilliseconds
     } while try !receive(waitingMilliseconds: Self.sliceMilliseconds)

@@ -48,7 +48,7 @@ public struct WireProtocol: Sendable {
   // Completion and files.
 
   /// The queries that fill the ``CatalogMirror``.
-  package var catalog: [CatalogQuestion] = []
+  package var catalog: [CatalogQuery] = []
   /// The statement that selects the current database in the filled mirror, if it needs one.
   package var mirrorSetup: @Sendable (_ database: String) -> String? = { _ in nil }
   /// The family imports a file in a transaction, so an invalid file removes no data on the server.

@@ -56,10 +56,10 @@ public final class Cancellations: Sendable {
   }
 
   /// Offers the first bytes of a connection to each service that can handle them without an engine.
-  /// - Returns: the result of the first ``Service/Glance`` that recognizes them.
-  public func glance(at bytes: [UInt8], for services: [Service]) -> [UInt8]? {
+  /// - Returns: the result of the first ``Service/EarlyHandler`` that recognizes them.
+  public func handleEarly(at bytes: [UInt8], for services: [Service]) -> [UInt8]? {
     for service in services {
-      if let response = service.glance?(bytes, self) { return response }
+      if let response = service.handleEarly?(bytes, self) { return response }
     }
     return nil
   }

@@ -52,7 +52,7 @@ public final class Connection {
     (self.serverAddress, self.notes) = (serverAddress, notes)
     protocolName = service.protocolName
     dialogue = service.makeHandler(self)
-    client.goOn = { [unowned self] in
+    client.resume = { [unowned self] in
       isReady = true
       markReady(self)
     }
@@ -101,7 +101,7 @@ public final class Connection {
     // It was given away with the last delivery, and would grow by doubling from a few bytes.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
     while !isEnding, dialogue.isConcurrent || !client.isWaiting {
-      let isFree = dialogue.goOn()
+      let isFree = dialogue.resume()
       if client.isLost { end() }
       guard isFree, !isEnding, start < input.count else { break }
       let all = input
@@ -114,9 +114,9 @@ public final class Connection {
   }
 
   /// Lets the dialogue see whether what it holds back can go now.
-  func lookAgain() {
+  func pollPending() {
     guard client.wakeMilliseconds != nil, !isEnding else { return }
-    dialogue?.lookAgain()
+    dialogue?.pollPending()
     if client.wakeMilliseconds == nil { isReady = true }
   }
 

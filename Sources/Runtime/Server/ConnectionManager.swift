@@ -138,10 +138,10 @@ public final class ConnectionManager {
   private func tellAll() {
     var isGoingOn = true
     while isGoingOn {
-      workbench.tellClients(lastNumber: clientCount)
+      workbench.notifyClients(lastNumber: clientCount)
       isGoingOn = false
       for connection in stirred {
-        connection.lookAgain()
+        connection.pollPending()
         guard connection.isReady else { continue }
         connection.proceed()
         isGoingOn = true

@@ -17,24 +17,24 @@ public protocol ProtocolHandler: AnyObject {
   /// Goes on with what a message has begun and not ended. It is asked before each message, and
   /// when a wait is over or the client has read what was sent.
   /// - Returns: false if it can't go on yet, so that no further message is to come.
-  func goOn() -> Bool
+  func resume() -> Bool
   /// The client has asked for the end of what it runs, and that does not run just now: it waits.
   func interrupt()
   /// Messages are taken while a statement waits.
   var isConcurrent: Bool { get }
   /// Looks again at an answer that it holds back, or at what it has to say at a time
   /// (``Client/wakeMilliseconds``): time has passed, or others have done something.
-  func lookAgain()
+  func pollPending()
 }
 
 extension ProtocolHandler {
   public func take(_ push: Push, for session: ClientSession) {}
 
-  public func goOn() -> Bool { true }
+  public func resume() -> Bool { true }
 
   public func interrupt() {}
 
   public var isConcurrent: Bool { false }
 
-  public func lookAgain() {}
+  public func pollPending() {}
 }

@@ -41,7 +41,7 @@ struct FamilySlot {
 
   mutating func remove(_ name: String) -> Bool {
     guard let index = forks.firstIndex(where: { $0.name == name }), index > 0 else { return false }
-    forks.remove(at: index).host.forgetConversations()
+    forks.remove(at: index).host.forgetSessions()
     if currentIndex == index { currentIndex = 0 } else if currentIndex > index { currentIndex -= 1 }
     return true
   }

@@ -12,7 +12,7 @@ extension Workbench {
     let family = try topology.replicating(families[familyIndex], among: families)
     let current = try host(familyIndex)
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
-    if let conversation = source.unsettledConversation { throw .unsettled(conversation) }
+    if let conversation = source.unsettledSession { throw .unsettled(conversation) }
     let replicated = try source.moved(to: MemoryDisk(), as: recipe(for: family, on: .memory))
     leaveCluster(familyIndex)
     slots[familyIndex].addCluster(replicated, named: Self.clusterMark + topology.name)
@@ -50,9 +50,9 @@ extension Workbench {
   }
 
   /// Does something to the cluster, as a statement that can be taken back.
-  package func doToCluster(_ command: String) throws(EngineError) -> Outcome {
+  package func runClusterCommand(_ command: String) throws(EngineError) -> Outcome {
     let host = try clusterHost()
-    let conversation = try host.conversation(named: ClusterCommand.sessionName)
+    let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
     return try host.execute(Array("\\\(command)".utf8).span, in: conversation)
   }
 

@@ -79,10 +79,10 @@ private final class HostedDatabases: Databases {
 
   init(_ workbench: Workbench) { self.workbench = workbench }
 
-  func run(_ statement: IntakeStatement, in family: String) throws(EngineError) -> Outcome {
+  func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome {
     let index = try workbench.familyIndex(named: family)
     let host = try workbench.ownHost(index)
-    let conversation = try host.conversation(named: Workbench.flowSession)
+    let conversation = try host.hostedSession(named: Workbench.flowSession)
     let outcome: Outcome
     switch statement {
     case .text(let text): outcome = try host.execute(text.span, in: conversation)

@@ -23,7 +23,7 @@ extension Workbench {
       folder.discard()
       throw error
     }
-    try goOn(in: folder, with: moved, from: slots)
+    try resume(in: folder, with: moved, from: slots)
   }
 
   /// Says which of the families are in a cluster or a fork, whose writes the folder does not get.
@@ -50,18 +50,18 @@ extension Workbench {
       let disk = try openDisk(of: family, on: folder.disks)
       opened.append((index, try EngineHost(recipe(for: family, on: folder.disks), disk: disk)))
     }
-    try goOn(in: folder, with: opened, from: families.map { _ in FamilySlot() })
+    try resume(in: folder, with: opened, from: families.map { _ in FamilySlot() })
   }
 
   /// - Throws: `conflict` for a session that waits or has an open transaction.
   private func expectSettled() throws(EngineError) {
     for host in slots.compactMap(\.main) {
-      if let conversation = host.unsettledConversation { throw .unsettled(conversation) }
+      if let conversation = host.unsettledSession { throw .unsettled(conversation) }
     }
   }
 
   /// Leaves the engines that are open, and takes others in their place.
-  private func goOn(
+  private func resume(
     in folder: DataFolder, with hosts: [(familyIndex: Int, host: EngineHost)],
     from kept: [FamilySlot]
   ) throws(EngineError) {
@@ -74,7 +74,7 @@ extension Workbench {
     didChangeFolder?()
     forgetPlaces()
     for host in left {
-      host.forgetConversations()
+      host.forgetSessions()
       if !wasInMemory { try host.closeEngine() }
     }
   }

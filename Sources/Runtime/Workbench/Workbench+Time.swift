@@ -41,7 +41,7 @@ extension Workbench {
     }
     let end = clock.nowMilliseconds + duration
     while let (host, deadline) = nextDue(before: end) {
-      try budget.mayGoOn(taking: Self.advanceSizeBytes)
+      try budget.checkLimits(taking: Self.advanceSizeBytes)
       clock.advance(byMilliseconds: max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
       try host.advance()
       // An engine that has done its work at a moment names a later one.
@@ -108,7 +108,7 @@ extension Workbench {
     guard journal.isRecording else {
       throw .noHistory(journal.unavailable ?? "nothing has been recorded")
     }
-    guard let way = journal.wayBack(stepCount: stepCount, skipsIdle: skipsIdle) else {
+    guard let way = journal.undoPath(stepCount: stepCount, skipsIdle: skipsIdle) else {
       let steps = stepCount == 1 ? "the last step" : "\(stepCount) steps"
       throw .noHistory("the journal does not reach back \(steps)")
     }

@@ -61,10 +61,10 @@ public final class Workbench {
   /// The current session, found before; nil after going elsewhere.
   private var currentFound: HostedSession?
   /// Where the last statement ran, and why it failed if it did.
-  private var lastConversation: HostedSession?
+  private var lastSession: HostedSession?
   private var lastFailure: FailureSnapshot?
   /// What `\prove` is about.
-  package var lastSight: Sight?
+  package var lastView: Sight?
   /// Tables whose changes other families take over.
   package var flows: [LiveFlow] = []
   /// Programs that use the families from outside, in the order in which they came.
@@ -196,26 +196,26 @@ public final class Workbench {
   // Sessions.
 
   /// The session of an address, opened if need be.
-  public func conversation(family familyIndex: Int, session: String) throws(EngineError)
+  public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    try spokenHost(familyIndex).conversation(named: session)
+    try spokenHost(familyIndex).hostedSession(named: session)
   }
 
   /// The session that a line without a family's name goes to.
-  public func currentConversation() throws(EngineError) -> HostedSession {
+  public func currentSession() throws(EngineError) -> HostedSession {
     if let found = currentFound, found.isOpen { return found }
     guard !families.isEmpty else { throw .noFamilies() }
-    let found = try spokenHost(currentFamilyIndex).conversation(named: currentSessionName)
+    let found = try spokenHost(currentFamilyIndex).hostedSession(named: currentSessionName)
     currentFound = found
     return found
   }
 
   /// The current session if it is open: what a prompt shows, without opening anything.
-  public var currentConversationIfOpen: HostedSession? {
+  public var currentSessionIfOpen: HostedSession? {
     guard !families.isEmpty else { return nil }
     let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
-    return host?.openConversation(named: currentSessionName)
+    return host?.existingSession(named: currentSessionName)
   }
 
   /// Makes a session of a family the one that lines without a route go to.
@@ -227,7 +227,7 @@ public final class Workbench {
 
   /// Lets go of everything that pointed to an engine that is left.
   func forgetPlaces() {
-    (currentFound, lastConversation, lastFailure, lastSight) = (nil, nil, nil, nil)
+    (currentFound, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
   }
 
   // Statements.
@@ -236,7 +236,7 @@ public final class Workbench {
   public func execute(
     _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
   ) throws(EngineError) -> Outcome {
-    lastConversation = conversation
+    lastSession = conversation
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
     do throws(EngineError) {
@@ -251,7 +251,7 @@ public final class Workbench {
   public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
     -> Outcome
   {
-    lastConversation = conversation
+    lastSession = conversation
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
     return try conversation.host.execute(words: words, in: conversation)
@@ -259,14 +259,14 @@ public final class Workbench {
 
   /// Why the last statement came out as it did; nil if there was none.
   package func why() -> (any Snapshot)? {
-    guard let lastConversation, lastConversation.isOpen else { return lastFailure }
-    let session = lastConversation.session
+    guard let lastSession, lastSession.isOpen else { return lastFailure }
+    let session = lastSession.session
     guard let lastFailure else { return session.why() }
     return session.whyRefused() ?? lastFailure
   }
 
   /// Where the last statement ran, if its engine is still there.
-  package var lastHost: EngineHost? { lastConversation.flatMap { $0.isOpen ? $0.host : nil } }
+  package var lastHost: EngineHost? { lastSession.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// What happened in any family, in order for each of them.
   public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
@@ -277,7 +277,7 @@ public final class Workbench {
   }
 
   /// Closes a session: it rolls back, unsubscribes, and frees its name.
-  package func closeConversation(_ conversation: HostedSession) {
+  package func closeHostedSession(_ conversation: HostedSession) {
     conversation.host.close(conversation)
   }
 
@@ -313,8 +313,8 @@ public final class Workbench {
       }
       let copied = try host.copied(as: copy.recipe(for: host.family, on: copy.disks))
       copy.slots[index].add(copied, named: name)
-      if lastConversation?.host === host, let name = lastConversation?.name {
-        copy.lastConversation = copied.openConversation(named: name)
+      if lastSession?.host === host, let name = lastSession?.name {
+        copy.lastSession = copied.existingSession(named: name)
       }
     }
     copy.lastFailure = lastFailure

@@ -36,7 +36,7 @@ final class Gateway {
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
-      tls: tls, glance: { cancellations.glance(at: $0, for: services) },
+      tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
       wake: { TerminalSignals.wake() })
     reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
   }

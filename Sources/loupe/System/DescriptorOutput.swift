@@ -17,7 +17,7 @@ final class DescriptorOutput: TerminalOutput {
   /// A pipe that is ready takes so much without waiting (POSIX's PIPE_BUF on every system at hand).
   private static let sliceSizeBytes = 4096
   /// How long a reader may take for the next slice after the run has been interrupted.
-  private static let patienceMilliseconds: Int32 = 100
+  private static let waitLimitMilliseconds: Int32 = 100
 
   private let descriptor: Int32
   private let name: String
@@ -83,7 +83,7 @@ final class DescriptorOutput: TerminalOutput {
     var bytes = bytes
     if interrupt?.isSet == true {
       // Ctrl-C ends a run whose output nobody takes, too.
-      guard isReady(milliseconds: Self.patienceMilliseconds) else {
+      guard isReady(milliseconds: Self.waitLimitMilliseconds) else {
         // A terminal will be wanted again, for the next prompt.
         isClosed = !isTerminal
         return bytes.count

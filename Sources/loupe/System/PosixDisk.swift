@@ -151,7 +151,7 @@ final class PosixDisk: Disk {
     states = [:]
   }
 
-  func imageAfterPowerCut() throws(DiskError) -> DiskImage {
+  func imageAfterCrash() throws(DiskError) -> DiskImage {
     var image = try image()
     for (name, state) in states {
       if state.isNameSynced {

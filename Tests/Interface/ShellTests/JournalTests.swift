@@ -193,7 +193,7 @@ import Testing
     let size = journal.segments.reduce(0) { $0 + $1.bytes.count }
     check(journal.imageCount <= UndoHistory.imageCountMax, "bounded images")
     check(size <= UndoHistory.sizeBytesMax + (1 << 20), "bounded bytes: \(size)")
-    check(journal.wayBack(stepCount: 100, skipsIdle: false) != nil, "reaches back")
+    check(journal.undoPath(stepCount: 100, skipsIdle: false) != nil, "reaches back")
     let position = UndoHistory.Position(segment: 0, event: 0)
     check(journal.event(at: position)?.payload == .text(statement), "events can be read")
   }

@@ -135,7 +135,7 @@ import WideColumnFamily
     var isOver = false
     while !isOver {
       let databases = try prepared(UInt64(cut))
-      databases.statementsUntilPowerCut = cut
+      databases.statementsUntilCrash = cut
       var done = 0
       do throws(EngineError) {
         var flow = try ChangeFlow(
@@ -150,7 +150,7 @@ import WideColumnFamily
       } catch {
         #expect(error.code == "power", "\(error)")
       }
-      isOver = databases.statementsUntilPowerCut != 0
+      isOver = databases.statementsUntilCrash != 0
       try databases.restart()
       var flow = try flow(databases, by: capture)
       for change in Self.changes[done...] { _ = try databases.run(change, in: "sql") }
@@ -179,7 +179,7 @@ import WideColumnFamily
         "CREATE TABLE app (a int, b text, v int, PRIMARY KEY (a, b))", in: "sql")
       _ = try databases.run(
         "INSERT INTO app SELECT n / 7, 'b' || n % 7, n FROM generate_series(0, 249) n", in: "sql")
-      databases.statementsUntilPowerCut = cut
+      databases.statementsUntilCrash = cut
       do throws(EngineError) {
         var flow = try ChangeFlow(from: "sql", "app", to: ["kv"], among: databases.families)
         try flow.begin(databases)

@@ -72,7 +72,7 @@ final class ClusterBench {
   }
 
   func undo(stepCount: Int, skipsIdle: Bool) throws(EngineError) {
-    guard let way = host.journal.wayBack(stepCount: stepCount, skipsIdle: skipsIdle) else {
+    guard let way = host.journal.undoPath(stepCount: stepCount, skipsIdle: skipsIdle) else {
       throw EngineError("history", .usage, "nothing has been changed yet")
     }
     try host.rewind(to: way.position)
@@ -94,6 +94,6 @@ final class ClusterBench {
 
   private func execute(_ text: String, in session: String) throws(EngineError) -> Outcome {
     let bytes = Array(text.utf8)
-    return try host.execute(bytes.span, in: try host.conversation(named: session))
+    return try host.execute(bytes.span, in: try host.hostedSession(named: session))
   }
 }

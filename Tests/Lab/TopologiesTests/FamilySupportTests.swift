@@ -60,7 +60,7 @@ import WideColumnFamily
     try RecordReader.read([0, 1] + options) { (reader) throws(RecordFault) in
       try request.readOptions(&reader)
     }
-    _ = try bench.host.execute(request: request, in: try bench.host.conversation(named: "driver"))
+    _ = try bench.host.execute(request: request, in: try bench.host.hostedSession(named: "driver"))
   }
 
   @Test func `parameters after a condition keep their positions on other replicas`() throws {
@@ -70,7 +70,7 @@ import WideColumnFamily
       + " APPLY BATCH;"
     _ = try bench.host.execute(
       Array(batch.utf8).span, parameters: .positional([.int(2), .int(1), .int(3)]),
-      in: try bench.host.conversation(named: "B"))
+      in: try bench.host.hostedSession(named: "B"))
     _ = bench.run("\\advance 1s")
     for node in 1...3 { #expect(bench.run("n\(node): SELECT b, c FROM k.t;") == "2 | 3") }
   }

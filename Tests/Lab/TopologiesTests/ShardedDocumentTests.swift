@@ -76,7 +76,7 @@ import Testing
           + " EJSON.stringify([out, r])")
     }
     var command = try #require(try ExtendedJSONReader.value(json).document)
-    let session = try bench.host.conversation(named: "driver")
+    let session = try bench.host.hostedSession(named: "driver")
     var parts: [BSONValue] = []
     while true {
       let request = DocumentRequest(command.setting("$db", "test"))

@@ -17,7 +17,7 @@ struct AMQPConnectionTests {
 
   private func admin(_ line: String) throws {
     let family = try harness.workbench.familyIndex(named: "queue")
-    let conversation = try harness.workbench.conversation(family: family, session: "main")
+    let conversation = try harness.workbench.hostedSession(family: family, session: "main")
     _ = try harness.workbench.execute(Array(line.utf8).span, in: conversation)
   }
 

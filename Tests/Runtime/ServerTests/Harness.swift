@@ -93,8 +93,8 @@ final class Harness {
   func wait(milliseconds: Int64) { workbench.clock.advance(byMilliseconds: milliseconds) }
 
   /// The first bytes of a connection of its own, as the thread of the sockets sees them.
-  func glance(at bytes: [UInt8]) -> [UInt8]? {
-    reception.cancellations.glance(at: bytes, for: services)
+  func handleEarly(at bytes: [UInt8]) -> [UInt8]? {
+    reception.cancellations.handleEarly(at: bytes, for: services)
   }
 }
 

@@ -52,7 +52,7 @@ import Testing
   /// What a session of the prompt gets for a statement.
   private func run(_ statement: String) throws -> String {
     let host = try harness.workbench.host(0)
-    let conversation = try host.conversation(named: "main")
+    let conversation = try host.hostedSession(named: "main")
     guard
       case .records(let records) = try host.execute(Array(statement.utf8).span, in: conversation)
     else { return "" }
@@ -204,7 +204,7 @@ import Testing
     #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
     let transactional: Value = ["transactional_id": "x", "timeout": 1000]
     #expect(try ask("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
-    _ = try harness.workbench.doToCluster("stop n2")
+    _ = try harness.workbench.runClusterCommand("stop n2")
     #expect(
       try partitions("Produce", 9, produce, from: socket).map { $0.integer("error") } == [
         0, 5, 0, 0,

@@ -26,7 +26,7 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
       exchange: { [self] bytes in
         guard server === self.server else { return nil }
         if !bytes.isEmpty { sent[place].append(bytes) }
-        if let answer = server.glance(at: bytes) { return answer }
+        if let answer = server.handleEarly(at: bytes) { return answer }
         let answer = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)
         return answer.isEmpty && server.ended.contains(id) ? nil : alter(answer)
       }, end: { server.leave(id) })

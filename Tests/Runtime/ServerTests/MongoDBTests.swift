@@ -200,7 +200,7 @@ import Testing
   }
 
   @Test func `a database that exists is not a copy, even with @ in its name`() throws {
-    let prompt = try harness.workbench.currentConversation().session
+    let prompt = try harness.workbench.currentSession().session
     _ = try prompt.execute("db.getSiblingDB('t@x').c.insertOne({})")
     let socket = harness.connect()
     _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t@x"], from: socket)

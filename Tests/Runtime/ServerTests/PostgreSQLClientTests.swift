@@ -28,7 +28,7 @@ struct PostgreSQLClientTests {
     let key = open(2)
     _ = send(1, "Query create table t (a int)", "Query begin; lock table t")
     #expect(send(2, "Query begin; table t") == ["C BEGIN"])
-    #expect(harness.glance(at: [0, 0, 0, 16, 4, 0xD2, 0x16, 0x2E] + key) == [])
+    #expect(harness.handleEarly(at: [0, 0, 0, 16, 4, 0xD2, 0x16, 0x2E] + key) == [])
     #expect(
       PostgreSQLMessages.lines(of: harness.take(2)) == [
         "E S=ERROR C=57014 M=canceling statement due to user request", "Z E",
@@ -38,9 +38,9 @@ struct PostgreSQLClientTests {
   }
 
   @Test func `who asks for encryption hears at once that there is none`() {
-    #expect(harness.glance(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x2F]) == [UInt8(ascii: "N")])
-    #expect(harness.glance(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x30]) == [UInt8(ascii: "N")])
-    #expect(harness.glance(at: Array("PING\r\n\r\n".utf8)) == nil)
+    #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x2F]) == [UInt8(ascii: "N")])
+    #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x30]) == [UInt8(ascii: "N")])
+    #expect(harness.handleEarly(at: Array("PING\r\n\r\n".utf8)) == nil)
   }
 
   @Test func `a client keeps its prepared statements when somebody goes back in time`() throws {

@@ -18,7 +18,7 @@ struct PostgreSQLLoginTests {
   @discardableResult private func run(_ statements: String...) throws -> [String] {
     var notices: [String] = []
     for statement in statements {
-      let conversation = try harness.workbench.conversation(family: 0, session: "main")
+      let conversation = try harness.workbench.hostedSession(family: 0, session: "main")
       let outcome = try harness.workbench.execute(Array(statement.utf8).span, in: conversation)
       if case .tag(_, let given) = outcome { notices = given }
     }

@@ -42,7 +42,7 @@ struct ProtocolFuzzTests {
   @Test(arguments: families)
   func `no request ends the server, or its service to others`(family: String) throws {
     let lines = try Self.lines(of: family)
-    let conversations = Fuzzing.onLargeStack {
+    let hostedSessions = Fuzzing.onLargeStack {
       let prompt = ConnectedPrompt()
       for line in lines { _ = prompt.reply(line) }
       return prompt.network.sent.filter { $0.count > 1 } + Self.recordings[family, default: []]
@@ -50,7 +50,7 @@ struct ProtocolFuzzTests {
     Fuzzing.run("requests to \(family)", quickCount: 15) { random, count in
       let server = Harness(ConnectedPrompt.families.filter { $0.name == family })
       for _ in 0..<10 {
-        count += server.sendMangled(conversations[random.below(conversations.count)], &random)
+        count += server.sendMangled(hostedSessions[random.below(hostedSessions.count)], &random)
       }
       guard server.workbench.clients.isEmpty else {
         return "clients that have gone are still there"

@@ -145,7 +145,7 @@ struct ShardedPostgreSQLTests {
     try harness.shard()
     _ = try Self.transcript("Parse s - select v from t where id = $1\nSync", on: harness)
     for command in ["split n1", "advance 2s", "stop n1", "start n1"] {
-      _ = try harness.workbench.doToCluster(command)
+      _ = try harness.workbench.runClusterCommand(command)
     }
     for id in 1...9 {
       let bytes = ["Bind - s \(id)", "Execute -", "Sync"].flatMap {

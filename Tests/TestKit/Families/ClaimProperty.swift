@@ -35,7 +35,7 @@ public final class ClaimProperty {
     let host = try property.host(after: steps).host
     // Which argument a view gets follows from the state, so that a shrunk run asks the same.
     var random = SeededRandom(seed: UInt64(steps.count))
-    for conversation in host.conversations {
+    for conversation in host.hostedSessions {
       guard let why = conversation.session.why() else { continue }
       if let complaint = try complaint(about: why, "\\why of \(conversation.name)", "why", host) {
         return complaint

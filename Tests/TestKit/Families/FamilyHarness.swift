@@ -83,7 +83,7 @@ public final class FamilyHarness {
     {
       (name, text) = (String(line[..<colon]), String(line[colon...].dropFirst(2)))
     }
-    let conversation = try host.conversation(named: name)
+    let conversation = try host.hostedSession(named: name)
     last = conversation
     let bytes = Array(text.utf8)
     return try host.execute(bytes.span, in: conversation)
@@ -105,7 +105,7 @@ public final class FamilyHarness {
     case "crash": try host.crash()
     case "restart": try host.restart()
     case "undo":
-      guard let way = host.journal.wayBack(stepCount: 1, skipsIdle: true) else {
+      guard let way = host.journal.undoPath(stepCount: 1, skipsIdle: true) else {
         throw EngineError("history", .usage, "nothing has been changed yet")
       }
       try host.rewind(to: way.position)
@@ -114,7 +114,7 @@ public final class FamilyHarness {
     case "flush": try renderer.render(try host.perform(.flush), to: output)
     case "compact": try renderer.render(try host.perform(.compact(oneStep: false)), to: output)
     case "close":
-      if let session = rest.first.flatMap(host.openConversation(named:)) { host.close(session) }
+      if let session = rest.first.flatMap(host.existingSession(named:)) { host.close(session) }
     case "why": try show(to: output) { [unowned self] () in last?.session.why() }
     case "recovery": try show(to: output) { [unowned self] () in host.engine.recovery }
     case "view":

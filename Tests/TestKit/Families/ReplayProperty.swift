@@ -75,7 +75,7 @@ public struct ReplayProperty {
   public func complaint(about steps: [Step]) throws -> String? {
     let (host, recipe) = try host(after: steps)
     let copy = try host.copied(as: recipe)
-    for session in host.conversations.map(\.name) {
+    for session in host.hostedSessions.map(\.name) {
       for question in workload.preamble + workload.questions {
         let (due, got) = (answer(question, host, session), answer(question, copy, session))
         if due != got { return "\(session)> \(question)\nthere was: \(due)\nreplayed:  \(got)" }
@@ -102,7 +102,7 @@ public struct ReplayProperty {
   private func answer(_ text: String, _ host: EngineHost, _ session: String) -> String {
     let output = TextBuffer()
     do throws(EngineError) {
-      let conversation = try host.conversation(named: session)
+      let conversation = try host.hostedSession(named: session)
       if conversation.isWaiting { host.cancelWait(of: conversation) }
       let bytes = Array(text.utf8)
       try renderer.render(try host.execute(bytes.span, in: conversation), to: output)

@@ -72,7 +72,7 @@ extension FamilyHarness {
   /// The outcome of a statement, before it is rendered.
   public func outcome(of statement: String) throws -> Outcome {
     let bytes = Array(statement.utf8)
-    return try host.execute(bytes.span, in: try host.conversation(named: HostedSession.mainName))
+    return try host.execute(bytes.span, in: try host.hostedSession(named: HostedSession.mainName))
   }
 
   /// The rows of a query, with an empty string for null.

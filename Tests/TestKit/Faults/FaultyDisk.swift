@@ -70,7 +70,7 @@ public final class FaultyDisk: Disk {
 
   public func crash() throws(DiskError) { try disk.crash() }
 
-  public func imageAfterPowerCut() throws(DiskError) -> DiskImage { try disk.imageAfterPowerCut() }
+  public func imageAfterCrash() throws(DiskError) -> DiskImage { try disk.imageAfterCrash() }
 
   /// What becomes of an operation that is let through.
   enum Verdict {

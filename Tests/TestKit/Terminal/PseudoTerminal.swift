@@ -19,7 +19,7 @@ public final class PseudoTerminal {
 
   /// How long ``wait(upToMilliseconds:for:)`` waits if nothing else is said: long, for busy
   /// machines.
-  public static let patienceMilliseconds = 10_000
+  public static let waitLimitMilliseconds = 10_000
 
   /// Starts a program.
   /// - Parameters:
@@ -71,7 +71,7 @@ public final class PseudoTerminal {
   /// Reads until a condition holds.
   /// - Returns: whether it does; false when time is up.
   public func wait(
-    upToMilliseconds limit: Int = PseudoTerminal.patienceMilliseconds,
+    upToMilliseconds limit: Int = PseudoTerminal.waitLimitMilliseconds,
     for condition: (VirtualScreen) -> Bool
   ) -> Bool {
     let end = Self.nowMilliseconds() + limit
@@ -98,7 +98,7 @@ public final class PseudoTerminal {
 
   /// Waits for the end of the program.
   /// - Returns: its exit code; nil if it was killed or does not end.
-  public func exitCode(upToMilliseconds limit: Int = PseudoTerminal.patienceMilliseconds) -> Int32?
+  public func exitCode(upToMilliseconds limit: Int = PseudoTerminal.waitLimitMilliseconds) -> Int32?
   {
     let end = Self.nowMilliseconds() + limit
     while exitStatus == nil, Self.nowMilliseconds() < end {

@@ -24,11 +24,11 @@ public protocol Disk: AnyObject {
   /// invalid.
   func crash() throws(DiskError)
   /// What ``crash()`` would leave, while all goes on.
-  func imageAfterPowerCut() throws(DiskError) -> DiskImage
+  func imageAfterCrash() throws(DiskError) -> DiskImage
 }
 
 extension Disk {
-  public func imageAfterPowerCut() throws(DiskError) -> DiskImage {
+  public func imageAfterCrash() throws(DiskError) -> DiskImage {
     throw DiskError(
       .refused, .image, file: "", reason: "this disk can't tell what a power cut would leave")
   }

@@ -58,7 +58,7 @@ public final class MemoryDisk: Disk {
     for name in current.keys.sorted() { current[name]?.loseUnsynced() }
   }
 
-  public func imageAfterPowerCut() throws(DiskError) -> DiskImage {
+  public func imageAfterCrash() throws(DiskError) -> DiskImage {
     DiskImage(files: durable.mapValues(\.syncedBytes))
   }
 

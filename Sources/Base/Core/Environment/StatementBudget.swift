@@ -80,7 +80,7 @@ public final class StatementBudget {
 
 extension StatementBudget {
   /// - Throws: `interrupted`, or `limit` if there is no memory.
-  public func mayGoOn(taking sizeBytes: Int = 0) throws(EngineError) {
+  public func checkLimits(taking sizeBytes: Int = 0) throws(EngineError) {
     switch poll(taking: sizeBytes) {
     case nil: return
     case .interrupted: throw .interrupted()

@@ -64,20 +64,20 @@ public protocol BulkLoader: AnyObject {
   var columns: [TableShape.Column] { get }
   /// What the family chose by itself.
   var assumptions: [Assumption] { get }
-  var opening: [IntakeStatement] { get }
+  var opening: [RawStatement] { get }
   /// - Throws: `conflict` where a row would take the place of something else.
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement]
-  var closing: [IntakeStatement] { get }
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement]
+  var closing: [RawStatement] { get }
   /// Statements after which all is as it was before the first.
-  var abandoning: [IntakeStatement] { get }
+  var abandoning: [RawStatement] { get }
 }
 
 /// A statement as text, or as words that are split already.
-public enum IntakeStatement: Equatable, Sendable {
+public enum RawStatement: Equatable, Sendable {
   case text([UInt8])
   case words([[UInt8]])
 
-  public static func text(_ text: String) -> IntakeStatement { .text(Array(text.utf8)) }
+  public static func text(_ text: String) -> RawStatement { .text(Array(text.utf8)) }
 }
 
 /// What `\export` writes.

@@ -7,7 +7,7 @@ public protocol ImportExportSupport: AnyObject {
   /// A place for the rows of a file: a new one, or one that is there and has such columns. nil if
   /// the family has none for rows.
   /// - Throws: if something else has the name, with a way out.
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)?
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)?
   /// The family needs a key in each row: see ``TableShape/keyIndex``.
   var wantsKeys: Bool { get }
   /// What a name or a query stands for in `\export`; nil if the family has no rows.
@@ -29,7 +29,7 @@ public protocol ImportExportSupport: AnyObject {
 extension ImportExportSupport {
   public func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer? { nil }
 
-  public func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? { nil }
+  public func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? { nil }
 
   public var wantsKeys: Bool { false }
 

@@ -39,7 +39,7 @@ public protocol RowSource: AnyObject {
   /// What the engine remarked on the way to the first batch.
   var notices: [String] { get }
   /// Rows are still being made when they are asked for, so the statement may yet fail.
-  var isMadeWhileRead: Bool { get }
+  var isStreaming: Bool { get }
   /// What the rows look like where they are no mere table, as a part of a graph is none; nil for
   /// the others.
   var drawing: Figure? { get }
@@ -48,7 +48,7 @@ public protocol RowSource: AnyObject {
 }
 
 extension RowSource {
-  public var isMadeWhileRead: Bool { false }
+  public var isStreaming: Bool { false }
 
   public var notices: [String] { [] }
 

@@ -16,7 +16,7 @@ final class MessageHandler: ProtocolHandler {
   /// Databases about the server: which copy they mean is decided by who asks.
   private static let serverDatabases: Set<String> = ["admin", "config", "local", ""]
   /// As long as MongoDB waits for a change if nobody says how long.
-  private static let patienceMilliseconds: Int64 = 1000
+  private static let waitLimitMilliseconds: Int64 = 1000
 
   private unowned let connection: Connection
   private var answerCount: Int32 = 0
@@ -84,7 +84,7 @@ final class MessageHandler: ProtocolHandler {
 
   private func greet(_ request: DocumentRequest, in message: ClientMessage) {
     if let program = ServerGreeting.program(in: request.command) { client.program = program }
-    if let patience = ServerGreeting.patienceMilliseconds(of: request.command), patience > 0 {
+    if let patience = ServerGreeting.waitLimitMilliseconds(of: request.command), patience > 0 {
       return hold(HeldAnswer(message: message, request: request, untilMilliseconds: now + patience))
     }
     writeGreeting(request, to: message)
@@ -148,7 +148,7 @@ final class MessageHandler: ProtocolHandler {
       return write(reply, to: message)
     }
     let patience =
-      request.command["maxTimeMS"]?.integer.map(Int64.init) ?? Self.patienceMilliseconds
+      request.command["maxTimeMS"]?.integer.map(Int64.init) ?? Self.waitLimitMilliseconds
     hold(
       HeldAnswer(
         message: message, request: request,
@@ -171,7 +171,7 @@ final class MessageHandler: ProtocolHandler {
     client.wakeMilliseconds = answer.untilMilliseconds
   }
 
-  func lookAgain() {
+  func pollPending() {
     guard let held else { return }
     let isOver = now >= held.untilMilliseconds
     let hasNews = held.answer != nil && held.changeCount != session?.changeCount

@@ -78,16 +78,16 @@ final class MongoDBClient: ProtocolClient {
       "payload": .binary(scram.opening, subtype: 0),
       "options": ["skipEmptyExchange": true], "$db": .string(source),
     ])
-    func goOn(_ payload: [UInt8]) throws(EngineError) -> BSONDocument {
+    func resume(_ payload: [UInt8]) throws(EngineError) -> BSONDocument {
       let id = challenge["conversationId"] ?? 1
       return try wire.run([
         "saslContinue": 1, "conversationId": id, "payload": .binary(payload, subtype: 0),
         "$db": .string(source),
       ])
     }
-    let signature = try goOn(try scram.proof(for: challenge["payload"]?.binary ?? []))
+    let signature = try resume(try scram.proof(for: challenge["payload"]?.binary ?? []))
     try scram.check(signature["payload"]?.binary ?? [])
-    if signature["done"]?.isTrue != true { _ = try goOn([]) }
+    if signature["done"]?.isTrue != true { _ = try resume([]) }
   }
 
   /// - Parameter words: a command as BSON.

@@ -20,13 +20,13 @@ public let mongoWire: WireProtocol = {
   wire.isStateless = true
   wire.standInSetup = { $0.isEmpty ? nil : "use \($0)" }
   wire.importsFiles = true
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
-extension CatalogQuestion {
+extension CatalogQuery {
   fileprivate static let all = [
-    CatalogQuestion(
+    CatalogQuery(
       "db.getCollectionNames()", each: { "db.createCollection(\(JSON.string($0).serialized()))" })
   ]
 }

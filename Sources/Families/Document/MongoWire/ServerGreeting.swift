@@ -50,7 +50,7 @@ struct ServerGreeting {
   }
 
   /// How long a driver wants to wait for news; nil if it wants to know at once.
-  static func patienceMilliseconds(of command: BSONDocument) -> Int64? {
+  static func waitLimitMilliseconds(of command: BSONDocument) -> Int64? {
     guard command["topologyVersion"] == version else { return nil }
     return command["maxAwaitTimeMS"]?.integer.map { Int64(min(max(0, $0), 3_600_000)) }
   }

@@ -7,7 +7,7 @@ import Workbench
 extension BoltHandler {
   /// One transaction writes at a time. Who has waited so long for another one is told: a program
   /// with two open transactions would wait for itself for ever.
-  private static let patienceMilliseconds: Int64 = 10_000
+  private static let waitLimitMilliseconds: Int64 = 10_000
   /// What may stand for the one database that there is.
   private static let databaseNames: Set<String> = ["", "neo4j", "system"]
 
@@ -59,7 +59,7 @@ extension BoltHandler {
       }
       if session.isWaiting {
         connection.client.wakeMilliseconds =
-          connection.client.nowMilliseconds + Self.patienceMilliseconds
+          connection.client.nowMilliseconds + Self.waitLimitMilliseconds
       }
     } catch {
       fail(error)
@@ -139,16 +139,16 @@ extension BoltHandler {
   }
 
   /// Rolls back what is open; the engine may have done so already.
-  func finishTransaction(then goOn: @escaping () -> Void) {
-    guard let session, transaction != nil else { return goOn() }
+  func finishTransaction(then resume: @escaping () -> Void) {
+    guard let session, transaction != nil else { return resume() }
     transaction = nil
     let statement = Array("ROLLBACK".utf8)
-    session.run(statement.span) { _ in goOn() }
+    session.run(statement.span) { _ in resume() }
   }
 
   // Waiting for another transaction.
 
-  func lookAgain() {
+  func pollPending() {
     guard let deadline = connection.client.wakeMilliseconds,
       deadline <= connection.client.nowMilliseconds
     else { return }
@@ -157,7 +157,7 @@ extension BoltHandler {
     fail(
       EngineError(
         "LockAcquisitionTimeout", .conflict,
-        "Another transaction has been writing for \(Self.patienceMilliseconds / 1000) seconds",
+        "Another transaction has been writing for \(Self.waitLimitMilliseconds / 1000) seconds",
         hint: "One transaction writes at a time here: commit one before the next one writes."))
   }
 }

@@ -22,7 +22,7 @@ public let boltWire: WireProtocol = {
   wire.rollbackCommand = ":rollback"
   // LOAD CSV names a file on the server.
   wire.readsFilesOnServer = true
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
@@ -38,13 +38,13 @@ extension ConnectionSettings {
   }
 }
 
-extension CatalogQuestion {
+extension CatalogQuery {
   /// Cells are literals in single quotes.
   fileprivate static let all = [
-    CatalogQuestion("CALL db.labels()", each: { "CREATE (:`\($0.dropFirst().dropLast())`)" }),
-    CatalogQuestion(
+    CatalogQuery("CALL db.labels()", each: { "CREATE (:`\($0.dropFirst().dropLast())`)" }),
+    CatalogQuery(
       "CALL db.relationshipTypes()", each: { "CREATE ()-[:`\($0.dropFirst().dropLast())`]->()" }),
-    CatalogQuestion(
+    CatalogQuery(
       "CALL db.propertyKeys()", each: { "CREATE ({`\($0.dropFirst().dropLast())`: 0})" }),
   ]
 }

@@ -22,7 +22,7 @@ public let respWire: WireProtocol = {
   wire.tlsSchemes = ["rediss"]
   wire.ending = RESPClient.ending
   wire.rollbackCommand = "DISCARD"
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
@@ -35,12 +35,12 @@ extension ConnectionSettings {
   }
 }
 
-extension CatalogQuestion {
+extension CatalogQuery {
   /// Keys are completed by their types.
   fileprivate static let all = [
     ("string", "SET", "0"), ("list", "LPUSH", "0"), ("set", "SADD", "0"), ("hash", "HSET", "_ 0"),
     ("zset", "ZADD", "0 0"), ("stream", "XADD", "* _ 0"),
   ].map { type, command, rest in
-    CatalogQuestion("SCAN 0 COUNT 1000 TYPE \(type)", each: { "\(command) \($0) \(rest)" })
+    CatalogQuery("SCAN 0 COUNT 1000 TYPE \(type)", each: { "\(command) \($0) \(rest)" })
   }
 }

@@ -280,7 +280,7 @@ final class AMQPClient: ProtocolClient {
     goodbye.number(200, 2)
     goodbye.number(0, 5)
     try? frames.send(goodbye, on: 0)
-    wire.patienceMilliseconds = 1000
+    wire.waitLimitMilliseconds = 1000
     _ = try? answer()
   }
 }

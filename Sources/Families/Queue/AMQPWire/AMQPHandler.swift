@@ -257,7 +257,7 @@ final class AMQPHandler: ProtocolHandler {
     opened.channels.values.first { $0.session === session }?.take(record)
   }
 
-  func lookAgain() {
+  func pollPending() {
     let client = connection.client
     guard let due = client.wakeMilliseconds, due <= client.nowMilliseconds else { return }
     Self.write(.heartbeat, [], on: 0, to: &connection.output)

@@ -64,7 +64,7 @@ final class Execution {
 
   /// Some more rows are asked for.
   /// - Parameter rowCountMax: 0 for all that are left.
-  func goOn(rowCountMax: Int) {
+  func resume(rowCountMax: Int) {
     (rowCount, self.rowCountMax) = (0, rowCountMax)
     if hasEnded { complete("SELECT 0") }
   }

@@ -37,7 +37,7 @@ struct PostgreSQLAnswer {
     return .success(.rows(rows))
   }
 
-  mutating func take(error remark: ServerRemark) { error = remark.error(in: statement) }
+  mutating func take(error remark: ServerNotice) { error = remark.error(in: statement) }
 
   mutating func take(_ letter: Unicode.Scalar, _ reader: inout MessageReader) throws(EngineError) {
     switch letter {
@@ -64,7 +64,7 @@ struct PostgreSQLAnswer {
       if try reader.integer(UInt8.self) != 0 { error = .onlyHere("COPY in binary form") }
     case "d" where batch.columnCount == 1: batch.append(Array(reader.rest().dropLast()))
     case "C": tag = try reader.text()
-    case "N": notices.append(try ServerRemark(&reader).notice)
+    case "N": notices.append(try ServerNotice(&reader).notice)
     default: break
     }
   }
@@ -93,7 +93,7 @@ struct PostgreSQLAnswer {
 }
 
 /// An error or a notice of a server: texts by their letters.
-struct ServerRemark {
+struct ServerNotice {
   private var fields: [Unicode.Scalar: String] = [:]
 
   init(_ reader: inout MessageReader) throws(EngineError) {

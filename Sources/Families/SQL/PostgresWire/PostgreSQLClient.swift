@@ -156,7 +156,7 @@ final class PostgreSQLClient: ProtocolClient {
       return answer?.result
     case "G": try wire.send(answer?.copyMessages() ?? [])
     case "E":
-      let remark = try ServerRemark(&reader)
+      let remark = try ServerNotice(&reader)
       guard !remark.isFatal else { throw .connection(remark.message) }
       answer?.take(error: remark)
     default:
@@ -196,8 +196,8 @@ final class PostgreSQLClient: ProtocolClient {
       try wire.send(
         BigEndian.bytes(Int32(16)) + BigEndian.bytes(StartupRequest.cancelCode) + login.key)
     }
-    (wire.hearsInterrupt, wire.patienceMilliseconds) = (false, Self.cancelPatienceMilliseconds)
-    defer { (wire.hearsInterrupt, wire.patienceMilliseconds) = (true, nil) }
+    (wire.hearsInterrupt, wire.waitLimitMilliseconds) = (false, Self.cancelPatienceMilliseconds)
+    defer { (wire.hearsInterrupt, wire.waitLimitMilliseconds) = (true, nil) }
     return try finish()
   }
 

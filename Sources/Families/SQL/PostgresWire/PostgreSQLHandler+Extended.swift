@@ -238,7 +238,7 @@ final class PortalRun: Activity {
         portal.statement.text, portal.outline.transfer, parameters: portal.parameters,
         forms: portal.forms, describesRows: false, of: dialogue)
     portal.execution = execution
-    execution.goOn(rowCountMax: rowCountMax)
+    execution.resume(rowCountMax: rowCountMax)
   }
 
   var intake: CopyLoader? { execution.intake }

@@ -116,7 +116,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     }
   }
 
-  func goOn() -> Bool {
+  func resume() -> Bool {
     while let current = activity {
       switch current.proceed() {
       case .done: if activity === current { activity = nil }
@@ -184,7 +184,7 @@ final class PostgreSQLHandler: ProtocolHandler {
 
   /// Says that the next message can come, and before that what has changed.
   func writeReady() {
-    connection.client.workbench.tellClients()
+    connection.client.workbench.notifyClients()
     let state = transactionState
     if state == .none { portals.removeAll() }
     reportSettings()

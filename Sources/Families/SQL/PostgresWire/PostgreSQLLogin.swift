@@ -33,7 +33,7 @@ struct PostgreSQLLogin {
       case "R": try authenticate(&reader, wire, dialer)
       case "S": if try reader.text() == "server_version" { version = try reader.text() }
       case "K": key = Array(try reader.take(8))
-      case "E": throw try ServerRemark(&reader).error(in: [])
+      case "E": throw try ServerNotice(&reader).error(in: [])
       case "Z": return
       default: break
       }

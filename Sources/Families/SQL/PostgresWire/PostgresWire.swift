@@ -7,7 +7,7 @@ import Server
 public let postgresWire: WireProtocol = {
   let service = Service(
     family: "sql", protocolName: "PostgreSQL", port: PostgreSQLSettings.defaultPort,
-    makeHandler: { PostgreSQLHandler($0) }, glance: StartupRequest.glance,
+    makeHandler: { PostgreSQLHandler($0) }, handleEarly: StartupRequest.handleEarly,
     variables: { host, port in
       [
         ("PGHOST", host), ("PGPORT", "\(port)"), ("PGUSER", "postgres"), ("PGDATABASE", "postgres"),
@@ -25,16 +25,16 @@ public let postgresWire: WireProtocol = {
   wire.startsNewSession = PostgreSQLClient.isConnect
   wire.importsFiles = true
   wire.importNeedsCatalog = true
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
-extension CatalogQuestion {
+extension CatalogQuery {
   fileprivate static let all = [
-    CatalogQuestion(
+    CatalogQuery(
       "SELECT quote_ident(nspname) FROM pg_namespace WHERE nspname !~ '^pg_'",
       each: { "CREATE SCHEMA \($0)" }),
-    CatalogQuestion(
+    CatalogQuery(
       """
       SELECT format('CREATE TABLE %s (%s)', c.oid::regclass, string_agg(format('%I %s', a.attname,
         CASE WHEN t.typname IN ('bool', 'int2', 'int4', 'int8', 'numeric', 'float4', 'float8',

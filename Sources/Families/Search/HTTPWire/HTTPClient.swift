@@ -17,9 +17,9 @@ final class HTTPClient: ProtocolClient {
   init(_ dialer: Dialer) throws(EngineError) {
     self.dialer = dialer
     wire = try dialer.dial { _ in }
-    wire.patienceMilliseconds = dialer.timeoutMilliseconds
+    wire.waitLimitMilliseconds = dialer.timeoutMilliseconds
     let greeting = try response(to: "GET", "/", type: "", body: [])
-    wire.patienceMilliseconds = nil
+    wire.waitLimitMilliseconds = nil
     guard greeting.status != 401 else {
       throw EngineError(
         "security_exception", .usage, "the server does not let this user in",
@@ -43,7 +43,7 @@ final class HTTPClient: ProtocolClient {
     if !parts.contains("allow_partial_search_results=true"), let error = response.partialFailure {
       throw error
     }
-    if let warning = response.failedItemsWarning { dialer.remarks.append(warning) }
+    if let warning = response.failedItemsWarning { dialer.notices.append(warning) }
     return .response(response)
   }
 

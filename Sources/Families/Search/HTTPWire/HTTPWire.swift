@@ -16,7 +16,7 @@ public let httpWire: WireProtocol = {
   wire.schemePorts = ["https": 443]
   wire.tlsSchemes = ["https"]
   wire.isStateless = true
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
@@ -26,8 +26,8 @@ extension ConnectionSettings {
   }
 }
 
-extension CatalogQuestion {
+extension CatalogQuery {
   fileprivate static let all = [
-    CatalogQuestion("GET /_cat/indices?h=index", each: { "PUT /\($0)" })
+    CatalogQuery("GET /_cat/indices?h=index", each: { "PUT /\($0)" })
   ]
 }

@@ -176,7 +176,7 @@ extension SearchEngine: Engine {
       return .tag("FLUSH", notices: [])
     case .compact:
       for (_, index) in catalog.indices.sorted(by: { $0.key < $1.key }) {
-        try environment.budget.mayGoOn(taking: index.mergeSizeBytes(0..<index.readers.count))
+        try environment.budget.checkLimits(taking: index.mergeSizeBytes(0..<index.readers.count))
         index.merge(0..<index.readers.count)
       }
       return .tag("COMPACT", notices: [])

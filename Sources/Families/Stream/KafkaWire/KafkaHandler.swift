@@ -121,7 +121,7 @@ final class KafkaHandler: ProtocolHandler {
     } catch { connection.end() }
   }
 
-  func lookAgain() {
+  func pollPending() {
     guard let held else { return }
     let isOver = client.nowMilliseconds >= held.untilMilliseconds
     guard isOver || held.changeCount != session?.changeCount else { return }

@@ -20,7 +20,7 @@ public let kafkaWire: WireProtocol = {
   wire.harmlessOptions = ["client.id", "client_id"]
   wire.isStateless = true
   wire.exportNeedsCatalog = true
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
@@ -46,8 +46,8 @@ extension ConnectionSettings {
   }
 }
 
-extension CatalogQuestion {
+extension CatalogQuery {
   fileprivate static let all = [
-    CatalogQuestion("topic list", field: "topic", each: { "topic create \($0)" })
+    CatalogQuery("topic list", field: "topic", each: { "topic create \($0)" })
   ]
 }

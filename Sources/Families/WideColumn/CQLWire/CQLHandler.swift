@@ -48,7 +48,7 @@ final class CQLHandler: ProtocolHandler {
     }
   }
 
-  func goOn() -> Bool {
+  func resume() -> Bool {
     var start = 0
     defer { pending.removeFirst(start) }
     while connection.hasRoom() {

@@ -19,7 +19,7 @@ public let cqlWire: WireProtocol = {
   wire.isStateless = true
   // Completion offers the tables of the current keyspace.
   wire.mirrorSetup = { "USE \"\($0)\"" }
-  wire.catalog = CatalogQuestion.all
+  wire.catalog = CatalogQuery.all
   return wire
 }()
 
@@ -29,9 +29,9 @@ extension ConnectionSettings {
   }
 }
 
-extension CatalogQuestion {
+extension CatalogQuery {
   fileprivate static let all = [
-    CatalogQuestion(
+    CatalogQuery(
       "SELECT keyspace_name, table_name, column_name FROM system_schema.columns",
       // Cells are JSON texts, which are names in quotes as well.
       all: { rows in

@@ -22,7 +22,7 @@ struct ByteEvidence {
   init(_ source: any InputSource, _ budget: StatementBudget) throws(EngineError) {
     var piece = [UInt8](repeating: 0, count: 64 << 10)
     while true {
-      try budget.mayGoOn()
+      try budget.checkLimits()
       let count = piece.withUnsafeMutableBytes { source.read(into: $0) }
       guard count > 0 else { return }
       for byte in piece[..<count] { add(byte) }

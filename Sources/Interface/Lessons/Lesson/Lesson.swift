@@ -33,9 +33,9 @@ struct Step: Equatable, Sendable {
   enum Part: Equatable, Sendable {
     /// Lines of Markdown.
     case prose([String])
-    case dialogue(Dialogue)
+    case dialogue(ConsoleBlock)
     /// Statements that run unseen.
-    case setup(Dialogue)
+    case setup(ConsoleBlock)
     /// A view that is drawn after each statement from here on.
     case view(String, line: Int)
     case prediction(Prediction)
@@ -74,7 +74,7 @@ struct Goal: Equatable, Sendable {
 
   /// What looks like a solution and is none.
   struct WrongAttempt: Equatable, Sendable {
-    var dialogue: Dialogue
+    var dialogue: ConsoleBlock
     /// What is said to a learner whose statements had the same effect.
     var reply: String
     /// From 1.
@@ -87,5 +87,5 @@ struct Goal: Equatable, Sendable {
   var checks: [Check] = []
   var wrongAttempts: [WrongAttempt] = []
   var hints: [String] = []
-  var solution = Dialogue()
+  var solution = ConsoleBlock()
 }

@@ -55,7 +55,9 @@ extension LessonRunner {
   }
 
   /// - Returns: whether those statements failed, and no others, that are to.
-  private func perform(_ dialogue: Dialogue, on stage: LessonSandbox, _ recital: TranscriptPlayer)
+  private func perform(
+    _ dialogue: ConsoleBlock, on stage: LessonSandbox, _ recital: TranscriptPlayer
+  )
     -> Bool
   {
     recital.write("\n")

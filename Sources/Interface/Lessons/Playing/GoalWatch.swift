@@ -4,14 +4,14 @@ import Core
 struct GoalWatch {
   let goal: Goal
   private let sightsOfWrongAttempts: [Goal.Sight]
-  private var lastSight: Goal.Sight
+  private var lastView: Goal.Sight
   private(set) var isReached = false
   private var hintCount = 0
 
   /// - Parameter stage: as the learner finds it.
   init(_ goal: Goal, on stage: LessonSandbox) throws(EngineError) {
     self.goal = goal
-    lastSight = try goal.look(at: stage)
+    lastView = try goal.look(at: stage)
     sightsOfWrongAttempts = try goal.sightsOfWrongAttempts(from: stage)
   }
 
@@ -19,9 +19,9 @@ struct GoalWatch {
   /// - Returns: what is said to the learner, if it was a step into a known wrong direction.
   mutating func look(at stage: LessonSandbox) throws(EngineError) -> String? {
     let sight = try goal.look(at: stage)
-    defer { lastSight = sight }
+    defer { lastView = sight }
     isReached = sight.isReached
-    guard !isReached, sight != lastSight, let index = sightsOfWrongAttempts.firstIndex(of: sight)
+    guard !isReached, sight != lastView, let index = sightsOfWrongAttempts.firstIndex(of: sight)
     else { return nil }
     return goal.wrongAttempts[index].reply
   }

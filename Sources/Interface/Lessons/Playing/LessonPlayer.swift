@@ -12,7 +12,7 @@ import Shell
 final class LessonPlayer {
   /// What the learner is asked for.
   enum Stop {
-    case dialogue(Dialogue)
+    case dialogue(ConsoleBlock)
     case prediction(Prediction)
     case goal(GoalWatch)
     case endOfStep
@@ -92,7 +92,7 @@ final class LessonPlayer {
   }
 
   /// The learner's prompt is the one at which the page goes on.
-  private func goToPrompt(of dialogue: Dialogue) throws(EngineError) {
+  private func goToPrompt(of dialogue: ConsoleBlock) throws(EngineError) {
     if let first = dialogue.exchanges.first { try stage.go(to: first.input) }
   }
 
@@ -145,7 +145,7 @@ final class LessonPlayer {
   func isCommand(_ text: String) -> Bool { LearnerCommand(text) != nil || guess(text) != nil }
 
   /// Runs what stands on the page, in sight of the learner.
-  private func play(_ dialogue: Dialogue) {
+  private func play(_ dialogue: ConsoleBlock) {
     var isAsMarked = true
     for exchange in dialogue.exchanges {
       // Else learners take the error for one of the lesson.

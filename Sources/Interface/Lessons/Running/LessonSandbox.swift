@@ -78,7 +78,7 @@ final class LessonSandbox {
   /// Runs all of a dialogue.
   /// - Returns: the first statement that did not come out as it is marked, with its answer; nil if
   ///   all did.
-  func run(_ dialogue: Dialogue) -> (input: Input, answer: Answer)? {
+  func run(_ dialogue: ConsoleBlock) -> (input: Input, answer: Answer)? {
     var surprise: (Input, Answer)?
     for exchange in dialogue.exchanges {
       let answer = run(exchange.input)

@@ -81,7 +81,7 @@ struct LessonTest {
 
   // Sessions.
 
-  private mutating func compare(_ dialogue: Dialogue, on stage: LessonSandbox) {
+  private mutating func compare(_ dialogue: ConsoleBlock, on stage: LessonSandbox) {
     for exchange in dialogue.exchanges {
       statementCount += 1
       compare(exchange, stage.run(exchange.input))
@@ -114,7 +114,7 @@ struct LessonTest {
         rewrite: canRewrite ? Rewrite(range: exchange.expectedRange, lines: given) : nil))
   }
 
-  private mutating func runUnseen(_ dialogue: Dialogue, on stage: LessonSandbox) {
+  private mutating func runUnseen(_ dialogue: ConsoleBlock, on stage: LessonSandbox) {
     statementCount += dialogue.exchanges.count
     guard let (input, answer) = stage.run(dialogue) else { return }
     note(

@@ -47,7 +47,7 @@ extension PipeAnswer {
       while end < bytes.count, bytes[end] & 0xC0 == 0x80 { end += 1 }
       var piece: [UInt8] = []
       JSON.write(String(decoding: bytes[start..<end], as: UTF8.self), to: &piece)
-      try budget?.mayGoOn(taking: piece.count)
+      try budget?.checkLimits(taking: piece.count)
       output += piece.dropFirst().dropLast()
       start = end
     }
@@ -72,7 +72,7 @@ extension PipeAnswer {
         output.append(contentsOf: (isFirst ? "[" : ",[").utf8)
         isFirst = false
         if output.count - polledCount > pollIntervalBytes {
-          try budget?.mayGoOn(taking: output.count - polledCount)
+          try budget?.checkLimits(taking: output.count - polledCount)
           polledCount = output.count
         }
         for column in 0..<batch.columnCount {

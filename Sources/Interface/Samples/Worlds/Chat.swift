@@ -5,7 +5,7 @@ package struct Chat {
   package struct Room { package var name: String, members: [String] }
 
   package struct Message {
-    package var id: Int, room: String, author: String, at: Moment, text: String
+    package var id: Int, room: String, author: String, at: Instant, text: String
   }
 
   package let rooms: [Room]
@@ -30,7 +30,7 @@ package struct Chat {
       let room = rooms[random.below(rooms.count)]
       return Message(
         id: id, room: room.name, author: room.members[random.below(room.members.count)],
-        at: Moment(day: Day(90), minute: minute),
+        at: Instant(day: Day(90), minute: minute),
         text: Self.sentences[random.below(Self.sentences.count)])
     }
   }

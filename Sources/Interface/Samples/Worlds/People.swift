@@ -32,7 +32,7 @@ package struct Day: Comparable {
 }
 
 /// A minute of a day of 2024.
-package struct Moment {
+package struct Instant {
   private static let newYearMilliseconds: Int64 = 1_704_067_200_000
 
   package var day: Day

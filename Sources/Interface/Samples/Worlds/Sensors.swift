@@ -3,7 +3,7 @@ import Core
 /// Five sensors that read temperature and humidity every five minutes, for a day.
 package struct Sensors {
   package struct Reading {
-    package var sensor: Int, at: Moment
+    package var sensor: Int, at: Instant
     /// In tenths of a degree.
     package var temperature: Int
     /// In per cent.
@@ -29,7 +29,7 @@ package struct Sensors {
         humidities[sensor] = min(80, max(25, humidities[sensor] + random.below(3) - 1))
         readings.append(
           Reading(
-            sensor: sensor + 1, at: Moment(day: Self.day, minute: minute),
+            sensor: sensor + 1, at: Instant(day: Self.day, minute: minute),
             temperature: temperatures[sensor], humidity: humidities[sensor]))
       }
     }

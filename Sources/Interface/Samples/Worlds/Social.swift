@@ -7,7 +7,7 @@ package struct Social {
   package struct Follow { package var follower: String, followed: String, since: Day }
 
   package struct Post {
-    package var id: Int, author: String, at: Moment
+    package var id: Int, author: String, at: Instant
     package var text: String
     package var likes: [String]
   }
@@ -43,7 +43,7 @@ package struct Social {
       let subject = Self.subjects[random.below(Self.subjects.count)]
       let likes = people.map(\.name).filter { $0 != author && random.chance(1, in: 4) }
       return Post(
-        id: id, author: author, at: Moment(day: Day(200 + id), minute: random.below(1440)),
+        id: id, author: author, at: Instant(day: Day(200 + id), minute: random.below(1440)),
         text: "\(opening) \(subject)", likes: likes)
     }
   }

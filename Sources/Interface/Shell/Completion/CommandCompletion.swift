@@ -118,7 +118,7 @@ struct CommandCompletion {
 
   /// Names that the current session knows where a statement has begun so.
   private func names(_ word: String, after beginning: String) -> [CompletionList.Candidate] {
-    guard let prompting = (try? workbench.currentConversation())?.session.prompting else {
+    guard let prompting = (try? workbench.currentSession())?.session.prompting else {
       return []
     }
     let text = beginning + word
@@ -138,7 +138,7 @@ struct CommandCompletion {
       return []
     }
     let host = try? workbench.host(workbench.currentFamilyIndex)
-    return (host?.conversations ?? []).map { .init($0.name) }
+    return (host?.hostedSessions ?? []).map { .init($0.name) }
   }
 
   /// What may follow the topic that was typed last.

@@ -94,14 +94,14 @@ public final class PromptAssistant {
   private func body(of text: String) -> Body? {
     let bytes = Array(text.utf8)
     guard let first = bytes.firstIndex(where: { !Whitespace.contains($0) }) else {
-      return (try? workbench.currentConversation()).map {
+      return (try? workbench.currentSession()).map {
         Body(session: $0.session, offset: 0, text: text)
       }
     }
     let lineEnd = bytes[first...].firstIndex(of: 0x0A) ?? bytes.count
     if let route = workbench.route(bytes.span, in: first..<lineEnd), route.node == nil {
       let session = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
-      let conversation = try? workbench.conversation(
+      let conversation = try? workbench.hostedSession(
         family: route.familyIndex, session: session ?? Workbench.mainSession)
       return conversation.map {
         Body(
@@ -109,7 +109,7 @@ public final class PromptAssistant {
           text: String(decoding: bytes[route.bodyStart...], as: UTF8.self))
       }
     }
-    return (try? workbench.currentConversation()).map {
+    return (try? workbench.currentSession()).map {
       Body(session: $0.session, offset: 0, text: text)
     }
   }

@@ -126,7 +126,7 @@ extension Console {
     switch name {
     case "ON_ERROR_STOP": stopsOnError = isOn
     case "AUTOCOMMIT":
-      let conversation = try workbench.currentConversation()
+      let conversation = try workbench.currentSession()
       let text = Array("SET loupe.autocommit = \(isOn ? "on" : "off")".utf8)
       _ = try workbench.execute(text.span, in: conversation)
     default: break

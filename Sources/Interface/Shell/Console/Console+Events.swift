@@ -117,7 +117,7 @@ extension Console {
   /// At the end of a script: sees waits with a time-out to their end.
   public func awaitAll() -> ExitStatus {
     for host in workbench.spokenHosts {
-      for conversation in host.conversations where conversation.isWaiting {
+      for conversation in host.hostedSessions where conversation.isWaiting {
         if let failure = awaitAnswer(of: conversation, at: nil) { return failure }
       }
     }

@@ -23,7 +23,7 @@ extension Console {
       text += fork.hasPrefix("@") ? fork : "~\(fork)"
     }
     text += HostedSession.suffix(of: workbench.currentSessionName)
-    if let conversation = workbench.currentConversationIfOpen {
+    if let conversation = workbench.currentSessionIfOpen {
       text += conversation.session.prompting?.promptMark ?? ""
       let unsafeCount = conversation.host.engine.exposure.recordCount
       if unsafeCount > 0 { text += "*\(unsafeCount)" }
@@ -39,7 +39,7 @@ extension Console {
 
   /// Ctrl-C at the prompt: gives up the wait of the current session.
   public func cancelCurrentWait() {
-    guard let conversation = workbench.currentConversationIfOpen, conversation.isWaiting else {
+    guard let conversation = workbench.currentSessionIfOpen, conversation.isWaiting else {
       return
     }
     workbench.cancelWait(of: conversation)

@@ -129,7 +129,7 @@ public final class Console {
       return failure
     }
     if let line = conversation.session.importExport?.workbenchLine(for: statement),
-      (try? workbench.currentConversation()) === conversation
+      (try? workbench.currentSession()) === conversation
     {
       let status = runCommand(line, at: place)
       return status == .ok ? nil : status

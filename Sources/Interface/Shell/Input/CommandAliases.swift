@@ -87,7 +87,7 @@ struct CommandAliases {
   /// `;` where the family waits for one.
   private func end(of text: String, in family: Family) -> String {
     guard let index = workbench.families.firstIndex(where: { $0.name == family.name }),
-      let conversation = try? workbench.conversation(family: index, session: Workbench.mainSession)
+      let conversation = try? workbench.hostedSession(family: index, session: Workbench.mainSession)
     else { return "" }
     let bytes = Array((text + "\n").utf8)
     let extent = conversation.session.extent(of: bytes.span, isAtEnd: false)

@@ -37,7 +37,7 @@ extension MetaCommand {
     examples: [.init("\\dump shop.sql", "dumps the current database to shop.sql")], argument: .file
   ) { (call) throws(EngineError) in
     try call.expect(0...1)
-    let conversation = try call.workbench.currentConversation()
+    let conversation = try call.workbench.currentSession()
     let answer = try conversation.session.prompting?.listing("dump", pattern: nil, isLong: false)
     guard case .rows(let rows)? = answer else {
       throw .usage("\(conversation.host.family.name) cannot write its data as a script")
@@ -81,7 +81,7 @@ extension MetaCommand {
       argument: beginning.map { .name(after: $0) } ?? .none
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
-      let conversation = try call.workbench.currentConversation()
+      let conversation = try call.workbench.currentSession()
       let answer = try conversation.session.prompting?.listing(
         name, pattern: call.arguments.first, isLong: call.isLong)
       guard let answer else {

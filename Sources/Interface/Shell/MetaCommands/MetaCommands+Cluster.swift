@@ -58,7 +58,7 @@ extension MetaCommand {
     MetaCommand(
       name: command.name, group: .faults, syntax: command.syntax, summary: command.summary
     ) { (call) throws(EngineError) in
-      try call.workbench.doToCluster("\(command.name) \(call.rest)")
+      try call.workbench.runClusterCommand("\(command.name) \(call.rest)")
     }
   }
 

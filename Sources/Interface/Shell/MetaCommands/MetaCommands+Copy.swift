@@ -18,7 +18,7 @@ extension MetaCommand {
       ),
     ], argument: .transfer(["from", "to"])
   ) { (call) throws(EngineError) in
-    let conversation = try call.workbench.currentConversation()
+    let conversation = try call.workbench.currentSession()
     guard let transfer = try conversation.session.importExport?.fileTransfer(call.rest) else {
       throw .usage("'\\copy' needs a family with COPY, as sql is")
     }

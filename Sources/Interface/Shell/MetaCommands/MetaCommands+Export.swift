@@ -30,7 +30,7 @@ extension MetaCommand {
         "\\export stock to stock.csv separator ;", "uses semicolons, for European spreadsheets"),
     ], argument: .transfer(["to"])
   ) { (call) throws(EngineError) in
-    let conversation = try call.workbench.currentConversation()
+    let conversation = try call.workbench.currentSession()
     if let outcome = try ExportRequest.whole(call, in: conversation) { return outcome }
     let request = try ExportRequest(parsing: call)
     guard let exported = try conversation.session.importExport?.exported(request.source) else {
@@ -187,7 +187,7 @@ private final class CountedRows: RowSource {
   var columns: [Column] { source.columns }
   var tag: String? { source.tag }
   var notices: [String] { source.notices }
-  var isMadeWhileRead: Bool { source.isMadeWhileRead }
+  var isStreaming: Bool { source.isStreaming }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     let batch = try source.nextBatch()

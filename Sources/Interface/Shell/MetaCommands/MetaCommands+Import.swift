@@ -32,7 +32,7 @@ extension MetaCommand {
   ) { (call) throws(EngineError) in
     guard let path = call.arguments.first else { throw call.wrongUsage() }
     let options = try ImportOptions(parsing: call.arguments.dropFirst())
-    let conversation = try call.workbench.currentConversation()
+    let conversation = try call.workbench.currentSession()
     let own = try conversation.session.importExport?.importStatement(
       file: path, into: options.target)
     if let statement = own {
@@ -61,7 +61,7 @@ private struct ImportRun {
     let file = try TableFile(
       source.path, options, findsKey: session?.wantsKeys ?? false, budget: workbench.budget
     ) { () throws(EngineError) in try source.open() }
-    guard let intake = try session?.intake(for: file.shape) else {
+    guard let intake = try session?.bulkLoader(for: file.shape) else {
       throw .usage("\(conversation.host.family.name) has no place for the rows of a file")
     }
     let rows = try file.rows(as: intake.columns.map(\.type))
@@ -114,7 +114,7 @@ private struct ImportRun {
     return error
   }
 
-  private func execute(_ statements: [IntakeStatement]) throws(EngineError) {
+  private func execute(_ statements: [RawStatement]) throws(EngineError) {
     for statement in statements {
       let outcome =
         switch statement {

@@ -13,7 +13,7 @@ extension MetaCommand {
         examples: [.init("\\encoding LATIN1", "for scripts encoded in Latin-1")]
       ) { (call) throws(EngineError) in
         try call.expect(0...1)
-        let conversation = try call.workbench.currentConversation()
+        let conversation = try call.workbench.currentSession()
         let name = call.arguments.first.map { $0.filter { $0 != "'" } }
         let text = name.map { "SET client_encoding = '\($0)'" } ?? "SHOW client_encoding"
         let bytes = Array(text.utf8)
@@ -80,7 +80,7 @@ extension MetaCommand {
         let name = call.arguments[0].split(separator: "'").joined(separator: "''")
         let kind = name.contains("(") ? "regprocedure" : "regproc"
         let text = Array("SELECT pg_get_functiondef('\(name)'::\(kind)::oid)".utf8)
-        let conversation = try call.workbench.currentConversation()
+        let conversation = try call.workbench.currentSession()
         guard case .rows(let source) = try call.workbench.execute(text.span, in: conversation),
           let batch = try source.nextBatch(), batch.rowCount > 0,
           let cell = batch.cell(row: 0, column: 0)

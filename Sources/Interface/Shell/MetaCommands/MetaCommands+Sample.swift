@@ -40,7 +40,7 @@ extension MetaCommand {
 extension Workbench {
   /// Puts a sample into the current family, as one step.
   fileprivate func add(_ sample: Sample, seed: UInt64) throws(EngineError) -> SampleScript {
-    let conversation = try currentConversation()
+    let conversation = try currentSession()
     let family = conversation.host.family
     guard let script = sample.script(for: family, seed: seed) else {
       throw .usage("\(family.name) has no sample '\(sample)'")

@@ -96,8 +96,8 @@ private enum FamilyList {
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 3)
-    for conversation in workbench.spokenHosts.flatMap(\.conversations) {
-      let isCurrent = conversation === workbench.currentConversationIfOpen
+    for conversation in workbench.spokenHosts.flatMap(\.hostedSessions) {
+      let isCurrent = conversation === workbench.currentSessionIfOpen
       batch.append(conversation.label + (workbench.isAtServer(conversation) ? " (there)" : ""))
       batch.append(conversation.isWaiting ? "waits" : isCurrent ? "current" : "")
       batch.append(conversation.session.prompting?.promptMark ?? "")
@@ -111,10 +111,10 @@ private enum SessionList {
     guard !workbench.families.isEmpty else { throw .noFamilies() }
     let host = try workbench.spokenHost(workbench.currentFamilyIndex)
     let name = call.arguments.first ?? workbench.currentSessionName
-    guard let conversation = host.openConversation(named: name) else {
-      throw .unknownSession(name, known: host.conversations.map(\.name))
+    guard let conversation = host.existingSession(named: name) else {
+      throw .unknownSession(name, known: host.hostedSessions.map(\.name))
     }
-    workbench.closeConversation(conversation)
+    workbench.closeHostedSession(conversation)
     if name == workbench.currentSessionName {
       workbench.switchTo(family: workbench.currentFamilyIndex)
     }

@@ -37,7 +37,7 @@ extension MetaCommand {
       try call.expect(0...0)
       try call.workbench.expectOwnEngine(call.workbench.currentFamilyIndex)
       guard let why = call.workbench.why() else { return .said("nothing has been run yet") }
-      call.workbench.lastSight = .why
+      call.workbench.lastView = .why
       return .view(name: "why", why)
     },
     MetaCommand(
@@ -80,7 +80,7 @@ private enum ViewCommand {
     let snapshot = try workbench.snapshot(
       of: found.topic.name, arguments: arguments, family: found.familyIndex)
     if wantsJSON { return .json(JSON(reflecting: snapshot)) }
-    workbench.lastSight = .topic(
+    workbench.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
     if isLive, let console = call.console, let showLive = console.showLive {
       showLive {

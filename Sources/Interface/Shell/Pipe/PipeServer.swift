@@ -79,7 +79,7 @@ public final class PipeServer {
     var result = PipeResult()
     do throws(EngineError) {
       let family = try workbench.familyIndex(named: request.family)
-      let conversation = try workbench.conversation(family: family, session: request.session)
+      let conversation = try workbench.hostedSession(family: family, session: request.session)
       run(request, in: conversation, &result)
       collectFinished()
       addPushes(of: conversation, isAsked: request.body == .text([]), &result)

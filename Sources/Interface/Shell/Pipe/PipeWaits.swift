@@ -28,7 +28,7 @@ struct PipeWaits {
   /// Forgets the waits of sessions that are gone (`\reset`): nobody will answer them.
   mutating func forgetClosed(_ workbench: Workbench) {
     guard !waits.isEmpty else { return }
-    let open = workbench.openHosts.flatMap(\.conversations)
+    let open = workbench.openHosts.flatMap(\.hostedSessions)
     waits.removeAll { entry in !open.contains { $0 === entry.conversation } }
   }
 }

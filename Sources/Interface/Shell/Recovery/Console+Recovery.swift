@@ -100,7 +100,7 @@ extension Console {
     defer { workbench.interrupt.clear() }
     do throws(EngineError) {
       _ = try workbench.execute(
-        Array(entry.text.utf8).span, in: try workbench.currentConversation())
+        Array(entry.text.utf8).span, in: try workbench.currentSession())
     } catch {
       // That is what happened.
     }

@@ -73,7 +73,7 @@ extension Workbench {
     // The current session is opened only if a line is for it.
     func isSensitive() -> Bool {
       guard !statement.isEmpty else { return false }
-      let reader = session ?? (try? currentConversation())?.session
+      let reader = session ?? (try? currentSession())?.session
       return reader?.prompting?.isSensitive(statement) == true
     }
     for line in text.split(whereSeparator: \.isNewline) {
@@ -86,7 +86,7 @@ extension Workbench {
       if isSensitive() { return true }
       let name = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
       session =
-        (try? conversation(family: route.familyIndex, session: name ?? Self.mainSession))?.session
+        (try? hostedSession(family: route.familyIndex, session: name ?? Self.mainSession))?.session
       statement = String(decoding: bytes[route.bodyStart...], as: UTF8.self) + "\n"
     }
     return isSensitive()

@@ -78,7 +78,7 @@ public struct ScriptRunner {
         guard let target = try resolve(route, lineEnd) else { return true }
         conversation = target
       } else {
-        conversation = try console.workbench.currentConversation()
+        conversation = try console.workbench.currentSession()
       }
       prefetch(in: conversation, lineEnd)
       return runStatements(of: conversation, lineEnd)
@@ -195,7 +195,7 @@ public struct ScriptRunner {
       lineNumber += 1
       return nil
     }
-    let conversation = try workbench.conversation(family: route.familyIndex, session: session)
+    let conversation = try workbench.hostedSession(family: route.familyIndex, session: session)
     reader.consume(to: route.bodyStart)
     return conversation
   }

@@ -59,7 +59,7 @@ extension MetaCommand {
       }
       let words = call.arguments.compactMap(databaseWord)
       let text = Array("\\connect \(words.joined(separator: " "))".utf8)
-      return try workbench.execute(text.span, in: try workbench.currentConversation())
+      return try workbench.execute(text.span, in: try workbench.currentSession())
     },
     MetaCommand(
       name: "disconnect", group: .session, syntax: "[FAMILY]",
@@ -84,7 +84,7 @@ extension MetaCommand {
   ]
 
   private static func connectionInfo(_ workbench: Workbench) throws(EngineError) -> Outcome {
-    let label = try workbench.currentConversation().label
+    let label = try workbench.currentSession().label
     let server = workbench.chosenServer(of: workbench.currentFamilyIndex)
     let place = server.map { "with \($0.engine.connection.words)" } ?? "in this process"
     return .said("This is session \(label), \(place).")

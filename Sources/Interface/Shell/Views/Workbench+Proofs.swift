@@ -6,7 +6,7 @@ import Workbench
 extension Workbench {
   /// Tries what the last view or `\why` claims. It is looked at again, so the claim is that of now.
   func prove() throws(EngineError) -> Outcome {
-    guard let (snapshot, host) = try lookAgain() else {
+    guard let (snapshot, host) = try pollPending() else {
       throw .usage(
         "nothing has been looked at yet", hint: "\\view and \\why end with what \\prove can try")
     }
@@ -22,8 +22,8 @@ extension Workbench {
     }
   }
 
-  private func lookAgain() throws(EngineError) -> (any Snapshot, EngineHost)? {
-    switch lastSight {
+  private func pollPending() throws(EngineError) -> (any Snapshot, EngineHost)? {
+    switch lastView {
     case nil: return nil
     case .why?:
       guard let lastHost else { return nil }

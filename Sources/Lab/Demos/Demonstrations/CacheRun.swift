@@ -97,13 +97,13 @@ struct CacheRun {
     let (key, step) = (client.key, client.steps[client.place])
     client.place += 1
     switch step {
-    case .look, .lookAgain:
+    case .look, .pollPending:
       guard let found = price(try databases.run("GET price:\(key)", in: "kv")) else { return }
       client.value = found
       outcome.hitCount += 1
       finish(&client)
       // The lock is given back.
-      if step == .lookAgain { client.place = client.steps.count - 1 }
+      if step == .pollPending { client.place = client.steps.count - 1 }
     case .lock:
       let answer = try databases.run("SET lock:\(key) 1 NX", in: "kv")
       // Somebody else has it: the same step again.

@@ -12,7 +12,7 @@ enum CacheStrategy: String, CaseIterable {
 
   /// What a client does, one statement a step.
   enum Step {
-    case look, lock, lookAgain, load, fill, unlock, store, forget, replace, note
+    case look, lock, pollPending, load, fill, unlock, store, forget, replace, note
   }
 
   func steps(isWrite: Bool) -> [Step] {
@@ -23,7 +23,7 @@ enum CacheStrategy: String, CaseIterable {
     case (.aside, true): [.store, .forget]
     case (.readThrough, false), (.writeThrough, false):
       [
-        .look, .lock, .lookAgain, .load, .fill, .unlock,
+        .look, .lock, .pollPending, .load, .fill, .unlock,
       ]
     case (.readThrough, true): [.lock, .store, .forget, .unlock]
     case (.writeThrough, true): [.lock, .store, .replace, .unlock]

@@ -86,7 +86,7 @@ struct OutboxExperiment {
     var outcome = Outcome()
     var id = 1
     while id <= Self.productCount {
-      databases.statementsUntilPowerCut = 20 + random.below(300)
+      databases.statementsUntilCrash = 20 + random.below(300)
       do throws(EngineError) {
         var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], among: databases.families)
         try flow.begin(databases)
@@ -95,14 +95,14 @@ struct OutboxExperiment {
           id += 1
           flow.advance(databases)
         }
-        if databases.statementsUntilPowerCut == 0 { throw MemoryDatabases.powerFailure }
+        if databases.statementsUntilCrash == 0 { throw MemoryDatabases.powerFailure }
       } catch {
         guard error == MemoryDatabases.powerFailure else { throw error }
         outcome.mishapCount += 1
       }
-      if databases.statementsUntilPowerCut == 0 { try databases.restart() }
+      if databases.statementsUntilCrash == 0 { try databases.restart() }
     }
-    databases.statementsUntilPowerCut = nil
+    databases.statementsUntilCrash = nil
     var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)

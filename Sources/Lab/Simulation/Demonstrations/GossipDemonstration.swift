@@ -11,23 +11,23 @@ private struct GossipExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  private func meanRounds(_ rumour: Rumour, _ name: String, count: Int) -> Double {
+  private func meanRounds(_ rumour: Rumor, _ name: String, count: Int) -> Double {
     var random = settings.random(for: name)
-    return (0..<count).map { _ in Double(Rumour.roundCount(rumour, &random)) }.mean
+    return (0..<count).map { _ in Double(Rumor.roundCount(rumour, &random)) }.mean
   }
 
   func report() -> DemonstrationReport {
     let nodeCount = 1000
     let count = settings.count(400, quick: 12)
     let tolerance = settings.isQuick ? 1.2 : 0.2
-    let one = meanRounds(Rumour(nodeCount: nodeCount, fanout: 1), "one", count: count)
-    let three = meanRounds(Rumour(nodeCount: nodeCount, fanout: 3), "three", count: count)
+    let one = meanRounds(Rumor(nodeCount: nodeCount, fanout: 1), "one", count: count)
+    let three = meanRounds(Rumor(nodeCount: nodeCount, fanout: 3), "three", count: count)
     let both = meanRounds(
-      Rumour(nodeCount: nodeCount, fanout: 1, style: .pushPull), "both", count: count)
-    var lossy = Rumour(nodeCount: 30, fanout: 3)
+      Rumor(nodeCount: nodeCount, fanout: 1, style: .pushPull), "both", count: count)
+    var lossy = Rumor(nodeCount: 30, fanout: 3)
     lossy.lostPerThousand = 250
     let (few, fewLossy) = (
-      meanRounds(Rumour(nodeCount: 30, fanout: 3), "few", count: count * 10),
+      meanRounds(Rumor(nodeCount: 30, fanout: 3), "few", count: count * 10),
       meanRounds(lossy, "lossy", count: count * 10)
     )
     return DemonstrationReport(
@@ -47,7 +47,7 @@ private struct GossipExperiment {
   }
 
   private func curve(_ nodeCount: Int) -> [Bar] {
-    var rumour = Rumour(nodeCount: nodeCount, fanout: 3)
+    var rumour = Rumor(nodeCount: nodeCount, fanout: 3)
     var random = settings.random(for: "curve")
     var bars: [Bar] = []
     while !rumour.isKnownToAll {

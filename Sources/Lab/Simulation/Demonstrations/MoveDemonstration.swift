@@ -17,7 +17,7 @@ private struct MoveExperiment {
     var openCount = 0
     var witness: String?
 
-    mutating func note(_ result: MoveTrial.Result) {
+    mutating func note(_ result: MoveSimulation.Result) {
       runCount += 1
       lostCount += result.lostCount
       if result.disputedCount > 0 { disputedCount += 1 }
@@ -38,19 +38,19 @@ private struct MoveExperiment {
     var tally = Tally()
     for place in Swift.stride(from: 0, to: steps.count, by: stride) {
       for node in [MoveNode.source, MoveNode.target, MoveNode.directory] {
-        let crash = MoveTrial.Crash(node: node, time: steps[place] + 1)
-        tally.note(MoveTrial(seed: settings.seed, crash: crash).run())
+        let crash = MoveSimulation.Crash(node: node, time: steps[place] + 1)
+        tally.note(MoveSimulation(seed: settings.seed, crash: crash).run())
       }
     }
     return tally
   }
 
   func report() -> DemonstrationReport {
-    let quiet = MoveTrial(seed: settings.seed).run()
+    let quiet = MoveSimulation(seed: settings.seed).run()
     let crashed = crashes(quiet.steps, stride: settings.count(1, quick: 6))
     var careless = Tally()
     for seed in 0..<UInt64(settings.count(50, quick: 5)) {
-      careless.note(MoveTrial(seed: settings.seed &+ seed, fences: false).run())
+      careless.note(MoveSimulation(seed: settings.seed &+ seed, fences: false).run())
     }
     let whole = Double(quiet.copying + quiet.pause)
     let bars = [
@@ -66,7 +66,7 @@ private struct MoveExperiment {
       verdicts: [
         Verdict(
           "clients wait for two messages, ms", Ticks.inMilliseconds(quiet.pause),
-          expected: 2 * Ticks.inMilliseconds(MoveTrial.latency), within: 0.01),
+          expected: 2 * Ticks.inMilliseconds(MoveSimulation.latency), within: 0.01),
         Verdict(
           "nothing acknowledged is lost, \(crashed.runCount) crashes", crashed.lostCount,
           expected: 0),

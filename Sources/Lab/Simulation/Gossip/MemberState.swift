@@ -22,26 +22,26 @@ struct MemberState: Comparable, Sendable {
 }
 
 /// Something that is told of a node.
-struct StandingUpdate: Equatable, Sendable {
+struct MemberUpdate: Equatable, Sendable {
   var node: Int
   var standing: MemberState
 }
 
 /// News that go along with every message: each so often, and first what has gone along least.
 struct Broadcasts: Sendable {
-  private var entries: [(update: StandingUpdate, sentCount: Int)] = []
+  private var entries: [(update: MemberUpdate, sentCount: Int)] = []
 
   var isEmpty: Bool { entries.isEmpty }
 
   /// Adds news, which take the place of older ones of the same node.
-  mutating func add(_ update: StandingUpdate) {
+  mutating func add(_ update: MemberUpdate) {
     entries.removeAll { $0.update.node == update.node }
     entries.append((update, 0))
   }
 
   /// What goes along with the next message.
   /// - Parameter sentCountMax: after so many times something is old.
-  mutating func take(countMax: Int, sentCountMax: Int) -> [StandingUpdate] {
+  mutating func take(countMax: Int, sentCountMax: Int) -> [MemberUpdate] {
     guard !entries.isEmpty else { return [] }
     let order = entries.indices.sorted {
       (entries[$0].sentCount, $0) < (entries[$1].sentCount, $1)

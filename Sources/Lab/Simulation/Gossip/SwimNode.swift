@@ -25,7 +25,7 @@ struct SwimNode: NodeLogic {
     }
 
     var content: Content
-    var updates: [StandingUpdate]
+    var updates: [MemberUpdate]
   }
 
   private struct Probe: Equatable, Sendable {
@@ -128,7 +128,7 @@ struct SwimNode: NodeLogic {
     guard standings[node].state == .alive else { return }
     let state: MemberState.State = options.suspectsFirst ? .suspected : .dead
     learn(
-      StandingUpdate(
+      MemberUpdate(
         node: node, standing: MemberState(incarnation: standings[node].incarnation, state: state)),
       &effects)
   }
@@ -137,7 +137,7 @@ struct SwimNode: NodeLogic {
     for node in 0..<nodeCount {
       guard let end = suspicionEnds[node], end <= effects.now else { continue }
       learn(
-        StandingUpdate(
+        MemberUpdate(
           node: node,
           standing: MemberState(incarnation: standings[node].incarnation, state: .dead)), &effects)
     }
@@ -152,7 +152,7 @@ struct SwimNode: NodeLogic {
   }
 
   /// Takes news for true if they are newer, and passes them on.
-  private mutating func learn(_ update: StandingUpdate, _ effects: inout Changes) {
+  private mutating func learn(_ update: MemberUpdate, _ effects: inout Changes) {
     guard update.standing > standings[update.node] else { return }
     var update = update
     if update.node == id, update.standing.state != .alive {
@@ -180,7 +180,7 @@ struct SwimNode: NodeLogic {
       countMax: options.updateCountPerMessageMax,
       sentCountMax: options.transmissionCountMax(nodeCount: nodeCount))
     if standings[node].state != .alive, !updates.contains(where: { $0.node == node }) {
-      updates.append(StandingUpdate(node: node, standing: standings[node]))
+      updates.append(MemberUpdate(node: node, standing: standings[node]))
     }
     effects.send(Message(content: content, updates: updates), to: node)
   }
@@ -192,7 +192,7 @@ struct SwimNode: NodeLogic {
     }
     for update in message.updates { learn(update, &effects) }
     if !missed.isEmpty {
-      let news = missed.map { StandingUpdate(node: $0.node, standing: standings[$0.node]) }
+      let news = missed.map { MemberUpdate(node: $0.node, standing: standings[$0.node]) }
       effects.send(Message(content: .news, updates: news), to: sender)
     }
     switch message.content {

@@ -1,7 +1,7 @@
 import Core
 
 /// Random schedules, one after the other, until their number is through: `\shake`.
-public struct ShakingReport: Snapshot {
+public struct NemesisReport: Snapshot {
   struct Break: Equatable, Sendable {
     /// The property: `durability`.
     var property: String
@@ -75,7 +75,7 @@ public enum Nemesis {
   ///   - seed: of the first schedule; the others follow.
   /// - Throws: `usage`; `interrupted`.
   public static func shake(_ words: [String], seed: UInt64, _ interrupt: InterruptFlag)
-    throws(EngineError) -> ShakingReport
+    throws(EngineError) -> NemesisReport
   {
     var rest = words[...]
     var count = 200
@@ -95,8 +95,8 @@ public enum Nemesis {
   static func shake(
     _ subject: SimulationSubject, seeds: Range<UInt64>, duration: Tick = 3 * Ticks.second,
     _ interrupt: InterruptFlag
-  ) throws(EngineError) -> ShakingReport {
-    var report = ShakingReport(
+  ) throws(EngineError) -> NemesisReport {
+    var report = NemesisReport(
       subject: subject, runCount: seeds.count, operationCount: 0, eventCount: 0, breaks: [],
       occurrences: [:])
     var first: Schedule?

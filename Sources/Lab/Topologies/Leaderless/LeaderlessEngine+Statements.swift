@@ -222,7 +222,7 @@ private final class TracedRows: RowSource {
   var columns: [Column] { rows.columns }
   var tag: String? { rows.tag }
   var notices: [String] { rows.notices + lines }
-  var isMadeWhileRead: Bool { rows.isMadeWhileRead }
+  var isStreaming: Bool { rows.isStreaming }
   var drawing: Figure? { rows.drawing }
 
   func nextBatch() throws(EngineError) -> RowBatch? { try rows.nextBatch() }

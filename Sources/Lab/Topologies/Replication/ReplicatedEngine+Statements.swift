@@ -117,7 +117,7 @@ extension ReplicatedEngine {
       statement.label, from: leader, demand(of: place.session),
       isAboutData: !outcome.isAboutSession(replication))
     guard isCertain else { return nil }
-    guard case .rows(let rows) = outcome, rows.isMadeWhileRead else { return outcome }
+    guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
     return .rows(ReplicatedRows(rows, statement.label, of: self, at: leader, place.running))
   }
 
@@ -270,7 +270,7 @@ private final class ReplicatedRows: RowSource {
   var columns: [Column] { rows.columns }
   var tag: String? { rows.tag }
   var notices: [String] { rows.notices }
-  var isMadeWhileRead: Bool { true }
+  var isStreaming: Bool { true }
   var drawing: Figure? { rows.drawing }
 
   func nextBatch() throws(EngineError) -> RowBatch? {

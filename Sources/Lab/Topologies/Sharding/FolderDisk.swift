@@ -48,7 +48,7 @@ final class FolderDisk: Disk {
   }
 
   /// Loses what was not synced, and leaves the files of others as they are.
-  func crash() throws(DiskError) { try restore(own(try disk.imageAfterPowerCut())) }
+  func crash() throws(DiskError) { try restore(own(try disk.imageAfterCrash())) }
 
-  func imageAfterPowerCut() throws(DiskError) -> DiskImage { own(try disk.imageAfterPowerCut()) }
+  func imageAfterCrash() throws(DiskError) -> DiskImage { own(try disk.imageAfterCrash()) }
 }

@@ -47,9 +47,9 @@ extension ShardedEngine {
     for setting in client.settings { _ = try setting.statement.run(in: session) }
     let now = gathering.clock.nowMilliseconds
     defer { gathering.clock.nowMilliseconds = now }
-    for deed in client.transaction?.opening ?? [] {
-      gathering.clock.nowMilliseconds = deed.milliseconds
-      _ = try deed.statement.run(in: session)
+    for replayable in client.transaction?.opening ?? [] {
+      gathering.clock.nowMilliseconds = replayable.milliseconds
+      _ = try replayable.statement.run(in: session)
     }
     return session
   }

@@ -51,7 +51,7 @@ package final class Shard {
     /// Whose session it is; nil for one that was made to do all of it again.
     var client: String?
     /// Brings it back if the node goes down meanwhile.
-    var deeds: [ShardClient.Deed]
+    var deeds: [ShardClient.ReplayableStatement]
     /// Nil while the node is down.
     var session: (any Session)?
     /// It has made or changed tables.

@@ -4,7 +4,7 @@ import Simulation
 /// A client of a family that is spread over shards: what it has set, and where its transaction is.
 package final class ShardClient {
   /// A statement with all that decides what it does, so that it can be done again.
-  package struct Deed: Sendable {
+  package struct ReplayableStatement: Sendable {
     enum End: Sendable { case done, waits, failed }
 
     var statement: ClientStatement
@@ -38,8 +38,8 @@ package final class ShardClient {
     }
 
     /// What each shard does first: BEGIN, savepoints, and what was set since.
-    package var opening: [Deed]
-    var deeds: [Int: [Deed]] = [:]
+    package var opening: [ReplayableStatement]
+    var deeds: [Int: [ReplayableStatement]] = [:]
     /// Shards that may have written something.
     package var writers = NodeSet()
     /// A statement has failed: only its end is taken now.
@@ -50,14 +50,14 @@ package final class ShardClient {
     package var settings: [Setting] = []
     package var savepoints: [Savepoint] = []
 
-    package init(opening: [Deed], hasFailed: Bool = false) {
+    package init(opening: [ReplayableStatement], hasFailed: Bool = false) {
       (self.opening, self.hasFailed) = (opening, hasFailed)
     }
 
     package var nodes: [Int] { deeds.keys.sorted() }
 
     /// The last statement of a shard has come to an end, or waits.
-    mutating func note(_ end: Deed.End, at node: Int) {
+    mutating func note(_ end: ReplayableStatement.End, at node: Int) {
       guard let place = deeds[node]?.indices.last else { return }
       deeds[node]?[place].end = end
     }

@@ -11,7 +11,7 @@ extension ShardedEngine {
   /// What was decided, and a shard that is down has not done.
   struct Debt {
     var node: Int
-    var deeds: [ShardClient.Deed]
+    var deeds: [ShardClient.ReplayableStatement]
   }
 
   struct KeptState {
@@ -78,10 +78,11 @@ extension ShardedEngine {
     .array([
       .int(debt.node),
       .array(
-        debt.deeds.map { deed in
+        debt.deeds.map { replayable in
           .array([
-            deed.statement.json, .int(deed.milliseconds), .string(String(deed.seed)),
-            .bool(deed.end == .failed),
+            replayable.statement.json, .int(replayable.milliseconds),
+            .string(String(replayable.seed)),
+            .bool(replayable.end == .failed),
           ])
         }),
     ])
@@ -93,12 +94,12 @@ extension ShardedEngine {
     else { return nil }
     return Debt(
       node: node,
-      deeds: deeds.compactMap { deed in
-        guard case .array(let parts) = deed, parts.count == 4,
+      deeds: deeds.compactMap { replayable in
+        guard case .array(let parts) = replayable, parts.count == 4,
           let statement = ClientStatement(json: parts[0]), let time = parts[1].intValue,
           let seed = parts[2].stringValue.flatMap({ UInt64($0) })
         else { return nil }
-        return ShardClient.Deed(
+        return ShardClient.ReplayableStatement(
           statement: statement, milliseconds: Int64(time), seed: seed,
           end: parts[3] == .bool(true) ? .failed : .done)
       })

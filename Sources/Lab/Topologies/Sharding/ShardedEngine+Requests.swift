@@ -83,12 +83,12 @@ extension ShardedEngine {
     try begin(client, at: node, in: session)
     if let moment { running.clock.nowMilliseconds = moment.milliseconds }
     if let transaction = client.transaction {
-      let deed = ShardClient.Deed(
+      let replayable = ShardClient.ReplayableStatement(
         statement: statement, milliseconds: running.clock.nowMilliseconds,
         seed: moment?.seed ?? nextSeed())
       // What only reads draws as the client has it: by `setseed`.
-      if transaction.writers.contains(node) { router.seed(session, with: deed.seed) }
-      client.transaction?.deeds[node]?.append(deed)
+      if transaction.writers.contains(node) { router.seed(session, with: replayable.seed) }
+      client.transaction?.deeds[node]?.append(replayable)
     }
     let outcome: Outcome
     do throws(EngineError) { outcome = try statement.run(in: session) } catch {

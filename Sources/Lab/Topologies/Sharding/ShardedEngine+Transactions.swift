@@ -10,8 +10,10 @@ extension ShardedEngine {
   // Its beginning.
 
   /// A statement as all shards are to do it, those too that are asked later.
-  package func deed(_ statement: ClientStatement) throws(EngineError) -> ShardClient.Deed {
-    ShardClient.Deed(
+  package func replayable(_ statement: ClientStatement) throws(EngineError)
+    -> ShardClient.ReplayableStatement
+  {
+    ShardClient.ReplayableStatement(
       statement: statement, milliseconds: try running(at: try home()).clock.nowMilliseconds,
       seed: nextSeed())
   }
@@ -22,7 +24,7 @@ extension ShardedEngine {
     throws(EngineError)
   {
     let beginning = statement ?? ClientStatement(Array(router.beginStatement.utf8))
-    client.transaction = ShardClient.Transaction(opening: [try deed(beginning)])
+    client.transaction = ShardClient.Transaction(opening: [try replayable(beginning)])
   }
 
   /// Gives a shard a part in a client's transaction, if there is one and it has none yet. For all
@@ -35,13 +37,13 @@ extension ShardedEngine {
     let now = clock.nowMilliseconds
     defer { clock.nowMilliseconds = now }
     let settings = client.settings.map {
-      ShardClient.Deed(
+      ShardClient.ReplayableStatement(
         statement: $0.statement, milliseconds: first.milliseconds, seed: first.seed)
     }
     client.transaction?.deeds[node] = settings + transaction.opening
-    for deed in transaction.opening {
-      clock.nowMilliseconds = deed.milliseconds
-      _ = try deed.statement.run(in: session)
+    for replayable in transaction.opening {
+      clock.nowMilliseconds = replayable.milliseconds
+      _ = try replayable.statement.run(in: session)
     }
   }
 
@@ -278,7 +280,8 @@ extension ShardedEngine {
   }
 
   /// A session that has done again what a client had done, in a transaction that is still open.
-  func repeated(_ deeds: [ShardClient.Deed], as name: String, at node: Int) throws(EngineError)
+  func repeated(_ deeds: [ShardClient.ReplayableStatement], as name: String, at node: Int)
+    throws(EngineError)
     -> any Session
   {
     let running = try running(at: node)
@@ -286,11 +289,11 @@ extension ShardedEngine {
     running.clients[session.name] = name
     let now = running.clock.nowMilliseconds
     defer { running.clock.nowMilliseconds = now }
-    for deed in deeds {
-      running.clock.nowMilliseconds = deed.milliseconds
-      router.seed(session, with: deed.seed)
-      do throws(EngineError) { _ = try deed.statement.run(in: session) } catch {
-        guard deed.end == .failed else { throw error }
+    for replayable in deeds {
+      running.clock.nowMilliseconds = replayable.milliseconds
+      router.seed(session, with: replayable.seed)
+      do throws(EngineError) { _ = try replayable.statement.run(in: session) } catch {
+        guard replayable.end == .failed else { throw error }
       }
     }
     return session

@@ -15,7 +15,7 @@ extension WriteAheadLog {
 
 extension StorageError {
   /// A write was refused because the disk is full; all is as it was before.
-  public var isForWantOfRoom: Bool {
+  public var isOutOfSpace: Bool {
     if case .device(let error) = self {
       error.code == .full && error.operation == .write
     } else {

@@ -36,10 +36,10 @@ extension EngineHost {
       copy = try copied(as: own, at: journal.beforeLastStatement)
     case .powerCut:
       let left: DiskImage
-      do throws(DiskError) { left = try disk.imageAfterPowerCut() } catch { throw .device(error) }
+      do throws(DiskError) { left = try disk.imageAfterCrash() } catch { throw .device(error) }
       copy = try EngineHost(own, disk: MemoryDisk(left))
     }
-    defer { copy.forgetConversations() }
+    defer { copy.forgetSessions() }
     let laboratory = Laboratory(host: copy, clock: clock, brief: brief)
     let lines = try experiment.steps.map { (step) throws(EngineError) in
       try laboratory.line(step)
@@ -99,7 +99,7 @@ private struct Laboratory {
       }
     case .why(let name, let value):
       (session, text) = (name, "\\why: \(value)")
-      found = self.value(at: value) { host.openConversation(named: name)?.session.why() }
+      found = self.value(at: value) { host.existingSession(named: name)?.session.why() }
     case .pass(let milliseconds):
       text = "\\clock +\(milliseconds)ms"
       clock.advance(byMilliseconds: milliseconds)
@@ -112,7 +112,7 @@ private struct Laboratory {
       found = result { () throws(EngineError) in try brief(try host.perform(task)) }
     case .close(let name):
       (session, text) = (name, "\\close")
-      host.openConversation(named: name).map(host.close)
+      host.existingSession(named: name).map(host.close)
       found = ""
     }
     let events = host.takeEvents().map(describe)
@@ -130,7 +130,7 @@ private struct Laboratory {
 
   private func answer(to statement: String, in session: String) -> String {
     result { () throws(EngineError) in
-      let conversation = try host.conversation(named: session)
+      let conversation = try host.hostedSession(named: session)
       // As at the prompt: engines count more where somebody looks on.
       try host.settle()
       let bytes = Array(statement.utf8)

@@ -82,7 +82,7 @@ extension UndoHistory {
   }
 
   /// A place to go back to, and the steps that lie behind it, the newest first.
-  public struct WayBack: Equatable, Sendable {
+  public struct UndoPath: Equatable, Sendable {
     public var position: Position
     public var undone: [UndoneStep]
   }
@@ -139,9 +139,9 @@ extension UndoHistory {
   ///   - stepCount: how many steps, `>= 1`.
   ///   - skipsIdle: steps that changed nothing are not counted.
   /// - Returns: nil if the journal does not reach back so far.
-  public func wayBack(stepCount: Int, skipsIdle: Bool) -> WayBack? {
+  public func undoPath(stepCount: Int, skipsIdle: Bool) -> UndoPath? {
     guard isRecording else { return nil }
-    var way = WayBack(position: end, undone: [])
+    var way = UndoPath(position: end, undone: [])
     var position = end
     while true {
       while position.event > 0 {
@@ -167,7 +167,7 @@ extension UndoHistory {
   }
 }
 
-extension UndoHistory.WayBack {
+extension UndoHistory.UndoPath {
   /// Goes one event further back. What stands in front of a statement and belongs to its step, as
   /// its parameters do, goes with it.
   fileprivate mutating func goBack(

@@ -29,7 +29,7 @@ public final class Client {
   /// Gets what a session is sent unasked.
   public var takePush: (Push, ClientSession) -> Void = { _, _ in }
   /// Called when a wait is over: what came meanwhile can be done.
-  public var goOn: () -> Void = {}
+  public var resume: () -> Void = {}
   /// Hears what stops the statements of its first session, whenever that is another thing.
   public var noteInterrupt: (InterruptFlag.Holder) -> Void = { _ in }
   private(set) var sessions: [ClientSession] = []
@@ -87,7 +87,7 @@ public final class Client {
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
     let host = try workbench.host(of: familyIndex, copy: nil)
-    let conversation = try host.conversation(named: "\(Self.sessionPrefix)\(number).lookup")
+    let conversation = try host.hostedSession(named: "\(Self.sessionPrefix)\(number).lookup")
     defer { host.close(conversation) }
     let words = ["has", "database", name].map { Array($0.utf8) }
     guard case .value(.boolean(true))? = try conversation.session.peek(words: words) else {

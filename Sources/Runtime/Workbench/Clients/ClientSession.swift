@@ -20,7 +20,7 @@ public final class ClientSession {
   init(named name: String, of client: Client, at host: EngineHost) throws(EngineError) {
     (self.name, self.client, self.host) = (name, client, host)
     copyName = client.copyName
-    conversation = try host.conversation(named: name)
+    conversation = try host.hostedSession(named: name)
     listen()
   }
 
@@ -163,7 +163,7 @@ public final class ClientSession {
   /// The session as it is now: going back in time has put another one in its place.
   private func present() throws(EngineError) -> HostedSession {
     if conversation.isOpen { return conversation }
-    guard let other = host.openConversation(named: name) else {
+    guard let other = host.existingSession(named: name) else {
       client.isLost = true
       throw EngineError("connection", .device, "the server was started anew")
     }
@@ -180,7 +180,7 @@ public final class ClientSession {
     guard !conversation.isOpen else { return }
     guard let take = takeAnswer else {
       // If there is none, the next statement tells.
-      if let other = host.openConversation(named: name) { move(to: other) }
+      if let other = host.existingSession(named: name) { move(to: other) }
       return
     }
     do throws(EngineError) {
@@ -189,7 +189,7 @@ public final class ClientSession {
     } catch {
       takeAnswer = nil
       take(.failure(error))
-      client.goOn()
+      client.resume()
     }
   }
 
@@ -211,7 +211,7 @@ public final class ClientSession {
       guard let take = takeAnswer else { return }
       takeAnswer = nil
       take(answer)
-      client.goOn()
+      client.resume()
     case .pushed(_, let push): client.takePush(push, self)
     case .dropped: client.isLost = true
     }
@@ -219,11 +219,11 @@ public final class ClientSession {
 
   /// Hands on at once what sessions at the same engine were sent, where that must come before an
   /// answer.
-  public func takePushes() { host.tellListeners() }
+  public func takePushes() { host.notifyListeners() }
 
   /// The next rows of an answer, which may still be made: so it can be stopped like its statement.
   public func next(of rows: any RowSource) throws(EngineError) -> RowBatch? {
-    guard rows.isMadeWhileRead else { return try rows.nextBatch() }
+    guard rows.isStreaming else { return try rows.nextBatch() }
     client.workbench.interrupt.clear()
     conversation.interrupt.begin()
     defer { conversation.interrupt.end() }
@@ -235,7 +235,7 @@ public final class ClientSession {
     guard let take = takeAnswer else { return }
     cancelWait()
     take(.failure(error))
-    client.goOn()
+    client.resume()
   }
 
   /// Gives up the wait; nobody gets an answer.

@@ -18,7 +18,7 @@ extension Workbench {
     }
     let host = try copyOfHost(familyIndex)
     // The sessions of others came along with what they have locked, and nobody would end them.
-    for conversation in host.conversations { host.close(conversation) }
+    for conversation in host.hostedSessions { host.close(conversation) }
     copies.append(
       ClientCopy(name: name, familyIndex: familyIndex, host: host, clientCount: 1))
   }
@@ -27,7 +27,7 @@ extension Workbench {
   func leaveCopy(named name: String, of familyIndex: Int) {
     guard let index = copyIndex(name, familyIndex) else { return }
     copies[index].clientCount -= 1
-    if copies[index].clientCount == 0 { copies.remove(at: index).host.forgetConversations() }
+    if copies[index].clientCount == 0 { copies.remove(at: index).host.forgetSessions() }
   }
 
   private func copyIndex(_ name: String, _ familyIndex: Int) -> Int? {
@@ -46,18 +46,18 @@ extension Workbench {
   /// Hands what happened to clients to them.
   /// - Parameter lastNumber: of the newest client that has connected; nil to leave abandoned
   ///   sessions open for now.
-  public func tellClients(lastNumber: Int? = nil) {
+  public func notifyClients(lastNumber: Int? = nil) {
     for client in clients { client.keepUp() }
     for host in liveHosts {
       if let lastNumber { closeAbandonedSessions(at: host, lastNumber) }
-      host.tellListeners()
+      host.notifyListeners()
     }
   }
 
   /// `\undo` can bring back the sessions of clients that have since disconnected. They would hold
   /// their locks and exclusive queues forever, and their consumers would swallow messages.
   private func closeAbandonedSessions(at host: EngineHost, _ lastNumber: Int) {
-    for conversation in host.conversations where conversation.listener == nil {
+    for conversation in host.hostedSessions where conversation.listener == nil {
       guard let number = Client.number(ofSession: conversation.name), number > 0,
         number <= lastNumber
       else { continue }

@@ -22,7 +22,7 @@ extension Workbench {
     recipe.journalRefusal = "a server keeps no journal for loupe"
     let host = try EngineHost(recipe, disk: MemoryDisk())
     guard let engine = host.engine as? any RemoteEngine else { throw .onlyHere("this family") }
-    _ = try host.conversation(named: Self.mainSession)
+    _ = try host.hostedSession(named: Self.mainSession)
     disconnect(index)
     servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
     switchTo(family: index)
@@ -33,7 +33,7 @@ extension Workbench {
   package func disconnect(_ familyIndex: Int) {
     guard let place = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
     let host = servers.remove(at: place).host
-    for conversation in host.conversations { host.close(conversation) }
+    for conversation in host.hostedSessions { host.close(conversation) }
     forgetPlaces()
   }
 

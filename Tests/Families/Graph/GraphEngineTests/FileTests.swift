@@ -80,7 +80,7 @@ import Testing
     let session = try Self.session()
     func take(_ name: String, _ columns: [String], _ rows: [[String]]) throws {
       let shape = TableShape(name: name, columns: columns.map { .init($0, .text) })
-      let intake = try #require(try session.intake(for: shape))
+      let intake = try #require(try session.bulkLoader(for: shape))
       var batch = RowBatch(columnCount: columns.count)
       for cell in rows.joined() { batch.append(cell) }
       for statement in intake.opening + (try intake.statements(adding: batch)) + intake.closing {

@@ -20,7 +20,7 @@ import Testing
         seed: 1
       ), disk: MemoryDisk())
     func run(_ text: String) throws -> Outcome {
-      try host.execute(Array(text.utf8).span, in: try host.conversation(named: "main"))
+      try host.execute(Array(text.utf8).span, in: try host.hostedSession(named: "main"))
     }
     gauge.sizeBytes = 1000
     #expect(throws: EngineError.self) { try run("CREATE (:Large {n: range(1, 10000)});") }

@@ -65,7 +65,7 @@ import Testing
         let answer = harness.run(line)
         count += 1
         if answer.contains("ERROR internal") { return "\(line): \(answer)" }
-        let session = try harness.host.conversation(named: "main").session
+        let session = try harness.host.hostedSession(named: "main").session
         guard let prompting = session.prompting else { return "there is no prompting" }
         let end = line.utf8.count
         _ = prompting.tokens(in: line)

@@ -39,7 +39,7 @@ import Testing
       family: queueEngineFamily, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: interrupt), seed: 1)
     let host = try EngineHost(recipe, disk: MemoryDisk())
-    let session = try host.conversation(named: "main").session
+    let session = try host.hostedSession(named: "main").session
     for line in [
       "queue.declare dead", "queue.bind dead amq.fanout",
       "queue.declare q x-message-ttl=5 x-dead-letter-exchange=amq.fanout", "publish q 1",

@@ -29,7 +29,7 @@ struct RequestTests {
   init() throws { harness = try FamilyHarness(queueEngineFamily) }
 
   private func run(_ request: QueueRequest) throws -> Record? {
-    let session = try harness.host.conversation(named: "main")
+    let session = try harness.host.hostedSession(named: "main")
     guard case .records(let records) = try harness.host.execute(request: request, in: session)
     else { return nil }
     return records.first

@@ -68,7 +68,7 @@ import Testing
     // Quorum queues are never lazy; this makes one page as early as a lazy queue does.
     queue.settings.isLazy = true
     let body = [UInt8](repeating: 0x61, count: 1 << 20)
-    let conversation = try harness.host.conversation(named: "main")
+    let conversation = try harness.host.hostedSession(named: "main")
     for _ in 0..<3 {
       _ = try harness.host.execute(words: [Array("publish".utf8), [0x71], body], in: conversation)
     }
@@ -117,7 +117,7 @@ private final class ModelRun {
   private func run(_ line: String, body: [UInt8]? = nil) throws {
     history.append(state)
     let words = line.split(separator: " ").map { Array($0.utf8) } + (body.map { [$0] } ?? [])
-    _ = try host.execute(words: words, in: host.conversation(named: "main"))
+    _ = try host.execute(words: words, in: host.hostedSession(named: "main"))
   }
 
   func apply(_ operation: StorageModelTests.Operation) throws {
@@ -159,7 +159,7 @@ private final class ModelRun {
       (state, history) = (State(), [])
       state.ready = kept
     case .undo:
-      guard !history.isEmpty, let way = host.journal.wayBack(stepCount: 1, skipsIdle: true) else {
+      guard !history.isEmpty, let way = host.journal.undoPath(stepCount: 1, skipsIdle: true) else {
         return
       }
       try host.rewind(to: way.position)

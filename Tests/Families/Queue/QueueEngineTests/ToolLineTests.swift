@@ -17,7 +17,7 @@ import Testing
 
   @Test func `a line for a tool ends where a shell ends it`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
-    let session = try harness.host.conversation(named: "main").session
+    let session = try harness.host.hostedSession(named: "main").session
     let text = Array(Self.pasted.utf8)
     let end = try #require(Self.pasted.utf8.firstIndex(of: UInt8(ascii: "}"))).utf16Offset(
       in: Self.pasted)

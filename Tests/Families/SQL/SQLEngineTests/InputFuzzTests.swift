@@ -101,7 +101,7 @@ import Testing
       _ = try? NumberFormat.text(of: Numeric(number, significantDigits: 15), text)
       _ = try? NumberFormat.text(of: Int64.min, isLong: true, text)
       let input = mutated(Self.samples[random.below(Self.samples.count)], &random)
-      _ = try? ScannedMoment(input, text)
+      _ = try? ScannedDateTime(input, text)
       _ = try? NumberScanner.scan(input, text)
       return nil
     }

@@ -12,7 +12,7 @@ import Testing
     guard case .rows(let rows) = try harness.session().execute("SELECT g FROM t") else {
       throw EngineError("test", .usage, "a query without rows")
     }
-    #expect(rows.isMadeWhileRead)
+    #expect(rows.isStreaming)
     #expect(try rows.nextBatch() != nil)
     return rows
   }
@@ -64,7 +64,7 @@ import Testing
     _ = harness.run("CREATE SEQUENCE s")
     for query in ["SELECT nextval('s') FROM t", "SELECT g FROM t FOR UPDATE"] {
       guard case .rows(let rows) = try harness.session().execute(query) else { continue }
-      #expect(!rows.isMadeWhileRead, "\(query)")
+      #expect(!rows.isStreaming, "\(query)")
     }
     #expect(harness.rows("SELECT last_value FROM s") == ["\(Self.count)"])
   }

@@ -26,7 +26,7 @@ struct DocumentTarget: ChangeTarget {
     }
   }
 
-  func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
+  func statements(for change: Change, _ shape: FlowShape) -> [RawStatement] {
     guard let row = change.row else {
       return [.text("\(collection(shape)).deleteOne({_id: \(id(change))})")]
     }
@@ -60,7 +60,7 @@ struct DocumentTarget: ChangeTarget {
     return Int(digits)
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {
+  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
     let name = JSON.string("to " + shape.table).serialized()
     return .text(
       "db.flow_positions.replaceOne({_id: \(name)}, {place: \(place)}, {upsert: true})")

@@ -64,9 +64,9 @@ final class HeaderLoader: BulkLoader {
     target = isOfNodes ? "nodes" : "relationships"
   }
 
-  var opening: [IntakeStatement] { [.text(":begin")] }
+  var opening: [RawStatement] { [.text(":begin")] }
 
-  var closing: [IntakeStatement] {
+  var closing: [RawStatement] {
     let identifier = fields.first { if case .id = $0.role { true } else { false } }
     guard let identifier, case .id(let space) = identifier.role else { return [.text(":commit")] }
     return [.text(":commit")]
@@ -78,9 +78,9 @@ final class HeaderLoader: BulkLoader {
       }
   }
 
-  var abandoning: [IntakeStatement] { [.text(":rollback")] }
+  var abandoning: [RawStatement] { [.text(":rollback")] }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     let rows = (0..<batch.rowCount).map { text(of: batch, row: $0) }.joined(separator: ", ")
     if isOfNodes {
       return [

@@ -14,9 +14,9 @@ final class NodeLoader: BulkLoader {
     target = "nodes :\(label)"
   }
 
-  var opening: [IntakeStatement] { [.text(":begin")] }
+  var opening: [RawStatement] { [.text(":begin")] }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var text = "UNWIND ["
     for row in 0..<batch.rowCount {
       if row > 0 { text += ", " }
@@ -51,7 +51,7 @@ final class NodeLoader: BulkLoader {
     ValueText.text(of: .text(String(text.map { $0 == " " ? "T" : $0 })))
   }
 
-  var closing: [IntakeStatement] { [.text(":commit")] }
+  var closing: [RawStatement] { [.text(":commit")] }
 
-  var abandoning: [IntakeStatement] { [.text(":rollback")] }
+  var abandoning: [RawStatement] { [.text(":rollback")] }
 }

@@ -33,7 +33,7 @@ extension GraphSession: ImportExportSupport {
     return FileTransfer(.intoSession, path: name, statement: statement + ";")
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     guard transaction == nil else {
       throw EngineError(
         "TransactionStartFailed", .usage, "a file can't be imported within a transaction",

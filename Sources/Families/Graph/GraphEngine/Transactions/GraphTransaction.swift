@@ -83,7 +83,7 @@ final class GraphTransaction {
       for property in properties ?? [] {
         sizeBytes += property.value.ownSizeBytes
         guard case .list(let values) = property.value else { continue }
-        try budget.mayGoOn()
+        try budget.checkLimits()
         for value in values { sizeBytes += value.ownSizeBytes }
       }
     }
@@ -91,7 +91,7 @@ final class GraphTransaction {
     for number in changedRelationships {
       try add(state(of: RelationshipID(number: number))?.properties)
     }
-    try budget.mayGoOn(taking: 3 * sizeBytes)
+    try budget.checkLimits(taking: 3 * sizeBytes)
   }
 
   /// What was touched, in order; some of it may be gone.

@@ -6,7 +6,7 @@ extension GraphSession {
     try execute(request: try CypherRequest(storedWords: words))
   }
 
-  /// - Returns: a ``PackedAnswer``.
+  /// - Returns: a ``PackStreamResult``.
   func execute(request: any Request) throws(EngineError) -> Outcome {
     guard let request = request as? CypherRequest else {
       return try execute(words: request.storedWords)
@@ -35,17 +35,17 @@ extension GraphSession {
       writer.write(.list(row))
       writer.end(start)
     }
-    return PackedAnswer(columns: table.names, rows: writer.bytes).outcome
+    return PackStreamResult(columns: table.names, rows: writer.bytes).outcome
   }
 
   /// How a query would run.
   func outcome(of plan: PlanSnapshot) -> Outcome {
-    packedForm == nil ? .plan(plan.figure()) : PackedAnswer(plan: plan).outcome
+    packedForm == nil ? .plan(plan.figure()) : PackStreamResult(plan: plan).outcome
   }
 
   func outcome(of effect: SchemaChange.Effect) -> Outcome {
     guard packedForm != nil else { return .tag(effect.words, notices: []) }
-    return PackedAnswer(kind: .schema, counts: effect.count.map { [($0, 1)] } ?? []).outcome
+    return PackStreamResult(kind: .schema, counts: effect.count.map { [($0, 1)] } ?? []).outcome
   }
 }
 
@@ -54,9 +54,9 @@ extension GraphAnswer {
   func packed(
     _ query: CompiledQuery, _ notifications: [GraphValue], plan: PlanSnapshot?
   ) -> Outcome {
-    let kind: PackedAnswer.Kind =
+    let kind: PackStreamResult.Kind =
       !query.isWriting ? .reading : query.columns == nil ? .writing : .readingAndWriting
-    return PackedAnswer(
+    return PackStreamResult(
       columns: query.columns?.map(\.name) ?? [], rows: packedRows, kind: kind, counts: counts.named,
       notifications: notifications, plan: plan
     ).outcome

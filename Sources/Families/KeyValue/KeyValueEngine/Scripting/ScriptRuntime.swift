@@ -54,10 +54,10 @@ final class ScriptRuntime {
         let runtime = Unmanaged<ScriptRuntime>.fromOpaque(context).takeUnretainedValue()
         return Int32(runtime.answer(Int(function)))
       },
-      mayGoOn: { context, sizeBytes in
+      checkLimits: { context, sizeBytes in
         guard let context else { return true }
         let runtime = Unmanaged<ScriptRuntime>.fromOpaque(context).takeUnretainedValue()
-        return runtime.mayGoOn(taking: sizeBytes)
+        return runtime.checkLimits(taking: sizeBytes)
       })
     guard let machine = script_open(host) else {
       throw .reply("OOM there is no memory for scripts", .limit)
@@ -67,7 +67,7 @@ final class ScriptRuntime {
     return machine
   }
 
-  private func mayGoOn(taking sizeBytes: Int) -> Bool {
+  private func checkLimits(taking sizeBytes: Int) -> Bool {
     guard let stop = engine.environment.budget.poll(taking: sizeBytes) else { return true }
     run?.stop = stop
     return false

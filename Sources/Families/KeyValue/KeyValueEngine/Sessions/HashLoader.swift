@@ -38,12 +38,12 @@ final class HashLoader: BulkLoader {
     ]
   }
 
-  var opening: [IntakeStatement] { [] }
+  var opening: [RawStatement] { [] }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     let fields = columns.map { Array($0.name.utf8) }
     let database = session.engine.keyspace.databases[session.databaseIndex]
-    var statements: [IntakeStatement] = []
+    var statements: [RawStatement] = []
     for row in 0..<batch.rowCount {
       rowCount += 1
       let id = keyIndex.flatMap { batch.cell(row: row, column: $0) }.map { Array($0) }
@@ -63,9 +63,9 @@ final class HashLoader: BulkLoader {
     return statements
   }
 
-  var closing: [IntakeStatement] { [] }
+  var closing: [RawStatement] { [] }
 
-  var abandoning: [IntakeStatement] {
+  var abandoning: [RawStatement] {
     stride(from: 0, to: made.rowCount, by: Self.keysPerRemoval).map { start in
       let end = min(start + Self.keysPerRemoval, made.rowCount)
       return .words(
@@ -78,7 +78,7 @@ final class HashLoader: BulkLoader {
 extension KeyValueSession {
   var wantsKeys: Bool { true }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try HashLoader(table, in: self)
   }
 

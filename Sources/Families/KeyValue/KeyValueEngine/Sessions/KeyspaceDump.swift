@@ -9,7 +9,7 @@ final class KeyspaceDump: RowSource {
 
   let columns = [Column("dump", type: "text", kind: .line)]
   var tag: String? { nil }
-  var isMadeWhileRead: Bool { true }
+  var isStreaming: Bool { true }
 
   private let keyspace: Keyspace
   private let nowMilliseconds: Int64

@@ -6,9 +6,9 @@ import Core
 struct KeyValueTarget: ChangeTarget {
   let family = "kv"
 
-  private func words(_ words: [String]) -> IntakeStatement { .words(words.map { Array($0.utf8) }) }
+  private func words(_ words: [String]) -> RawStatement { .words(words.map { Array($0.utf8) }) }
 
-  func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
+  func statements(for change: Change, _ shape: FlowShape) -> [RawStatement] {
     let key = "\(shape.plainName):\(change.name)"
     // A hash cannot be empty, so an `_id` of null is stored, unlike other nulls.
     let values = (change.row ?? []).filter { $0.value != .null || change.key.contains($0) }
@@ -43,7 +43,7 @@ struct KeyValueTarget: ChangeTarget {
     return place
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {
+  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
     words(["SET", "flow:\(shape.plainName)", "\(place)"])
   }
 }

@@ -6,7 +6,7 @@ import Storage
 ///
 /// A restart forgets all that, as RabbitMQ does. A copy of a running broker must not: so an image
 /// of the disk goes with one command that brings it back. What it holds is written by
-/// ``ContinuationWriter`` and read by ``ContinuationReader``, in the same order.
+/// ``TransientStateWriter`` and read by ``TransientStateReader``, in the same order.
 enum TransientState {
   /// Not for people: what it takes comes from ``statements(for:)`` alone.
   static let command = "broker.resume"
@@ -25,7 +25,7 @@ enum TransientState {
         }
       })
     else { return nil }
-    var writer = ContinuationWriter(broker)
+    var writer = TransientStateWriter(broker)
     writer.write()
     return ["\(command) \(Base64.text(of: writer.bytes))"]
   }
@@ -37,7 +37,7 @@ enum TransientState {
     else { throw refused }
     broker.wal.isReplaying = true
     defer { broker.wal.isReplaying = false }
-    var reader = ContinuationReader(broker)
+    var reader = TransientStateReader(broker)
     let isRead = try broker.onDisk { () throws(StorageError) in
       let result = bytes.withUnsafeBytes { (bytes) -> Result<Bool, StorageError> in
         do throws(StorageError) { return .success(try reader.read(bytes)) } catch {
@@ -51,8 +51,8 @@ enum TransientState {
   }
 }
 
-/// Writes what ``ContinuationReader`` reads.
-struct ContinuationWriter {
+/// Writes what ``TransientStateReader`` reads.
+struct TransientStateWriter {
   private let broker: Broker
   private(set) var bytes: [UInt8] = []
 

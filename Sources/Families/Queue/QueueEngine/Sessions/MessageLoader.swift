@@ -25,12 +25,12 @@ final class MessageLoader: BulkLoader {
     target = "queue \(table.name)"
   }
 
-  var opening: [IntakeStatement] {
+  var opening: [RawStatement] {
     isNew
       ? [.words(QueueRequest(.queueDeclare, [.queue: queue], flags: [.durable]).storedWords)] : []
   }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     (0..<batch.rowCount).map { row in
       var members: [JSON.Member] = []
       for (index, column) in columns.enumerated() {
@@ -52,15 +52,15 @@ final class MessageLoader: BulkLoader {
     }
   }
 
-  var closing: [IntakeStatement] { [] }
+  var closing: [RawStatement] { [] }
 
-  var abandoning: [IntakeStatement] {
+  var abandoning: [RawStatement] {
     [.words(QueueRequest(isNew ? .queueDelete : .queuePurge, [.queue: queue]).storedWords)]
   }
 }
 
 extension QueueSession {
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try MessageLoader(table, in: try engine.broker.channel(of: name).connection.host)
   }
 

@@ -18,7 +18,7 @@ final class CopiedLines: RowSource {
     hasHeader = format.hasHeader
   }
 
-  var isMadeWhileRead: Bool { rows.isMadeWhileRead }
+  var isStreaming: Bool { rows.isStreaming }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     var lines = RowBatch(columnCount: 1)

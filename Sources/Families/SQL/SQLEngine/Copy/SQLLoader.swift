@@ -103,12 +103,12 @@ final class SQLLoader: BulkLoader {
     }
   }
 
-  var opening: [IntakeStatement] {
+  var opening: [RawStatement] {
     let begin = isInTransaction ? "SAVEPOINT \(Self.savepoint)" : "BEGIN"
     return ([begin] + (creation.map { [$0] } ?? [])).map { .text($0) }
   }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var text = Array(copy.utf8)
     for row in 0..<batch.rowCount {
       for column in columns.indices {
@@ -125,11 +125,11 @@ final class SQLLoader: BulkLoader {
     return [.text(text)]
   }
 
-  var closing: [IntakeStatement] {
+  var closing: [RawStatement] {
     [.text(isInTransaction ? "RELEASE SAVEPOINT \(Self.savepoint)" : "COMMIT")]
   }
 
-  var abandoning: [IntakeStatement] {
+  var abandoning: [RawStatement] {
     isInTransaction
       ? [.text("ROLLBACK TO SAVEPOINT \(Self.savepoint)")] + closing : [.text("ROLLBACK")]
   }

@@ -105,7 +105,7 @@ extension SessionAccess {
       do throws(StorageError) {
         try database.log.sync(now: session.engine.environment.time.nowMilliseconds)
       } catch {
-        if error.isForWantOfRoom, database.log.deferWrite() { throw .diskFull(error) }
+        if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
         try session.engine.takeBack(after: error)
         session.forgetTransaction()
         throw .notDurable(error)

@@ -31,7 +31,7 @@ final class ExecutionContext {
     /// What queries in expressions that name no outer row have answered, by what asks them.
     var answers: [ObjectIdentifier: SubqueryEvaluator.Answer] = [:]
     /// What joins want of the aggregates below them, by the first key of each.
-    var wantedGroups: [ColumnID: WantedGroups] = [:]
+    var wantedGroups: [ColumnID: GroupKeyFilter] = [:]
     /// What joins want of the scans that are being opened.
     var sieves: [JoinRuntimeFilter] = []
     /// Versions that scans give instead of what they would find, by the number of the column that

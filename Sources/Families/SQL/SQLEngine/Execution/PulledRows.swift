@@ -58,7 +58,7 @@ final class PulledRows: RowSource {
     nanoseconds = session.recorder.now(session) - start
   }
 
-  var isMadeWhileRead: Bool { true }
+  var isStreaming: Bool { true }
 
   /// What VACUUM must leave alone.
   var view: ReadView? { run?.context.visibility.view }

@@ -2,7 +2,7 @@ import Core
 import SQLSyntax
 
 /// What a function asks of the catalog: a definition's text, a name, a privilege.
-enum CatalogQuestion: Sendable {
+enum CatalogQuery: Sendable {
   case viewDefinition(UInt32, Deparser.Style)
   case indexDefinition(UInt32, column: Int, Deparser.Style)
   case constraintDefinition(UInt32, Deparser.Style)
@@ -53,7 +53,7 @@ enum CatalogFunctions {
 
   /// A function of one argument.
   private static func ask(
-    _ signature: String, _ question: @escaping @Sendable (SQLValue) -> CatalogQuestion
+    _ signature: String, _ question: @escaping @Sendable (SQLValue) -> CatalogQuery
   ) -> FunctionDefinition {
     askAll(signature) { question($0[0]) }
   }
@@ -61,7 +61,7 @@ enum CatalogFunctions {
   /// A function of several arguments.
   private static func askAll(
     _ signature: String, volatility: Volatility = .stable,
-    _ question: @escaping @Sendable ([SQLValue]) -> CatalogQuestion
+    _ question: @escaping @Sendable ([SQLValue]) -> CatalogQuery
   ) -> FunctionDefinition {
     let body: ScalarBody = { a, context throws(EngineError) in
       try context.catalog.answer(question(a), &context)

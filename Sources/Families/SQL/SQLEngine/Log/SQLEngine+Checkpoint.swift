@@ -23,7 +23,7 @@ extension SQLEngine {
       file.checkpointSizeBytes = try file.makingRoom { () throws(StorageError) in
         try writeCheckpoint(at: lsn, counters)
       }
-    } catch { throw error.isForWantOfRoom ? .diskFull(error) : error.engineError }
+    } catch { throw error.isOutOfSpace ? .diskFull(error) : error.engineError }
     do throws(StorageError) {
       try CheckpointFile.format.publish(lsn: lsn, on: environment.disk)
       try file.startSegment()

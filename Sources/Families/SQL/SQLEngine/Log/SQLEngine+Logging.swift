@@ -54,7 +54,7 @@ extension SQLEngine {
     do throws(StorageError) {
       try log.commit(durability, at: kind == .commit ? place : nil)
     } catch {
-      if isWriting, error.isForWantOfRoom, log.withdraw(from: start, movedSequences: moved, kind) {
+      if isWriting, error.isOutOfSpace, log.withdraw(from: start, movedSequences: moved, kind) {
         throw .diskFull(error)
       }
       try takeBack(after: error)

@@ -13,7 +13,7 @@ struct LastStatement {
   /// Why it failed, if it did.
   var refusal: EngineError?
   /// What it did, if no plan tells that.
-  var deed: Deed?
+  var deed: UtilityResult?
   /// It has waited for another session.
   var hasWaited = false
 
@@ -28,7 +28,7 @@ struct LastStatement {
 }
 
 /// What a statement did that has no plan: a definition, a setting, the end of a transaction.
-struct Deed {
+struct UtilityResult {
   /// The transaction that it found.
   struct Block: Equatable, Sendable {
     var id: TransactionID

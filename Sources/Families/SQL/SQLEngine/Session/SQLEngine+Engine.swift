@@ -25,7 +25,7 @@ extension SQLEngine {
     database.log.appendSequences(database.sequences)
     database.log.append(counters: database.counters)
     do throws(StorageError) { try log.write() } catch {
-      if error.isForWantOfRoom, database.log.deferWrite() { throw .diskFull(error) }
+      if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
       try takeBack(after: error)
       throw .notDurable(error)
     }
@@ -60,7 +60,7 @@ extension SQLEngine {
     do throws(StorageError) {
       try database.log.sync(now: environment.time.nowMilliseconds)
     } catch {
-      if error.isForWantOfRoom, database.log.deferWrite() { throw .diskFull(error) }
+      if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
       try takeBack(after: error)
       throw .notDurable(error)
     }

@@ -174,9 +174,9 @@ extension SQLSession {
 
   private func perform(_ run: StatementRun) throws(EngineError) -> Outcome {
     if case .transaction(let control) = run.statement {
-      let before = transaction.map { Deed.Block($0, database.log) }
+      let before = transaction.map { UtilityResult.Block($0, database.log) }
       let outcome = try runControl(control)
-      recorder.last.deed = Deed(statement: run.statement, before: before)
+      recorder.last.deed = UtilityResult(statement: run.statement, before: before)
       return outcome
     }
     if transaction?.isFailed == true { throw .failedTransaction() }
@@ -195,8 +195,8 @@ extension SQLSession {
     try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)
     try catalogEditor.awaitRivals(from: start.undo.catalogCount)
     if run.plan == nil, !run.statement.isToldByPlan {
-      recorder.last.deed = Deed(
-        statement: run.statement, before: Deed.Block(transaction, database.log),
+      recorder.last.deed = UtilityResult(
+        statement: run.statement, before: UtilityResult.Block(transaction, database.log),
         changes: transaction.catalogChanges[start.undo.catalogCount...])
     }
     transaction.writerID = start.outerWriter

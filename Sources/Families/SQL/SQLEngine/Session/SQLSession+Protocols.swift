@@ -33,7 +33,7 @@ extension SQLSession {
     try ClientCopy.transfer(text)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try SQLLoader(table, in: self)
   }
 

@@ -1,9 +1,9 @@
 import Core
 import SQLSyntax
 
-/// Answers to ``CatalogQuestion``s.
+/// Answers to ``CatalogQuery``s.
 extension SessionAccess {
-  func answer(_ question: CatalogQuestion, _ context: inout EvaluationContext)
+  func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
     let catalog = session.catalog
@@ -156,7 +156,7 @@ extension SessionAccess {
     }
   }
 
-  private func routineText(_ question: CatalogQuestion) -> SQLValue {
+  private func routineText(_ question: CatalogQuery) -> SQLValue {
     switch question {
     case .functionArguments(let id):
       guard let routine = session.catalog.routine(id) else { return .null }

@@ -115,7 +115,7 @@ protocol CatalogAccess: AnyObject {
   func searchConfiguration(named path: [String]) -> SearchConfigurationName?
   func schemaName(_ id: UInt32) -> String?
   /// What the catalog says about itself.
-  func answer(_ question: CatalogQuestion, _ context: inout EvaluationContext)
+  func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
 
   /// A session fact: `current_user`, `session_user`, `current_database`, `current_schema`.
@@ -162,7 +162,7 @@ final class BuiltinCatalog: CatalogAccess {
   }
   func searchConfiguration(named path: [String]) -> SearchConfigurationName? { nil }
   func schemaName(_ id: UInt32) -> String? { nil }
-  func answer(_ question: CatalogQuestion, _ context: inout EvaluationContext)
+  func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   { .null }
   func sessionFact(_ name: String) -> String? { nil }

@@ -33,7 +33,7 @@ enum RegistryNames {
       }
       return id
     default:
-      let question = CatalogQuestion.routine(name, withTypes: type == .regprocedure)
+      let question = CatalogQuery.routine(name, withTypes: type == .regprocedure)
       guard case .int(let id) = try context.catalog.answer(question, &context) else {
         throw .sql("42883", "function \"\(name)\" does not exist")
       }
@@ -44,7 +44,7 @@ enum RegistryNames {
   private static func routineName(
     _ id: UInt32, withTypes: Bool, _ context: inout EvaluationContext
   ) -> String? {
-    let question = CatalogQuestion.routineName(id, withTypes: withTypes)
+    let question = CatalogQuery.routineName(id, withTypes: withTypes)
     guard case .text(let name)? = try? context.catalog.answer(question, &context) else {
       return nil
     }

@@ -68,8 +68,8 @@ extension SQLRequest {
   }
 
   /// Within the client's transaction, of which it becomes a part.
-  private func housekeeper(at node: Int) -> SQLHousekeeper {
-    SQLHousekeeper { (question) throws(EngineError) in
+  private func housekeeper(at node: Int) -> SQLShardMaintenance {
+    SQLShardMaintenance { (question) throws(EngineError) in
       switch try cluster.run(ClientStatement(Array(question.utf8)), at: node, for: client) {
       case .rows(let source): return try source.texts()
       case .blocked:

@@ -37,7 +37,7 @@ extension SQLRequest {
     // What was drawn for these rows is not drawn again.
     let home = try cluster.home()
     try router.housekeeper(at: home, cluster)
-      .align(with: try SQLHousekeeper(session).sequences())
+      .align(with: try SQLShardMaintenance(session).sequences())
     try cluster.settle(home)
     try gathering.engine.close()
     _ = try run(statements, isWrite: true)

@@ -143,7 +143,7 @@ struct SQLRequest {
   /// - Parameter name: what was said of that before is forgotten.
   func runSetting(_ name: String?) throws(EngineError) -> Outcome {
     client.route.reason = "all shards have to know it"
-    let deed = try cluster.deed(statement)
+    let replayable = try cluster.replayable(statement)
     let nodes = cluster.serving.filter { cluster.shards[$0].running != nil }
     let answers = cluster.ask(nodes, statement.label, for: client) {
       (node) throws(EngineError) in try runForClient(statement, at: node).whole()
@@ -151,7 +151,7 @@ struct SQLRequest {
     let outcome = try cluster.results(answers)[0]
     let setting = ShardClient.Setting(statement: statement, name: name)
     if client.transaction == nil { client.note(setting) }
-    client.transaction?.opening.append(deed)
+    client.transaction?.opening.append(replayable)
     client.transaction?.settings.append(setting)
     return outcome
   }
@@ -188,12 +188,12 @@ struct SQLRequest {
     guard let transaction = client.transaction else { return try runAtHome() }
     let nodes = NodeSet(transaction.nodes + (includesHome ? [try cluster.home()] : [])).nodes
     client.route.reason = "it concerns the shards that have a part in the transaction"
-    let deed = try cluster.deed(statement)
+    let replayable = try cluster.replayable(statement)
     let answers = cluster.ask(nodes, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
     let results = try cluster.results(answers)
-    client.transaction?.opening.append(deed)
+    client.transaction?.opening.append(replayable)
     return results.first ?? .tag(tag, notices: [])
   }
 

@@ -4,8 +4,10 @@ import Topologies
 
 /// The rows and sequences of shards, as the router looks after them.
 extension SQLRouter {
-  func housekeeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> SQLHousekeeper {
-    SQLHousekeeper(try cluster.keeper(at: node))
+  func housekeeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+    -> SQLShardMaintenance
+  {
+    SQLShardMaintenance(try cluster.keeper(at: node))
   }
 
   func prepare(_ cluster: ShardedEngine) throws(EngineError) { try spaceSequences(of: cluster) }
@@ -26,7 +28,7 @@ extension SQLRouter {
   private func spaceSequences(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
     let names = try tables(of: cluster).spacedSequences
     guard !names.isEmpty else { return }
-    var others: [SQLHousekeeper.Sequence] = []
+    var others: [SQLShardMaintenance.Sequence] = []
     for other in cluster.serving where other != node && cluster.shards[other].running != nil {
       others += try housekeeper(at: other, cluster).sequences()
     }

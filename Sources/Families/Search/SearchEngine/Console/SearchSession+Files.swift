@@ -41,7 +41,7 @@ extension SearchSession: ImportExportSupport {
     return rest.isEmpty ? "import" : String(rest)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     let name = Self.indexName(table.name)
     guard engine.catalog.indices[name] == nil else {
       throw EngineError(
@@ -57,9 +57,9 @@ private final class IndexLoader: BulkLoader {
   let target: String
   let columns: [TableShape.Column]
   let assumptions: [Assumption] = []
-  let opening: [IntakeStatement]
-  let closing: [IntakeStatement]
-  let abandoning: [IntakeStatement]
+  let opening: [RawStatement]
+  let closing: [RawStatement]
+  let abandoning: [RawStatement]
   private let name: String
   private let keyIndex: Int?
 
@@ -87,7 +87,7 @@ private final class IndexLoader: BulkLoader {
     }
   }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     guard batch.rowCount > 0 else { return [] }
     var text = Array("POST /\(name)/_import\n".utf8)
     for row in 0..<batch.rowCount {

@@ -80,7 +80,7 @@ struct LifecycleRunner {
       guard let index = catalog.indices[name], !index.isClosed, let state = state(of: index) else {
         continue
       }
-      try engine.environment.budget.mayGoOn()
+      try engine.environment.budget.checkLimits()
       engine.lifecycleFailures[name] = nil
       for (method, address, body) in requests(for: index, state) {
         let request = RESTRequest(method: method, address: address, body: body.bytes)

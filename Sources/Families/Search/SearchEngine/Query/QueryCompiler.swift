@@ -10,7 +10,7 @@ final class QueryCompiler {
   let readers: [SegmentReader]
   let context: SearchContext
   /// What was looked for, by field: the highlighter marks it.
-  private(set) var wanted: [String: [WantedTerm]] = [:]
+  private(set) var wanted: [String: [HighlightTerm]] = [:]
   /// Parts that have a name, so that hits can say which of them found them; with the path of the
   /// objects that each looks into.
   private(set) var named: [(name: String, plan: Plan, scope: String?)] = []
@@ -31,7 +31,7 @@ final class QueryCompiler {
 
   var mapping: Mapping { index.mapping }
 
-  func want(_ term: WantedTerm, in field: String) { wanted[field, default: []].append(term) }
+  func want(_ term: HighlightTerm, in field: String) { wanted[field, default: []].append(term) }
 
   private typealias Maker = @Sendable (QueryCompiler) -> (JSON, Float) throws(SearchFault) -> Plan
 
@@ -260,7 +260,7 @@ struct InnerHits {
 }
 
 /// A word that was looked for, as the highlighter finds it again.
-enum WantedTerm {
+enum HighlightTerm {
   case exactly([UInt8])
   case prefix([UInt8])
   case matching(TermTest)

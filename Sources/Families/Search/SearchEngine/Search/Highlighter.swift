@@ -12,7 +12,7 @@ struct Highlighter {
     var isPlain: Bool
     var isOrderedByScore: Bool
     var needsOwnField: Bool
-    var wanted: [String: [WantedTerm]]
+    var wanted: [String: [HighlightTerm]]
   }
 
   private let compiler: QueryCompiler
@@ -77,7 +77,7 @@ struct Highlighter {
   }
 
   private func fragments(
-    of texts: [String], _ field: Field, _ terms: [WantedTerm], _ options: Options
+    of texts: [String], _ field: Field, _ terms: [HighlightTerm], _ options: Options
   ) throws(SearchFault) -> [String] {
     guard !terms.isEmpty || options.noMatchSize > 0 else { return [] }
     let most = compiler.index.settings.int("index.highlight.max_analyzed_offset", 1_000_000)
@@ -108,7 +108,8 @@ struct Highlighter {
     return found.prefix(max(1, options.fragmentCount)).map(\.text)
   }
 
-  private static func marks(in tokens: [AnalyzedToken], _ terms: [WantedTerm]) throws(SearchFault)
+  private static func marks(in tokens: [AnalyzedToken], _ terms: [HighlightTerm])
+    throws(SearchFault)
     -> [Range<Int>]
   {
     var marks: [Range<Int>] = []

@@ -20,7 +20,7 @@ struct HNSWIndex {
 
   /// On floor 0 for each vector, on others for those that are there.
   private var ground: [[UInt32]]
-  private var floors: [[UInt32: [UInt32]]] = []
+  private var layers: [[UInt32: [UInt32]]] = []
   private var entry = 0
 
   init(_ index: VectorIndex, _ budget: StatementBudget) throws(SearchFault) {
@@ -31,40 +31,40 @@ struct HNSWIndex {
     }
   }
 
-  private static func floor(of place: Int) -> Int {
+  private static func layer(of place: Int) -> Int {
     let share = Double(StableHash.hash(UInt64(place)) >> 11 + 1) / 9_007_199_254_740_992
     return min(8, Int(-Math.log(share) / Math.log(Double(linkCountMax))))
   }
 
-  private func links(_ place: Int, _ floor: Int) -> [UInt32] {
-    floor == 0 ? ground[place] : floors[floor - 1][UInt32(place)] ?? []
+  private func links(_ place: Int, _ layer: Int) -> [UInt32] {
+    layer == 0 ? ground[place] : layers[layer - 1][UInt32(place)] ?? []
   }
 
-  private mutating func set(_ links: [UInt32], _ place: Int, _ floor: Int) {
-    if floor == 0 { ground[place] = links } else { floors[floor - 1][UInt32(place)] = links }
+  private mutating func set(_ links: [UInt32], _ place: Int, _ layer: Int) {
+    if layer == 0 { ground[place] = links } else { layers[layer - 1][UInt32(place)] = links }
   }
 
   private mutating func add(_ place: Int, _ index: VectorIndex) {
-    let top = Self.floor(of: place)
+    let top = Self.layer(of: place)
     guard place > 0 else {
-      floors = Array(repeating: [0: []], count: top)
+      layers = Array(repeating: [0: []], count: top)
       return
     }
     let target = VectorIndex.Target(Array(index.vector(at: place)))
     var near: [Found] = [(entry, index.closeness(entry, to: target))]
-    for floor in stride(from: floors.count, through: 0, by: -1) {
-      near = walk(from: near, on: floor, to: target, floor > top ? 1 : Self.choiceCount, index)
-      if floor <= top { link(place, near, on: floor, index) }
+    for layer in stride(from: layers.count, through: 0, by: -1) {
+      near = walk(from: near, on: layer, to: target, layer > top ? 1 : Self.choiceCount, index)
+      if layer <= top { link(place, near, on: layer, index) }
     }
-    while floors.count < top {
-      floors.append([UInt32(place): []])
+    while layers.count < top {
+      layers.append([UInt32(place): []])
       entry = place
     }
   }
 
   /// The nearest vectors that a floor's links lead to.
   private func walk(
-    from start: [Found], on floor: Int, to target: VectorIndex.Target, _ count: Int,
+    from start: [Found], on layer: Int, to target: VectorIndex.Target, _ count: Int,
     _ index: VectorIndex
   ) -> [Found] {
     var seen = DocumentBits(noneOf: ground.count)
@@ -73,7 +73,7 @@ struct HNSWIndex {
     var isOpen = [Bool](repeating: true, count: best.count)
     while let next = isOpen.firstIndex(of: true) {
       isOpen[next] = false
-      for link in links(best[next].place, floor) where !seen[link] {
+      for link in links(best[next].place, layer) where !seen[link] {
         seen.insert(link)
         let closeness = index.closeness(Int(link), to: target)
         if best.count >= count, closeness <= best[best.count - 1].closeness { continue }
@@ -92,20 +92,20 @@ struct HNSWIndex {
 
   /// Links a vector with near ones, both ways.
   private mutating func link(
-    _ place: Int, _ near: [Found], on floor: Int, _ index: VectorIndex
+    _ place: Int, _ near: [Found], on layer: Int, _ index: VectorIndex
   ) {
     let chosen = choose(near, Self.linkCountMax, index)
-    set(chosen.map { UInt32($0.place) }, place, floor)
-    let most = floor == 0 ? 2 * Self.linkCountMax : Self.linkCountMax
+    set(chosen.map { UInt32($0.place) }, place, layer)
+    let most = layer == 0 ? 2 * Self.linkCountMax : Self.linkCountMax
     for found in chosen {
-      var own = links(found.place, floor) + [UInt32(place)]
+      var own = links(found.place, layer) + [UInt32(place)]
       if own.count > most {
         let target = VectorIndex.Target(Array(index.vector(at: found.place)))
         let sorted = own.map { (Int($0), index.closeness(Int($0), to: target)) }
           .sorted { ($1.1, $0.0) < ($0.1, $1.0) }
         own = choose(sorted, most, index).map { UInt32($0.place) }
       }
-      set(own, found.place, floor)
+      set(own, found.place, layer)
     }
   }
 
@@ -125,8 +125,8 @@ struct HNSWIndex {
 
   func nearest(to target: VectorIndex.Target, count: Int, in index: VectorIndex) -> [Found] {
     var near: [Found] = [(entry, index.closeness(entry, to: target))]
-    for floor in stride(from: floors.count, through: 0, by: -1) {
-      near = walk(from: near, on: floor, to: target, floor > 0 ? 1 : count, index)
+    for layer in stride(from: layers.count, through: 0, by: -1) {
+      near = walk(from: near, on: layer, to: target, layer > 0 ? 1 : count, index)
     }
     return near
   }

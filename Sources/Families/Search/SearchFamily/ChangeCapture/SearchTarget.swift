@@ -15,7 +15,7 @@ struct SearchTarget: ChangeTarget {
   ]
 
   /// Elasticsearch reports a failure as a status.
-  func run(_ statement: IntakeStatement, _ databases: any Databases) throws(EngineError) {
+  func run(_ statement: RawStatement, _ databases: any Databases) throws(EngineError) {
     guard case .response(let response) = try databases.run(statement, in: family),
       // 409: a newer version is stored. 404: there is nothing to delete.
       response.status >= 400, response.status != 409, response.status != 404
@@ -47,7 +47,7 @@ struct SearchTarget: ChangeTarget {
     try run(.text("PUT /\(index(shape))\n\(body.serialized())"), databases)
   }
 
-  func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
+  func statements(for change: Change, _ shape: FlowShape) -> [RawStatement] {
     let path = "/\(index(shape))/_doc/\(Self.escaped(change.name))"
     let version = "?version=\(change.number)&version_type=external"
     guard let row = change.row else { return [.text("DELETE \(path)\(version)")] }
@@ -72,7 +72,7 @@ struct SearchTarget: ChangeTarget {
     return Int(digits)
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {
+  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
     .text("PUT /flow-positions/_doc/\(index(shape))\n{\"place\": \(place)}")
   }
 }

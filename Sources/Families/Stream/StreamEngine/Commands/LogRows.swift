@@ -31,7 +31,7 @@ final class LogRows: RowSource {
       ] + headers
   }
 
-  var isMadeWhileRead: Bool { feed.isOpen }
+  var isStreaming: Bool { feed.isOpen }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     let polled = try feed.next()
@@ -92,7 +92,7 @@ final class LineRows: RowSource {
     line = { _ in [] }
   }
 
-  var isMadeWhileRead: Bool { feed?.isOpen ?? false }
+  var isStreaming: Bool { feed?.isOpen ?? false }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
     var batch = RowBatch(columnCount: 1)

@@ -60,7 +60,7 @@ extension KafkaCLI {
         found.append(topic)
       }
     } catch {
-      try broker.environment.budget.mayGoOn()
+      try broker.environment.budget.checkLimits()
       throw .usage("\(pattern.prefix(60)) is an invalid regex: \(error.message)")
     }
     if found.isEmpty, mustExist { _ = try broker.topic(pattern) }

@@ -33,11 +33,11 @@ final class TopicLoader: BulkLoader {
     ]
   }
 
-  var opening: [IntakeStatement] {
+  var opening: [RawStatement] {
     [.text(isNew ? "topic create \(topic)" : "begin")]
   }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var words = [Array("produce-rows".utf8), Array(topic.utf8)]
     for row in 0..<batch.rowCount {
       let members = columns.indices.map { column in
@@ -64,9 +64,9 @@ final class TopicLoader: BulkLoader {
     }
   }
 
-  var closing: [IntakeStatement] { isNew ? [] : [.text("commit")] }
+  var closing: [RawStatement] { isNew ? [] : [.text("commit")] }
 
-  var abandoning: [IntakeStatement] {
+  var abandoning: [RawStatement] {
     [.text(isNew ? "topic delete \(topic) if-exists" : "abort")]
   }
 }
@@ -74,7 +74,7 @@ final class TopicLoader: BulkLoader {
 extension StreamSession: ImportExportSupport {
   var wantsKeys: Bool { true }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try TopicLoader(table, in: self)
   }
 

@@ -34,7 +34,7 @@ extension StreamEngine {
     member.driver?.isJoining = true
     if let index = group.index(of: member.id) { group.change(index) { $0 = member } }
     if group.state == .preparingRebalance {
-      try goOn(group)
+      try resume(group)
     } else {
       try beginRebalance(group, "\(member.clientID) has joined\(old == nil ? "" : " again")")
     }

@@ -52,7 +52,7 @@ struct EvaluationContext {
 
   /// Asks for the memory to turn values of this size into text, which takes several copies.
   func reserve(_ sizeBytes: Int) throws(EngineError) {
-    if sizeBytes > 1 << 16 { try budget?.mayGoOn(taking: 8 * sizeBytes) }
+    if sizeBytes > 1 << 16 { try budget?.checkLimits(taking: 8 * sizeBytes) }
   }
 }
 

@@ -82,7 +82,7 @@ extension WideColumnEngine {
       snapshot.coveredCount = iterator.counters.coveredSteppedOver
     }
     if snapshot.timestampMin > .min {
-      snapshot.lateDelete = TrialStatements(table: table)
+      snapshot.lateDelete = ExperimentStatements(table: table)
         .delete(partition, timestamp: snapshot.timestampMin - 1)
     }
     return snapshot

@@ -127,7 +127,7 @@ final class SelectRows: RowSource {
       guard rows.count < Self.sortedRowCountMax else {
         throw .invalidRequest("Too many rows to be sorted: \(Self.sortedRowCountMax)")
       }
-      try context.budget?.mayGoOn(taking: 4096)
+      try context.budget?.checkLimits(taking: 4096)
       let keys = plan.sorting.map { view.value(ofSlot: $0.slot) }
       rows.append((keys, try plan.selection.row(from: input(of: view), context: context)))
     }

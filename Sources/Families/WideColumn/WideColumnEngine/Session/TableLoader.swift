@@ -83,9 +83,9 @@ final class TableLoader: BulkLoader {
     }
   }
 
-  var opening: [IntakeStatement] { creations.map { .text($0) } }
+  var opening: [RawStatement] { creations.map { .text($0) } }
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     stride(from: 0, to: batch.rowCount, by: Self.rowsPerBatch).map { start in
       var text = Array("BEGIN UNLOGGED BATCH\n".utf8)
       for row in start..<min(start + Self.rowsPerBatch, batch.rowCount) {
@@ -119,9 +119,9 @@ final class TableLoader: BulkLoader {
     text += Array(");\n".utf8)
   }
 
-  var closing: [IntakeStatement] { [] }
+  var closing: [RawStatement] { [] }
 
-  var abandoning: [IntakeStatement] { removals.map { .text($0) } }
+  var abandoning: [RawStatement] { removals.map { .text($0) } }
 }
 
 extension EngineError {
@@ -136,7 +136,7 @@ extension EngineError {
 extension WideColumnSession {
   var wantsKeys: Bool { true }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try TableLoader(table, in: self)
   }
 

@@ -83,7 +83,7 @@ final class RelayedRows: RowSource {
     columns = first.columns.map { Column($0.name, $0.type) }
   }
 
-  var isMadeWhileRead: Bool { page.state != nil }
+  var isStreaming: Bool { page.state != nil }
 
   /// Takes the rows of the next page that has some; none at the end.
   private func nextRows() throws(EngineError) -> [[[UInt8]?]] {

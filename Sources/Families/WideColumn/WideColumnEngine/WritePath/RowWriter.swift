@@ -19,7 +19,7 @@ struct RowWriter {
     if engine.environment.interrupt.isSet { throw .interrupted() }
     guard mutation.sizeBytes >= nextPollBytes else { return }
     nextPollBytes = mutation.sizeBytes + StatementBudget.batchSizeBytes
-    try engine.environment.budget.mayGoOn(taking: 4 * mutation.sizeBytes)
+    try engine.environment.budget.checkLimits(taking: 4 * mutation.sizeBytes)
   }
 
   /// Adds what a statement does to one partition.

@@ -89,7 +89,7 @@ struct WideColumnTarget: ChangeTarget {
     }
   }
 
-  func statements(for change: Change, _ shape: FlowShape) -> [IntakeStatement] {
+  func statements(for change: Change, _ shape: FlowShape) -> [RawStatement] {
     let columns = columns(shape)
     let key = shape.columns.isEmpty ? [JSON.Member("_id", .string(change.name))] : change.key
     guard var row = change.row else {
@@ -131,7 +131,7 @@ struct WideColumnTarget: ChangeTarget {
     return Int((rows.first?.first ?? nil) ?? "")
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> IntakeStatement {
+  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
     .text("INSERT INTO flow.positions (flow, place) VALUES ('\(shape.plainName)', \(place))")
   }
 }

@@ -71,7 +71,7 @@ extension DocumentSession: ImportExportSupport {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  func intake(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
+  func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     DocumentLoader(table, database: shell.current?.name ?? "test")
   }
 }
@@ -93,17 +93,17 @@ private final class DocumentLoader: BulkLoader {
       + ".getCollection(\(DocumentSession.quoted(table.name)))"
   }
 
-  let opening: [IntakeStatement] = [
+  let opening: [RawStatement] = [
     .text("var importing = db.getMongo().startSession(); importing.startTransaction();")
   ]
-  let closing: [IntakeStatement] = [
+  let closing: [RawStatement] = [
     .text("importing.commitTransaction(); importing.endSession();")
   ]
-  let abandoning: [IntakeStatement] = [
+  let abandoning: [RawStatement] = [
     .text("importing.abortTransaction(); importing.endSession();")
   ]
 
-  func statements(adding batch: RowBatch) throws(EngineError) -> [IntakeStatement] {
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     guard batch.rowCount > 0 else { return [] }
     var text = Array("\(collection).insertMany([".utf8)
     for row in 0..<batch.rowCount {

@@ -95,7 +95,7 @@ final class JoinRun {
   /// The side that is read second, which may leave out what the other has no key of.
   private func open(_ side: PlanNode, wanting keys: KeyTable) throws(EngineError) -> BatchStream {
     if let groups = join.groups {
-      context.notes.wantedGroups[groups.aggregate] = WantedGroups(
+      context.notes.wantedGroups[groups.aggregate] = GroupKeyFilter(
         table: keys, places: groups.places)
     }
     defer { if let groups = join.groups { context.notes.wantedGroups[groups.aggregate] = nil } }

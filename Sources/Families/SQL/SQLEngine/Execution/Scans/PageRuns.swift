@@ -21,7 +21,7 @@ struct PageRuns {
     /// Of the columns that are read; the first ``keptCount`` are handed on.
     let attributes: [Int]
     let keptCount: Int
-    let sieves: ScanSieves
+    let sieves: ScanRuntimeFilters
     let test: RowTest?
   }
 

@@ -27,7 +27,7 @@ private final class SequentialScanRun {
   private let reader: HeapReader
   private let context: ExecutionContext
   private let pages: [HeapPage]
-  private var sieves: ScanSieves
+  private var sieves: ScanRuntimeFilters
   private var nextPage = 0
   /// Of a page that was read ahead: it counts only if its rows are asked for.
   private var failure: EngineError?
@@ -45,7 +45,7 @@ private final class SequentialScanRun {
     (self.heap, self.context) = (heap, context)
     reader = scan.reading.reader(heap)
     pages = heap.pages
-    sieves = ScanSieves(context.notes.sieves, for: scan.reading.outputs)
+    sieves = ScanRuntimeFilters(context.notes.sieves, for: scan.reading.outputs)
   }
 
   func next() throws(EngineError) -> Batch? {

@@ -4,7 +4,7 @@ import DateTime
 /// What the fields that were read make together: the second half of to_date and to_timestamp.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: do_to_timestamp.
-struct ScannedMoment {
+struct ScannedDateTime {
   var fields = DateTimeFields()
   /// Seconds east of Greenwich, if the text had a zone.
   var secondsEast: Int?

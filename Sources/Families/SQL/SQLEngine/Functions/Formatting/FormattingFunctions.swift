@@ -60,14 +60,14 @@ enum FormattingFunctions {
       try NumberScanner.scan(a[0].bytes, a[1].bytes).map { .numeric($0) } ?? .null
     },
     function("to_date(text, text) date", .stable) { a, _ throws(EngineError) in
-      let date = try ScannedMoment(a[0].bytes, a[1].bytes).fields.date
+      let date = try ScannedDateTime(a[0].bytes, a[1].bytes).fields.date
       guard DateTimeRange.isValid(date: date) else {
         throw .sql("22008", "date out of range: \"\(a[0].string)\"")
       }
       return .int(date)
     },
     function("to_timestamp(text, text) timestamptz", .stable) { a, context throws(EngineError) in
-      let scanned = try ScannedMoment(a[0].bytes, a[1].bytes)
+      let scanned = try ScannedDateTime(a[0].bytes, a[1].bytes)
       guard let local = scanned.fields.timestamp else {
         throw .sql("22008", "timestamp out of range")
       }

@@ -11,7 +11,7 @@ extension JSONPathEvaluator {
     "yyyy-mm-dd\"T\"HH24:MI:SS",
   ].map { Array($0.utf8) }
 
-  func moment(_ item: Item, _ template: [UInt8]?) throws(JSONPathFault) -> JSONPathMoment {
+  func moment(_ item: Item, _ template: [UInt8]?) throws(JSONPathFault) -> JSONPathDateTime {
     guard let text = item.string else {
       throw Self.soft(
         "22031", "jsonpath item method .datetime() can only be applied to a string")
@@ -30,9 +30,9 @@ extension JSONPathEvaluator {
   }
 
   private static func moment(_ text: [UInt8], _ template: [UInt8]) throws(EngineError)
-    -> JSONPathMoment
+    -> JSONPathDateTime
   {
-    let scanned = try ScannedMoment(text, template, isStandard: true)
+    let scanned = try ScannedDateTime(text, template, isStandard: true)
     let precision = scanned.fractionDigits > 0 ? Int32(scanned.fractionDigits) : -1
     func rounded(_ value: Int64) -> Int64 { DateTimeText.rounded(value, modifier: precision) }
     func zone(_ type: TypeID) throws(EngineError) -> Int {
@@ -46,26 +46,26 @@ extension JSONPathEvaluator {
         throw .sql("22008", "timestamp out of range")
       }
       guard scanned.hasZone else {
-        return JSONPathMoment(type: .timestamp, value: .int(rounded(local)))
+        return JSONPathDateTime(type: .timestamp, value: .int(rounded(local)))
       }
       let seconds = try zone(.timestamptz)
       let moment = local - Int64(seconds) * Calendar.microsecondsPerSecond
       guard DateTimeRange.isValid(timestamp: moment) else {
         throw .sql("22008", "timestamptz out of range")
       }
-      return JSONPathMoment(
+      return JSONPathDateTime(
         type: .timestamptz, value: .int(rounded(moment)), secondsEast: seconds)
     case (true, false):
       if scanned.hasZone { throw .sql("22007", "datetime format is zoned but not timed") }
       guard DateTimeRange.isValid(date: scanned.fields.date) else {
         throw .sql("22008", "date out of range: \"\(String(decoding: text, as: UTF8.self))\"")
       }
-      return JSONPathMoment(type: .date, value: .int(scanned.fields.date))
+      return JSONPathDateTime(type: .date, value: .int(scanned.fields.date))
     case (false, true):
       let time = rounded(scanned.fields.timeOfDay)
-      guard scanned.hasZone else { return JSONPathMoment(type: .time, value: .int(time)) }
+      guard scanned.hasZone else { return JSONPathDateTime(type: .time, value: .int(time)) }
       let west = Int32(-(try zone(.timetz)))
-      return JSONPathMoment(
+      return JSONPathDateTime(
         type: .timetz, value: .timetz(TimeTZ(microseconds: time, zoneSecondsWest: west)))
     case (false, false):
       throw .sql("22007", "datetime format is not dated and not timed")
@@ -73,7 +73,7 @@ extension JSONPathEvaluator {
   }
 
   /// Nil if the two can't be compared.
-  func compare(_ a: JSONPathMoment, _ b: JSONPathMoment) throws(JSONPathFault) -> Int? {
+  func compare(_ a: JSONPathDateTime, _ b: JSONPathDateTime) throws(JSONPathFault) -> Int? {
     if a.type == .time || a.type == .timetz {
       guard b.type == .time || b.type == .timetz else { return nil }
       return ValueOrder.compare(
@@ -94,7 +94,7 @@ extension JSONPathEvaluator {
         hint: "Use *_tz() function for time zone support."))
   }
 
-  private func timeWithZone(_ moment: JSONPathMoment, _ converts: Bool)
+  private func timeWithZone(_ moment: JSONPathDateTime, _ converts: Bool)
     throws(JSONPathFault) -> SQLValue
   {
     guard converts, case .int(let time) = moment.value else { return moment.value }
@@ -104,7 +104,7 @@ extension JSONPathEvaluator {
   }
 
   /// On the scale of timestamps.
-  private func moment(of value: JSONPathMoment, _ hasZone: Bool) throws(JSONPathFault) -> Int64 {
+  private func moment(of value: JSONPathDateTime, _ hasZone: Bool) throws(JSONPathFault) -> Int64 {
     guard case .int(let number) = value.value else { return 0 }
     var local = number
     if value.type == .date {

@@ -3,7 +3,7 @@ import Core
 /// What a path works on: JSON, or a moment that `datetime()` made, which JSON can't hold.
 enum JSONPathItem: Sendable {
   case node(JSONNode)
-  case moment(JSONPathMoment)
+  case moment(JSONPathDateTime)
 
   /// What a query gives out.
   var node: JSONNode {
@@ -29,7 +29,7 @@ enum JSONPathItem: Sendable {
 }
 
 /// A date or time within a path, with the zone it was written in.
-struct JSONPathMoment: Sendable {
+struct JSONPathDateTime: Sendable {
   /// date, time, timetz, timestamp or timestamptz.
   var type: TypeID
   var value: SQLValue

@@ -18,7 +18,7 @@ final class DumpSource: RowSource {
 
   let columns = [Column("dump", type: "text", kind: .line)]
   var tag: String? { nil }
-  var isMadeWhileRead: Bool { true }
+  var isStreaming: Bool { true }
 
   private let session: SQLSession
   private var parts: ArraySlice<Part>

@@ -15,7 +15,7 @@ struct UtilitySnapshot: Snapshot {
     case released(String)
     case set(name: String, value: String, usual: String)
     case truncated(ProofTable, isOpen: Bool)
-    case defined(Deed.Change, isOpen: Bool)
+    case defined(UtilityResult.Change, isOpen: Bool)
     case locked(ProofTable)
     /// Nothing that can be looked at.
     case other
@@ -26,7 +26,7 @@ struct UtilitySnapshot: Snapshot {
   /// `T7`; empty if there was none.
   var transaction: String
   var effect: Effect
-  var changes: [Deed.Change]
+  var changes: [UtilityResult.Change]
   var changeCount: Int
   /// What was typed, if it can be run again from the state before.
   var repeatable: String?
@@ -43,7 +43,7 @@ struct UtilitySnapshot: Snapshot {
     effect = Self.effect(of: deed, session)
   }
 
-  private static func effect(of deed: Deed, _ session: SQLSession) -> Effect {
+  private static func effect(of deed: UtilityResult, _ session: SQLSession) -> Effect {
     let isOpen = session.transaction?.isExplicit == true
     switch deed.statement {
     case .transaction(let control): return effect(of: control, deed.before, session)
@@ -74,7 +74,7 @@ struct UtilitySnapshot: Snapshot {
   }
 
   private static func effect(
-    of control: TransactionStatement, _ before: Deed.Block?, _ session: SQLSession
+    of control: TransactionStatement, _ before: UtilityResult.Block?, _ session: SQLSession
   ) -> Effect {
     let log = session.database.log
     switch control {
@@ -210,7 +210,7 @@ struct UtilitySnapshot: Snapshot {
     return Claim(words, shownBy: [.run(count, due: "0")])
   }
 
-  private func definition(_ change: Deed.Change, _ isOpen: Bool) -> Claim {
+  private func definition(_ change: UtilityResult.Change, _ isOpen: Bool) -> Claim {
     let isThere = (change.kind == .created) != isOpen
     let words =
       switch (change.kind, isOpen) {

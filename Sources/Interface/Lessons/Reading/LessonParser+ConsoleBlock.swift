@@ -1,7 +1,7 @@
 /// What stands in fences and comments.
 extension LessonParser {
-  mutating func dialogue(_ range: Range<Int>) -> Dialogue {
-    var dialogue = Dialogue()
+  mutating func dialogue(_ range: Range<Int>) -> ConsoleBlock {
+    var dialogue = ConsoleBlock()
     for index in range {
       switch PromptLine(lines[index]) {
       case .input(let marks, let address, let text):

@@ -4,7 +4,7 @@ import Topologies
 
 /// Looks after the rows and the sequences of one shard, in a session of the router's or within a
 /// client's transaction.
-struct SQLHousekeeper {
+struct SQLShardMaintenance {
   struct Sequence: Equatable {
     var name: String
     var increment: Int

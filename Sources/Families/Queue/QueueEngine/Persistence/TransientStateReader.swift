@@ -2,7 +2,7 @@ import Core
 import Storage
 
 /// Brings a freshly opened broker to where another one stood when the image was taken.
-struct ContinuationReader {
+struct TransientStateReader {
   private let broker: Broker
   /// Queues that are gone and still named by what channels hold.
   private let lostQueue: Queue

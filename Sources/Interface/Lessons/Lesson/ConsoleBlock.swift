@@ -1,5 +1,5 @@
 /// What is typed, and what is answered: a fence ` ```console `.
-struct Dialogue: Equatable, Sendable {
+struct ConsoleBlock: Equatable, Sendable {
   var exchanges: [Exchange] = []
 }
 

@@ -3,7 +3,7 @@ import Core
 /// A rumour among nodes that talk in rounds: who knows it tells some others, drawn at random.
 ///
 /// **Source:** A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987.
-struct Rumour: Sendable {
+struct Rumor: Sendable {
   enum Style: Sendable {
     /// Who knows tells others.
     case push
@@ -49,7 +49,7 @@ struct Rumour: Sendable {
   }
 
   /// In how many rounds everybody knows.
-  static func roundCount(_ rumour: Rumour, _ random: inout SeededRandom) -> Int {
+  static func roundCount(_ rumour: Rumor, _ random: inout SeededRandom) -> Int {
     var rumour = rumour
     while !rumour.isKnownToAll { rumour.round(&random) }
     return rumour.roundCount

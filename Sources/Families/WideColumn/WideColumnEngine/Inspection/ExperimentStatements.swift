@@ -2,7 +2,7 @@ import Core
 import Storage
 
 /// Statements about a table that experiments run.
-struct TrialStatements {
+struct ExperimentStatements {
   let table: TableSchema
 
   private var name: String {
@@ -70,7 +70,7 @@ extension WideColumnEngine {
     of tree: TableTree, _ arguments: [String]? = nil, _ partition: PartitionKey? = nil
   ) -> ViewPlace {
     let table = tablesByID[tree.table.id] ?? tree.table
-    let statements = TrialStatements(table: table)
+    let statements = ExperimentStatements(table: table)
     let viewKeys = views(of: table).flatMap { $0.columns.filter(\.isPrimaryKey).map(\.name) }
     return ViewPlace(
       family: "cql", arguments: arguments ?? [table.qualifiedName],

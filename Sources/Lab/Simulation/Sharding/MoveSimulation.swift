@@ -1,7 +1,7 @@
 import Core
 
 /// Keys that move while clients write, and a node that loses power in the middle of it.
-struct MoveTrial {
+struct MoveSimulation {
   /// A node that is down for a while.
   struct Crash: Equatable, Sendable {
     var node: Int

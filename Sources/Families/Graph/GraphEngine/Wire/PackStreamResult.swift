@@ -7,7 +7,7 @@ import Core
 /// | columns | a list of texts |
 /// | rows | for each its size in 4 bytes, big-endian, and a list |
 /// | summary | a map of at most ten: `type`, `stats`, `notifications`, `plan`, `profile` |
-struct PackedAnswer {
+struct PackStreamResult {
   /// What a query does, as Neo4j has letters for it.
   enum Kind: String {
     case reading = "r"

@@ -1,5 +1,5 @@
 /// The sieves that joins have handed to one scan, the finest first; see ``JoinRuntimeFilter``.
-struct ScanSieves: Sendable {
+struct ScanRuntimeFilters: Sendable {
   /// For so many pages a sieve is not asked that has let nearly all rows pass.
   private static let restPageCount = 16
 
@@ -23,7 +23,7 @@ struct ScanSieves: Sendable {
   var isEmpty: Bool { sieves.isEmpty }
 
   /// The same sieves, all of which are asked of the next page.
-  var rested: ScanSieves {
+  var rested: ScanRuntimeFilters {
     var result = self
     result.pageCount += Self.restPageCount
     return result

@@ -5,7 +5,7 @@ import Core
 ///
 ///     part (18 rows) ─► hash table ─┬─► join
 ///     lineitem ──► only rows of its keys ─► GROUP BY partkey ─┘
-struct WantedGroups {
+struct GroupKeyFilter {
   let table: KeyTable
   /// Where the join's keys are among those of GROUP BY.
   let places: [Int]

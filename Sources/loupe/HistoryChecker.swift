@@ -3,7 +3,7 @@ import ConsistencyCheckers
 import Shell
 
 /// `loupe histories FILE…`: a verdict for each line, in the order of the lines.
-struct HistoryJudge {
+struct HistoryChecker {
   let output: DescriptorOutput
   let errors: DescriptorOutput
 
