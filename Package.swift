@@ -42,8 +42,8 @@ let rules: [SwiftSetting] = [
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
-/// Modules that an engine calls for each value, and whose code a release build must therefore inline
-/// (docs/internals/performance.md).
+/// Modules that an engine calls for each value, and whose code a release build must therefore
+/// inline (docs/internals/performance.md).
 let inlinedModules = ["BSON"]
 let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
 
@@ -151,22 +151,24 @@ let everyFamily = families.map(\.export)
 
 let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
-  module("Libraries/Compression", uses: ["CCompression", "Core"]),
+  module("Base/EngineAPI", uses: ["Core"]),
+  module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
   module("Libraries/DataFormats", uses: ["Core"]),
   module("Libraries/DateTime", uses: ["Core"]),
   module("Libraries/Digests", uses: ["Core"]),
-  module("Libraries/Geo"),
-  module("Libraries/JavaScript", uses: ["Core", "DateTime", "RegularExpressions", "UnicodeText"]),
-  module("Libraries/RegularExpressions", uses: ["CPCRE2", "Core"]),
-  module("Libraries/Storage", uses: ["Compression", "Core"]),
+  module("Libraries/Geo", uses: ["Core"]),
+  module(
+    "Libraries/JavaScript", uses: ["DateTime", "EngineAPI", "RegularExpressions", "UnicodeText"]),
+  module("Libraries/RegularExpressions", uses: ["CPCRE2", "EngineAPI"]),
+  module("Libraries/Storage", uses: ["Compression", "Containers", "EngineAPI"]),
   module("Libraries/TextAnalysis", uses: ["CStemmer", "Core", "UnicodeText"], library: "stemmer"),
   module("Libraries/UnicodeText", uses: ["CUTF8Proc"]),
 ]
 
 /// The libraries that every engine may import.
 let engineLibraries = [
-  "Compression", "Containers", "Core", "DataFormats", "DateTime", "Digests", "Geo",
+  "Compression", "Containers", "Core", "DataFormats", "DateTime", "Digests", "EngineAPI", "Geo",
   "RegularExpressions", "Storage", "TextAnalysis", "UnicodeText",
 ]
 
@@ -186,41 +188,42 @@ func targets(of family: Family) -> [Target] {
 }
 
 let runtime: [Target] = [
-  module("Runtime/EngineHost", uses: ["Core"]),
-  module("Runtime/RemoteClient", uses: ["Core", "Server", "TLS", "Workbench"]),
-  module("Runtime/Server", uses: ["Core", "Digests", "EngineHost", "Workbench"]),
-  module("Runtime/Workbench", uses: ["ChangeCapture", "Core", "EngineHost", "Topologies"]),
+  module("Runtime/EngineHost", uses: ["EngineAPI"]),
+  module("Runtime/RemoteClient", uses: ["EngineAPI", "Server", "TLS", "Workbench"]),
+  module("Runtime/Server", uses: ["Digests", "EngineAPI", "EngineHost", "Workbench"]),
+  module("Runtime/Workbench", uses: ["ChangeCapture", "EngineAPI", "EngineHost", "Topologies"]),
 ]
 
 let lab: [Target] = [
-  module("Lab/ChangeCapture", uses: ["Core"]),
+  module("Lab/ChangeCapture", uses: ["EngineAPI"]),
   module("Lab/ConsistencyCheckers", uses: ["Core"]),
-  module("Lab/Demos", uses: ["ChangeCapture", "Core", "Simulation", "Topologies"]),
-  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Core"]),
-  module("Lab/Topologies", uses: ["Core", "Simulation"]),
+  module("Lab/Demos", uses: ["ChangeCapture", "EngineAPI", "Simulation", "Topologies"]),
+  module("Lab/Simulation", uses: ["ConsistencyCheckers", "Containers", "EngineAPI"]),
+  module("Lab/Topologies", uses: ["EngineAPI", "Simulation"]),
 ]
 
 let interface: [Target] = [
   .target(
     name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
     plugins: ["EmbedLessons"]),
-  module("Interface/ImportExport", uses: ["Compression", "Core", "DataFormats", "DateTime"]),
+  module("Interface/ImportExport", uses: ["Compression", "DataFormats", "DateTime", "EngineAPI"]),
   module(
     "Interface/Lessons",
-    uses: ["Core", "DataFormats", "EngineHost", "Rendering", "Shell", "Workbench"]),
-  module("Interface/LineEditor", uses: ["CEdit", "Core"]),
-  module("Interface/Rendering", uses: ["Core", "DataFormats", "DateTime"]),
-  module("Interface/Samples", uses: ["Core"]),
+    uses: ["DataFormats", "EngineAPI", "EngineHost", "Rendering", "Shell", "Workbench"]),
+  module("Interface/LineEditor", uses: ["CEdit", "EngineAPI"]),
+  module("Interface/Rendering", uses: ["DataFormats", "DateTime", "EngineAPI"]),
+  module("Interface/Samples", uses: ["EngineAPI"]),
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Compression", "Core", "DateTime", "Demos", "EngineHost", "ImportExport",
-      "RegularExpressions", "Rendering", "Samples", "Simulation", "Topologies", "Workbench",
+      "ChangeCapture", "Compression", "DateTime", "Demos", "EngineAPI", "EngineHost",
+      "ImportExport", "RegularExpressions", "Rendering", "Samples", "Simulation", "Topologies",
+      "Workbench",
     ]),
 ]
 
 let platform: [Target] = [
-  module("Platform/Sockets", uses: ["CSockets", "Core", "TLS"]),
+  module("Platform/Sockets", uses: ["CSockets", "EngineAPI", "TLS"]),
   module("Platform/TLS", uses: ["COpenSSL", "Core", "Digests"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
@@ -267,6 +270,7 @@ let testTargets: [Target] = [
     name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
     swiftSettings: rules),
   .testTarget(name: "TidyTests", swiftSettings: rules),
+  tests(of: "Base/EngineAPI"),
   tests(of: "Base/Core"),
   tests(of: "Libraries/Compression"),
   tests(of: "Libraries/Containers"),
@@ -319,7 +323,8 @@ let package = Package(
   products: [
     .executable(name: "loupe", targets: ["loupe"]),
     // For the package in Benchmarks.
-    .library(name: "Storage", targets: ["Storage"]), .library(name: "Core", targets: ["Core"]),
+    .library(name: "Storage", targets: ["Storage"]),
+    .library(name: "EngineAPI", targets: ["EngineAPI"]),
     .library(name: "Simulation", targets: ["Simulation"]),
   ],
   targets: libraries + families.flatMap { targets(of: $0) } + runtime + lab + interface + platform

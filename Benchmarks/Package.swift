@@ -14,12 +14,12 @@ let package = Package(
     .executableTarget(
       name: "StorageBench",
       dependencies: [
-        .product(name: "Storage", package: "loupe"), .product(name: "Core", package: "loupe"),
+        .product(name: "Storage", package: "loupe"), .product(name: "EngineAPI", package: "loupe"),
       ], swiftSettings: rules),
     .executableTarget(
       name: "ClusterBench",
       dependencies: [
-        .product(name: "Simulation", package: "loupe"), .product(name: "Core", package: "loupe"),
+        .product(name: "Simulation", package: "loupe"), .product(name: "EngineAPI", package: "loupe"),
       ], swiftSettings: rules),
   ]
 )

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FamilyNames {
   /// The error for any use of the family in a build that omits it.

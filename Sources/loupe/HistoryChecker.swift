@@ -1,5 +1,5 @@
-import Core
 import ConsistencyCheckers
+import EngineAPI
 import Shell
 
 /// `loupe histories FILE…`: a verdict for each line, in the order of the lines.

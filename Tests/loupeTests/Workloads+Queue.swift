@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TestKit
 
 /// What the queue family is driven with.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Glibc
 
 /// A folder of the real file system, as plain as it can be: what engines are measured on.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// One line of the table: a workload, measured.

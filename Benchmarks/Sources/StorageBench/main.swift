@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Glibc
 
 /// A number in a column, three digits behind the point.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What was taken for granted about a file, in words, with the option for another opinion.
 struct Assumptions {

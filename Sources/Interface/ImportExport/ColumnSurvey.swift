@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What all cells of a column have in common.
 struct ColumnSurvey {

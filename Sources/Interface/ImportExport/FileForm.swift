@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// Tells what a file is by its first bytes: names are often wrong.
 enum FileForm {

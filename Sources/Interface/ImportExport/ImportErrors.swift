@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What can be wrong with a file, or with what is said about it.
 extension EngineError {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is said about a file, where what it looks like would mislead.
 ///

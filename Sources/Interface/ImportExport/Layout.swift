@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where in a file its table is: what stands above it, and which row has the names.
 ///

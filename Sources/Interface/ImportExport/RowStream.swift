@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of a file's table, from the first under its header to the last.
 ///

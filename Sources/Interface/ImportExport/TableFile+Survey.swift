@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension TableFile {
   /// Reads every row to see what the columns are.

@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// A file, looked at as a table.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of a file, with cells in the text form of their types.
 public final class TableRows: RowSource {

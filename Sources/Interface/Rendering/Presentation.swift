@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How results are written, by the name that `\format` and `--format` take.
 public enum OutputFormat: String, CaseIterable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns outcomes, pushes, errors and figures into text. Pure: what is written depends on nothing
 /// but the presentation and the value.

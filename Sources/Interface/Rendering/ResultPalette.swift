@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The colours of results. Colour only repeats what a glyph or a word says, and never sets a
 /// background.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Small data to try things on: the same customers, friends, sensors and messages in every family,
 /// each in the form that its users would choose.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A change of one row or document, as it travels through the stream:
 ///

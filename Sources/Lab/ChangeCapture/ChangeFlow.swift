@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A change data capture (CDC) pipeline, which copies a table's changes to other databases.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A record of a ``ChangeLog``. Its change is nil if another producer wrote it.
 package typealias ChangeRecord = (offset: Int, change: Change?)

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Captures the changes of one table. It stores its position in its own database, so a crash does
 /// not lose it.

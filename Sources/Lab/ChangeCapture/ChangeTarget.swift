@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a family applies changes, in its own language.
 ///

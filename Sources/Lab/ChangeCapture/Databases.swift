@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs statements in databases of several families, each addressed by its family name.
 public protocol Databases: AnyObject {

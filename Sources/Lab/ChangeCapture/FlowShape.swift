@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The table or collection that a flow copies, with its columns if it has a schema.
 package struct FlowShape: Equatable {

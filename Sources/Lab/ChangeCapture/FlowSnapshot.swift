@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How far the changes of a table have come.
 public struct FlowSnapshot: Snapshot {

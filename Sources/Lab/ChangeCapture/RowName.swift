@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A row's key as one text: the key of its records in the topic, the end of its key in kv, and its
 /// `_id` in search. Different keys always have different names.

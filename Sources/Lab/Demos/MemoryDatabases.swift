@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 import Simulation
 
 /// In-memory databases that share one virtual clock, on which demos and `\decide` run.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A statement as a client sent it: text, words, or a request that a wire protocol has decoded.
 package struct ClientStatement: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// What can be done to a cluster: faults, and steps of time.

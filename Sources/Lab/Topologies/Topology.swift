@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The settings of `\topology FAMILY`: how a family runs on several nodes.

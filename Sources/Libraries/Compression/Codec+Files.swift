@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Compressed files: `.gz` and `.zst`.
 extension Codec {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A compression format whose data marks its own end, so that it can be read as a stream.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Compresses everything that is written to it. The output is complete only after ``finish()``.
 public final class CompressingOutput: TextOutput {

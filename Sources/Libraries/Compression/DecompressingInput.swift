@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The contents of a compressed file or archive entry, decompressed as they are read.
 public final class DecompressingInput: InputSource {

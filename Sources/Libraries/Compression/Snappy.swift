@@ -1,5 +1,5 @@
 import CCompression
-import Core
+import EngineAPI
 
 /// Snappy, as a raw block or in the framing of snappy-java (xerial), which Kafka's clients use.
 ///

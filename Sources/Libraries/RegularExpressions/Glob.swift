@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A wildcard pattern in which `*` matches any text.
 ///

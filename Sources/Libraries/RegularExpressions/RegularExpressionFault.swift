@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Why compiling a pattern or searching a subject failed.
 public enum RegularExpressionFault: Error, Equatable, Sendable {

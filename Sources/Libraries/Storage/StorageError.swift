@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What went wrong below an engine. Engines wrap it with what they were doing.
 public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {

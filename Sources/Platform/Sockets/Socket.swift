@@ -1,5 +1,5 @@
 import CSockets
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else

@@ -1,12 +1,12 @@
 import CSockets
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
-import TLS
 import Synchronization
+import TLS
 
 /// Listens on ports. The thread that owns the engines reads and writes for itself; another one
 /// reads in its place while it runs a long statement, or waits at the prompt.

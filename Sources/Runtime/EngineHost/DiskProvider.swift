@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where the engines' disks come from: one for each family, opened on first use.
 public struct DiskProvider {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineHost {
   func beginJournal(seed: UInt64, cause: UndoHistory.Cause?) {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineHost {
   /// A session that can't be taken along: it waits, or it has an open transaction.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineHost {
   /// Replays events over the image of a segment, from which the engine has just been opened. What

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineHost {
   /// A future that was left by going back.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One running engine with its disk, its clock, its sessions and its journal.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A disk that an engine starts on and leaves behind while it runs: time travel replays statements
 /// in memory, and puts what came of it into the real folder in one step.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What happened besides the answer to a statement, with the session that it concerns.
 public enum HostEvent {

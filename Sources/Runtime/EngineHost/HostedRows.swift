@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that a statement makes while they are read. If it is interrupted on the way, the journal
 /// hears of it as of any other statement.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A session that a host holds open, under its name.
 public final class HostedSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The workbench's time: that of the system, shifted by `\clock`, or a virtual one that stands
 /// still.

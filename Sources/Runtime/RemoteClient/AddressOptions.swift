@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The options of an address, and the environment variables that stand in for them.
 ///

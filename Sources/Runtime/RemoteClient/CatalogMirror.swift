@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An engine of the family with the names that a real server has, and none of its data. The family
 /// completes from it as from any other.

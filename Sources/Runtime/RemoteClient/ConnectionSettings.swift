@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An address with all of its options and environment variables validated and applied.
 ///

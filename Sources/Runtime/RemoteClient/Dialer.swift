@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes the connections of one session. What a driver notes in its address holds for the next
 /// connection, too: the database that was chosen, nodes that were heard of.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an address asks of TLS. Every scheme accepts the option names of every system.
 package struct Encryption: Equatable, Sendable {

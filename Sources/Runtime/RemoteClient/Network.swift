@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The way to other programs. It is handed in: the program's has sockets, that of tests has none.
 public protocol Network: Sendable {

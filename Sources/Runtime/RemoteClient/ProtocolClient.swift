@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The client side of a wire protocol, for one session. Its counterpart is ``ProtocolHandler``.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Reply {
   /// What an aggregate holds; nothing for other replies.

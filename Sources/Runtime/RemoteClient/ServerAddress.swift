@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a real server is, as its own clients are told:
 ///

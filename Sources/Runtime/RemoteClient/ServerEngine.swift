@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// An engine that forwards statements to a real server.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Colours and hints are the stand-in's; names and listings are the server's.
 extension ServerSession: Prompting {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// A session at a real server. It outlives its connections.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TLS
 
 /// A buffered connection to a server, with optional TLS. Reads block until the data arrives, the

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Server
 
 /// Describes one wire protocol: the service that `loupe serve` offers, and the client that

@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 import Synchronization
 
 /// Which statement a request to stop is about, for protocols where it comes on a connection of its

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// All connections: what the network brings goes in, and what clients are to get comes out.

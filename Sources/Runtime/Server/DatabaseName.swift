@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// A database as a client's address names it: `shop`, or `shop@test-17` for a copy of all that the

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// One client's side of a protocol, without its socket: bytes come in, bytes go out.

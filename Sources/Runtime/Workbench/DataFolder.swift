@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// A directory in the real file system that stores data, with one subdirectory per family.

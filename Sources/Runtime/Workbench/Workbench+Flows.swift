@@ -1,6 +1,6 @@
-import Core
-import EngineHost
 import ChangeCapture
+import EngineAPI
+import EngineHost
 
 /// Changes that go on to other families while people work.
 package struct LiveFlow {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// Owns the engines of all families in one process, with their sessions, forks and clock.

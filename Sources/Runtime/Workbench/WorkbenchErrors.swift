@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// The errors that the workbench reports.

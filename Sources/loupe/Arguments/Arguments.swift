@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 import Server
 import Shell
 import Simulation

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import LineEditor
 
 /// Helps to answer a question that has a few answers.

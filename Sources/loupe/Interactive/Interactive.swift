@@ -1,12 +1,12 @@
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
+import LineEditor
 import Rendering
 import Shell
-import LineEditor
 import Workbench
 
 /// The prompt: reads statements from a person, runs them, and shows what comes in meanwhile.

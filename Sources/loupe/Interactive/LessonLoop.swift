@@ -1,14 +1,14 @@
 import BundledLessons
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
 import Lessons
+import LineEditor
 import Rendering
 import Shell
-import LineEditor
 import Workbench
 
 /// Lessons at a terminal, or read from a pipe.

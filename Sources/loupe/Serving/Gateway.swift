@@ -1,14 +1,14 @@
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
-import TLS
+import LineEditor
 import Server
 import Shell
 import Sockets
-import LineEditor
+import TLS
 import Workbench
 
 /// Joins the sockets, which know no engine, with the reception, which knows no socket.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 #if canImport(Glibc)
   import Glibc
 #else

@@ -3,7 +3,7 @@
 #else
   import Darwin
 #endif
-import Core
+import EngineAPI
 import Lessons
 
 /// Recognizes lesson files, and locates the file that records a learner's progress.

@@ -1,5 +1,5 @@
 import CAllocator
-import Core
+import EngineAPI
 
 #if canImport(Glibc)
   import Glibc

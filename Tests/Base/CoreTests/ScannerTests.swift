@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Testing
 
 @Test func `A scanner steps over quoted texts, comments and words`() {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Testing
 
 /// What is too large for the journal is taken back all the same; what is stopped leaves nothing.

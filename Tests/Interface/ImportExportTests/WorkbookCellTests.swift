@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import Testing
 
 @testable import ImportExport

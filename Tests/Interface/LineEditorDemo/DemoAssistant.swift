@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import LineEditor
 
 /// A language of statements that end in a semicolon, with three keywords.

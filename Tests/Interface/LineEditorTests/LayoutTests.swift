@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TestKit
 import Testing
 
@@ -129,8 +129,8 @@ private let cases = [
     let narrow = Layout(view, width: 10)
     let spans = layout.rows[0].spans.map { "\($0.style):\($0.text)" }
     let expected = [
-      "prompt:> ", "token(Core.Token.Kind.keyword):select", "plain: ",
-      "token(Core.Token.Kind.string):'ü'", "plain: ", "token(Core.Token.Kind.keyword):from",
+      "prompt:> ", "token(EngineAPI.Token.Kind.keyword):select", "plain: ",
+      "token(EngineAPI.Token.Kind.string):'ü'", "plain: ", "token(EngineAPI.Token.Kind.keyword):from",
       "plain: aaa", "chip:▣ 3 bytes", "match:cc", "plain:c",
     ]
     check(spans, Case(name: "spans", text: "", width: 60, rows: expected))

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TestKit
 import Testing
 

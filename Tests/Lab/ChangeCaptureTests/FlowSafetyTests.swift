@@ -1,5 +1,5 @@
-import Core
 import DocumentFamily
+import EngineAPI
 import KeyValueFamily
 import SQLFamily
 import SearchFamily

@@ -1,6 +1,6 @@
 import ChangeCapture
-import Core
 import DocumentFamily
+import EngineAPI
 import Foundation
 import GraphFamily
 import KeyValueFamily

@@ -1,5 +1,5 @@
 import ConsistencyCheckers
-import Core
+import EngineAPI
 import TestKit
 import Testing
 

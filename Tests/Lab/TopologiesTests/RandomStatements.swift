@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TestKit
 
 /// Statements of sql drawn at random, over tables that are spread by `a` and one that is not.

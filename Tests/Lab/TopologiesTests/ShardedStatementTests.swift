@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Foundation
 import SQLFamily
 import TestKit

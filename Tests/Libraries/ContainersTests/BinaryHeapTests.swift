@@ -1,5 +1,5 @@
 import Containers
-import Core
+import EngineAPI
 import TestKit
 import Testing
 

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a tree ought to hold: the plainest ordered map, by both merge rules.

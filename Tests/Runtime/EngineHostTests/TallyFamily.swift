@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The smallest family: numbers by name, each change a record of the log, as it was typed.

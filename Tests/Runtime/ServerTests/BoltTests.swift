@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import GraphFamily
 import TestKit
 import Testing

@@ -1,5 +1,5 @@
-import Core
 import DocumentFamily
+import EngineAPI
 import EngineHost
 import GraphFamily
 import KeyValueFamily

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 @testable import CQLWire
 @testable import Server

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 import TestKit
 import Testing
@@ -6,8 +6,8 @@ import WideColumnFamily
 
 @testable import CQLWire
 @testable import Server
-@testable import Workbench
 @testable import WideColumnEngine
+@testable import Workbench
 
 /// Cassandra's protocol, from bytes to bytes.
 @Suite struct CQLTests {

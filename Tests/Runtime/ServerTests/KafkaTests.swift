@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 import StreamFamily
 import TestKit
@@ -7,8 +7,8 @@ import Testing
 @testable import KafkaWire
 @testable import PostgresWire
 @testable import Server
-@testable import Workbench
 @testable import StreamEngine
+@testable import Workbench
 
 /// Kafka's protocol, from bytes to bytes.
 @Suite struct KafkaTests {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Messages of PostgreSQL's protocol as lines of a script, and back.
 ///

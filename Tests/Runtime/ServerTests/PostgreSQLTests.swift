@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLFamily
 import TestKit
 import Testing

@@ -1,8 +1,8 @@
-import Core
+import EngineAPI
 import Foundation
-import Workbench
 import TestKit
 import Testing
+import Workbench
 
 /// Both sides of each protocol get what the other one has sent, with some bytes wrong.
 /// `FUZZ_FAMILY=kv` takes one protocol.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What real drivers have sent, a message or a write an element, in Base64.
 enum Recordings {

@@ -1,6 +1,6 @@
-import Core
-import Foundation
+import EngineAPI
 import EngineHost
+import Foundation
 import Rendering
 import Testing
 

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Foundation
 
 /// Kills a program in the middle of its work, again and again, and looks at what is left.

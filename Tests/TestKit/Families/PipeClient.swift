@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Foundation
 
 /// `loupe pipe` as a process of its own, asked line by line.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a family is driven with, whatever the test: statements that mix its features, and questions
 /// whose answers tell all that it holds.

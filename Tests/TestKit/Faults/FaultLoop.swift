@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Plays a workload against a disk that goes wrong, at every place where it can.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A disk that counts what is asked of it and goes wrong on purpose.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Takes files away from a folder that was closed, or cuts them short, as half a copy does.
 ///

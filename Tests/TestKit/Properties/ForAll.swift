@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Testing
 
 /// Checks a property for many seeds, and reports the first seed that breaks it.

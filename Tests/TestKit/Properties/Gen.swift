@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Random inputs for properties: small, with the edges more likely than chance would have them.
 public enum Gen {

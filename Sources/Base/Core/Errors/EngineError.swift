@@ -91,12 +91,6 @@ public struct EngineError: Error, Equatable, Sendable {
   public static func interrupted() -> EngineError {
     EngineError("interrupted", .interrupted, "the statement was cancelled")
   }
-
-  /// The disk refused, and the statement did not take effect.
-  public static func device(_ error: DiskError) -> EngineError {
-    let category: Category = error.code == .damaged ? .corruption : .device
-    return EngineError("device", category, error.description)
-  }
 }
 
 extension EngineError: CustomStringConvertible {

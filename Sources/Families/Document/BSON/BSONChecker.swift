@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Validates untrusted bytes before they are read as a document.
 package struct BSONChecker {

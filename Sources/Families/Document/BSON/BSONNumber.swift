@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value of one of the four numeric BSON types: int, long, double or decimal.
 package enum BSONNumber {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MongoDB's total order of BSON values. Comparisons return less than 0, 0 or more than 0.
 ///

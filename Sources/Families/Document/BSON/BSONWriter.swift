@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Encodes a document field by field, including embedded documents and arrays.
 ///

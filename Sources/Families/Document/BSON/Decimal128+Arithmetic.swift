@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Arithmetic with 34 digits, halves rounded to the even one.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A 34-digit decimal, ± coefficient · 10^exponent, in MongoDB's binary encoding.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A 12-byte unique ID: seconds since 1970, five random bytes per process, and a counter.
 package struct ObjectID: Hashable, Sendable, Comparable {

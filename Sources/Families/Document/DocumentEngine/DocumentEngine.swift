@@ -1,6 +1,6 @@
 @_exported import BSON
-import Core
 import DateTime
+import EngineAPI
 import Storage
 
 /// The doc engine: collections with their indexes, the journal that keeps them, and its clients.

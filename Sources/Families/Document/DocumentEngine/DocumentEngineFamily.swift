@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MongoDB 7.0 in one process: the `doc` family.
 public let documentEngineFamily = Family(

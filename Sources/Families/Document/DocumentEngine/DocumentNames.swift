@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let documentNames = FamilyNames(
   "doc", aliases: ["mongo", "mongodb"], clientNames: ["mongosh"],

@@ -1,6 +1,6 @@
 import ChangeCapture
-import Core
 import DocumentEngine
+import EngineAPI
 import MongoWire
 import RemoteClient
 import Samples

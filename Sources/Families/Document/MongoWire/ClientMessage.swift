@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 
 /// A driver's message: its header and the request that it carries.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 import RemoteClient
 import Server
 import Workbench

@@ -1,6 +1,6 @@
-import Core
 import Digests
 import DocumentEngine
+import EngineAPI
 import RemoteClient
 import TLS
 

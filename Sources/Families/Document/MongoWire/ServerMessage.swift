@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 
 /// Frames the server's replies, and builds the errors that do not come from the engine.
 enum ServerMessage {

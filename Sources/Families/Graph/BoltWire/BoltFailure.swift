@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Errors as Neo4j's drivers tell them apart: `Neo.ClientError.Statement.SyntaxError`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import GraphEngine
 import Server
 import Workbench

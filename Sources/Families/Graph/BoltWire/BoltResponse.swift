@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The tags of a Bolt server's messages.
 enum BoltResponse: UInt8 {

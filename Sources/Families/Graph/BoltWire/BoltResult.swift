@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that a client takes as it likes.
 struct BoltResult {

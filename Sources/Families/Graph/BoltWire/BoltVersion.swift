@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The version that client and server agree on before the first message.
 ///

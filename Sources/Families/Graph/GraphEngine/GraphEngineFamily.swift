@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Neo4j 5 in one process: the `cypher` family.
 public let graphEngineFamily = Family(

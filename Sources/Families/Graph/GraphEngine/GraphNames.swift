@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let graphNames = FamilyNames(
   "cypher", aliases: ["neo4j"], clientNames: ["cypher-shell"],

@@ -1,5 +1,5 @@
 import BoltWire
-import Core
+import EngineAPI
 import GraphEngine
 import RemoteClient
 import Samples

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension KeyValueEngine {
   /// Evicts keys until memory is under `maxmemory`. What is evicted is logged as DEL, because which

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// From words to a reply: what is checked before a command, and what is done after it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MONITOR: who sees every command of the others.
 extension KeyValueEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Blocked commands: served when a key gets something, ended when their time is up.
 extension KeyValueEngine {

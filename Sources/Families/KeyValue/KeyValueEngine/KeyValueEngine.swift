@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The kv engine: a keyspace, the log and snapshots that keep it, and its sessions.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Redis 7.0 in one process: the `kv` family.
 public let keyValueEngineFamily = Family(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let keyValueNames = FamilyNames(
   "kv", aliases: ["redis", "valkey"], clientNames: ["redis-cli", "valkey-cli"],

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// `\dump` of a real Redis: a RESTORE for each key, of every database or every node. It is no

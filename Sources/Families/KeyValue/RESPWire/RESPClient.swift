@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// The client's side of Redis's protocol. It follows a cluster's redirections as `redis-cli -c`

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// Replies as a server sends them, in either version: what ``RESPWriter`` writes.

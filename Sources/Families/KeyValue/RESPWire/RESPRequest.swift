@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds the end of a request that is an array of texts. It goes on where it stopped, so that one
 /// that comes in many pieces is looked at once.

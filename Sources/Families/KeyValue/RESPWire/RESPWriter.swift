@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Replies as bytes. Which of the forms a reply has was decided by the session's protocol.
 enum RESPWriter {

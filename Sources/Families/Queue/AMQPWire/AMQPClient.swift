@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import QueueEngine
 import RemoteClient
 
@@ -188,7 +188,8 @@ final class AMQPClient: ProtocolClient {
     try frames.send(method, on: channel)
   }
 
-  /// Waits until the broker has processed everything sent so far. `channel.flow` has no other effect.
+  /// Waits until the broker has processed everything sent so far. `channel.flow` has no other
+  /// effect.
   private func awaitBroker() throws(EngineError) {
     var flow = AMQPWriter(20, 20)
     flow.number(1, 1)

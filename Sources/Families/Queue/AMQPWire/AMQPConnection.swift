@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// A client's connection at the broker, from `connection.open` to its end.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import QueueEngine
 
 /// Reads what frames of AMQP 0-9-1 hold.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import QueueEngine
 
 /// A request as the payload of a method frame, for the server and for the client.

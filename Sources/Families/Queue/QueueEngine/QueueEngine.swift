@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// RabbitMQ's broker: commands of sessions, the time, and the disk act on a ``Broker``.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// RabbitMQ 3.10 in one process: the `queue` family.
 public let queueEngineFamily = Family(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let queueNames = FamilyNames(
   "queue", aliases: ["rabbitmq", "rabbit", "amqp"],

@@ -1,5 +1,5 @@
 import AMQPWire
-import Core
+import EngineAPI
 import QueueEngine
 import RemoteClient
 import Samples

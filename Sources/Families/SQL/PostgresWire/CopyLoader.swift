@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The data of a COPY from the client, until all of it is there.
 final class CopyLoader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The parts of a message, in order. Numbers are big-endian, texts end with a zero.
 struct MessageReader {

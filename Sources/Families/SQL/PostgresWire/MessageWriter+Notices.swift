@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Errors and notices: fields, each a letter and a text.
 ///

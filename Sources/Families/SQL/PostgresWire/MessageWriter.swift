@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Messages: a letter, four bytes of size, the parts.
 ///

@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 import TLS
 
 /// The server's side of password authentication, by the method that a role's verifier allows.

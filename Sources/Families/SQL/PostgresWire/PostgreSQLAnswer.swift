@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// What a PostgreSQL server answers to one statement, put together as its messages come.

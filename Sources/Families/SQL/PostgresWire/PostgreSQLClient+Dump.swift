@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// `\dump` of a real database: the server's catalog writes the statements, in one snapshot.

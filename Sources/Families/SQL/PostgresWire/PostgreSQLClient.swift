@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// The client's side of PostgreSQL's protocol: simple queries and COPY, as psql has them.

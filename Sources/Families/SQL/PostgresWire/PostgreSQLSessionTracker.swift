@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// Derives a connection's ``SessionState`` from the statements that ran on it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// The options of a PostgreSQL address. As in libpq, an option overrides the same part of the

@@ -1,9 +1,9 @@
-import Core
+import EngineAPI
 import Server
 
 extension StartupRequest {
-  /// Handles SSLRequest, GSSENCRequest and CancelRequest, as a ``Service/EarlyHandler``. A client asks
-  /// for encryption before it cancels, so both must be answered while a statement is running.
+  /// Handles SSLRequest, GSSENCRequest and CancelRequest, as a ``Service/EarlyHandler``. A client
+  /// asks for encryption before it cancels, so both must be answered while a statement is running.
   static func handleEarly(at bytes: [UInt8], _ cancellations: Cancellations) -> [UInt8]? {
     guard bytes.count == 8 || bytes.count == 16, bytes[0...2].allSatisfy({ $0 == 0 }),
       bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// PostgreSQL 15's dialect in one process: the `sql` family.
 public let sqlEngineFamily = Family(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let sqlNames = FamilyNames(
   "sql", aliases: ["postgres", "postgresql", "pg", "pgsql"], clientNames: ["psql"],

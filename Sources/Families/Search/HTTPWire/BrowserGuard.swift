@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keeps web pages away from the HTTP port, which asks for no password.
 ///

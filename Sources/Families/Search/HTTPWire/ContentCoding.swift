@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// The compression of an HTTP body, as named by `Content-Encoding` and `Accept-Encoding`.
 ///

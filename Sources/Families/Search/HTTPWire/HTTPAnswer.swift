@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Answers as Elasticsearch sends them.
 enum HTTPAnswer {

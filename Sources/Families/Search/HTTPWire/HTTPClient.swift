@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// The client's side of HTTP/1.1, as far as Elasticsearch's answers need it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The head of a request of HTTP/1.1.
 ///

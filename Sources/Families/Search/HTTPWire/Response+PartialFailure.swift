@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Failures that Elasticsearch reports inside a response with a successful status.
 extension Response {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Elasticsearch 7.10 in one process: the `search` family.
 public let searchEngineFamily = Family(

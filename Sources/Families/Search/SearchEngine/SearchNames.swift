@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let searchNames = FamilyNames(
   "search", aliases: ["elasticsearch", "elastic", "es", "opensearch"],

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 import HTTPWire
 import RemoteClient
 import Samples

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The stream engine: a broker, and the producers and consumers that sessions are.

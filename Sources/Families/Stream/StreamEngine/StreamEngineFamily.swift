@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Kafka 3.7 in one process: the `stream` family.
 public let streamEngineFamily = Family(

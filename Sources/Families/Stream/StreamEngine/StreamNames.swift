@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let streamNames = FamilyNames(
   "stream", aliases: ["kafka", "ksql", "ksqldb"],

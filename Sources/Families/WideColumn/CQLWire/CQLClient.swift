@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// The client's side of Cassandra's protocol, version 4, which every release since 2.2 speaks. The

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// A message of Cassandra's native protocol.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 
 /// What version 5 puts around its messages once a connection is ready: one frame has several

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RemoteClient
 import Server
 import WideColumnEngine

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The cql engine: what was created, the trees that hold the rows, and the sessions.

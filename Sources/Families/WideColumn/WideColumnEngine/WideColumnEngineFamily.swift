@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cassandra 4.0 in one process: the `cql` family.
 public let wideColumnEngineFamily = Family(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 package let wideColumnNames = FamilyNames(
   "cql", aliases: ["cassandra"], clientNames: ["cqlsh"],

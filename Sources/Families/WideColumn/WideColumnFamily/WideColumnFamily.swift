@@ -1,6 +1,6 @@
 import CQLWire
 import ChangeCapture
-import Core
+import EngineAPI
 import RemoteClient
 import Samples
 import Topologies

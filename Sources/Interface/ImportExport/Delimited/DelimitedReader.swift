@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Reads the rows of a CSV or TSV file for `\import`, holding one chunk and one row in memory.
 ///

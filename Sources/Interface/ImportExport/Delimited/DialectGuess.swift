@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds out how a file of separated cells is written, from its beginning.
 ///

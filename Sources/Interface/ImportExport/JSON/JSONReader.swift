@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads rows of JSON: an array of objects, objects one after the other (JSON Lines), or one.
 ///

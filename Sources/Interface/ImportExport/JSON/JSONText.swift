@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cells that are JSON.
 enum JSONText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the bytes beyond ASCII of a text are, where it is not all UTF-8: a few damaged characters,
 /// letters of western Europe, or those of another script.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text of a source in UTF-8, whatever a byte order mark at its beginning, or who reads it,
 /// says it is in.

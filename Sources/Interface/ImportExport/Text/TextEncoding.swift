@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How the characters of a text are written as bytes.
 public enum TextEncoding: String, CaseIterable, Sendable {

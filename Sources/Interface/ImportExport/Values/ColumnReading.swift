@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How the cells of a column are read.
 struct ColumnReading: Equatable {

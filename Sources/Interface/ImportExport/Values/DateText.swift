@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Dates and times as people and programs write them.
 ///

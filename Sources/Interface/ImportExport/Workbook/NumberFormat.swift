@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// What the number format of a cell makes of its number: whether people see a date there.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// An Excel workbook: what its sheets share.
 ///

@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// A ZIP file that is in memory: names, and what is packed under them.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Writes rows so that ``TableFile`` reads the same from them.
 public protocol TableWriter: AnyObject {

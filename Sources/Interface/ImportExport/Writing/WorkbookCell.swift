@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Encodes values as the cells of a worksheet.
 ///

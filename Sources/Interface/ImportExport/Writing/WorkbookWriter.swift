@@ -1,6 +1,6 @@
 import Compression
-import Core
 import DataFormats
+import EngineAPI
 
 /// Writes rows as an Excel workbook with one sheet.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// Writes a lesson's transcript: at once, or as fast as somebody would type it and others can read.

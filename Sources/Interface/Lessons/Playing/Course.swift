@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Shell
 
 /// The lessons of a folder, in the order in which they build on each other.

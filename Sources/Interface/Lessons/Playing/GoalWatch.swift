@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Follows a learner to a goal: looks after every statement what the checks see by now.
 struct GoalWatch {

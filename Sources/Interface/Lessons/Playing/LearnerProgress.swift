@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Shell
 
 /// How far a learner has come, in a file with a line for each lesson:

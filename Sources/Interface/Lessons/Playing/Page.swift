@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// What a learner looks at: text that stops before it scrolls away unread.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// Markdown as a terminal shows it: paragraphs broken to its width, `**strong**` and `` `code` ``

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands between the first two lines `---`: a name and a value a line.
 struct FrontMatter {

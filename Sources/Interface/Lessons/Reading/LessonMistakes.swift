@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is wrong with a lesson's file, each with its line.
 public struct LessonMistakes: Error, Equatable {

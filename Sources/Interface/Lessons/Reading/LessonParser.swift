@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a lesson's file line by line. It goes on after a mistake, so that all are told at once.
 ///

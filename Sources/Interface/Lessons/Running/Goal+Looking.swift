@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Goal {
   /// What the checks of a goal see of a state.

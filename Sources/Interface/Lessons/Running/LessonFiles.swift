@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Shell
 
 /// The files of a lesson, which may come from anyone and runs some statements unseen. It can read

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Shell
 
 /// Read-only files whose contents are compiled into the program.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Shell
 
 /// `loupe test` and `loupe run` for lessons: files in, text and a status out.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Plays a lesson and compares everything that it promises.
 ///

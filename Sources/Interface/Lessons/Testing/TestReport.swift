@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// What came of testing lessons, for programs that read JUnit's XML: a suite a lesson, a case a
 /// step.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the editor knows of the statement that is being typed now.
 struct Editing {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Tab.
 extension LineEditor {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the editor shows.
 extension LineEditor {

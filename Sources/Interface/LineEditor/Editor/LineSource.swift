@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the editor asks while a person types. Implemented by the shell.
 public protocol LineAssistant: AnyObject {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A huge paste that stands in the text but is shown as a chip: `▣ pasted 62 lines, 1.1 KB`.
 ///

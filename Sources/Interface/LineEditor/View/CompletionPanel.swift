@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Lists what could be typed below the statement.
 enum CompletionPanel {

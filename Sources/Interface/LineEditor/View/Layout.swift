@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the editor shows, before it is cut into rows.
 struct EditorView {

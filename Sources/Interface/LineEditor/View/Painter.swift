@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns layouts into the bytes that bring a terminal from the last painted screen to the next.
 ///

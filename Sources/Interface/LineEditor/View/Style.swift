@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a part of the painted screen is; the ``Palette`` knows how that looks.
 enum Style: Hashable, Sendable {

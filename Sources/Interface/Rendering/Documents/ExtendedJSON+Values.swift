@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values with all their types, as JSON and back.
 extension ExtendedJSON {

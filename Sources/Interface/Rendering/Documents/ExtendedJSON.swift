@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// MongoDB's types inside JSON: an object with one member whose name begins with `$`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// JSON over several lines, for people: two blanks a level, short arrays of plain values on one
 /// line.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// Writes documents: as `mongosh` does on a terminal, as relaxed Extended JSON elsewhere, one a

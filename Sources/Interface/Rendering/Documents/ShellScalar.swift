@@ -1,6 +1,6 @@
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 
 /// Values without parts, as one types them in `mongosh`.
 enum ShellScalar {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Documents as `mongosh` shows them.
 ///

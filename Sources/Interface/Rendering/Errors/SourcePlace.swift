@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A span of a statement as a screen shows it: one line, and columns in it.
 ///

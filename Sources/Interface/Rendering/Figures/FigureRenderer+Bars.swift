@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// A bar a line, all of one length, each with its text behind it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// A line for each lane: points and stretches at their places, labels where there is room.

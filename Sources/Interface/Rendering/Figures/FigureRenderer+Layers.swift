@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// A level a line, branches between them, a mark under the marked leaf.

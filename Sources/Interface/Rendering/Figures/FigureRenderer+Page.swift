@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// Bytes a line.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// A ring cut open at 0, and under it its arcs with their shares.

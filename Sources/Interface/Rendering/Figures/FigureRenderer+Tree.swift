@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension FigureRenderer {
   /// A label with its children below.

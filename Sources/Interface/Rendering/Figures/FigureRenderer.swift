@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// A figure as measured lines, before colour.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An HTML table; every text is escaped.
 struct HTMLRows: RowWriter {

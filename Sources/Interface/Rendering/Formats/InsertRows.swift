@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows as SQL that inserts them.
 ///

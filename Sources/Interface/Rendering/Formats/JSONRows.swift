@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows as JSON objects: one array (`json`), or one object a line (`jsonl`).
 ///

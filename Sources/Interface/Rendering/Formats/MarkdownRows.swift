@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A table in Markdown, as GitHub reads it.
 struct MarkdownRows: RowWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// Writes a table in the chosen format, and its tag where a person reads it.

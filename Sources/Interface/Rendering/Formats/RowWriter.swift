@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A format that writes rows one by one as they come.
 protocol RowWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Tab-separated values with a header: what scripts get.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows as people read them: without the quotes in columns that are `quoted`, and with literals of
 /// the family's language in those that have a shape.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One line a cell, a rule before each row.
 ///

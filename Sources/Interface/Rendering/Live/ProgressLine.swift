@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line that tells how far some work has come: for standard error, on a terminal.
 ///

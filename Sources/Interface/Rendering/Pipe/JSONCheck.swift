@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Tells whether a text is one JSON value on one line: what is can be sent as it stands.
 struct JSONCheck {

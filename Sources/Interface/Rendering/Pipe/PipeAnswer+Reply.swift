@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension PipeAnswer {
   /// A RESP reply as JSON, with nothing lost: what JSON lacks is an object of one member that names

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Outcomes as text at once, without a tree of values between: most answers are rows, and rows may
 /// be many.

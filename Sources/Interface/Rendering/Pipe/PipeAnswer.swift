@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Outcomes, errors and pushes as the JSON of the pipe protocol (`conformance/pipe-protocol.md`).
 ///

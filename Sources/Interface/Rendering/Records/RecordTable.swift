@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Objects as rows: a column for each member that any of them has, in the order of first
 /// appearance.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// An outcome on one line: the cells of a row apart by ` | `, rows and lines by `; `.

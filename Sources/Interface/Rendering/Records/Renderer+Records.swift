@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// Writes records: a table for people and for the formats that are tables, else one JSON object a

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The first and the last elements of a list, as many as a window has room for, as lines.
 struct ListEnds {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Replies as programs read them, without a line feed at the end.
 struct PlainReply {

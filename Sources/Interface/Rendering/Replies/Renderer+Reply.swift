@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// Writes a RESP reply as `redis-cli` does.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Replies as a person reads them in `redis-cli`.
 ///

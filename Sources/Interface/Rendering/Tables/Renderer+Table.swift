@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Renderer {
   /// Rows that are looked at before the width of the columns is settled.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that are kept while they are shown, so that `\last` can show them again.
 public protocol RepeatableRows: RowSource {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A cell as lines of visible text.
 struct TableCell {

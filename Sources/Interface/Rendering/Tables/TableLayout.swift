@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How wide each column of a table is, and how many columns are shown.
 ///

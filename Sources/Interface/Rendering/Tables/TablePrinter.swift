@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes the lines of a table whose layout is settled.
 struct TablePrinter {

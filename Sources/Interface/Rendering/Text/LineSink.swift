@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Collects bytes and hands them to an output a few KiB at a time: many small appends, few writes.
 struct LineSink {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line of pieces with roles: measured and cut before it is coloured.
 struct StyledLine: Equatable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes output safe for a terminal without changing its layout: line feeds and tabs stay, and any
 /// other control character or invalid UTF-8 becomes an escape such as `\x1b`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Text in which nothing is invisible or steers the terminal.
 ///

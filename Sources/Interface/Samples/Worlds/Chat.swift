@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rooms, who is in them, and what was said.
 package struct Chat {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Names that samples draw from.
 package enum People {

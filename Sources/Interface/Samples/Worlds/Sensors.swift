@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Five sensors that read temperature and humidity every five minutes, for a day.
 package struct Sensors {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A shop: of its customers some order often and some never.
 package struct Shop {

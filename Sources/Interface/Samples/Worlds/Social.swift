@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// People who follow each other, and what they post.
 package struct Social {

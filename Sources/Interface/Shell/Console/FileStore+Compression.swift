@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// Data files, which may be compressed with gzip or Zstandard.
 extension FileStore {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// Files that people name: scripts to run, recordings to write. The shell itself opens none.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// How far a long script has come: a line on standard error, if that is a terminal.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The errors that only the shell reports.
 extension EngineError {

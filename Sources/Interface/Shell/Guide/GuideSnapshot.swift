@@ -1,5 +1,5 @@
-import Core
 import Demos
+import EngineAPI
 import Workbench
 
 /// A table of the guide as it is drawn. Only families that are there lead anywhere.

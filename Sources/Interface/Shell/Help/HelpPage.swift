@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// A page of help: lines of words.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// Answers `\help TOPIC`: from the table of commands, the manuals of the families, and the keys of

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// What a person types at the prompt, made into what runs.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Characters that nobody sees and no language takes, as web pages, word processors and terminals
 /// put them into what people copy.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 import Simulation
 import Topologies

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// A command of the workbench, typed behind a backslash: what it does and what is said about it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 import Rendering
 import Workbench

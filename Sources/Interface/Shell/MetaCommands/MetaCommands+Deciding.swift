@@ -1,5 +1,5 @@
-import Core
 import Demos
+import EngineAPI
 import Simulation
 import Workbench
 

@@ -1,6 +1,6 @@
-import Core
-import Workbench
 import ChangeCapture
+import EngineAPI
+import Workbench
 
 extension MetaCommand {
   /// `\flow`: what changes in one family changes in others.

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import EngineHost
 import Workbench
 

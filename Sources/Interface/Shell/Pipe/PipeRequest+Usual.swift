@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The request that programs send most, read without a tree of values between.
 extension PipeRequest {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Workbench
 
 /// One line of the pipe protocol, read.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// What a request came to, before it is written.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import ImportExport
 
 /// Reads a stream in 64 KiB pieces and finds its lines, without a `String` or a copy for each.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Rendering
 
 /// A long file that is run at the prompt: answers are not shown, only what it did at its end.

@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 import Workbench
 
 /// Picks the family for a script from its file extension.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Variables of scripts, put into statements as psql does it.
 ///

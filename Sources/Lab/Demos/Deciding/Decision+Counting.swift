@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 import Topologies
 
 /// How many records a family has, and how soon its other machines know of them.

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// Recommends a family for an application by running a sample of its workload.
 ///

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// What makes entries leave a cache by themselves: time, or a want of room.
 enum CacheLimit: Hashable {

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 import Simulation
 
 /// Caches whose entries leave by themselves: what each limit costs in hits, and in wrong prices.

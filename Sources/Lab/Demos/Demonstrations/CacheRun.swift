@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// Clients that read and write prices through a cache in kv, in front of a table of sql. Each does
 /// a statement at a time, and whose turn it is, is drawn.
@@ -88,7 +88,7 @@ struct CacheRun {
 
   // Steps.
 
-  private func price(_ outcome: Core.Outcome) -> Int? {
+  private func price(_ outcome: EngineAPI.Outcome) -> Int? {
     guard case .reply(.bulk(let digits)) = outcome else { return nil }
     return Int(String(decoding: digits, as: UTF8.self))
   }

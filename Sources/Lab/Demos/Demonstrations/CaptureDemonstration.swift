@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 import Simulation
 
 extension Demonstration {

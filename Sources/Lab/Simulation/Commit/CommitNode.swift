@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A coordinator or participant in two-phase commit with presumed abort.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Paxos Commit: acceptors agree on each participant's vote, so a second leader can finish a
 /// transaction whose first leader crashed.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node of a saga: a journey booked step by step, each of which can be taken back. No lock is
 /// held from one step to the next.

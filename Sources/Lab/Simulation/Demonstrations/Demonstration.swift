@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Something that distributed systems do, shown by letting it happen.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Demonstration {
   static let paxosDemonstration = Demonstration(

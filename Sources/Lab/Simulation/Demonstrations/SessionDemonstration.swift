@@ -1,5 +1,5 @@
-import Core
 import ConsistencyCheckers
+import EngineAPI
 
 extension Demonstration {
   static let sessionDemonstration = Demonstration(

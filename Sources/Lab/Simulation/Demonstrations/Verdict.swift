@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a checker found, next to what had to come out.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The errors of the cluster lab itself. Those of databases stand with ``ReplicationErrors``.
 extension EngineError {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Something that is done to a cluster, as it is typed at the prompt and stands in schedules.
 package enum Fault: Equatable, Sendable {

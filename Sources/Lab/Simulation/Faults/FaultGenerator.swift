@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Draws schedules of faults.
 ///

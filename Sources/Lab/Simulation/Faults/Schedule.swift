@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All that decides a run: written down, it plays again exactly.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An orchestrator, its hot copy, and the machines that they watch over.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Machines that break and are mended, for many years: how often a spare one is there.
 struct FleetYears {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How sure one can be that a node is down, from how long nothing has come of it and how often
 /// something did before.

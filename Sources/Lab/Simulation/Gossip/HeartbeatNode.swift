@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node that counts its own heartbeats and passes on those of all others, as Cassandra's do: who
 /// is down is a matter of how long no new heartbeat has come, and each node judges by itself.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A rumour among nodes that talk in rounds: who knows it tells some others, drawn at random.
 ///

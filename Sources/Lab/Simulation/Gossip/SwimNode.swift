@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node that knows who else is there, without anybody who keeps a list.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How nodes watch over each other; as memberlist does in a local network.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node outside of the simulator: its timers run by a real clock, and what it says goes wherever
 /// its host sends it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the entries of a log come to: a store of keys with values, of lists, or of logs, as a
 /// workload of Maelstrom wants it. Every node does the same entries in the same order.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node of this module behind the protocol of Maelstrom, a workbench that tries out distributed
 /// systems: a JSON object a line, from clients and from other nodes.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Raft's messages as lists: `["vote", 3, 12, 2, true, false]`; the term comes behind the name.
 ///

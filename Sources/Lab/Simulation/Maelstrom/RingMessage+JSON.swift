@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The messages of a ring as lists: `["store", 12, 0, {"set": [1, 2]}]`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Single-decree Paxos: each node is a proposer and an acceptor, and learns its own result.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A Raft RPC or its response (Figure 2), sent as a one-way message.
 package struct RaftMessage: Equatable, Sendable {

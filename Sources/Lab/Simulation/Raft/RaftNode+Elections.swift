@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension RaftNode {
   /// Randomized election timeouts make split votes rare (§5.2).

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A Raft server: it replicates a log through one elected leader per term.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A replica's versioned value for one key (Dynamo §4.4).
 ///

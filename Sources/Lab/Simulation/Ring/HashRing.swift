@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Consistent hashing: each node owns some tokens on a ring, and a key belongs to the node with the
 /// next token (Dynamo §4.2).

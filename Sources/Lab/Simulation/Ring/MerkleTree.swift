@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The range of the ring that one Merkle tree node covers. Level 0 is the whole ring.
 package struct MerkleRange: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A message between ``RingNode``s. Section numbers refer to the Dynamo paper.
 package enum RingMessage: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension RingNode {
   /// The cells of the keys that both nodes replicate.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension RingNode {
   /// Coordinates a get or put: contacts the first N nodes of the key's preference list (§4.3) and

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node of a Dynamo-style leaderless store. Any node can coordinate a request.
 ///

@@ -1,5 +1,5 @@
-import Core
 import ConsistencyCheckers
+import EngineAPI
 
 /// What clients asked for and were told: what checkers judge, and nothing else.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Random schedules, one after the other, until their number is through: `\shake`.
 public struct NemesisReport: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a network is on the day of a trial: what is right must not depend on it.
 struct NetworkProfile: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Raft and its relatives under faults: the five properties after every step, what clients saw, and
 /// whether everybody agrees in the end.

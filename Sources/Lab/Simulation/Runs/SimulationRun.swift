@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Clients that use a cluster while faults happen to it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a trial is of: a protocol, and a fault of its programmer, if one is wanted.
 struct SimulationSubject: Equatable, Sendable, CustomStringConvertible {

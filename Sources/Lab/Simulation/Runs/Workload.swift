@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What clients of a trial do.
 struct Workload: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A part of the keys moves from one shard to another, while clients go on.
 ///

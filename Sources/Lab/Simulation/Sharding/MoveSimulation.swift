@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys that move while clients write, and a node that loses power in the middle of it.
 struct MoveSimulation {

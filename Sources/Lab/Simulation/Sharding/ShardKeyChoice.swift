@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What operations of an application touch, if its rows are spread by one column or another.
 struct ShardKeyChoice: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Draws numbers of which the first come far more often than the others: the n-th so often that its
 /// share is `1/n` of that of the first. Words, cities and celebrities are spread so.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How long something takes: a distribution to draw from.
 package indirect enum Latency: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node with what belongs to its machine: disk, clock, timers.
 package struct Member<Node: NodeLogic>: Sendable {

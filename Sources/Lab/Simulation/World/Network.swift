@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The links between nodes, one for each direction.
 ///

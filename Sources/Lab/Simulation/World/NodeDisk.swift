@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node's log on a disk that may lose power.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One node of a protocol: a value that is told what happens and says what it wants done.
 ///

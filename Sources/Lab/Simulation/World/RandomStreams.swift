@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A generator for each concern: one more draw in one of them moves nothing in the others, which
 /// shrinking a schedule depends on.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Lets a person stop whatever simulates. Worlds are made deep inside of what is shown, so they
 /// find the flag here.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A moment of simulated time, counted from the beginning of the simulation, or a stretch of it, in
 /// nanoseconds.

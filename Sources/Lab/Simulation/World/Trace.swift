@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What happened in a world: a hash of everything, and, where somebody reads it, words.
 package struct Trace: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A simulated cluster: nodes with their disks and clocks, the network between them, and time.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The replicas that must answer a request in a leaderless cluster.

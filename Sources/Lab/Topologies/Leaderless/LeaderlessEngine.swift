@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Runs a family on several nodes without a leader, with quorum reads and writes.

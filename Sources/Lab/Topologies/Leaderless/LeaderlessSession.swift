@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// A client of a leaderless cluster. One node coordinates all of its requests.

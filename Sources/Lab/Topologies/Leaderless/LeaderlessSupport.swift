@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A family's support for `\topology FAMILY quorum`.
 package struct LeaderlessSupport: Sendable {

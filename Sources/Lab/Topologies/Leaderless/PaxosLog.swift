@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Orders lightweight transactions by running one Paxos instance for each slot of a log.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What clients have set, for the node that serves them next.
 struct ClientSessionState {

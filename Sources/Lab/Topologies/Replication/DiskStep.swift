@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Something that was done to a disk.
 enum DiskOperation: Equatable, Sendable {

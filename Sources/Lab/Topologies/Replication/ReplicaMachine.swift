@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a node has besides its part of the protocol: a disk with what was committed, and an engine
 /// over a copy of it while somebody asks one.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// What of the log is on the environment's disk.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Nodes that come and go while the cluster runs.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// What the nodes told each other for a statement.

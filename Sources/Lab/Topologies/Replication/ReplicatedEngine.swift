@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Runs a family on several nodes with one leader, by replicating the leader's disk writes.
@@ -7,8 +7,8 @@ import Simulation
 ///                                                       └──► followers' disks
 ///
 /// The nodes communicate over a simulated network, so the same statements always give the same
-/// result. Faults are statements too (``ClusterSession``), which makes `\undo`, `\fork` and `\prove`
-/// work as they do on a single engine.
+/// result. Faults are statements too (``ClusterSession``), which makes `\undo`, `\fork` and
+/// `\prove` work as they do on a single engine.
 ///
 /// Invariants:
 /// 1. A node's disk holds the committed entries, in log order.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A client of one node (`kv@n2`, `kv/B@n2`), or of the current leader.
 final class ReplicatedSession: Session {

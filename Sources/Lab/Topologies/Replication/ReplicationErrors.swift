@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The errors of a cluster. A family replaces the codes and messages with its real system's.
 package struct ReplicationErrors: Sendable {

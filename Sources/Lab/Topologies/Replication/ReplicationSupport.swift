@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a cluster needs to know about a family's language and defaults.
 ///

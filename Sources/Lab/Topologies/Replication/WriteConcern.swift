@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// What a write waits for before it is answered.

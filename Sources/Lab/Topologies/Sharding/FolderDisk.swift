@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The files of a disk whose names begin alike, as a disk of their own: several shards keep their
 /// files in one folder.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An engine over a copy of a shard's disk, in which rows of several shards are put together to run
 /// a statement over them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Answers of several shards as one.
 extension Outcome {

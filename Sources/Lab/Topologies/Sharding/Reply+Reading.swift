@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Reply {
   package var elements: [Reply] {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The way of a statement: which shards had a part in it, and what came from them.

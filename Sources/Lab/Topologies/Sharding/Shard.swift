@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One of several databases that together hold all rows: a disk, and an engine while its node runs.
 package final class Shard {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// A client of a family that is spread over shards: what it has set, and where its transaction is.

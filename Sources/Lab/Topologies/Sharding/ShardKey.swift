@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a row is spread by: the value of its sharding key, as its database writes it.
 package struct ShardKey: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Which shard has which rows.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// A family's support for `\topology FAMILY sharded`.

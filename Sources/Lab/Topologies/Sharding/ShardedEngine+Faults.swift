@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Nodes that go down and come back.

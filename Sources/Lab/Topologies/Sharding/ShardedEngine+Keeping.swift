@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// What is on the environment's disk besides the shards' files.

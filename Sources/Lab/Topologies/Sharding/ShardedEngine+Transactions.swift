@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Transactions over several shards: two-phase commit with the engines' own locks.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Partitions a family's rows over several engines by a shard key.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// A client of a sharded family, connected through the router or to one shard (`kv@n2`).

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// By what the rows of a family are spread: the settings of `\topology FAMILY sharded`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Transactions over several shards, and for how long each of them has kept its locks.

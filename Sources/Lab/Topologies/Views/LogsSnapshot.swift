@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The logs of all nodes: `\view replication`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The nodes of a cluster: `\nodes`.

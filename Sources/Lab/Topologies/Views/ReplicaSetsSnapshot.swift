@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The nodes of a cluster without a leader, and which writes each has.

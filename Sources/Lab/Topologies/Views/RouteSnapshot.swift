@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Which shards had a part in a statement, and what came from them: `\why`.

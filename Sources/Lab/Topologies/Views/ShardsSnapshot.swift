@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// The shards of a family: what each has, and how much it is asked for. `\nodes`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Simulation
 
 /// Shards that gave a part to a new one, or all to another one: phase by phase.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Members, and calls of them.
 extension Compiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading and setting variables.
 extension Compiler {

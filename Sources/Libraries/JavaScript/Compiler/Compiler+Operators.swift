@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Operators.
 extension Compiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Assignments: to names, to members, and by patterns.
 extension Compiler {

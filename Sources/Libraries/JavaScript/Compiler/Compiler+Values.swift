@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values of every kind.
 extension Compiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns statements into closures that run them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a statement typed at a prompt ends: at `;` or the end of a line, when all brackets are
 /// closed and neither side of the line's end leaves something open.

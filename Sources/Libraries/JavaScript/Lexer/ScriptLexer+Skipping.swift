@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a lexer passes over as a whole.
 extension ScriptLexer {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cuts a script into tokens, one when asked.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `Date`. Its clock is the environment's, its time zone UTC.
 extension Realm {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Moments as scripts write and read them. The only time zone is UTC, so that answers repeat.
 public enum DateText {

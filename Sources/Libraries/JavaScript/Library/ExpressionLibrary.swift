@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// The compiled pattern and the flags of a `RegExp`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `JSON`.
 extension Realm {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `Math`.
 extension Realm {

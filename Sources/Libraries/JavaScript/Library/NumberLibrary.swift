@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `Number`, `BigInt`, `Boolean`, `Symbol`, `Math` and errors.
 extension Realm {

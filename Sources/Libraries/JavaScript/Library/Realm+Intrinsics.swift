@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The library: every prototype, and the global names that scripts expect.
 extension Realm {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands behind a backslash in a text.
 public enum ScriptEscape {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Texts with their escapes resolved.
 extension ScriptParser {

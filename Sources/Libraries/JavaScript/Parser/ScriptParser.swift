@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads literals that are data alone into a form of the host's.
 public protocol LiteralReader: AnyObject {

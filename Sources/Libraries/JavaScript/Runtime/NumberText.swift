@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers as texts, and texts as numbers.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Calls and `new`.
 extension Realm {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One type of value as another.
 extension Realm {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// New objects and errors.
 extension Realm {

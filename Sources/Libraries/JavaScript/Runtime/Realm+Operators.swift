@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Operators between two values, where numbers alone don't do.
 extension Realm {

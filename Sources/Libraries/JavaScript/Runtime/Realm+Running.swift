@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Scripts as a whole.
 extension Realm {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A world of its own for scripts: global names, the library's prototypes, and what runs in it.
 ///

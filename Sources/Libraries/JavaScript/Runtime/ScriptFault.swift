@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Why a script does not go on.
 public enum ScriptFault: Error {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An object of a script: properties in their order, a prototype, and what kind of object it is.
 public final class ScriptObject {

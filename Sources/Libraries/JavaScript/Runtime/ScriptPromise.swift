@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value that a script may only have later. Here all that can settle it has run when the
 /// statement ends.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A script without its data: `db.a.find({n: 5})` and `db.a.find({n: 6})` have the same shape.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value of a script.
 ///

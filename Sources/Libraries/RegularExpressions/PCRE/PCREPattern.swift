@@ -1,5 +1,5 @@
 import CPCRE2
-import Core
+import EngineAPI
 
 /// A regular expression that the PCRE2 library matches, in any dialect but PostgreSQL's.
 ///

@@ -1,5 +1,5 @@
 import CPCRE2
-import Core
+import EngineAPI
 
 /// Runs one pattern over one subject, within the limits and the statement's budget.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs automata over one text: all states at once, character by character.
 ///

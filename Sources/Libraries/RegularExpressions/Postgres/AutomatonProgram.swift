@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A regular expression as a non-deterministic automaton.
 ///

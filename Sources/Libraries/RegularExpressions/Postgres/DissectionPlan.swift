@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The parts of an expression whose places in the text matter, with automata that find them.
 struct DissectionPlan: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds what the groups of an expression matched, once the whole match is known.
 ///

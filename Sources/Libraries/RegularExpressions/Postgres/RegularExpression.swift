@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A regular expression in PostgreSQL's dialect. All other dialects use ``PCREPattern``.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The regular expressions that a session compiled last.
 public struct RegularExpressionCache {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `[…]` and what stands after a backslash.
 extension RegularExpressionParser {

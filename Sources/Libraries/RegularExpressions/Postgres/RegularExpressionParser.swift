@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a regular expression in one of PostgreSQL's flavors.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Takes numbers and byte strings off the front of bytes that may be damaged: nil where they end
 /// too soon.

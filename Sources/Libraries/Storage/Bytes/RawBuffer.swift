@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Bytes in raw memory that grow at the end. A plain value without an owner: whoever made it frees
 /// it.

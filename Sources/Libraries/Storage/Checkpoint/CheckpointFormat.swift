@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A checkpoint file that recovery has loaded.
 public struct Checkpoint: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a checkpoint chunk by chunk.
 struct CheckpointReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes a checkpoint under its temporary name. Records are grouped into chunks; a chunk holds
 /// records of one kind and starts with that kind's number. The layout is in ``CheckpointFormat``.

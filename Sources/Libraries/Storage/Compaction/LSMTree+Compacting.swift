@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A compaction under way.
 struct CompactionWork {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A flush or compaction under way: reads sources in order, drops what nobody needs, writes tables.
 /// Advances in slices; nothing of it counts before its tables are in the manifest.

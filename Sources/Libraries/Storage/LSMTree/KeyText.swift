@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How keys are written in views: what an engine passes if it knows better than bytes.
 public typealias KeyText = ([UInt8]) -> String

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// Writes the memtable to a table, to the end. Nothing if it is empty.

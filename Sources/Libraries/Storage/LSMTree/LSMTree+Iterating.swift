@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// An iterator over the tree as it is now, or was at a view.

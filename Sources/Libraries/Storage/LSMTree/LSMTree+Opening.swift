@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// Opens a tree, empty if there is none, and brings back what its log holds.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// Lets a write pay for flushes and compactions, and makes room in the memtable.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// The value of a key; nil if it is not there, or deleted, or expired.

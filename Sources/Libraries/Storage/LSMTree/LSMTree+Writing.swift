@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTree {
   /// Applies a batch: all of it, or after an error nothing.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A log-structured merge tree: an ordered map from byte strings to byte strings, larger than
 /// memory.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LSMTreeSnapshot {
   /// Tables of a level below 0 that are drawn one by one; more are drawn as the stretch they cover.

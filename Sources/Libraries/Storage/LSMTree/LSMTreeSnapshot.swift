@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An LSM tree at one moment: what `\view lsm` draws.
 public struct LSMTreeSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which tables a tree consists of, and from where its log is needed: a log of edits, and a file
 /// that names the edit to begin with.

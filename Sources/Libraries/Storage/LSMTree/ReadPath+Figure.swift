@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ReadPath: Snapshot {
   /// The path in one line: `mem ✗ → #18 bloom ✗ → #17 bloom ✓ 1 block … not there (false

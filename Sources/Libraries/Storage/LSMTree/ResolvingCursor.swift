@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns the merged versions of keys into the keys that a reader sees: what an ``LSMIterator``
 /// moves.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A cell as a tree with ``MergeRule/cell`` stores it: what the value of an entry looks like.
 ///

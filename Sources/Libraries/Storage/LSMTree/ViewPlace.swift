@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where the owner of a tree shows it, and how it is written to: with that the claims of its views
 /// can be tried.

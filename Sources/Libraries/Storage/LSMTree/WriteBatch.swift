@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes that happen together or not at all: one record of the log.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The checksum of any stretch of some bytes in constant time, after one pass over all of them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Figure {
   /// A row of a log's view, and whether the record would survive a power cut.

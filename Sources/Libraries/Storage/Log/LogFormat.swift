@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a log segment looks on disk. Integers are little-endian.
 ///

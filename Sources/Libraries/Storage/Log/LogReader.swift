@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the records of one segment in order, and says how it ends.
 struct LogReader {

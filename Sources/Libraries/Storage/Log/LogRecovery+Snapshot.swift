@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension LogRecovery.Cut {
   /// What was thrown away, and why.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A write-ahead log at one moment: what `\view wal` draws.
 public struct LogSnapshot: Snapshot {

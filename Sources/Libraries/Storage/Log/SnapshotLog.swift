@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a ``SnapshotLog`` keeps: all of it is in memory, and changes by records.
 public protocol LoggedStore: AnyObject {

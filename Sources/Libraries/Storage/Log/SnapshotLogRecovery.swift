@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What opening a ``SnapshotLog`` found.
 public struct SnapshotLogRecovery: Snapshot {

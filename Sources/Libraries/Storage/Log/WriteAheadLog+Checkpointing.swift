@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The limits that determine when a log is written, synced and checkpointed.
 public struct LogPolicy: Sendable {

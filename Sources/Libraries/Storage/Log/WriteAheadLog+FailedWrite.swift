@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Going on after a write that the disk refused for want of room.
 extension WriteAheadLog {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading what has been written, for whoever follows the log.
 extension WriteAheadLog {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What opening a log found.
 public struct LogRecovery: Equatable, Sendable {

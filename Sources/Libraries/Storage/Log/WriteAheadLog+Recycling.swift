@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Making segments and putting them away.
 ///

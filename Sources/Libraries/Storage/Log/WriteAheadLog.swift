@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An append-only log of records, each durable before what it describes is acknowledged.
 ///

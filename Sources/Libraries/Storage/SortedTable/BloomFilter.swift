@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Says of a key that it is certainly not in a table, or may be.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the bloom filters say of one key: what `\view bloom KEY` draws.
 public struct BloomSnapshot: Snapshot {

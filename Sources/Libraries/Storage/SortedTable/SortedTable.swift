@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A table on disk, open for reading: an ordered file of entries that never changes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes a table, entry by entry in order. The other side of ``SortedTable``; format:
 /// ``TableFormat``.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A sorted table, and one of its blocks down to the bytes: what `\view sstable` draws.
 public struct SortedTableSnapshot: Snapshot {

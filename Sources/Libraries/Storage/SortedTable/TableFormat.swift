@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a sorted table looks on disk. Integers are little-endian, varints as in `Varint`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads and checks the parts of a table. Nothing it reads is believed before its checksum is
 /// right.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineHost {
   /// A host of its own that stands where this one does, open sessions with their transactions too.

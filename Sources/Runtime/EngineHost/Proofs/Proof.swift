@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An experiment that was run: what came out of each step, beside what had to.
 public struct Proof: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension UndoHistory {
   /// One event, decoded.

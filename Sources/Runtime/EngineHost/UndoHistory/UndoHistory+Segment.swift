@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension UndoHistory {
   /// What the user did that began a segment: `\crash`.

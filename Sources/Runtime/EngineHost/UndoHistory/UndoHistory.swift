@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What has been done to one engine: images of its disk and the statements after each.
 ///

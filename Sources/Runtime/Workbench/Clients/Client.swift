@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// An external program connected to one family, with its sessions and statement statistics.

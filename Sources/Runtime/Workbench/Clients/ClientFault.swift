@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A fault that `\fault` injects once, at the nth matching request or connection of a family.
 package struct ClientFault: Equatable {

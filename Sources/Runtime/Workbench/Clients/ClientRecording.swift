@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Converts client requests to script lines that replay them.
 ///

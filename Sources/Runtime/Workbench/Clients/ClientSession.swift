@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// An engine session of an external client, and the statement that it is blocked on, if any.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// A family's data as it was when the first client asked for this copy.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Selects the family, session and node for a line from its first word.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An engine that forwards statements to a remote server instead of running them in this process.
 public protocol RemoteEngine: Engine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 
 /// A real server that a family is connected to. The family's own engine stays beside it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `\fault` needs to make an injected error look like the real system's.
 package struct FaultSupport: Sendable {

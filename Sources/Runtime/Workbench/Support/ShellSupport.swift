@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the shell needs to know about a family to greet users and to give them hints.
 package struct ShellSupport: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\why` behind a statement that failed: what it said, and at which place.
 struct FailureSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 import Rendering
 import TestKit
@@ -107,7 +107,7 @@ import Testing
   /// A document that writes itself gives the text that its parts would give.
   @Test func `documents are shown the same with and without their parts`() throws {
     let renderer = Renderer(Presentation(format: .json))
-    func text(_ value: Core.Value) throws -> String {
+    func text(_ value: EngineAPI.Value) throws -> String {
       let output = TextBuffer()
       try renderer.render(.value(value), to: output)
       return output.text

@@ -1,6 +1,6 @@
-import Core
-import GraphEngine
+import EngineAPI
 import EngineHost
+import GraphEngine
 import Testing
 
 /// Free memory differs between a statement and its replay.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import EngineHost
 import TestKit
 import Testing

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Testing
 
 @testable import SQLSyntax

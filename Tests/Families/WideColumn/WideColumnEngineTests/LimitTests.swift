@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 import TestKit
 import Testing

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A small family that has what the shell must cope with, and nothing else: line- or `;`-ended
 /// statements,

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 final class ToySession: Session, Prompting {
   let name: String

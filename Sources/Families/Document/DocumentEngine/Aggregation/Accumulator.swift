@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Gathers one field of all groups.
 protocol Accumulator: AnyObject {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the accumulators of `$group` and of windows: `{total: {$sum: "$price"}}`.
 struct AccumulatorParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$bucketAuto`: as many documents in each bucket as can be, equal values together.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `db.c.watch()`: changes as they happen, from the log of operations.
 ///

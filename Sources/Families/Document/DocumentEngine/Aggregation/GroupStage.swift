@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$group`: documents with the same key become one.
 final class GroupStage: Stage {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds the documents of another collection whose field equals that of a document: what `$lookup`
 /// and `$graphLookup` do for each of theirs.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers encoded keys as they first come: 0, 1, 2, … What groups and joins find equal values by.
 ///

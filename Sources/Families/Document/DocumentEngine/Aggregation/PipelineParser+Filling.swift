@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$densify` and `$fill`: what is missing in a series.
 extension PipelineParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$group` and what is made of it.
 extension PipelineParser {

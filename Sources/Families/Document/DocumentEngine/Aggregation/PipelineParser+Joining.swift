@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Stages that look at other collections, or at the same documents several times.
 extension PipelineParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Stages that change one document at a time.
 extension PipelineParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where the documents of a pipeline come from.
 extension PipelineParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$setWindowFields`: values over the neighbours of a document.
 extension PipelineParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$out` and `$merge`: results that become documents of a collection.
 extension PipelineParser {

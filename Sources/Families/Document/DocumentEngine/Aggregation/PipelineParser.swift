@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes stages of a pipeline as users write it.
 ///

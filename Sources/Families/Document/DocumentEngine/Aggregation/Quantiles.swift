@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `$median` and `$percentile` ask for: `{input: "$price", p: [0.5, 0.9], method:
 /// "approximate"}`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All collections by their names. A transaction has a copy.
 final class Catalog {

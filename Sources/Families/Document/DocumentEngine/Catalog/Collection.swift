@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The documents of a collection with its indexes, or a view.
 ///

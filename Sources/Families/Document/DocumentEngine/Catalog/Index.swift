@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An index with its keys.
 struct Index {

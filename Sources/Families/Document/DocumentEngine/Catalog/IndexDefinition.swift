@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an index is, as `createIndexes` was told.
 final class IndexDefinition {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes the keys that a document has in an index.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A collection's full name: `test.users`.
 package struct Namespace: Hashable, Comparable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// Keys of `{"$**": 1}`: each value below the root has one that begins with its path.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Users and roles. They are kept and told, as on a server without access control, and open or
 /// close nothing.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands about the server, its clients and their transactions.
 enum Administration {

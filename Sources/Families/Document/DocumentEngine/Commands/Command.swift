@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One command while it runs: what was asked, by whom, and what it may use.
 final class Command {

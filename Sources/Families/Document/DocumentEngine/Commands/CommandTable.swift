@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The commands by their names.
 enum CommandTable {

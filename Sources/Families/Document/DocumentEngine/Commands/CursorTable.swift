@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Answers that clients have not taken whole yet.
 struct CursorTable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A period in which the TTL monitor would find nothing, unless the data changes.
 struct ExpiryIdlePeriod {

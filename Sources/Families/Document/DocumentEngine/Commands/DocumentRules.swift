@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What every document must obey that is stored.
 enum DocumentRules {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `explain`: the plan of a query, and what running it cost.
 ///

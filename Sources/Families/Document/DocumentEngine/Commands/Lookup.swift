@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `{_id: 5}`, the commonest of all queries: it needs no plan, and no test of what it finds.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `db.setProfilingLevel()`: the commands that ran, or those of them that took long.
 struct Profiler {

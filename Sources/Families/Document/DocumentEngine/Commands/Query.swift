@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query on one collection, from its parts to a stream of documents.
 struct Query {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `find`, `aggregate`, `count`, `distinct`, and cursors.
 enum Reading {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `collStats`, `dbStats`, `serverStatus`: sizes and counts.
 enum Statistics {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `find` with `tailable`: the documents of a capped collection, and those that will be added.
 final class TailSource: BatchSource {

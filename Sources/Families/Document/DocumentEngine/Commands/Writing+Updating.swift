@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `update` and `findAndModify`.
 extension Writing {

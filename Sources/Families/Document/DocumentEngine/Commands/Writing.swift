@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `insert`, `update`, `delete`, `findAndModify`.
 enum Writing {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Defining {
   private static let indexOptions: Set<String> = [

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands that make and change collections and indexes.
 enum Defining {

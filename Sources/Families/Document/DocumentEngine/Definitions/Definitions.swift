@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes, changes and removes collections and indexes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MongoDB's error codes, those that this engine gives.
 ///

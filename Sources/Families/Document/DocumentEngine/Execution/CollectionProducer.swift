@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What reading a collection has cost so far: `explain` and the profiler tell it.
 final class ReadingCounts {

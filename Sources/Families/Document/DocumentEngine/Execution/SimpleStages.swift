@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$match`
 final class MatchStage: Stage {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The order that `sort` asks for.
 struct SortPattern {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One step of a pipeline. Documents are handed from stage to stage as they lie, and copied only by
 /// those that keep them.

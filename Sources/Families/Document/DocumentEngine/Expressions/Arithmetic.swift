@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sums and products of numbers of any type: the result has the widest type of both, and a wider
 /// one where it would not fit.

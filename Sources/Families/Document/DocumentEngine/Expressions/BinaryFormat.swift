@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Bytes as text, by the `format` that `$convert` is told.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Calls a function that a user wrote, with `this` and arguments.
 typealias ScriptFunction =

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Values of one type made into another: `$convert` and its short forms.
 ///

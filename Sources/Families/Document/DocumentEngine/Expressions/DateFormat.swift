@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Writes moments by a format: `%Y-%m-%d`.
 ///

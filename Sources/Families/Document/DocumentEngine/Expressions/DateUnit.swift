@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Steps through time: what `$dateAdd`, `$dateDiff` and `$dateTrunc` count in.
 ///

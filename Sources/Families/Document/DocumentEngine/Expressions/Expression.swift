@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Gives the value of an expression for a document; nil where there is none.
 typealias Evaluator = (_ scope: ExpressionScope) throws(EngineError) -> BSONValue?

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Comparisons, bits and types.
 extension ExpressionLibrary {

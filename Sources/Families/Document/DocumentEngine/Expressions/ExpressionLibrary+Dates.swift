@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Parts of moments: `{$year: "$at"}`, `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
 extension ExpressionLibrary {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Documents, and what looks at many values at once.
 extension ExpressionLibrary {

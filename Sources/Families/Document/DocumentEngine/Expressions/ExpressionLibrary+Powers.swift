@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Powers, logarithms, angles.
 extension ExpressionLibrary {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import RegularExpressions
 
 /// Texts: by their bytes, and by their characters (code points).

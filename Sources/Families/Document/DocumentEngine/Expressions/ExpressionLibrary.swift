@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The operators whose operands are evaluated before they are, by topic.
 enum ExpressionLibrary {

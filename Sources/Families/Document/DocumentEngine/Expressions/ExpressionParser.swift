@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes expressions of what pipelines hold.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension TimeZone {
   /// A zone as date operators name it: `America/New_York`, `+05:30`, `-0800` or `+03`.

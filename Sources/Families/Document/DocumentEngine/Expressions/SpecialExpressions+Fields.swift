@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Fields by computed names, lists, functions, `$meta`.
 extension SpecialExpressions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Operators that read their operands in a way of their own: by name, lazily, with variables.
 enum SpecialExpressions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Bounds on the values that expressions, stages and updates build.
 ///

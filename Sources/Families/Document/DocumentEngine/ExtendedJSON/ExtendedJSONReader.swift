@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Reads Extended JSON of both versions, and plain JSON.
 ///

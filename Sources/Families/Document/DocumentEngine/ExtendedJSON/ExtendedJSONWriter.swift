@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Writes values as Extended JSON, straight from their encoded form.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view doc.collection COLLECTION`: the pages that the documents lie in.
 struct CollectionSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What the shell asks of the engine between statements.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view doc.index INDEX`: the upper nodes of an index with real keys.
 struct IndexSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `\view doc.journal`: the newest records, and what a power cut would lose.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view doc.oplog`: the newest operations, as change streams see them.
 struct OperationLogSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view doc.plan` and `\why`: the way that a query took, and what it read.
 struct PlanSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view doc.schema COLLECTION`: which shapes the documents have, and where they differ.
 struct SchemaSnapshot: Snapshot {

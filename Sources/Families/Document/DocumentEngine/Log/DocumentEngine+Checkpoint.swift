@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Checkpoints, and what a disk that refuses has left to do.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One change, as the journal keeps it.
 enum Operation {

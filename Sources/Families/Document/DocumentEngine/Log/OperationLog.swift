@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The newest operations in their order: `local.oplog.rs`, and what change streams read.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Repairs a folder in which an earlier release lost documents (see ``LegacyPages``).
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Brings the collections to what the disk holds: the newest checkpoint, then the journal behind

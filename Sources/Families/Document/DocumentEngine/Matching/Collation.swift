@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import UnicodeText
 
 /// How texts are compared where somebody asked for a language's order: `{locale: "en",

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An encoded value that lives as long as whoever compares with it.
 final class HeldValue {

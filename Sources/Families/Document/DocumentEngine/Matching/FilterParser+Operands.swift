@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands behind an operator: `$in`, `$type`, `$mod`, `$elemMatch` and their kin.
 extension FilterParser {

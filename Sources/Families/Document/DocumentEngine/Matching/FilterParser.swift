@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads queries: `{age: {$gt: 5}, $or: […]}`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What documents must look like: `$jsonSchema`, and validators made of it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Asks something of an encoded document.
 typealias DocumentTest = (_ document: UnsafeRawPointer) throws(EngineError) -> Bool

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// A PCRE pattern with its literal prefix, which gives index bounds and a fast path.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the schemas that a schema is made of.
 struct SchemaParts {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Answers a `$text` query: through the keys of the index, and for a single document.

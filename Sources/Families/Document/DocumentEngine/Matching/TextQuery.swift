@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `{$text: {$search: "coffee -decaf \"fresh beans\""}}`
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an `$expr` says of one field, so that an index on it can be used: `{$gt: ["$a", 5]}`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Chooses the way into a collection.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The projection of `find`: the same as that of pipelines, and what it alone has for arrays.
 final class FindProjection {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `$project`, `$addFields`, `$unset` and the second argument of `find` make of documents: a
 /// tree over the names of fields.

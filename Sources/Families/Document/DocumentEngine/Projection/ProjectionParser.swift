@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads projections of pipelines and of `find`.
 ///

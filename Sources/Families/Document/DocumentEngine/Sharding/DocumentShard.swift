@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A shard router's connection to the engine of one shard.
 package struct DocumentShard {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The definition of a shard's collection, with the documents that a router fetched for a query.
 package struct GatheredCollection {

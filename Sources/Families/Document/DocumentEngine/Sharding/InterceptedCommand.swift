@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A command that an engine has passed to its interceptor instead of running it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Calls on collections whose arguments are data. They need no script:
@@ -237,7 +237,9 @@ private final class FoundDocument: DocumentSource {
     return document
   }
 
-  func nextBatch() throws(EngineError) -> [Core.Value]? { take().map { [.encoded(.init($0))] } }
+  func nextBatch() throws(EngineError) -> [EngineAPI.Value]? {
+    take().map { [.encoded(.init($0))] }
+  }
 
   func writeLines(to output: inout [UInt8]) throws(EngineError) -> Int? {
     guard let document = take() else { return 0 }

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Write concerns and read concerns, for a cluster that runs this engine.
 extension DocumentSession: Replicable {

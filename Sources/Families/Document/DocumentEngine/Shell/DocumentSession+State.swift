@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// What a session would lose with its engine: its database and its variables.

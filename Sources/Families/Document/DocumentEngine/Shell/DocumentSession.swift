@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// One conversation: what is typed, its variables, and the database that `db` is.

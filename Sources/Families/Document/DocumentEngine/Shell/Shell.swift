@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// What a session types to: a script's world with `db` in it, over the engine's commands.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values as bytes whose order, compared byte by byte, is that of ``BSONOrder``: what keys of
 /// indexes are made of, and what groups, sets and joins find equal values by.

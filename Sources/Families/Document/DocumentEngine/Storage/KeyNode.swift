@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node of a ``KeyTree``: entries of a leaf, or what separates the children of an inner node.
 ///

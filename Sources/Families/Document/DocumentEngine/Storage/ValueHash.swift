@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// The hash of a value in a hashed index: the first half of an MD5 digest.
 ///

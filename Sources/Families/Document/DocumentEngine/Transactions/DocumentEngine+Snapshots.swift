@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension DocumentEngine {
   /// The collections that a command with the read concern `snapshot` is to see, outside of a

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A transaction: a copy of all collections as they were when it began, and what it did to them.
 ///

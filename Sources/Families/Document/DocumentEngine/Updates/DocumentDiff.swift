@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an update did to a document, as the log of operations writes it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A document while it is being changed: decoded only where somebody goes.
 indirect enum Draft {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One operator of an update, on one path.
 enum UpdateOperator {

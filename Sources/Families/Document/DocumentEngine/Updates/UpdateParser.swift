@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the operators of updates.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An update, ready to be applied to many documents: operators, a new document, or a pipeline.
 final class UpdatePlan {

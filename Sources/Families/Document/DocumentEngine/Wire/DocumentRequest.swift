@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A MongoDB command with its database, as a driver sends it.
 ///

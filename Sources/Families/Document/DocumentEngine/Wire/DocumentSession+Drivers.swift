@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands as drivers send them, encoded, with `$db` and the id of a session.
 extension DocumentSession {

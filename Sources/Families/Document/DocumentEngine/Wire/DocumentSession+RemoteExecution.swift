@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// The shell runs here, and a real MongoDB gets each of its commands as one word: BSON, with `$db`

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A session of a driver, which names it by an id and uses it over whichever connection is free.
 ///

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// Captures a collection's changes from the oplog with a change stream. The resume token is stored
 /// in `flow_positions`.

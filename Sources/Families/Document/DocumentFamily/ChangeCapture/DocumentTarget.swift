@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// A document for each row, its key as `_id`.
 struct DocumentTarget: ChangeTarget {

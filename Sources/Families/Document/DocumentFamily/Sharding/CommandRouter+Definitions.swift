@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 import Topologies
 
 /// Commands that change, list and measure collections and indexes.

@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 import Simulation
 import Topologies
 

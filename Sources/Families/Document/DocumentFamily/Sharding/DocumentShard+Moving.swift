@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 
 /// The commands that move documents between shards.
 extension DocumentShard {

@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 import Topologies
 
 /// The field that a collection is sharded by, and what documents and filters say about its value.

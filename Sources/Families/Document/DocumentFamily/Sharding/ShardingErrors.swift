@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 
 /// The router's errors, with the codes and wording of mongos 7.0 where it has the same error.
 enum ShardingErrors {

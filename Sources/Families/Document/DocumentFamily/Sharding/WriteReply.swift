@@ -1,5 +1,5 @@
-import Core
 import DocumentEngine
+import EngineAPI
 
 /// The reply to a write command, merged from the replies of the shards.
 struct WriteReply {

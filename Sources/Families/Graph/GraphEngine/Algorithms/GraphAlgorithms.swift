@@ -1,5 +1,5 @@
 import Containers
-import Core
+import EngineAPI
 
 /// Algorithms over a projected graph. Each polls the budget once a round.
 enum GraphAlgorithms {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds communities: nodes move to the neighbouring community that they fit best, then communities
 /// become nodes, and so on.

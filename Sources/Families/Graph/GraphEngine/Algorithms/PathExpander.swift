@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Follows relationships from some nodes under the rules of APOC's `apoc.path.*`: which types,
 /// which labels, how far, and what may come again.

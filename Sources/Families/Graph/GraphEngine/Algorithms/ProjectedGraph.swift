@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A part of the graph as algorithms walk it: nodes by place, and for each the places of its
 /// neighbours, one behind the other.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Tells what expressions, patterns and clauses look at and change, from what is known of their
 /// variables before anything runs.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Plans of queries that may come again, by their text.
 ///

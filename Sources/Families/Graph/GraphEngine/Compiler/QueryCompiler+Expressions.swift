@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression that can be run, and what is known of its values.
 struct CompiledExpression {

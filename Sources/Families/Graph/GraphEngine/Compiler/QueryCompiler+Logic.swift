@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions that are true, false or unknown.
 extension QueryCompiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CASE, and what runs once for each element of a list.
 extension QueryCompiler {

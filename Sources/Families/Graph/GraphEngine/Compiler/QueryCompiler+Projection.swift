@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// WITH and RETURN: new variables of old ones, grouped, sorted, cut.
 extension QueryCompiler {

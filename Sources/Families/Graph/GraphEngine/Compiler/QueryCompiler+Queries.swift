@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 extension QueryCompiler {
   func addLine(_ operation: String, _ details: String = "", _ rows: Double = 1) {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Patterns and whole queries within expressions. They see the row that they are in, and change
 /// nothing in it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// `CALL { … } IN TRANSACTIONS`

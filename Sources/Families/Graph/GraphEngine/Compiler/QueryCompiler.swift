@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes a query runnable: names become slots of a row, expressions become closures, clauses become
 /// stages that rows are pushed through.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The errors of the cypher family: openCypher's types as codes, Neo4j's words as messages.
 extension EngineError {

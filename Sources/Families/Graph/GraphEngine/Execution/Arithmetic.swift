@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `+ - * / % ^` over numbers, texts, lists and values of time.
 enum Arithmetic {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is asked of nodes, relationships, maps and values with parts.
 enum Entities {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A row on its way through a query, and what the query may use.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows in, groups out: one for each combination of keys, in the order in which they came up.
 enum Grouping {

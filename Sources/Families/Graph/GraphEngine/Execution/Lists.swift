@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 enum Lists {
   /// Lists in lists, or maps in maps.

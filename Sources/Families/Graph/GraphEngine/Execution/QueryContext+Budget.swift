@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Charges values and growing collections to the statement's budget.
 ///

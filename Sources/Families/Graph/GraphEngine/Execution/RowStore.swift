@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that wait: the values of some slots, one row behind the other.
 struct RowStore {

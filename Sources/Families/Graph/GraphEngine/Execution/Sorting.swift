@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 struct SortKey {
   var evaluate: Evaluator

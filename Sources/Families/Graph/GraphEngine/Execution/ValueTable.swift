@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of values, each of them once, by the order in which they came: what DISTINCT and groups are
 /// made of.

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Reads GraphML as NetworkX, yEd, Gephi and APOC write it, piece by piece.
 ///

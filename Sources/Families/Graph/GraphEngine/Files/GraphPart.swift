@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A part of a graph that is drawn or written: some nodes, and relationships between them.
 struct GraphPart {

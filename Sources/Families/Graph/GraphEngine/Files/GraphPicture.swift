@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A drawing of a small graph: circles and arrows, so placed that links are of about one length and
 /// nodes keep apart.

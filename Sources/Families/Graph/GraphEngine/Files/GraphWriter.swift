@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Writes a part of a graph as a file that other programs read.
 struct GraphWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file whose header is one of Neo4j's import tool.
 ///

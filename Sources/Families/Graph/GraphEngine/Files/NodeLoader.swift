@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file on their way into the graph: each becomes a node with the table's name as label.
 final class NodeLoader: BulkLoader {
@@ -31,7 +31,7 @@ final class NodeLoader: BulkLoader {
     return [.text(text + "] AS row CREATE (n:\(label)) SET n = row;")]
   }
 
-  private static func literal(_ cell: [UInt8], _ type: Core.ValueType) -> String {
+  private static func literal(_ cell: [UInt8], _ type: EngineAPI.ValueType) -> String {
     let text = String(decoding: cell, as: UTF8.self)
     let quoted = ValueText.text(of: .text(cell))
     switch type {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The files that a statement reads: the shell opens them, as no engine does, and hands them in
 /// behind it.

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// A document of XML as a tree.
 struct XMLElement {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A function over all rows of a group.
 struct Aggregation {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// APOC's functions that examples lean on: over lists, maps, texts and moments.
 extension GraphFunction {

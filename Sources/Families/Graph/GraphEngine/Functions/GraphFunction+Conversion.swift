@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `toInteger`, `toFloat`, `toBoolean`, `toString`, each also for whole lists and, with `OrNull`,
 /// for values of any kind.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension GraphFunction {
   private static func wrong(_ name: String, _ value: GraphValue) -> EngineError {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 extension GraphFunction {
   private static let numbers: [ValueType] = [.integer, .float]

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension GraphFunction {
   private static func distance(_ name: String) -> GraphFunction {

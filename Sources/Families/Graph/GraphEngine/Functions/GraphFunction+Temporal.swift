@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension GraphFunction {
   /// `date()`, `date('2024-01-15')`, `date({year: 2024})`, `date(other)`, and `date.truncate(…)`.

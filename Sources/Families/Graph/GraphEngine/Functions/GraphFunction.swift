@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A function that a query may call.
 struct GraphFunction: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Texts, which are bytes here and characters to their users.
 enum Texts {

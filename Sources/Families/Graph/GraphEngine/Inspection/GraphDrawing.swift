@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Nodes of an answer and what links them, as trees: `\format graph`.
 ///

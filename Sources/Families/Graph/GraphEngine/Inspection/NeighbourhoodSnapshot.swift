@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A node, what it is linked to, and what that is linked to.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a query ran, step by step.
 struct PlanSnapshot: Snapshot {

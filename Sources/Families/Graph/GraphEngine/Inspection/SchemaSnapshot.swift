@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which kinds of node there are, and by which types of relationship they are linked.
 struct SchemaSnapshot: Snapshot {

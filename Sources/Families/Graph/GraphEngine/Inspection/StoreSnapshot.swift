@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a node is kept: its labels and properties, and the list of links that a traversal follows.
 struct StoreSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cuts a statement into tokens.
 struct CypherLexer {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What tokens stand for.
 enum CypherText {

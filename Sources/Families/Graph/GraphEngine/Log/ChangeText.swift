@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a commit did, in a line.
 enum ChangeText {

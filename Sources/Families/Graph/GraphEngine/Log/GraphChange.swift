@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a commit has left of an entity, or a change of the schema: what a record of the log holds.
 ///

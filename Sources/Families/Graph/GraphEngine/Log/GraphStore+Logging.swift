@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The graph in a ``SnapshotLog``: records and chunks are lists of ``GraphChange``.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A page for each clause.
 enum GraphManual {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Follows relationships from a node that is known.
 ///

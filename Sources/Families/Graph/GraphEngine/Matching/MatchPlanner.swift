@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds a good order in which to look for a pattern: where to start, which way to go, what to test
 /// when.

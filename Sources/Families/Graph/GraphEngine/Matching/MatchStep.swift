@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A step that a plan takes to find what a pattern describes.
 enum MatchStep {

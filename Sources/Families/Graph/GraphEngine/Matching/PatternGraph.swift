@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The patterns of one MATCH as a graph: its nodes, what links them, and what must hold.
 struct PatternGraph {

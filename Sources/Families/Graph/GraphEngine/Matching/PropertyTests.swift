@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// `n.key = value` as a look at the property where it lies, which makes no value of it.

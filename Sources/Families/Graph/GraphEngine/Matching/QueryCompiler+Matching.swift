@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// The stages that find what a MATCH describes, for each row that comes in.

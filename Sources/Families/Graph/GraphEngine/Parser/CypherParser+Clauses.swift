@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CypherParser {
   /// Clauses, joined by UNION.

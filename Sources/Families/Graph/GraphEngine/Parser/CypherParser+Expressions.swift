@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import UnicodeText
 
 /// Expressions, from the operator that binds least to the one that binds most.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CypherParser {
   /// A whole statement, with or without a `;` behind it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads Cypher: openCypher 9, and what Neo4j 5 has added to it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Procedures with the names of Neo4j's library of algorithms.
 extension GraphProcedure {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension GraphProcedure {
   private static func names(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's procedures that make and change what is computed: labels, types and names of properties.
 extension GraphProcedure {

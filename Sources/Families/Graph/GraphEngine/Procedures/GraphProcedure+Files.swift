@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Procedures over files that the shell has opened, and texts that are one.
 extension GraphProcedure {

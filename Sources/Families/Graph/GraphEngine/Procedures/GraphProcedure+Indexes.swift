@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What full-text and vector indexes are asked by.
 extension GraphProcedure {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What becomes of the findings of an algorithm: `gds.pageRank.stream` lists them, `stats` only
 /// sums them up, `mutate` keeps them in the named graph, and `write` puts them into the real one.

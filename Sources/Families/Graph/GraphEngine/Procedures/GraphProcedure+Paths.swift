@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's ways to walk a graph by rules that are computed.
 extension GraphProcedure {

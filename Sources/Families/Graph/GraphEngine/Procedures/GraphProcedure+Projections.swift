@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What named graphs have of their own: properties and relationships that `mutate` has added.
 extension GraphProcedure {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's procedures that change how a graph is built.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's procedures that give labels, types and properties other names.
 extension GraphProcedure {

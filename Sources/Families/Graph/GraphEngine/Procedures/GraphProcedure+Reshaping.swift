@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's procedures that make nodes of relationships and of properties, and the other way round.
 extension GraphProcedure {

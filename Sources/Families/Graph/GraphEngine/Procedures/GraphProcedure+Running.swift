@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's procedures that run queries: under conditions, and in parts.
 extension GraphProcedure {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// APOC's nodes and relationships that are in no graph: for answers that show what is not stored.
 extension GraphProcedure {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The cheapest way between two nodes.
 extension GraphProcedure {

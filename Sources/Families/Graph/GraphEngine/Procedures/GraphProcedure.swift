@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A procedure that CALL runs: values in, rows out.
 struct GraphProcedure: Sendable {

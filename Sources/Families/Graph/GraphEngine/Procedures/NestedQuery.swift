@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query within a query: what a procedure was given as text. It is part of the same transaction.
 struct NestedQuery {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How APOC puts the properties of several entities together, name by name.
 ///

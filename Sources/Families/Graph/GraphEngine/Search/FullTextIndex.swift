@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// The words of some properties, each with the entities that have it: what a full-text index is.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// What a full-text index is asked for, in Lucene's words: `title:harbor AND "every ship"~2 -war*`.

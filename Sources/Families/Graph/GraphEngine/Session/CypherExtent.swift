@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a statement ends: at its `;`, outside of texts, names and comments. What begins with a
 /// colon ends with its line, as in cypher-shell.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What came of a query: rows as text, and what has changed.
 struct GraphAnswer {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Neo4j in one process: a graph in memory, a log on the disk, and the sessions that use them.

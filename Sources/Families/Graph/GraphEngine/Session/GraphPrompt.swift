@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a person sees while typing Cypher: colours, what could stand here, the rest of the syntax.
 extension GraphSession: Prompting {

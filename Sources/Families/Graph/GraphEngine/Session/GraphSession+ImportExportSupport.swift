@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// `\import`, `\export`, `\copy LOAD CSV …`, and files that queries read.
 extension GraphSession: ImportExportSupport {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A conversation with the graph: parameters, and maybe an open transaction.
 final class GraphSession: Session {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What SHOW and `:schema` list.
 enum Listings {

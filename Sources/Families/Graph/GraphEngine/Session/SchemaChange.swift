@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `CREATE INDEX`, `DROP CONSTRAINT` and their like.
 struct SchemaChange {

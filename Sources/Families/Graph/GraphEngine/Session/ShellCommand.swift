@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// cypher-shell's own words, which begin with a colon.
 enum ShellCommand {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A property of a node or a relationship.
 struct Property: Sendable {

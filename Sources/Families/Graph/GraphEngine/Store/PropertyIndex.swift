@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The entities of a label or type by the values of some properties. Those that lack one of them
 /// are not in it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A property in plain memory: its key, and a value that fits or lies in a box.
 ///

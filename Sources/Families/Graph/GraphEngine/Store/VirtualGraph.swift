@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Nodes and relationships that a query makes up for its answer. They are in no graph: nothing can
 /// find them, and they are gone with the next statement.

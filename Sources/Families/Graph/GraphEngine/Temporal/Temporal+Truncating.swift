@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension Temporal {
   /// `date.truncate('month', d, {day: 5})`: everything below a unit is as small as can be, but for

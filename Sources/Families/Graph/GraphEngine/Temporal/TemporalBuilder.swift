@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Makes temporal values of maps: `date({year: 1984, week: 10})`, `time({time: other, second:
 /// 42})`.

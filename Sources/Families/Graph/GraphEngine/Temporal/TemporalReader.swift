@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Parses temporal values in the ISO 8601 forms that Cypher accepts.
 enum TemporalReader {

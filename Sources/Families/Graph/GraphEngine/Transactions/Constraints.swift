@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension GraphTransaction {
   /// Whether all that was touched keeps the rules of the graph.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a session has changed and not committed.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Equality and order. Each exists twice: as an expression sees it, where null is unknown, and as
 /// DISTINCT and ORDER BY need it, where every two values compare.

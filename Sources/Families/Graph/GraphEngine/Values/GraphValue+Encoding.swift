@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values as bytes: for grouping and indexes, where equal values have equal bytes, and for the
 /// disk, where they come back as they were.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Parses the numbers in files and strings.
 enum NumberText {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import Geo
 
 /// A place, on a plane or on the earth.

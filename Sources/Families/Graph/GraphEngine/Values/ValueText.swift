@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Values as text.
 enum ValueText {

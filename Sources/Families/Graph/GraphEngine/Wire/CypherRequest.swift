@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A driver's query with its typed parameters: the content of Bolt's RUN message.
 ///

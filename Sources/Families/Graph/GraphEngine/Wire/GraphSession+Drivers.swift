@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries as drivers send them: parameters and answers keep their types.
 extension GraphSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A real Neo4j gets `begin`, `commit`, `rollback`, `use` and a name, or `run`, a query and its
 /// parameters as PackStream. It answers a query with a list of PackStream values: the map that

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Decodes PackStream, the value encoding of the Bolt protocol. The input is untrusted.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a driver gets for a query: names, rows, and what is told behind the last row.
 ///

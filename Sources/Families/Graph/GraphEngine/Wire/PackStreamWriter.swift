@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Encodes values as PackStream, the value encoding of the Bolt protocol. Each value gets its
 /// shortest encoding. Graph entities, points and temporal values become structures.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The nodes, relationships and paths of a real server's answer. They become virtual ones, which
 /// are written like those that a query makes up.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE: nodes and relationships as a pattern has them.
 extension QueryCompiler {

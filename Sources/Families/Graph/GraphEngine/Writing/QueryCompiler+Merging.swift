@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MERGE matches a pattern, or creates it where there is none.
 extension QueryCompiler {

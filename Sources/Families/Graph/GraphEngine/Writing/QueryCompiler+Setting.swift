@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SET and REMOVE: properties and labels.
 extension QueryCompiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Clauses that change the graph. All changes go through the transaction, which can take them back.
 extension QueryCompiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// BITFIELD: integers of 1 to 64 bits anywhere in a string.
 enum BitField {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CommandTable {
   static let bits: [Command] = [

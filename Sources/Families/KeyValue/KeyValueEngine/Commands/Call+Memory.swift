@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Asking the statement's budget before a command allocates far more than its own arguments take.
 extension Call {

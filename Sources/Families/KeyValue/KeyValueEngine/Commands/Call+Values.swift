@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Making and changing values, with what has to be said about it.
 extension Call {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The words of a command: the name and its arguments.
 typealias Words = UnsafeBufferPointer<Word>

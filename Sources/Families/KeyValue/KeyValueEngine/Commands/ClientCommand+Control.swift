@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CLIENT KILL, PAUSE and REPLY.
 extension ClientCommand {

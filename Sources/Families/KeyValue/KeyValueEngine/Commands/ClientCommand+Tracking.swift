@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CLIENT TRACKING and what belongs to it.
 extension ClientCommand {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CLIENT: who is connected.
 enum ClientCommand {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Command {
   /// The positions of the keys among the words of a call.

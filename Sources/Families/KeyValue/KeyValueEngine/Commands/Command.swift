@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A command as data: what is checked before it runs, and what runs.
 final class Command: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CommandTable {
   /// The command whose name is nearest to a mistyped one; nil if none is near.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All commands, found by name in any case.
 struct CommandTable: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// CONFIG: the settings that have a meaning here, under Redis's names.

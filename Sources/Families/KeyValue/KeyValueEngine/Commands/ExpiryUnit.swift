@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a time is given: EX, PX, EXAT, PXAT.
 enum ExpiryUnit {

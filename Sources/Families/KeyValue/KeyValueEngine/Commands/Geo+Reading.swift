@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// GEOADD, GEOPOS, GEODIST and GEOHASH.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// GEOSEARCH, GEOSEARCHSTORE and the older GEORADIUS forms.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The commands of places: sorted sets whose scores are ``GeoHash``es.
 extension CommandTable {

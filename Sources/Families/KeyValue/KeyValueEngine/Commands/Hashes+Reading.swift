@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands that read many fields of a hash.
 enum HashReads {

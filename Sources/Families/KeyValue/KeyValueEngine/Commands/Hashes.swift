@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CommandTable {
   static let hashes: [Command] = hashChanges + hashReads

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// INFO: sections of `name:value` lines.

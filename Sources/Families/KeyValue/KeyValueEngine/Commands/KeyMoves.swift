@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys that go elsewhere: to another name, another database, or into a string.
 enum KeyMoves {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// LATENCY: how long commands took.
 enum LatencyCommand {

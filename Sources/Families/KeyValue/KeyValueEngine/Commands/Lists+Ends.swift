@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Call {
   /// How full the nodes of lists may get.

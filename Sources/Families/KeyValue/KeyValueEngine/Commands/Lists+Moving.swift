@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands that take from one list and give to another, or that wait for a list to have something.
 ///

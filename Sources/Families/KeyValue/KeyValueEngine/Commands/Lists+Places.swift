@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ListCommands {
   /// LINDEX key index

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The numbers of INCRBYFLOAT and HINCRBYFLOAT: Redis computes them in C's long double and prints
 /// 17 decimals.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// LCS: the longest common subsequence of two strings.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// MEMORY: what values take.
 enum MemoryCommand {

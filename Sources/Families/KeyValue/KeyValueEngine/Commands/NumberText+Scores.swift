@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The forms of numbers that sorted sets meet most.
 extension NumberText {

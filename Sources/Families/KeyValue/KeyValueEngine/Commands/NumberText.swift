@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers as Redis reads and prints them.
 enum NumberText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// OBJECT: how a value is kept.
 enum ObjectCommand {

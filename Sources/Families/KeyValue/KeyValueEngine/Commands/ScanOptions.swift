@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// The arguments of SCAN, SSCAN, HSCAN and ZSCAN behind the cursor: MATCH, COUNT and, for SCAN,

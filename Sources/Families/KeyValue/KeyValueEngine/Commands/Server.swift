@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What this server says it is.
 enum ServerFacts {

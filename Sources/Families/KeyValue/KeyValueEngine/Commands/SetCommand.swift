@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SET and its options.
 enum SetCommand {

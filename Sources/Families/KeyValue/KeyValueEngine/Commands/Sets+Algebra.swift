@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SINTER, SUNION and SDIFF, answered, stored or counted.
 enum SetAlgebra {

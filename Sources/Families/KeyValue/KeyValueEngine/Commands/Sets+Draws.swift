@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SPOP and SRANDMEMBER. What SPOP drew is logged as SREM, because it depends on how members lie in
 /// memory.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// By what SORT orders elements.
 struct SortOrder {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ZADD and ZINCRBY.
 enum SortedSetAdding {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Unions, intersections and differences of sorted sets and sets.
 enum SortedSetOperation {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms.
 enum SortedSetPopping {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ZRANGE in all its forms, and ZRANGESTORE.
 enum SortedSetRangeCommand {

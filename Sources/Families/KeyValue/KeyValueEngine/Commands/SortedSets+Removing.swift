@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ZREM and ZREMRANGEBY….
 enum SortedSetRemoving {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ZRANDMEMBER and ZSCAN.
 enum SortedSetSampling {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What ZUNION and its kin read: a sorted set, or a set whose members all score 1.
 struct ScoredSource {

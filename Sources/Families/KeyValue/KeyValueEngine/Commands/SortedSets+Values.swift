@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finding sorted sets, and putting them under keys.
 extension Call {

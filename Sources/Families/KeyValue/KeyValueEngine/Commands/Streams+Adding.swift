@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XADD, XDEL, XTRIM and XSETID.
 enum StreamAdding {

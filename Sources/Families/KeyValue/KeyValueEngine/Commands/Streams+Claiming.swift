@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XCLAIM and XAUTOCLAIM.
 enum StreamClaiming {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XGROUP and XACK.
 enum StreamGrouping {

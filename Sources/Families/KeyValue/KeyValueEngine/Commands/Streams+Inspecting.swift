@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XINFO.
 enum StreamInspecting {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XPENDING.
 enum StreamPending {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XRANGE and XREVRANGE.
 enum StreamRanges {

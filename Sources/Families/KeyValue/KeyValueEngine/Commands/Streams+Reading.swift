@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// XREAD and XREADGROUP.
 enum StreamReading {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What XADD and XTRIM take before the entry: NOMKSTREAM, MAXLEN, MINID, LIMIT; and XADD's ID.
 struct StreamTrimOptions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finding streams, reading IDs, and answering entries.
 extension Call {

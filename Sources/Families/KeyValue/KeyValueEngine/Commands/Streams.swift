@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The commands of streams.
 extension CommandTable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Strings that are numbers.
 enum StringCounters {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Parts of strings.
 enum StringRanges {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads values in the form of Redis's DUMP; see ``DumpWriter``.
 struct DumpReader {

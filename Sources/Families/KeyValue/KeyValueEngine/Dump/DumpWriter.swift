@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes values in the form of Redis's DUMP, which is that of its snapshot files.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Redis's own listpack, as its dumps hold it: small values one behind the other.
 ///

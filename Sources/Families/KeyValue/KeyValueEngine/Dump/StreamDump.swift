@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A stream as Redis's DUMP gives it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value as Redis's DUMP gives it, so that a real server restores it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Error texts of lists, sets, hashes and SORT, in Redis 7.0's words.
 extension EngineError {

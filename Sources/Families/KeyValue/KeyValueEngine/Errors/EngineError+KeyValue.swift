@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Every error text of the family, in Redis 7.0's words.

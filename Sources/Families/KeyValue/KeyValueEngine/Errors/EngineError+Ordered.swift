@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Error texts of sorted sets, geo and streams.
 extension EngineError {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Error texts of streams, in Redis 7.0's words.
 extension EngineError {

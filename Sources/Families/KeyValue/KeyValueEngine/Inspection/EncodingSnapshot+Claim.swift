@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EncodingSnapshot {
   /// What makes the value change its encoding.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.encoding KEY`: how one value lies in memory.
 struct EncodingSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.expiry [DB]`: which keys go when.
 struct ExpirySnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `\view` shows of the kv engine.
 extension KeyValueEngine {

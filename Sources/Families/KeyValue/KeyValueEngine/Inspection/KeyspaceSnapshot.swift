@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.keyspace [DB]`: the hash table of a database.
 struct KeyspaceSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `\view kv.wal`: the end of the log, and what of it a power cut would lose.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where memory stands against `maxmemory`. While it is over, nothing else that a view could say of
 /// the next command is true.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.memory`: what memory goes to, and what happens when it is used up.
 struct MemorySnapshot: Snapshot {

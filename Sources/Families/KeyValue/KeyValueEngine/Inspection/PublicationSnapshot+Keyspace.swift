@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension PublicationSnapshot {
   init(_ keyspace: Keyspace, now: Int64) {

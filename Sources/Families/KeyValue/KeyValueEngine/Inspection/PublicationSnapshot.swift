@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.pubsub`: who listens to what, and who waits on what.
 struct PublicationSnapshot: Snapshot {

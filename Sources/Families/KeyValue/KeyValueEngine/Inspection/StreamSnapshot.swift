@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view kv.stream KEY [DB]`: how far groups have read a stream, and what their consumers still
 /// have to acknowledge.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What is kept of the last command of a session, so that `\why` can retrace its path. Cheap to

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\why` between MULTI and EXEC: what is queued, and whether EXEC will run it.
 struct TransactionSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One numbered database: its keys, and which of them expire.
 struct Database {

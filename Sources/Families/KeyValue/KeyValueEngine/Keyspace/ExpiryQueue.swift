@@ -1,5 +1,5 @@
 import Containers
-import Core
+import EngineAPI
 
 /// The entries of a database that expire, soonest first: a binary heap that knows where each entry
 /// stands.

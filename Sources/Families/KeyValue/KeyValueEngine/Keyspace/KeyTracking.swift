@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which sessions keep copies of which keys, and are told when one is changed: CLIENT TRACKING.
 ///

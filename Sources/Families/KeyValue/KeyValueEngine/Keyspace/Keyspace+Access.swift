@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The access clock of entries: what LRU and LFU eviction and OBJECT IDLETIME and FREQ read.
 ///

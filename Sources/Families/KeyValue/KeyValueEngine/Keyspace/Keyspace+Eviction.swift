@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Making room when memory is over `maxmemory`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The sixteen databases of an engine and what all commands share: memory, settings, statistics,
 /// who watches, waits and listens.

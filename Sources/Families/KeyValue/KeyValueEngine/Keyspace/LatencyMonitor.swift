@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// When commands took longer than `latency-monitor-threshold`, event by event.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Channels and patterns, and the sessions that listen to them: in the order in which they were

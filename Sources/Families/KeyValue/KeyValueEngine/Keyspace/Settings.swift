@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What CONFIG sets, with Redis 7.0's defaults.
 struct Settings: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands that took longer than `slowlog-log-slower-than`, newest first.
 struct Slowlog {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What INFO counts.
 struct Statistics {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A blocked command: what was asked, where it waits and until when.
 struct Wait {

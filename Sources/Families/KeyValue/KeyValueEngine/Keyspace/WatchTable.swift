@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which sessions watch which keys. A session whose watched key is touched can't execute its
 /// transaction.

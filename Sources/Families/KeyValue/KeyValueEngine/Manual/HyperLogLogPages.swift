@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension KeyValueManual {
   /// Pages of the commands that estimate how many different elements were seen.

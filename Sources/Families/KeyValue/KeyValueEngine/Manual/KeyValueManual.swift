@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help pages of all commands: one list a group, in the files beside this one.
 ///

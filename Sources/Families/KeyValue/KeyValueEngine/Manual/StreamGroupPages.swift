@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension KeyValueManual {
   /// Pages of the commands on the consumer groups of streams, and of what tells about them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A growable byte string behind one pointer, so that it fits an entry's payload.
 ///

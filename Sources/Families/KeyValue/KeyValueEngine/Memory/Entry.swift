@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A byte string that somebody else owns: an argument, a key, a member. Valid while its owner is
 /// not changed.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Drawing entries at random.
 ///

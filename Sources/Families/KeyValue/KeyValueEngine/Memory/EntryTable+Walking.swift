@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EntryTable {
   /// Calls for each entry, in slot order. The table must not change meanwhile.

@@ -1,5 +1,5 @@
 import CPrefetch
-import Core
+import EngineAPI
 
 /// A hash table of entries: open addressing, linear probing, rehashed a few slots at a time.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where the values of a keyspace live, and the count of what they take.
 ///

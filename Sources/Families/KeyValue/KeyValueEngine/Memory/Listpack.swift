@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A short sequence of byte strings in one blob: what small hashes and sorted sets, and the nodes
 /// of lists are.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension UnsafeRawBufferPointer {
   /// Whether two byte strings are the same.

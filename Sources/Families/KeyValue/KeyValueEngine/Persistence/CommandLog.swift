@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The log of the kv engine: what a record holds, and when it goes to the disk.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Snapshots that shorten the log.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Opening: the newest snapshot, then the log behind it.

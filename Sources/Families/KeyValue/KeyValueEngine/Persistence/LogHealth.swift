@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a disk that refused has left to do. Until it is done nothing may be changed; what was

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// A snapshot: all keys at one LSN of the log, in a file of ``CheckpointFormat``.

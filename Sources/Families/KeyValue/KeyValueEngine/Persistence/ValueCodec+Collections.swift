@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ValueCodec {
   func encodeCollection(_ entry: Entry, into output: inout [UInt8]) {

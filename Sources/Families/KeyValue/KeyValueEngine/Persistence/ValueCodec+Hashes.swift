@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A hash: the count of its fields as varint, then for each its name and its value (size, bytes).
 extension ValueCodec {

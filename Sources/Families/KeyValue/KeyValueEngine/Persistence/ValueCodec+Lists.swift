@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A list: the count of its elements as varint, then each element (size, bytes).
 extension ValueCodec {

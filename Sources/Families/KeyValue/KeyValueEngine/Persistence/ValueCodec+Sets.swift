@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A set: the count of its members as varint, then each: a signed varint in an integer set,
 /// ascending; size and bytes in a table.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sorted sets as bytes: the count of members as a varint, then each member, from the lowest up, as
 /// its size and bytes and the eight bytes of its score, little-endian.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Streams as bytes. Numbers are varints, IDs two of them, names and images sized byte strings:
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values as bytes: in snapshots and in what DUMP answers.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Libraries as FUNCTION DUMP gives them: each the letter 0xF5 and its text, then what closes every
 /// dump of Redis.

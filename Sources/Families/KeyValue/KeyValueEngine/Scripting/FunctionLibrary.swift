@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A function that FCALL calls.
 struct ScriptFunction {

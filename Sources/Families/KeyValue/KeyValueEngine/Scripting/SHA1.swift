@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// The SHA-1 digests that name scripts.
 enum SHA1 {

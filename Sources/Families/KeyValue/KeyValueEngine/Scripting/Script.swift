@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a script says of itself, in its first line: `#!lua flags=no-writes`.
 struct ScriptFlags: OptionSet, Sendable {

@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// Values for a script, in the form that `CLua.h` tells.
 extension ScriptBytes {

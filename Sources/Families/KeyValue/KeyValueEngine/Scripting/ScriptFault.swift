@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a function of the host has to say against its arguments. The place in the script is added
 /// where it is raised.

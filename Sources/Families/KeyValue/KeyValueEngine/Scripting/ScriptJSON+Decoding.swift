@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 extension ScriptJSON {
   /// `decode(text)`

@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// The library `cjson`: its settings, which last as long as the script.
 ///

@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// The library `cmsgpack`: values as MessagePack.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a script returns, as a reply of the protocol.
 ///

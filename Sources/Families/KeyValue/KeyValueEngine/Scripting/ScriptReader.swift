@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// Reads values that a script hands over, one by one, in the form that `CLua.h` tells.
 ///

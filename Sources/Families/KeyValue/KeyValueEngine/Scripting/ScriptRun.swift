@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A script while it runs: who has called it, what it may do, what it has done.
 struct ScriptRun {

@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// What scripts call: `redis`, and the libraries that are written here.
 extension ScriptRuntime {

@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// Runs the scripts of an engine, in a machine that is made for the first of them.
 ///

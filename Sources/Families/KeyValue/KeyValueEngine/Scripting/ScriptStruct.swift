@@ -1,5 +1,5 @@
 import CLua
-import Core
+import EngineAPI
 
 /// The library `struct`: numbers and strings as a program in C lays them out.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Redis's cluster mode: the restrictions of an engine that holds only some of the keys.
 ///

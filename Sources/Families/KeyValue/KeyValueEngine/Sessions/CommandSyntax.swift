@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What may follow a command's name, read from the notation of the manual.
 ///

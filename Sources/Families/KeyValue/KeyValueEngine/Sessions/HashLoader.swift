@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file on their way into hashes, one a row.
 ///

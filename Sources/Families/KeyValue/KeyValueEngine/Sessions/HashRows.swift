@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Hashes whose keys begin alike, as rows: what ``HashLoader`` makes, read back.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Splits a line into words as redis-cli does: blanks separate; `"…"` takes escapes (`\n`, `\x41`,
 /// `\"`…), `'…'` only `\'`; a closing quote must be followed by a blank or the end.

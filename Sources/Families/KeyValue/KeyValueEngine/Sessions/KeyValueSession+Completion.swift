@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What could stand at the cursor: commands, subcommands, options, settings, keys.
 extension KeyValueSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Fields of the hash that a command names: what `HGET key` goes on with.
 extension KeyValueSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a person sees while typing: the rest of the syntax, and what is kept out of the history.
 ///

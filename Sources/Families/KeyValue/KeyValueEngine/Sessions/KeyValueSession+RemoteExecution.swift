@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A real Redis gets the words of a command.
 extension KeyValueSession: RemoteExecution {

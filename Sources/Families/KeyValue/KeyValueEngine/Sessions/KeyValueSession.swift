@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One client of the kv engine: a selected database, a protocol, perhaps a transaction,
 /// subscriptions, a wait.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\dump`: all that an engine holds as the commands that make it again, here or in Redis.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the prompt knows of the commands: the manual, made ready for every key that is typed.
 struct PromptCommands: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Colours for a text of commands, a line each.
 ///

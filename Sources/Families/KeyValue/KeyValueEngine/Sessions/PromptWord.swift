@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A word of a line as it is being typed: where it is, and whether its quotes are in order.
 ///

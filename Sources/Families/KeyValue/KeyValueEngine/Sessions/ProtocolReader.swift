@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads requests in RESP, as `redis-cli --pipe` takes them: arrays of bulk strings.
 struct ProtocolReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QuotedBytes {
   /// As it may be typed: as it is where it needs no quotes (`cart:42`, `漢`), else in quotes.

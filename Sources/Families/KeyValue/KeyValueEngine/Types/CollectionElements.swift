@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What commands that take any collection ask of it.
 extension Entry {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What large values take, reckoned from a few of their elements: MEMORY USAGE must not walk a key.
 ///

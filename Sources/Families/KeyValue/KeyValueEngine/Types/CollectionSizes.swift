@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Entry {
   /// What the value of a list, set, hash, sorted set or stream takes, counted exactly.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Entry {
   /// Frees what the payload points to.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// What is searched around a place: a circle, or a box along the parallels.

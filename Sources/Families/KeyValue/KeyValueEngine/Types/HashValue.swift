@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The value of a hash behind an entry: a listpack of fields and values in turn while they are few
 /// and short, a table of entries otherwise; never back.

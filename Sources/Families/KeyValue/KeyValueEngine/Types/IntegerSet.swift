@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A small set of integers: sorted, all of the same width, in one blob.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The 64-bit Murmur hash that HyperLogLogs of Redis are made with.
 ///

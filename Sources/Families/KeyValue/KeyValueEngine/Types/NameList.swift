@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Something with a name that stands in a ``NameList``.
 protocol Named {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An entry that was delivered to a consumer and is not acknowledged yet: in the list of its group
 /// and in that of its consumer.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Putting elements in and taking them out. A `word` that is put in must not be part of the list
 /// itself.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What lists, hashes and their copies ask of a listpack beyond single elements.
 extension Listpack {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finding elements and going from one to the next.
 extension QuickList {

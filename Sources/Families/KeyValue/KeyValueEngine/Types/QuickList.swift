@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The value of a list: a chain of nodes, each a listpack of neighbouring elements.
 ///

@@ -1,5 +1,5 @@
 import CPrefetch
-import Core
+import EngineAPI
 
 extension ScoreTree {
   /// Puts in a member that is not in the tree. The entry's own payload is the caller's to set.

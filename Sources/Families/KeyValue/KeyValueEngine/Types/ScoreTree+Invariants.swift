@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ScoreTree {
   /// Checks the invariants; for tests.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Ranks and elements. All of it is O(log n).
 extension ScoreTree {

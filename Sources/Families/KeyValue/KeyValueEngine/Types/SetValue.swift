@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The value of a set behind an entry: an ``IntegerSet`` while all members are integers and few, a
 /// table of entries otherwise; never back.

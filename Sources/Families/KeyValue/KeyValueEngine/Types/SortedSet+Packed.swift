@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A listpack as a sorted set: members and scores in turn.
 extension Listpack {

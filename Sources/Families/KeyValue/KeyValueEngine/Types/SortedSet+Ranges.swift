@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// From one score to another, either end in it or not.
 struct ScoreRange: Equatable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sorted sets as wholes.
 extension Entry {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Raising one register of a sparse HyperLogLog in place.
 enum SparseRegisters {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How far groups have read, counted in entries.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Streams as wholes.
 extension Entry {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A consumer group: how far it has read, who reads, and what is delivered but not acknowledged.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The ID of a stream's entry: milliseconds since 1970 and a number among those of one millisecond.
 struct StreamID: Hashable, Comparable {

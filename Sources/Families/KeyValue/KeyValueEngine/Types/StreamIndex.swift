@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Nodes by their first IDs, in order: the root of a tree of two levels.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads varints and sized words from memory that is known to hold them.
 struct RawReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A run of a stream's entries in one piece of memory.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A sorted set that is no longer small: a table from members to scores, and a tree that orders
 /// them.

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// A hash for each row: `customers:7`. Changes of a row come in their order, so the last one stays,
 /// however often they come.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line for `rabbitmqadmin`, whose options and `name=value` arguments have all been checked.
 ///

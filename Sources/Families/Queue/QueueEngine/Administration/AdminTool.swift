@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Lines for `rabbitmqadmin`: each does what its command does, on a connection of its own.
 enum AdminTool {

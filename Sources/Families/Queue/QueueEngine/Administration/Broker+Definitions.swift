@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Taking up definitions: from the journal, a checkpoint, or a file.
 extension Broker {

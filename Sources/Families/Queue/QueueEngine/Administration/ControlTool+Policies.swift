@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ControlTool {
   /// Settings for many queues at once.

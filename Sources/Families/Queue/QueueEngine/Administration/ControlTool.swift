@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Lines for `rabbitmqctl`, as they stand in manuals and scripts.
 enum ControlTool {

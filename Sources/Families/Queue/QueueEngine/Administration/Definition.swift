@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One thing that a broker is told once and keeps: a queue, a user, a policy.
 ///

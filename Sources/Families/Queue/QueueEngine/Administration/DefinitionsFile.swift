@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `definitions.json`: what `rabbitmqctl export_definitions` and the management page write.
 enum DefinitionsFile {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a listing, of which some columns were asked for.
 ///

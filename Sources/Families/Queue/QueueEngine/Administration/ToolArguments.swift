@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line for one of RabbitMQ's own tools, split into words and options.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One line for a tool, ready to be done.
 struct ToolCall {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line for one of RabbitMQ's own tools, as it is pasted from a shell: behind `sudo` or
 /// `docker exec`, and over several lines where a quote is open or a `\` stands at the end.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An option of `rabbitmqctl` or `rabbitmqadmin` that is honored. Every other option is refused.
 struct ToolOption: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where an exchange passes messages on to.
 enum Destination {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// At the prompt, connections and channels open when they are first used, and again after they were
 /// closed. An AMQP client has only the connection that it logged in to.

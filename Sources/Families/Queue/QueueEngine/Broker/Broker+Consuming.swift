@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Consumers come and go; single messages are fetched.

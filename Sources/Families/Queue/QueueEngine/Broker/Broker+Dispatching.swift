@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Messages to consumers: whose turn it is, and whether it may be given more.
 extension Broker {

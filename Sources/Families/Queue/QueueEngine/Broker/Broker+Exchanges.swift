@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is asked for when an exchange is declared.
 struct ExchangePlan {

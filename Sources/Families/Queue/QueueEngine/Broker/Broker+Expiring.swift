@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What time and bounds do to queues.
 extension Broker {

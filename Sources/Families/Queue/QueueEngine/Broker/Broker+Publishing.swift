@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// From an exchange's route into queues.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queues are declared, emptied and deleted.
 extension Broker {

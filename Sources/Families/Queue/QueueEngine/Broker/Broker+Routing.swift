@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a message goes: queues, exchanges that hold it back, a channel that awaits an answer.
 struct Route {

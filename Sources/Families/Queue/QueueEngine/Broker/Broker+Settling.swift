@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What becomes of messages that were handed out.
 extension Broker {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// All that a running broker holds: virtual hosts with exchanges and queues, users, connections.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A message that has left its queue without being acknowledged.
 struct DeadLetter {

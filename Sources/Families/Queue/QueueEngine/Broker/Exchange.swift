@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where messages are published to: it keeps none, and passes each on by its bindings.
 final class Exchange {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the headers of a message must have to match a binding of a headers exchange.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Settings for all queues and exchanges whose names match a pattern.
 struct Policy {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A broker within the broker: exchanges, queues and policies of its own, and users let in by name.
 final class VirtualHost {

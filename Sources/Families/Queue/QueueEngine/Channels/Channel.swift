@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One conversation within a connection: its consumers, and what they have not settled.
 final class Channel {

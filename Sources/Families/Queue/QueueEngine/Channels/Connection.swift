@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A client: a user in a virtual host, with channels. Queues may be its own.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A message that was handed out and is not settled yet.
 struct Delivery {

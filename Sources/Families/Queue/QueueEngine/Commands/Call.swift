@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A parsed prompt command: its positional words and its options.
 struct Call {
@@ -45,8 +45,8 @@ struct Call {
 
   private static let namePrefix = "name="
 
-  /// The words that name the queue in `queue.declare`. The name is optional there, so one that looks
-  /// like an option is written as `"" name=durable`.
+  /// The words that name the queue in `queue.declare`. The name is optional there, so one that
+  /// looks like an option is written as `"" name=durable`.
   static func words(naming queue: String) -> [[UInt8]] {
     let name = ShortString.bytes(of: queue)
     let isOption = CommandTable.command("queue.declare").flatMap { option(name, of: $0) } != nil

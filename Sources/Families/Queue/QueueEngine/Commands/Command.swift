@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A command of the prompt: its syntax, and the AMQP method or local action that it runs.
 struct Command: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The commands of the prompt, except for the lines of RabbitMQ's own tools.
 enum CommandTable {

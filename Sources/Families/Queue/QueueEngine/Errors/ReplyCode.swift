@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Why a broker refuses something, and what it closes because of it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view queue.broker`: exchanges, what is bound to them, and what waits there.
 struct BrokerSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `\view queue.journal`: the end of the journal, and what of everything a power cut would lose.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What of a queue's messages a power cut would leave.
 struct QueueContents: Equatable, Sendable {

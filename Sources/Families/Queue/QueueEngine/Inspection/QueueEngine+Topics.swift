@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `\view` can show.
 extension QueueEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `\view queue.queue NAME`: what is ready, who holds what, and what became of the rest.

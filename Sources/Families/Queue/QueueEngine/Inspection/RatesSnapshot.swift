@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view queue.rates`: what came and went in the last minute, queue by queue.
 struct RatesSnapshot: Snapshot {

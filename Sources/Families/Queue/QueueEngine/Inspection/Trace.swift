@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a command did, step by step: shown by `\why`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueueManual {
   private static let made = (

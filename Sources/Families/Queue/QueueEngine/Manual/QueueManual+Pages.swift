@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueueManual {
   /// What most examples begin with.

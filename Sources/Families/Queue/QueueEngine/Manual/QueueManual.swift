@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help pages of the queue family.
 enum QueueManual {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Opening: the newest checkpoint, then the journal behind it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The broker's write-ahead log, which users know as the journal. It records definitions,

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Does again what ``EntryWriter`` wrote down.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What happened, as bytes: the records of the journal, and the bodies of checkpoints.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Some messages of a long queue, on the disk.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a broker knows and no disk holds: connections, transient queues and messages, what

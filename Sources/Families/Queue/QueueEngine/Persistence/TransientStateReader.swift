@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Brings a freshly opened broker to where another one stood when the image was taken.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Somebody who is handed messages of a queue as they come.
 final class Consumer {

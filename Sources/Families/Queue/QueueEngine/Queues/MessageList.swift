@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Messages in the order of their sequence numbers. The middle of a long list is on the disk.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// A queue: messages in order, and the consumers that they are handed to.

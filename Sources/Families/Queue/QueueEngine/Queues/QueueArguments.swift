@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The arguments that a queue may be declared with, and what is wrong with them.
 ///

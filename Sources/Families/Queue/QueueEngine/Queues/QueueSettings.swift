@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a queue does with its messages: its arguments and the policies that match it, together.
 struct QueueSettings: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `basic.publish`: validates a message, routes it, and confirms or returns it.
 extension Broker {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs requests, from the prompt and from AMQP clients alike.
 extension Broker {

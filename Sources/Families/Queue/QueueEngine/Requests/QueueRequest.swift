@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An AMQP method with its fields. The prompt's parser (``Call``) or the wire protocol creates it,
 /// and ``Broker/execute(_:on:isBrief:)`` runs it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file on their way into a queue: a persistent message each, its body a JSON object.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The messages of a queue as rows, as they were when it was asked for them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// What the prompt offers: names of commands, options, queues and exchanges.

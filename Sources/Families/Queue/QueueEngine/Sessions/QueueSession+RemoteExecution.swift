@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The client of a real RabbitMQ receives the ``QueueRequest/storedWords`` of a request.
 /// `queue.exists NAME` and `exchange.exists NAME` look up a name without closing the channel.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Quorum queues, for a cluster that runs this engine.
 extension QueueSession: Replicable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a client says goes through here: one channel of a connection.
 ///

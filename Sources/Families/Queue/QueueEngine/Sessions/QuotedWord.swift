@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Words as they have to be typed.
 enum QuotedWord {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// Splits a line into words, so that a line written for `rabbitmqadmin` can be pasted.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values as Erlang writes them: what RabbitMQ's messages and `rabbitmqctl` show.
 enum ErlangText {

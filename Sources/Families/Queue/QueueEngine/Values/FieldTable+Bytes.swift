@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Field tables in the journal: a count, then name and value of each. A value is a byte for its
 /// type, then

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An AMQP field table, such as a message's headers or a queue's arguments. It keeps the client's
 /// order. If a name occurs twice, lookups find the first.

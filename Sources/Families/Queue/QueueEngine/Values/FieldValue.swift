@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value in an AMQP field table. It keeps the type that the client sent.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A message as it was published. Queues that hold it share it, so it never changes.
 final class Message {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The properties of a message: those that were set, by AMQP's names.
 ///

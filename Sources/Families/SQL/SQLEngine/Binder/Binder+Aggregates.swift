@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Aggregates and window functions: they are computed by nodes of the plan, and what stands in the

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// INSERT, UPDATE, DELETE, MERGE: what they have in common.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// GROUP BY, bound: expressions, and which of them make up each set.

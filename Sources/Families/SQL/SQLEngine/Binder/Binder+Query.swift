@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Queries: WITH, set operations, VALUES, ORDER BY, LIMIT.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Turns syntax into plans and expressions whose names, types and coercions are resolved.

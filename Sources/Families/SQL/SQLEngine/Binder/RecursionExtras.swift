@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What SEARCH and CYCLE add to a recursive query: an order, a mark, a path.

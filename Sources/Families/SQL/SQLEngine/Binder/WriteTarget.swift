@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What INSERT, UPDATE or DELETE writes to: a table, or a table through views.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Changes the catalog transactionally: other sessions see a definition only after it commits.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a DROP takes with it, and in which order.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Resolves the names of schemas, relations and types through a session's search path, and chooses

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Constraints of a table: CHECK, PRIMARY KEY, UNIQUE.

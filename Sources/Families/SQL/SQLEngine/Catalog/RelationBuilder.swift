@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Gathers the columns and constraints of a table that is being made or altered.

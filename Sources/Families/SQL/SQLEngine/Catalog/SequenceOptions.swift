@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What CREATE SEQUENCE, ALTER SEQUENCE and identity columns say about a sequence.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Translates `\copy` into a COPY statement with STDIN or STDOUT and the path of the client's file.

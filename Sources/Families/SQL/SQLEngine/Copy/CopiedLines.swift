@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of COPY … TO as lines, made as they are read.
 final class CopiedLines: RowSource {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// One column of the rows that COPY reads, a batch at a time.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The rows that COPY … FROM reads, as something that INSERT … SELECT can read from: so defaults,

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import SQLSyntax
 
 /// How COPY writes a row on a line; ``CopyScanner`` reads it back.

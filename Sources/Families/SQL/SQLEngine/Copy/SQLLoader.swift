@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Rows of a file on their way into a table: COPY within one transaction.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A row before and after a change.
 struct DecodedRow {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What transactions have done to rows, read from the log: whole transactions, in the order of

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How decoded changes are put into words. A slot has one for its whole life.
 enum OutputPlugin: String, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A place in the log up to which somebody has heard of all changes.
 ///

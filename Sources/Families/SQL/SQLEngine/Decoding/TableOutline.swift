@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is needed of a table to put a change of it into words, as it was when the change was made.
 struct TableOutline {

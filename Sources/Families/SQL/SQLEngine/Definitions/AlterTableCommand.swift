@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs ALTER TABLE and its forms for indexes, views and composite types. It checks that each

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE CAST and DROP CAST, and looks up user-defined casts.

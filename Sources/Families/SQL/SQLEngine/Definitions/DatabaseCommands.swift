@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE DATABASE, DROP DATABASE and `\connect`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Reconstructs the SQL text of definitions for the `pg_get_…` functions, `\d` and dumps.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE and ALTER DOMAIN, and validates stored values against new constraints.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs DROP. ``DropPlan`` finds the dependent objects, which CASCADE drops too and RESTRICT

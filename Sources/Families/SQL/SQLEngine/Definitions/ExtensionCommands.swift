@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE EXTENSION, and finds the functions, operators and types that installed extensions

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Builds an index from a table's rows, and checks its unique or exclusion constraint.

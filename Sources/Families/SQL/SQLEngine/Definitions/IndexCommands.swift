@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE INDEX and ALTER INDEX, including ATTACH PARTITION, which dumps use to assemble the

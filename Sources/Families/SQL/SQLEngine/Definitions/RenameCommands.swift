@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs ALTER … RENAME and ALTER … SET SCHEMA for all kinds of object.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE and ALTER SEQUENCE, and manages the sequences of serial and identity columns.

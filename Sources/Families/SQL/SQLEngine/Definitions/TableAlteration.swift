@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// One ALTER TABLE: its actions in the order in which they must happen, then one pass over the

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE TABLE, CREATE TABLE AS and SELECT INTO, and creates and refreshes materialized

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Fills the new heap and indexes of a table whose storage a statement creates or replaces.
 struct TableRewriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Manages the lifetime of a session's temporary objects: ON COMMIT actions, DISCARD TEMP and the

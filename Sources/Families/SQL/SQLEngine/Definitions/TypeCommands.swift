@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE TYPE and ALTER TYPE for enums, and maintains the row type of each relation and the

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Class 23: a row that a constraint refuses.
 extension EngineError {

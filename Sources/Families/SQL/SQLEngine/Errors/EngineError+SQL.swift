@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The errors of the engine, in PostgreSQL's words, by the class of their SQLSTATE.

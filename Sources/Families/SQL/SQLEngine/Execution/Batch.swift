@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Some rows, column by column.
 struct Batch: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that come batch by batch.
 final class BatchStream {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a running statement shares among its operators.
 final class ExecutionContext {

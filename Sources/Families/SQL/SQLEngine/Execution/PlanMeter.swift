@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Counts what the nodes of a plan do while it runs, for EXPLAIN ANALYZE, `\view sql.plan` and
 /// `\why`.

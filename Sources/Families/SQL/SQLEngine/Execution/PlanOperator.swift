@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What runs at a node of a plan: a filter, a sort, a way to join.
 ///

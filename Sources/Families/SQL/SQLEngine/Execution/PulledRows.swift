@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of a query that go on being made while they are read, for results that are long.
 ///

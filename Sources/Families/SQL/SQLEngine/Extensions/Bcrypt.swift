@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `$2a$06$…`: how often to repeat, and 16 random bytes.
 struct BcryptSalt {

@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// pgcrypto: digests, random bytes, passwords by bcrypt. What encrypts is not there.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// fuzzystrmatch: how far texts are from each other, and how English names sound.
 ///

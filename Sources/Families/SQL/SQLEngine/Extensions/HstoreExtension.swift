@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// hstore: sets of keys with values.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys with values or NULL, each key once: `"a"=>"1", "b"=>NULL`.
 ///

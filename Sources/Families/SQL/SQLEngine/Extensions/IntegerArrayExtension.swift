@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// intarray: sets of integers.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// lquery: a pattern of labels, `Top.*{0,2}.sport*@.!football|tennis.Russ*`.
 struct LabelQuery {

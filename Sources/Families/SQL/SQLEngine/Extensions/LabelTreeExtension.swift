@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ltree: labels on the way from a root, `Top.Science.Astronomy`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// pg_trgm: texts are alike as far as they have the same runs of three letters.

@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// uuid-ossp.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An aggregate function.
 struct AggregateDefinition: Sendable {

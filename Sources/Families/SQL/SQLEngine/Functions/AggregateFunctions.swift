@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The aggregates: count, sum, avg, min, max, bool and bit ones, and those that collect.
 enum AggregateFunctions {

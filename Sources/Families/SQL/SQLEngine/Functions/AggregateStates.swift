@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 struct IntervalSumState: AggregateState {
   let isAverage: Bool

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `||`, `@>`, `<@`, `&&` of arrays and ranges.
 enum ArrayOperators {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a cast may be applied without being asked for.
 enum CoercionContext: Int, Comparable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How values of one type become values of another.
 enum CastRegistry {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the casts of ``CastTable`` do.
 enum Casts {

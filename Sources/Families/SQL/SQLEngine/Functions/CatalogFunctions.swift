@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What a function asks of the catalog: a definition's text, a name, a privilege.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What COLLATE and its consequences are bound to. The names can't be typed by mistake.
 enum CollationFunctions {

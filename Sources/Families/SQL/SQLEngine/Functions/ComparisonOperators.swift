@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `=`, `<>`, `<`, `<=`, `>`, `>=` of all types that have an order, within a type and across the
 /// integers and floats.

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The units of extract, date_part and date_trunc.
 enum DateTimeUnit: String, Sendable {

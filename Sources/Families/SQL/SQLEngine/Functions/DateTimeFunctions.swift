@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Functions of dates and times.
 enum DateTimeFunctions {

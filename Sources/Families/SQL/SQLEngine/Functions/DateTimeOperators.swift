@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Arithmetic of dates, times, timestamps and intervals.
 enum DateTimeOperators {

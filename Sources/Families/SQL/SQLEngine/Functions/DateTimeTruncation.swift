@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// date_trunc, date_bin and age.
 enum DateTimeTruncation {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Measures a nested value as if it were written out.
 ///

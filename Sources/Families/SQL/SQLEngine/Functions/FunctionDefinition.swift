@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The argument and result types of one call, as the binder resolved them: polymorphic types are
 /// replaced by actual ones, and a variadic call's surplus arguments are listed one by one.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Arithmetic of smallint, integer and bigint in all combinations.
 enum IntegerOperators {

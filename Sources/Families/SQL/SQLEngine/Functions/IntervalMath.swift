@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Arithmetic of intervals, and of moments with intervals.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is asked before a value is made that may be large: PostgreSQL's limits, then whether there
 /// is the memory. While it is made and handed on, a value is there several times.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// LIKE over whole columns.
 enum LikeVectors {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A lock on a key that means something to the application only.
 struct AdvisoryLock: Equatable, Sendable {

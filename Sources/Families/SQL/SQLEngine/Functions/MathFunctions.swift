@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Mathematical functions of numbers.
 enum MathFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions that fit nowhere else: types, settings, sequences, enums, uuid, bytes, ranges.
 enum MiscellaneousFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions and operators of inet, cidr, and of points.
 ///

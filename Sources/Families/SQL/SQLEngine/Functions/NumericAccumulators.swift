@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// sum and avg of numeric: coefficients of one scale are added in 128 bits; what has another form
 /// is added as it is.

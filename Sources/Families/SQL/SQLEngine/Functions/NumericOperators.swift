@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Arithmetic of numeric, real and double precision.
 enum NumericOperators {

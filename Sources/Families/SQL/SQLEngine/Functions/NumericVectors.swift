@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Arithmetic of whole columns of numbers.
 enum NumericVectors {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension OverloadResolution {
   static func undefined(

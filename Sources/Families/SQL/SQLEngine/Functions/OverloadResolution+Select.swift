@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension OverloadResolution {
   /// A candidate with as many parameter types as the call has arguments.

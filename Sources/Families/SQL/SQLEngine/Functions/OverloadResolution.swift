@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// PostgreSQL's choice among functions or operators of one name, by argument types.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What anyelement and its kin stand for in one call.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Constructors, operators, functions and aggregates of ranges and multiranges.
 enum RangeFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// generate_series.
 enum SeriesFunctions {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Functions that tell of the session, or change it.
 enum SessionFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a function asks of a slot.
 enum SlotRequest: Sendable {

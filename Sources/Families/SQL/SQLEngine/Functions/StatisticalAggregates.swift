@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Variance, deviation, regression, and the ordered-set aggregates.
 enum StatisticalAggregates {

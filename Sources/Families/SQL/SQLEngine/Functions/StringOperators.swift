@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `||` of texts and what is printed as text, LIKE, and prefix tests.
 enum StringOperators {

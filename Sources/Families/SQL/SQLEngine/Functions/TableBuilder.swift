@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of the function and operator tables, written as PostgreSQL's signatures:
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Casts between dates, times, timestamps and intervals.
 enum TemporalCasts {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `format(…)`: `%s`, `%I`, `%L`, `%%`, with positions, widths and the `-` flag.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Functions that tools call on their way to something else. Where PostgreSQL has more to tell than

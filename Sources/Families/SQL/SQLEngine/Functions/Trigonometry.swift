@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Trigonometry beyond ``Math``: inverse, hyperbolic, and in degrees, where PostgreSQL is exact at
 /// the multiples of 30° and 45°.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads an index for people.
 struct BTreePages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.btree INDEX`: the pages of an index from the root to the leaves, and the way that the
 /// last search or insertion took.

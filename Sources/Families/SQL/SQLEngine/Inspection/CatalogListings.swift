@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Implements psql's `\d` family of commands, which list and describe catalog objects.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The keys of an index as a person reads them.
 struct IndexKeyText {

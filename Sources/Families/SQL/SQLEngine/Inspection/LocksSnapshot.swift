@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.locks`: who holds what, and who waits for whom.
 struct LocksSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.pages TABLE`: the pages of a table's rows, what of them is alive, and in what storage
 /// each column lies.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.plan [SESSION]`: the plan of a session's last statement, what was expected of each
 /// node and what came.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A log record in words, as a line of a table: operation, place, what it did.

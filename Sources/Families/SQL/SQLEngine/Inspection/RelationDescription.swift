@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// One relation as `\d NAME` shows it: its columns, then its indexes, constraints and what refers

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.slow [NUMBER]`: statements that took long or did much; with a number, one of them and
 /// its plan.

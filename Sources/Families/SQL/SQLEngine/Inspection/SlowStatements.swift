@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The statements that took long or did much, by what they say without their literals.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension StatisticsSnapshot {
   func figure() -> Figure {

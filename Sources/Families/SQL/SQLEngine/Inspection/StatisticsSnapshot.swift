@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// `\view sql.stats [TABLE [COLUMN]]`: what the planner believes of the data.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view sql.transactions`: what is open, what it looks at, what it has to fear.
 struct TransactionsSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// `\view sql.mvcc TABLE KEY`: the versions of one row, and which session sees which.

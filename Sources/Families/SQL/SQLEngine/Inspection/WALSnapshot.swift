@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `\view sql.wal`: the end of the log, record by record, and what of it a power cut would lose.

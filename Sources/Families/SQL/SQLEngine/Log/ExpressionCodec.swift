@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a bound expression looks in the log: a tag, its types, its parts.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads what ``ExpressionCodec`` wrote, finding functions and operators again.
 struct ExpressionReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One record of the log, decoded. Numbers are varints, zigzag where they have a sign; values as
 /// ``ValueCodec`` writes them.

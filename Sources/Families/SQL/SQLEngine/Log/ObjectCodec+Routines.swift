@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Functions and procedures. A body that stood in quotes is that text, any other its statements.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// How an object of the catalog looks in the log: its kind, then its parts in the order of their

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the log and checkpoints have of a prepared transaction.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The catalog, now that it is known what has committed, and the indexes that follow from it.

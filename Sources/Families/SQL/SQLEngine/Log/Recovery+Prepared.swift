@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Transactions that were prepared: they are there again, with what they have defined and locked.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Brings a database to what the disk holds: the newest checkpoint, then the log behind it.

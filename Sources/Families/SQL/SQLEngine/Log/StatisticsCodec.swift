@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How what ANALYZE found looks in the log and in checkpoints.
 ///

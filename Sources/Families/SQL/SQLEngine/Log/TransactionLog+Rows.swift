@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Records of rows: on the path of every INSERT, so nothing here allocates but the buffer.
 extension TransactionLog {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The log of the sql engine: what a transaction did, before anyone is told that it did.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ValueCodec {
   /// Rows that lie in columns, as if they came cell by cell.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension RecordReader {
   /// What ``ValueCodec`` wrote.

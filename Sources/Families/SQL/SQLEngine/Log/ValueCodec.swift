@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a value looks in the log and in checkpoints: a tag and what belongs to it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs ANALYZE, which samples tables for the planner's statistics.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CLUSTER, which rewrites a table in the order of an index and records that index.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs REINDEX, which rebuilds indexes from the rows and rechecks uniqueness.

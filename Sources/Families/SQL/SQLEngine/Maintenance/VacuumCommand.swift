@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs the VACUUM statement. ``Vacuum`` removes the dead row versions of each table.

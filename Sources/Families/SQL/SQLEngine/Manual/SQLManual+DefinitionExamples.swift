@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Examples of the pages on definitions.
 extension SQLManual {

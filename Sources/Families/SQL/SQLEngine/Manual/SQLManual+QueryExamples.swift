@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Examples of the pages on queries and changes of rows.
 extension SQLManual {

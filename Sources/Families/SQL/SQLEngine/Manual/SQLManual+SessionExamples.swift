@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Examples of the pages on transactions and sessions.
 extension SQLManual {

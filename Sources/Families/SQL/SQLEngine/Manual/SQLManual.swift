@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help of the sql family: a page for each statement, and one for each family of functions.
 enum SQLManual {

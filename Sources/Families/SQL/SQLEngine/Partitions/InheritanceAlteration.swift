@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Propagates ALTER TABLE to child tables and partitions, and rejects changes to inherited columns.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Validates partition bounds, and gives a new or attached partition its parent's indexes and

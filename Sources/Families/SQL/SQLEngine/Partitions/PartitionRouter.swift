@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Finds the partition of a row, and says whether a row may lie where it is.

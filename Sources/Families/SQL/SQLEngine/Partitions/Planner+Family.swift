@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading a table with all that inherit from it: one scan after the other.
 extension Planner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// ATTACH and DETACH PARTITION, INHERIT and NO INHERIT.

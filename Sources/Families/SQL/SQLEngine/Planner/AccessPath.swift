@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An order that the node above would like its rows in, and how many of them it will ask for.
 struct RequiredOrdering {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One side of a join: planned, and perhaps to be planned anew for an order or for lookups.
 struct JoinSide {

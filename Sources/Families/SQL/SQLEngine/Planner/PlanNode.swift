@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A step of a physical plan: which operator runs there and over what, what EXPLAIN shows of it,
 /// and what the planner expects.

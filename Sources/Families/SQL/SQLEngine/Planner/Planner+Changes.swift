@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Changes of rows.
 extension Planner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// WITH: each table is computed once, when it is first read.
 extension Planner {

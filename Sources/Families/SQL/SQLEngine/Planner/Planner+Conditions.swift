@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Conditions: where they are tested, and when.
 extension Planner {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// How many rows a condition leaves.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Scans by way of indexes.
 extension Planner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How two inputs are joined: by hashing, by merging, or row by row.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Joins.
 extension Planner {

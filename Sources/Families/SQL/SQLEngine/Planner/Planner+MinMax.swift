@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `min(x)` and `max(x)` of a table with an index on `x`: the first row from one end.
 ///

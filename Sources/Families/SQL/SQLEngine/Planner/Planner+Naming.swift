@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What EXPLAIN calls the nodes that change rows.
 extension Planner {

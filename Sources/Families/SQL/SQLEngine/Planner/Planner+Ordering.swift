@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ORDER BY and LIMIT.
 extension Planner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Computed columns.
 extension Planner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading tables.
 extension Planner {

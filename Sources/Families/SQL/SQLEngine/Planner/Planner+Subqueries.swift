@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries in conditions as joins, where that gives the same.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that come from expressions: VALUES, and functions that give many.
 extension Planner {

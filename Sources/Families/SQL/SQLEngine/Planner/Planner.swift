@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Chooses how a logical plan is carried out.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a session has set for the planner: which ways of going about it are allowed, and what work
 /// is taken to cost.

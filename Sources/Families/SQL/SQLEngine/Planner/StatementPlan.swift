@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A query or change of rows, bound and planned: what PREPARE and the plan cache keep.

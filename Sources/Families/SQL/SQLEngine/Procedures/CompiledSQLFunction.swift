@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A body in LANGUAGE sql: its statements, bound and planned; the last one gives the result.

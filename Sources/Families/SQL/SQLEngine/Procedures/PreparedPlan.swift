@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A query or change of rows that is bound and planned once and run many times: what the bodies of

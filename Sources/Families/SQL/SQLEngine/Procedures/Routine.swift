@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A function or procedure that users made: what CREATE FUNCTION declares, with its types resolved.

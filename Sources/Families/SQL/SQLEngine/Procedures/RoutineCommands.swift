@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Creates, alters and drops functions and procedures, and runs CALL and DO. ``RoutineRunner``

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// CREATE AGGREGATE: a state, what a row makes of it, and what is made of it in the end.

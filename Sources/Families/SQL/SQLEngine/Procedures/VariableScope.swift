@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Names in a statement that are no columns: the parameters of a function, the variables of a

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Checks privileges and ownership against each object's access control list (``AccessRules``).

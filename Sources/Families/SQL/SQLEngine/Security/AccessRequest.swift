@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a statement wants of a relation.
 ///

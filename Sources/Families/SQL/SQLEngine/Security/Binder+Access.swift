@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What a statement asks to read and write. Every relation that a statement names passes here.

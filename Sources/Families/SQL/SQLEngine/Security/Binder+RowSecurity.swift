@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Row security: conditions that policies add to what a statement reads and writes.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is granted on one object, and by whom: who may hand a privilege on does so in its own name.
 ///

@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// Decides which clients may connect to the PostgreSQL port. The prompt and the pipe need no login.
 ///
@@ -89,7 +89,8 @@ struct LoginRules {
     // A salt must be unique, not secret. This one is the same when the statement is replayed.
     let seed =
       "\(role.id) \(role.name) \(session.evaluation.statementTime) \(role.passwordVerifier ?? "")"
-    return PasswordVerifier.scram(text, salt: Array(Digest.sha256.hash(Array(seed.utf8)).prefix(16)))
+    return PasswordVerifier.scram(
+      text, salt: Array(Digest.sha256.hash(Array(seed.utf8)).prefix(16)))
   }
 
   /// Warns where a role that was just created or changed is less protected than it appears.

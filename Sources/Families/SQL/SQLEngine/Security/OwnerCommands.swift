@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Assigns the owner of each new object, and runs ALTER … OWNER TO, REASSIGN OWNED and DROP OWNED.

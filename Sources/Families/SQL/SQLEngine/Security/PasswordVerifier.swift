@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// What the catalog stores in place of a password, in the formats of `pg_authid.rolpassword`.
 ///

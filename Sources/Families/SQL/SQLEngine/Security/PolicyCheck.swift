@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the policies of a table ask of a row that a statement writes, or has found and must not
 /// pass over in silence.

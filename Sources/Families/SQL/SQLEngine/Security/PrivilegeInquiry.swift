@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Evaluates the privilege inquiry functions, such as `has_table_privilege`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What `has_table_privilege` and its kin ask.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE, ALTER and DROP ROLE, and grants and revokes role memberships.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Looks up roles and their memberships, and determines the session user and the current user.

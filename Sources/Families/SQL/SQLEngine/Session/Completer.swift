@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Completes keywords and the catalog's names at the prompt, and shows syntax hints.

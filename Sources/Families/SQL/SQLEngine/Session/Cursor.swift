@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A query that is read piece by piece. What was read is kept, so that it can be read again.

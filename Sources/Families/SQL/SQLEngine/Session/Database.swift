@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What all sessions share: the catalog, the rows, the transactions, the locks.

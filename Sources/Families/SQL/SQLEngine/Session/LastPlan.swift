@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The plan that a session ran last, and what it did: for `\view sql.plan` and `\why`.
 struct LastPlan {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The last statement of a session, as `\why` wants it: what was typed, and what came of it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A session's named prepared statements, from PREPARE or from a driver's Parse message. EXECUTE

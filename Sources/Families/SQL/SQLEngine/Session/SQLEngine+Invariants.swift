@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What must hold between two statements, over all that the engine keeps.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Statements that wait: they are run again as soon as what they wait for is over.
 extension SQLEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Evaluates expressions and internal queries that have no statement of their own.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Dispatches each kind of statement to the type that runs it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// One client connection. It dispatches statements and controls transactions, and delegates every

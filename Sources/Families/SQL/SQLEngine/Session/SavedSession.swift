@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Saves and restores the session state that is not on disk, so that statements replayed over a

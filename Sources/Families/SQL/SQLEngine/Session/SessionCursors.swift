@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A session's open cursors. Runs DECLARE, FETCH, MOVE and CLOSE.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Records a session's last statement and plan for `\why`, `\view sql.plan` and `\view sql.slow`.
 ///

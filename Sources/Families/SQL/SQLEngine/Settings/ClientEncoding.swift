@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `client_encoding`: in which encoding statements and the data of COPY come. Answers are always in
 /// UTF-8, as the workbench shows them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The unit and the valid range of a setting that holds a number.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs SET, SHOW and RESET on a session's ``Settings``. The `transaction_…` settings read and

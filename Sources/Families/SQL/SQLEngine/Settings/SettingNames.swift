@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Settings that SHOW knows, with what they are until SET.
 enum SettingNames {

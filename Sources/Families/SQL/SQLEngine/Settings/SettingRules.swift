@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What SET may put into a setting, in the form in which SHOW prints it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The run-time parameters that SET has changed in a session, with typed forms of those that every
 /// statement reads.

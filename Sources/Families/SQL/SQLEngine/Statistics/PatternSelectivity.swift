@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The share of a column's texts that match a LIKE pattern.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The statistics of all tables, by the heap that they were drawn from.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Values back from the bytes of their keys, for types whose values have just one form: what
 /// index-only scans live on.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers of any precision as bytes in their order.
 ///

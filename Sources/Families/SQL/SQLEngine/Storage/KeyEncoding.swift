@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys as bytes that compare, byte by byte, as the values do: for indexes, sorting, grouping.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension [TreeKey] {
   /// Sorts entries whose versions ascend.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which parts of a JSON document become lexemes, and the lexemes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the words of a tsvector's or tsquery's text: bare, or in quotes that are doubled within.
 struct LexemeScanner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// How the words of a language become what is looked for: `english`, `simple`, …

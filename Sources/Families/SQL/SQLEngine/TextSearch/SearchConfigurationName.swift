@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// regconfig: the name of a configuration that is there, as it is shown.
 struct SearchConfigurationName {

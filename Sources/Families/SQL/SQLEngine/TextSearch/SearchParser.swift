@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cuts a document into words, numbers, addresses and what lies between them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A part of a document in which the words of a query are marked.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries from what people write.
 extension TextQuery {

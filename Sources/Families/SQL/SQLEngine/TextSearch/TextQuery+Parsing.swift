@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Operators between words, whatever a word becomes.
 extension TextQuery {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// tsquery: which words a document must have, and which must follow each other.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How well a document answers a query.
 ///

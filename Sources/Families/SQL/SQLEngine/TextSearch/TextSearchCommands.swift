@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Creates, alters and drops text search configurations and dictionaries.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions and operators of tsvector and tsquery.
 ///

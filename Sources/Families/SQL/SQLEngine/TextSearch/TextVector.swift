@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// tsvector: the words of a document in the order of their bytes, and where they stand.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Says that a plan changes or locks rows of a relation that is not temporary.

@@ -1,5 +1,5 @@
+import EngineAPI
 import SQLSyntax
-import Core
 
 /// How transactions, and parts of them, begin and end.
 extension SQLSession {

@@ -1,5 +1,5 @@
+import EngineAPI
 import SQLSyntax
-import Core
 
 /// Parts of a transaction that can be rolled back by themselves: the blocks of PL/pgSQL that handle
 /// errors.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Advisory locks and sleep, for the functions of these names.
 extension SessionAccess {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a statement has done that must not be done again when it is run again after a wait.
 ///

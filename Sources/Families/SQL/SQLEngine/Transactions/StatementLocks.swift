@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Takes the table locks that a utility statement needs before it runs. Queries and DML take theirs

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// One statement of a session from its start to its answer, over all the runs that its waits make

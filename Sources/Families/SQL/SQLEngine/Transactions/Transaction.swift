@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A running transaction of a session. How transactions are kept apart, from a row's version to
 /// VACUUM:

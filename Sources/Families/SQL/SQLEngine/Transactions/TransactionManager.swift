@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A transaction's number. Numbers only grow; a savepoint gets one of its own.
 typealias TransactionID = UInt32

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED. See ``PreparedTransaction``.

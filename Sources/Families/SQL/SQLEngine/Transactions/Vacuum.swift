@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Removes versions that nobody can see any more, from the indexes and from the heap.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a statement waits for.
 enum Wait: Equatable, Sendable {

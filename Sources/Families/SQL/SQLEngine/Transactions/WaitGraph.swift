@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Who waits for whom at one moment, and whether somebody waits for itself.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text form of arrays: `{1,2,{…}}`, `[2:3]={…}`.
 enum ArrayText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// What an expression may ask of the world outside its arguments: the time, settings, randomness,

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `pg_lsn`: a place in the log, as `16/B374D848`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text form of ranges: `[1,5)`, `(,)`, `empty`, and of multiranges: `{[1,5),[7,9)}`.
 enum RangeText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text form of rows: `(1,"a b",)`.
 enum RecordText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The texts of regclass, regtype and their kin: a name, or a number.
 enum RegistryNames {

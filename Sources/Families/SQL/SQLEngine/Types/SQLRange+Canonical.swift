@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension SQLRange {
   static let empty = SQLRange(

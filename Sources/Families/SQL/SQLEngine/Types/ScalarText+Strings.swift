@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 extension ScalarText {
   /// Fits a text to `varchar(n)`; a cast cuts, an assignment refuses all but blanks.

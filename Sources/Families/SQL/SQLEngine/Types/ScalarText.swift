@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text forms of numbers, booleans, strings, uuid, bytea and bits.
 enum ScalarText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text form of values: what literals are read from and results printed as.
 enum TextForm {

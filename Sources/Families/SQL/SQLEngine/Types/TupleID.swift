@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `tid`: where a row's version lies, as `(page,place)`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineError {
   /// An error with an SQLSTATE; its class decides the category.

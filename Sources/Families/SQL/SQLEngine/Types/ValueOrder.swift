@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Order and equality of values of one type.
 enum ValueOrder {

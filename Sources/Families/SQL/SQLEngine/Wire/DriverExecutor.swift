@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Describes, binds and runs the statements of the extended query protocol. ``DriverStatements``

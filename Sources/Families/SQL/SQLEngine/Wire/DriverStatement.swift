@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A statement that a driver has sent, with the types of its parameters: what Parse finds out, and

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs LISTEN, UNLISTEN and NOTIFY, and delivers notifications at commit.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A real PostgreSQL gets the statement as it was typed, and as a second word the data of a COPY.
 extension SQLSession: RemoteExecution {

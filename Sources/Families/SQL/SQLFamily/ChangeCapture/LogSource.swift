@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// Log-based change capture: a replication slot reads a table's changes from the WAL, in commit
 /// order. Transactions that write to the table do no extra work.

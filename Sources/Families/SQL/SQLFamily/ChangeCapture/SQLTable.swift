@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// The catalog queries and quoting that both kinds of change source need.
 struct SQLTable {

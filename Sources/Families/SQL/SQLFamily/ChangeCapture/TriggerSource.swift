@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// Trigger-based change capture: a trigger writes each change to an outbox in the same transaction.
 ///

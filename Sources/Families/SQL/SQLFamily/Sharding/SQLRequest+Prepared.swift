@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLEngine
 import SQLSyntax
 import Topologies

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What could stand at a place in an unfinished statement: the engine fills in the names.
 public struct SQLCompletion: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the lexer and the parser say is wrong, in PostgreSQL's words.
 extension EngineError {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds the keyword that was meant where a syntax error has struck.
 enum SyntaxHint {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the escapes of `E'…'`, `U&'…'` and `U&"…"`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What tokens say, without quotes and escapes.
 extension Lexer {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Some of the characters below `<` but the blank, where most marks and all digits are: a search
 /// passes over letters and blanks eight at a time.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Colours for a statement, from its tokens alone, so that unfinished statements have them too.
 public enum SQLHighlighter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds where statements end, without parsing them.
 ///

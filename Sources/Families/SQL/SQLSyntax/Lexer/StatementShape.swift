@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a statement says apart from its literals, so that statements that differ in them alone can
 /// share one plan.

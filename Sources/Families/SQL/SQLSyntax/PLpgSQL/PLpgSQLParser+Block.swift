@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Blocks: declarations, statements, handlers.
 extension PLpgSQLParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is SQL in a body: cut out, and given to the parser of statements.
 extension PLpgSQLParser {

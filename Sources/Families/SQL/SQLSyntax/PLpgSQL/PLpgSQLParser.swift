@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the body of a function in PL/pgSQL by recursive descent.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ALTER, but for what it does to relations.
 extension Parser {

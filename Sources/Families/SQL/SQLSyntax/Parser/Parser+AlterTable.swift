@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ALTER TABLE and what works like it on other relations.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Calls of functions, with all that may stand around their arguments.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// INSERT, UPDATE, DELETE, MERGE, TRUNCATE, and queries where any of them may stand.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions that start with a name: columns, function calls, literals of a named type.
 extension Parser {

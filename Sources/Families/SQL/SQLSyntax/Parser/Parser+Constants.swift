@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Strings and numbers where the grammar wants just those.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Constraints of columns and of tables.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// COPY, in its new form and the two old ones.
 extension Parser {

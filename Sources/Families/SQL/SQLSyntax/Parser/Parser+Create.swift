@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE, by what is created.
 extension Parser {

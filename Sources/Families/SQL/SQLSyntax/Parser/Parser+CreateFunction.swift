@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE FUNCTION, PROCEDURE, TRIGGER and RULE.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE TABLE.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE SCHEMA, TYPE, DOMAIN, EXTENSION, ROLE, DATABASE, STATISTICS, CAST and what is defined by
 /// a list of settings.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions: precedence climbing over prefix, infix and postfix operators.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// FROM: tables, subqueries, functions and joins.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// GRANT and REVOKE, of privileges and of roles.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// VACUUM and its kin, notifications, and the rest of the statements about the database's own life.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions that start with a keyword.
 extension Parser {

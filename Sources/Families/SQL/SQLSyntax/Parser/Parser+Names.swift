@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Names, by the classes of keywords that may be used as them.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Things as DROP, COMMENT ON and ALTER name them.
 extension Parser {

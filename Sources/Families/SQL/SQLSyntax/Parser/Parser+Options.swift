@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Lists of settings: `WITH (fillfactor = 70)`, `EXPLAIN (ANALYZE, FORMAT json)`.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands between two parentheses where both a query and expressions may.
 enum Parenthesis {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Policies, languages, and what text search is configured by.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an expression may start with.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries: what stands around SELECT.
 extension Parser {

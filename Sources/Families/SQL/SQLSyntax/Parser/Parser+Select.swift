@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SELECT and its clauses.
 extension Parser {

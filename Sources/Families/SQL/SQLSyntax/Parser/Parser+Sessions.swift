@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// EXPLAIN, prepared statements, cursors, CALL and DO.
 extension Parser {

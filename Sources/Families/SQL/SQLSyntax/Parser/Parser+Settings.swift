@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SET, SHOW, RESET, DISCARD.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions with a syntax of their own.
 extension Parser {

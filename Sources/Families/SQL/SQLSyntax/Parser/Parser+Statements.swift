@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Statements, by their first words.
 extension Parser {

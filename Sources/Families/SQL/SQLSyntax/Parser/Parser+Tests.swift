@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `IS …`, `IN`, `LIKE`, `BETWEEN` and what else words do between operands.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Transactions, savepoints, SET CONSTRAINTS and LOCK.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Names of types.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The XML functions: read for their shape, so that they can be refused by name.
 extension Parser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads statements by recursive descent, expressions by precedence climbing.
 ///

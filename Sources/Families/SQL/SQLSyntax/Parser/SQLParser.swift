@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Texts to trees: the module's front door.
 public enum SQLParser {

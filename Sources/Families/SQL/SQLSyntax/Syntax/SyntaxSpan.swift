@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a node stands in the statement's text, in UTF-8 offsets.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an aggregation has taken, with those inside of it.
 final class AggregationProfile {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import Geo
 
 /// Buckets of several values at once, page by page.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// Buckets for what queries find.

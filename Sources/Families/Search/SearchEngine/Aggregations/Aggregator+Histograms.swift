@@ -1,6 +1,6 @@
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 
 /// Buckets for steps of the same length, and of time.
 extension Aggregator {

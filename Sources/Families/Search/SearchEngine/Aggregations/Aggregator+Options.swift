@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What aggregations may say. A name with one letter wrong would change an answer in silence.
 extension Aggregator {

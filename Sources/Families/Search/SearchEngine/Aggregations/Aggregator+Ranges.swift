@@ -1,6 +1,6 @@
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 import Geo
 
 /// Buckets for ranges that a request names.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is computed over a part of the documents.
 extension Aggregator {

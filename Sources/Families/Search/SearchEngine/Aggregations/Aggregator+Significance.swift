@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is unusual in the found documents.
 extension Aggregator {

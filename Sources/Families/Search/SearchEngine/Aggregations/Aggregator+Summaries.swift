@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What many values come to in a few numbers.
 extension Aggregator {

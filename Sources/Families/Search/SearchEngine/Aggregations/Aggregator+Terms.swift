@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Buckets for the values that there are.
 extension BucketKey {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Computes aggregations over found documents.
 ///

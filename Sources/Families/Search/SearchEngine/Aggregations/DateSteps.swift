@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Steps through time that dates are put together by: months of the calendar, or 90 minutes each.
 struct DateSteps {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Aggregations over what other aggregations gave.
 enum PipelineAggregations {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a query has found in the segments of an index so far.
 struct KnownMatches {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How unusual it is that a value stands in so many of the found documents.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A value that buckets are told apart by.
 enum BucketKey: Hashable {

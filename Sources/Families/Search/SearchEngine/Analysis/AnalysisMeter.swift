@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Charges the work of an analyzer to a statement's budget.
 ///

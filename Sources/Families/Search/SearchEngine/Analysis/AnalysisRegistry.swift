@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// Finds analyzers, and their parts, by the names that settings and requests use.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// Cuts texts into the terms that they are found by.

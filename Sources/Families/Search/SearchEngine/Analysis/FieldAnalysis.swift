@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which analyzer a field has, for documents and for what is looked for in them.
 final class FieldAnalysis {

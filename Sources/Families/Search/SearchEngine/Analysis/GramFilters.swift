@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import TextAnalysis
 
 /// Elasticsearch's token filters that make several words of one, or one of several.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// A regular expression of an analyzer, an ingest processor, a script or a query.

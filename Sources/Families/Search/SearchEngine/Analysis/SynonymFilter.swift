@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Adds words that mean the same: `wtf, what the fudge`, or puts others in their place: `foo =>
 /// bar`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a request of the console ends: when its body is closed, or before what is no body.
 struct ConsoleExtent {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `curl -X POST localhost:9200/products/_search -H … -d '{…}'`, as manuals have it. Nothing is
 /// sent anywhere.

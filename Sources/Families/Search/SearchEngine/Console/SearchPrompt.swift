@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a person sees while typing a request.
 extension SearchSession: Prompting {

@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// Files: those that lines of curl send, and those that `\import` brings.
 ///

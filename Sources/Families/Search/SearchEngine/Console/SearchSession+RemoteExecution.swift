@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A real Elasticsearch gets four words: the method, the target, the type of the body, the body.
 extension SearchSession: RemoteExecution {

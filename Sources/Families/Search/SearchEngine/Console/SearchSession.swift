@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A conversation with the console. All that it knows is what was asked last.
 final class SearchSession: Session {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A name for indices that follow each other in time; the last one takes what comes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes data streams, and gives them new indices.
 struct DataStreamMaker {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// How requests are read: Elasticsearch takes `"5"` for 5 and `"true"` for true nearly everywhere.
 extension JSON {

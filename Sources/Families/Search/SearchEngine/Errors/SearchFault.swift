@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A request that failed, as Elasticsearch says it: a type, a reason, and a status of HTTP.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import UnicodeText
 
 /// Documents by their ids: a hash table with open addressing.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which settings an index has.
 extension IndexSettings {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Settings by their full names: `index.number_of_replicas: "1"`. All values are texts, as
 /// Elasticsearch keeps them, or lists of texts.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An index: its documents, and the segments that they are found in.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Takes a text apart at the marks between its parts: `%{date} [%{level}] %{text}`.
 ///

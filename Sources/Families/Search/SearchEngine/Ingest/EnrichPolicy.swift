@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which values of other documents are added to one that has the same value in a field.
 ///

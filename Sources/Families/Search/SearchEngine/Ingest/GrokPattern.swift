@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// A regular expression made of named ones: `%{IP:client} %{WORD:method} %{NUMBER:bytes:int}`.

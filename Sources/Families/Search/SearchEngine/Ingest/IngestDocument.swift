@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A document on its way through a pipeline: its source, and what is known of it besides.
 struct IngestDocument {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds pipelines by their names, and runs documents through them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A step of a pipeline.
 struct Processor {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Processors that move values about.
 extension Processor {

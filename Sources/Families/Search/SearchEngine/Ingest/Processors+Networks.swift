@@ -1,5 +1,5 @@
-import Core
 import Digests
+import EngineAPI
 
 /// Processors for addresses, sums and secrets.
 extension Processor {

@@ -1,6 +1,6 @@
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 
 /// Processors that take texts apart.
 extension Processor {

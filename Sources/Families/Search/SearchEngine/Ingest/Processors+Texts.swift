@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Processors that change texts.
 extension Processor {

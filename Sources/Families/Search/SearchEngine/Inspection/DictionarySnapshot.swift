@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The terms of a field as their letters share them, which is how a search for a word with mistakes
 /// walks through them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The segments of an index.
 struct SegmentsSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The terms of a field, with the documents and places that they are in.
 struct TermsSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A function over the values of many rows.
 struct ESQLAggregate {

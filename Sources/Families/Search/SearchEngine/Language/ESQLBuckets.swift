@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The steps of `BUCKET` and `DATE_TRUNC`.
 ///

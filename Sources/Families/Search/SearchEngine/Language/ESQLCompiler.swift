@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// An expression whose columns have been found.

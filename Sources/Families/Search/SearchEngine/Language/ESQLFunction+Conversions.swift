@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// Functions that make one type of another. What can't be converted is null.

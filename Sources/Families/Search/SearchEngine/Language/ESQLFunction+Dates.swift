@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Functions over dates.
 extension ESQLFunction {

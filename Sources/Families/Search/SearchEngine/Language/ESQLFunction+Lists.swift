@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions that choose among values, or look into a list of them.
 extension ESQLFunction {

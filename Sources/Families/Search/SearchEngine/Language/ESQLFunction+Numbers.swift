@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions over numbers.
 extension ESQLFunction {

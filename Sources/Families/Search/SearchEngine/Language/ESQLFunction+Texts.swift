@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions over texts. No text that they make is longer than ``sizeBytesMax``: what would be is
 /// null, as in Elasticsearch.

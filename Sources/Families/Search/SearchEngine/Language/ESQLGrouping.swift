@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Groups rows by some values, and computes aggregates over each group: `STATS … BY …`.
 struct ESQLGrouping {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression, with the place where it begins, for errors.
 struct ESQLNode {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions, from those that bind least to those that bind most.
 extension ESQLParser {

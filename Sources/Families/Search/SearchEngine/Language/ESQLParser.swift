@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a query: a source, and commands behind bars.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs a query, command by command.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// Reads documents as rows, with the columns that a query needs and no others.

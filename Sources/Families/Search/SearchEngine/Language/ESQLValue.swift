@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// What a column holds, by the names that answers give.
 enum ESQLType: String {

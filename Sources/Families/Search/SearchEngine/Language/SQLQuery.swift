@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `SELECT` over one index, as the commands that the query language has for it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is to happen to indices as they grow old.
 ///

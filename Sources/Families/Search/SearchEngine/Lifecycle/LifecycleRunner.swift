@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Brings indices through the phases of their policies, by requests like those that people send.
 ///

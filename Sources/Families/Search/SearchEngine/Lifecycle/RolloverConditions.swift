@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an index must be like for the next one to take its place; one condition is enough.
 enum RolloverConditions {

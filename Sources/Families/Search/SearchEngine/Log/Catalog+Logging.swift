@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The indices in a ``SnapshotLog``, Elasticsearch's translog: records and chunks are lists of

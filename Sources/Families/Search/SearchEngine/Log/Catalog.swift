@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// All that the family keeps: indices, and what they share.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Documents that opening has read and that no search finds yet.

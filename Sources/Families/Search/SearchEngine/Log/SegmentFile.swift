@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Segments on the disk, so that opening need not index all documents anew.

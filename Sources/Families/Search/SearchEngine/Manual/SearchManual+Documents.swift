@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension SearchManual {
   static let documents: [ManualPage] = [

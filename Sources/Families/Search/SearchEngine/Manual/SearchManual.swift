@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A page for each thing that a request can ask for.
 enum SearchManual {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// How a field or a request writes dates: `yyyy/MM/dd||epoch_millis`.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Fields whose values say more than one thing.
 extension DocumentParser {

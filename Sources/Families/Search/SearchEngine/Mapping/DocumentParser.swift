@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A document, or an object in it that is searched by itself, as values of fields.
 struct ParsedDocument {

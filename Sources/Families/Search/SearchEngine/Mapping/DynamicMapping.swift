@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import RegularExpressions
 
 /// Describes the fields of a document that a mapping does not know yet.

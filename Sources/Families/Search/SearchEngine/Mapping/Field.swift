@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A field of an index: what its values are, and how they are looked for.
 final class Field {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// The `geo_point` field type, which stores coordinates to a ten-millionth of a degree.

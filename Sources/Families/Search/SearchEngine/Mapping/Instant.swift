@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A point in time, to the nanosecond.
 struct Instant: Equatable, Comparable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// What an index knows of its fields.

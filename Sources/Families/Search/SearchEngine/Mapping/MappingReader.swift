@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads, checks and joins descriptions of fields.
 enum MappingReader {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import Geo
 
 /// A value of a field as it is indexed.

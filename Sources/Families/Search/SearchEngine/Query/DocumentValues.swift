@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import Geo
 
 /// The values of a document's fields as requests and scripts see them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Stretches of a text in which something stands: what `intervals` and `span_…` queries look for.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query as it is run over the segments of one index: fields, terms and weights are known.
 indirect enum Plan {

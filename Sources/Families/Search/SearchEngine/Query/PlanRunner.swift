@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs a plan over one segment.
 ///

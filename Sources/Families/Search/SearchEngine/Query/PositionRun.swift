@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Documents that have something, and where it stands in each of them.
 ///

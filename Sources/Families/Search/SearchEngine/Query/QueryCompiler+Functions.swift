@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import Geo
 
 /// Queries that give scores of their own.

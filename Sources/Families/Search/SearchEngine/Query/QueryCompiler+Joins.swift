@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries for documents by those that belong to them, and by those that they belong to.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What queries may say besides what they look for.
 extension QueryCompiler {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries for documents that are like others.
 extension QueryCompiler {

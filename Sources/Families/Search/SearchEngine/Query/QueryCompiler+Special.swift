@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries that put documents in front, weigh features, and find queries by documents.
 extension QueryCompiler {

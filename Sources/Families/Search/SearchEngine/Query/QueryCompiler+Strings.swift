@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries that are written as a person types them.
 extension QueryCompiler {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 import RegularExpressions
 import TextAnalysis
 

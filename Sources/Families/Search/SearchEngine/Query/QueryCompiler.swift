@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes plans of queries as requests write them, for one index.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What `q=` and `query_string` are written in: `title:fox AND (quick OR "brown dog"~2) -cat`.
 ///

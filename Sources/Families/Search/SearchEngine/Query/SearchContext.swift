@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a search may use besides the index that it looks into.
 final class SearchContext {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The documents of a condition, looked for once in a segment and not once for each of them.
 final class SegmentFilter {

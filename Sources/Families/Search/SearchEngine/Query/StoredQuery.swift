@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Queries that documents hold, so that other documents find them.
 ///

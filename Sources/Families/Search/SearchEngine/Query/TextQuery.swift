@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How the words of a text are looked for in a field.
 struct TextQuery {

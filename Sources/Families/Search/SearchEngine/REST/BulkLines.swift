@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The lines of a bulk request: one that says what, and one with the document.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Each option decides which documents change, so it is either honored or refused.
 extension ByQueryAction {

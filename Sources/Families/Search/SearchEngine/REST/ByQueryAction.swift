@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Changes all documents that a query finds: `_delete_by_query`, `_update_by_query`, `_reindex`.
 struct ByQueryAction {

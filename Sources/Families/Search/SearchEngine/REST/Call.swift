@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// A request on its way through the family: what it asks for, and what it changes.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Changes to parts of documents.
 extension DocumentWriter {

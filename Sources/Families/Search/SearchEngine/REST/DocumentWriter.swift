@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Changes documents, one by one.
 struct DocumentWriter {

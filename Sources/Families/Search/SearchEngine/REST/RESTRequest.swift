@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A request to the REST API, from an HTTP client, a curl command, or the prompt
 /// (`GET /products/_search`, followed by a body).

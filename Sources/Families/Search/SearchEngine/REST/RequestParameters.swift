@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands behind the question mark of an address.
 struct RequestParameters {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Router {
   static let byQueryRoutes: [(String, Handler)] = [

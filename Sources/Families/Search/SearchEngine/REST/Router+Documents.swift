@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Router {
   static let documentRoutes: [(String, Handler)] = [

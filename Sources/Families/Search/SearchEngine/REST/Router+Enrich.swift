@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Router {
   static let enrichRoutes: [(String, Handler)] = [

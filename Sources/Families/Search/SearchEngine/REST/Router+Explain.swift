@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Requests about searches and words, and searches that are asked for later.
 extension Router {

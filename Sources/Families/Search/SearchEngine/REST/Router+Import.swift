@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Router {
   /// What `\import` sends. It writes all documents of a file, or none and reports which one failed.

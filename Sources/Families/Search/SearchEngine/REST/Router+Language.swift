@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 extension Router {
   static let languageRoutes: [(String, Handler)] = [

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What keeps indices in order, and what they are made of.
 extension Router {

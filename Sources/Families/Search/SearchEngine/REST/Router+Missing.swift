@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What Elasticsearch answers and this family does not: each says so by its name.
 extension Router {

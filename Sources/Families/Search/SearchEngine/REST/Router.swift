@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds what answers a request, by its method and path.
 struct Router: Sendable {

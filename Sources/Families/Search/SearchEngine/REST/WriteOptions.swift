@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a request says of a change to a document.
 struct WriteOptions {

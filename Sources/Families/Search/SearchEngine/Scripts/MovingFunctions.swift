@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the scripts of `moving_fn` ask of a window of values.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A script of a request: Painless, as far as documents and scores need it.
 final class Script {

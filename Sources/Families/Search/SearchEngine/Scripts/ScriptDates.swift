@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Java's dates, as far as scripts ask them: `doc['@timestamp'].value.dayOfWeekEnum`.
 enum ScriptDates {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Methods of Java's strings, and static methods of its classes.
 ///

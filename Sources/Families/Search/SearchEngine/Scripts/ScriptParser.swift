@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression or a statement of a script.
 indirect enum ScriptNode {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Patterns that a script has used: each is read once.
 final class ScriptPatterns {

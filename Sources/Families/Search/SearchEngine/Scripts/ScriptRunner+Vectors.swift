@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ScriptRunner {
   /// Functions that compare a vector of the request with a document's:

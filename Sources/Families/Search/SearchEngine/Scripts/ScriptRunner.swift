@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Runs a script's statements.
 struct ScriptRunner {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// A value of a script. Lists and maps are shared, so that a script can change a document.
 enum ScriptValue {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Shows how a text is cut into words: `_analyze`.
 struct AnalyzeAction {

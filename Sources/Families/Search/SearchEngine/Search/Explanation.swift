@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Why a document has its score, part by part.
 struct Explanation: Equatable {

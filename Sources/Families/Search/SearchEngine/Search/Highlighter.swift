@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Marks in a text what was looked for: `the <em>quick</em> fox`.
 struct Highlighter {

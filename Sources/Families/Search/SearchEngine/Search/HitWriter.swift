@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// Shows hits as the answer has them.

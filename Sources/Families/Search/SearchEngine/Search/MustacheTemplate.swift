@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Texts with gaps: `{"term": {"user": "{{name}}"}}`, as templates of searches have them.
 ///

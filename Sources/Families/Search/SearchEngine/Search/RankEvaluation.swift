@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Measures searches by documents that people have judged: `_rank_eval`.
 struct RankEvaluation {

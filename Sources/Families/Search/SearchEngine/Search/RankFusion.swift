@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Puts the hits of several searches into one order by the places that they have in each.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Fields that are computed when somebody searches: by a script, or from what documents have under
 /// their names.

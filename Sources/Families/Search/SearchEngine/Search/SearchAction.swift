@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A search from its request to its answer.
 struct SearchAction {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a search asks for, from its address and its body.
 struct SearchRequest {

@@ -1,5 +1,5 @@
 import Containers
-import Core
+import EngineAPI
 
 /// An index as a search sees it, with the plan that it is asked by.
 struct SearchTarget {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// What hits are put in order by.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Which parts of a document are shown: `"_source": ["user.*"]`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Proposes words and phrases for what was typed: `suggest`.
 struct Suggester {

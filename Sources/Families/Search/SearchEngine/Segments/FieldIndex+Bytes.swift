@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A field of a segment as bytes; ``Segment/append(to:)`` tells of the whole.
 extension FieldIndex {

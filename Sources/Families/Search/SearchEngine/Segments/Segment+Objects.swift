@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Objects that are searched by themselves. Each stands before what it is in:
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A document as it was given, with its versions.
 final class StoredDocument {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A segment on its way to the disk and back.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Terms with their postings as bytes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which documents of a segment have which terms in a field, and where.
 ///

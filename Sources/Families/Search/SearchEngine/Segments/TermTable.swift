@@ -1,5 +1,5 @@
 import CPrefetch
-import Core
+import EngineAPI
 
 /// Terms as they come in, each with a number: a hash table over one run of bytes.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Geo
 
 /// An area, a line or places on a map, of straight edges between degrees of longitude and latitude.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Links between near vectors, on floors of which each has a sixteenth of the one below.
 ///

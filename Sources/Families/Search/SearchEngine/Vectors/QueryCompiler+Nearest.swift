@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// The documents whose vectors are nearest to one: `knn`.

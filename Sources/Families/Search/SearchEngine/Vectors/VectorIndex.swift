@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The vectors of a field in a segment, one after the other, and who is near whom.
 ///

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// A document for each row. The change's number is its version, so an older one is refused.
 struct SearchTarget: ChangeTarget {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Checkpoints: what the log holds goes to the files, and the log begins anew.

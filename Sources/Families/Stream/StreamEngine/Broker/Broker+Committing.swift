@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// From a set of changes to the state: the log first, then memory.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The number of a producer, and which of its lives this is.

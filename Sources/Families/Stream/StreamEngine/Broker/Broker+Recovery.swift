@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Opening: the newest checkpoint, the files as far as they are whole, the log behind them.

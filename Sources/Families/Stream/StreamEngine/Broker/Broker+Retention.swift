@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Letting go of old records, a segment at a time.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The broker: topics with their logs, groups, transactions, and the log that makes changes

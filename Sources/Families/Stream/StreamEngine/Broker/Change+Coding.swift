@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Changes as bytes: a kind, then what it needs. Numbers are varints, lists have their count in
 /// front.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Something that a statement does to the broker. The changes of one statement are one record of
 /// the broker's log, so all of them are on the disk or none is.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A setting of a topic, of the broker or of a client: its name, its default, what it may be.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A topic: a name, settings, and a log for each partition.
 final class StreamTopic {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The words behind a command's name: plain ones by their place, `name=value` by name.
 struct Arguments {

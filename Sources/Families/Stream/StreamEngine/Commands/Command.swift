@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A command: its name, what may follow it, and what it does.
 struct Command: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All commands, by name.
 struct CommandTable: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading records without being asked to keep at it.
 enum ConsumeCommands {

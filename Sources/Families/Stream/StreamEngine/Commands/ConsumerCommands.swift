@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reading as a member of a group, step by step.
 enum ConsumerCommands {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Consumer groups, seen from outside.
 enum GroupCommands {

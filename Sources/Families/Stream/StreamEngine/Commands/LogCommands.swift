@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Under the protocol: segments, batches, markers, housekeeping.
 enum LogCommands {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Records as a table.
 final class LogRows: RowSource {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A place in a partition, as people say it.
 enum OffsetChoice: Equatable, Sendable {

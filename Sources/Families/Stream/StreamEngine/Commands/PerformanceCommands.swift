@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How fast it is: what Kafka's two tools of these names measure.
 enum PerformanceCommands {

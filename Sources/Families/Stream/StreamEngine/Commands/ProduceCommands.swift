@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sending records.
 enum ProduceCommands {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Records of some partitions, one after the other, read from the logs while they are asked for.
 final class RecordFeed {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Settings of the session and of the broker.
 enum SettingCommands {

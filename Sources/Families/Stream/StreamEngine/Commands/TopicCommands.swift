@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Topics: made, looked at, changed, deleted.
 enum TopicCommands {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Transactions: of the session's producer, and of any producer by its number.
 enum TransactionCommands {

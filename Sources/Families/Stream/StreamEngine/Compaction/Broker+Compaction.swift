@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Compacting a partition: new files beside the old ones, then one change puts them in their place.

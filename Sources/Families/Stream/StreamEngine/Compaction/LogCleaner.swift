@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// One pass of compaction over the closed segments of a partition.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The newest offset of each key, by 128 bits of its hash: 24 bytes a key, however long keys are.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Errors by the names of Kafka's exceptions, mostly in its words.

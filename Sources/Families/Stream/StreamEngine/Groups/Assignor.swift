@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How the partitions of a group's topics are shared out among its members.
 enum Assignor: String, CaseIterable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How far a group has read a partition, as it has said itself.
 struct CommittedOffset: Equatable, Sendable {

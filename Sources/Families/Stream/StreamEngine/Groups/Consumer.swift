@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a session is as a consumer of one group: where it stands in each of its partitions.
 final class Consumer {

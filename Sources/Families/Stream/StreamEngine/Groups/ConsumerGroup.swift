@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Consumers that share the partitions of their topics, and how far they have read.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a group knows of a member that is a driver: it joins, shares out and leaves by messages.
 struct DriverPart: Equatable, Sendable {

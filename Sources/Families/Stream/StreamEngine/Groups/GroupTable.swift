@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All consumer groups: what `__consumer_offsets` says, and their members.
 final class GroupTable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The group coordinator: members join and go, and partitions find their owners.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The members of all groups as bytes: an image of the disk does not hold them.
 extension StreamEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view stream.compaction TOPIC/PARTITION`: what compaction would do now.
 struct CompactionSnapshot: Snapshot {

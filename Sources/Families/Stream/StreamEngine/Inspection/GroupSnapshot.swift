@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view stream.group NAME`: which member reads what, how much is left, and the last rebalances.
 struct GroupSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What opening found on the disk.

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// `\view stream.segment FILE [OFFSET]`: one batch of a segment, to its bytes.
 struct SegmentSnapshot: Snapshot {

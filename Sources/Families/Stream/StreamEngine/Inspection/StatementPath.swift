@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What the last statement of a session did, kept as it is cheapest; `\why` puts it into words.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view stream.topic NAME`: the partitions of a topic, their segments, and how far groups have
 /// read.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\view stream.transactions`: which transactions are open, and which readers wait for them.
 struct TransactionsSnapshot: Snapshot {

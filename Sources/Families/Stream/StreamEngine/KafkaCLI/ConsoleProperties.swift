@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The `--property` values of a console tool. A property that would not be honored is an error.
 struct ConsoleProperties {

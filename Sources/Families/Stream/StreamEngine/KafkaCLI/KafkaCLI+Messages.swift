@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The console tools, and `kafka-consumer-groups`.
 extension KafkaCLI {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// `kafka-topics`, `kafka-configs` and `kafka-get-offsets`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the tools do, by commands of this shell, and in the words that the tools print.
 extension KafkaCLILine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line as it is typed to Kafka's own tools, or to kcat: it does here what it does there.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The options of a line, checked against the ``ToolSyntax`` of its tool: `--topic orders`,
 /// `--topic=orders`, `-t orders`, `-torders`. Names keep their dashes.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A line of kcat (once kafkacat): `-C`, `-P`, `-L`, `-Q`, and what they print.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The options that a command-line tool accepts, and which action each of them applies to.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A stretch of a partition's log with a file of its own: record batches, one after the other, and
 /// nothing else.

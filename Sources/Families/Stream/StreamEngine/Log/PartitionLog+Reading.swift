@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Reading: from an offset on, batch by batch.

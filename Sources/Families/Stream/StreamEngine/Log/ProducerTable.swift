@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a partition remembers of its producers, so that no record is there twice or in the wrong
 /// order, and so that readers know which transactions are open.

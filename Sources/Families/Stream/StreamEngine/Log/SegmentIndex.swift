@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where to begin looking in a segment: a few of its batches, by offset and by time.
 ///

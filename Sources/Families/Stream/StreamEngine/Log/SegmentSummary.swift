@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is known of a segment without reading it. Of a closed one the broker's log keeps it.
 struct SegmentSummary: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A partition by name: `orders-0`.
 struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {

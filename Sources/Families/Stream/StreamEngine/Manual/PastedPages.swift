@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension StreamManual {
   /// Lines of Kafka's own tools.

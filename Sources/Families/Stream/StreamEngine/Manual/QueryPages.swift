@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension StreamManual {
   /// Statements of the query language.

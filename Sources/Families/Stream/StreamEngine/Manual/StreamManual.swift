@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help pages: one for each command, and those of the query language and of pasted lines.
 enum StreamManual {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a function of many rows has put together so far: a few values, so that it can be written
 /// down.

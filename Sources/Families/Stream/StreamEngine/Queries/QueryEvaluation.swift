@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Working out expressions whose names have become slots.
 extension QueryExpression {

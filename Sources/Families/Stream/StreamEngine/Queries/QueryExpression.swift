@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression as it is written.
 indirect enum QueryExpression: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Charges the evaluation of expressions to the statement's budget.
 ///

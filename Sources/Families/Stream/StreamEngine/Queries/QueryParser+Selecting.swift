@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryParser {
   mutating func select() throws(EngineError) -> QuerySelect {

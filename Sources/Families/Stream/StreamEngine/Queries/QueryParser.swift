@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads statements of the query language.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A query at work: takes records in, gives rows out, and keeps what it must remember in between.
 ///

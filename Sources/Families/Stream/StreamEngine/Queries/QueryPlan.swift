@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query whose names have been found: what becomes of each record.
 ///

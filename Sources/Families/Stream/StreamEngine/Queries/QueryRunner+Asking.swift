@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Queries that are asked once, and what there is.
 extension QueryRunner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryRunner {
   func execute(_ text: [UInt8], in session: StreamSession) throws(EngineError) -> Outcome {

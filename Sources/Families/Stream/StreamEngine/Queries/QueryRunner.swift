@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The query language: streams and tables over topics, queries that go on by themselves, and those
 /// that are asked once.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The names that an expression may use, each with its place in a row.
 struct QueryScope {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A statement of the query language.
 enum QueryStatement {

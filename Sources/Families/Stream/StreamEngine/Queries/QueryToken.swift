@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A word, a sign or a literal of a query.
 struct QueryToken: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A type of the query language.
 indirect enum QueryType: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value of the query language. What is nested stays JSON until an expression looks inside.
 enum QueryValue: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query that goes on by itself: it reads what comes, and writes what follows from it.
 ///

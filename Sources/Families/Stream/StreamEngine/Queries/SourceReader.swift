@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The records of several partitions in the order of their time, as far as each is committed.
 ///

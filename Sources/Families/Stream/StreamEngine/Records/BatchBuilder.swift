@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes record batches, record by record, into memory of its own.
 ///

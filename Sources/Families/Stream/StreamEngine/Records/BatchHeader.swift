@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The head of a record batch: what a log can tell of its records without reading them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One record as producers and consumers know it.
 struct Message: Equatable, Sendable {

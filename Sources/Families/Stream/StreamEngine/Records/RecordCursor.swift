@@ -1,5 +1,5 @@
 import Compression
-import Core
+import EngineAPI
 
 /// Walks over the records of one batch, without copying them.
 struct RecordCursor {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The end of a transaction in a partition's log: a control batch with one record.
 ///

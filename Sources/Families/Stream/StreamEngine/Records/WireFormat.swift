@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Kafka's own records (offsets, groups, transactions) in the types of its protocol.
 extension [UInt8] {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Consumer groups of a real Kafka, seen from outside.
 extension RelayedCluster {

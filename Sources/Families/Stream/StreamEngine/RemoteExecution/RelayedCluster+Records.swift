@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Records to and from a real Kafka.
 extension RelayedCluster {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Topics of a real Kafka.
 extension RelayedCluster {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The brokers of a real Kafka, for one statement: leaders are looked up anew for each.
 ///

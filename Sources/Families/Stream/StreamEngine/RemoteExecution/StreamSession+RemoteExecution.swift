@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Commands at a real Kafka are those that need no state in the client: topics, sending, reading,
 /// and what groups have committed.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A prompt command as the command table describes it.
 package struct CommandDescription {

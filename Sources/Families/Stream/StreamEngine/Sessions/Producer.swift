@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a session is as a producer: its number, where it stands in each partition, what waits to be
 /// sent.

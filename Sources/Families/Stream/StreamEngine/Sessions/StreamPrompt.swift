@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a person sees while typing: names of commands, topics and groups, options, colours.
 final class StreamPrompt: Prompting {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Being a consumer.
 extension StreamSession {

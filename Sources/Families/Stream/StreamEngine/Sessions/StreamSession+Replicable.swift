@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Call {
   /// Nobody else has the data.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sending: from records to batches, numbered and joined to a transaction where there is one.
 extension StreamSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// One client of the broker: a producer, and a consumer in as many groups as it likes.

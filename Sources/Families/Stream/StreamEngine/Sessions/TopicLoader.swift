@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file on their way into a topic, each a record whose value is a JSON object.
 ///

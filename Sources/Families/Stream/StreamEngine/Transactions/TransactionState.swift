@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the coordinator knows of a transactional id.
 struct TransactionState: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All transactional ids: what `__transaction_state` says.
 final class TransactionTable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What there is: versions, brokers, topics, groups, files.
 enum ClusterMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Settings of topics and of the broker.
 enum ConfigurationMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension DriverCall {
   /// Refuses Zstandard batches in a request version whose clients may not know that codec.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A Kafka request while it runs in a session.
 struct DriverCall {

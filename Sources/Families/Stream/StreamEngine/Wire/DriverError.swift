@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Kafka's numbers of errors.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One of the messages that Kafka's clients send: its fields, and what answers it.
 struct DriverMessage: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What consumers read, and where they begin.
 enum FetchMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Groups as administrators see them: drivers and sessions of the prompt beside each other.
 enum GroupListMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How drivers are members of a group: they join, hear who is in it, and one of them shares out.
 enum GroupMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A Kafka client's request, decoded by the schema of its API and version.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a message by its schema.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes a message by its schema. Values are found by their names, so a document may have others,
 /// and what it does not have is what the schema says.

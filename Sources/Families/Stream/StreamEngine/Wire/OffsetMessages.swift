@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How far groups have read.
 enum OffsetMessages {

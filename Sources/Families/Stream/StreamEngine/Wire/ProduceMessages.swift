@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Records of producers, a batch a partition.
 enum ProduceMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A record batch as a producer has put it together, checked, with the offsets of its partition.
 ///

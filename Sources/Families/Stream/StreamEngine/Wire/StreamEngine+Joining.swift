@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The group coordinator, as far as drivers do their part by themselves.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Messages as Kafka's clients send them.
 extension StreamSession {

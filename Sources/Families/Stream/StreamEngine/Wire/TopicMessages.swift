@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Topics as administrators make, grow and delete them.
 enum TopicMessages {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Producers' numbers, and their transactions.
 enum TransactionMessages {

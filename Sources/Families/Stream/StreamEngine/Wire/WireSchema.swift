@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The fields of one of Kafka's messages, from a line that tells them.
 ///

@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// The Kafka topic that carries the changes of one table. It has one partition, so changes keep
 /// their order, and it keeps all of them, so a target that is added later gets every row.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cassandra's exception classes, as the clients of its native protocol see them.
 extension EngineError {

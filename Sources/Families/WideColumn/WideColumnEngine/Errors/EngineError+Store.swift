@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineError {
   /// What lies in a table's tree is no key of the table.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension EngineError {
   /// A statement that is CQL but has no meaning in one process without users.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What statements are refused for, in Cassandra's words.
 extension EngineError {

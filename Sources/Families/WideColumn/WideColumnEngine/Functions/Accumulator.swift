@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an aggregate has seen so far. Null values are not seen, but for `count(*)`.
 enum Accumulator {

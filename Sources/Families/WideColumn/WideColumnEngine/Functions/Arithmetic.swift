@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The operators on numbers, timestamps and dates.
 enum Arithmetic {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How well something fits a place: Cassandra prefers functions whose arguments fit exactly.
 enum Assignability: Int, Comparable, Sendable {

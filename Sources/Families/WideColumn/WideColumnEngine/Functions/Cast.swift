@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// `CAST(… AS …)`: which types can become which, and how.
 enum Cast {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a value is made for: a column, an element, an argument; messages name it.
 struct Receiver: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Expression {
   /// The value; nil if it is null.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A term or a selector, resolved: what it is computed from.
 indirect enum Expression: Sendable {

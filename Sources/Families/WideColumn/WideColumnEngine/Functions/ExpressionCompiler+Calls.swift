@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ExpressionCompiler {
   /// The type of a call's result; nil if its place decides.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ExpressionCompiler {
   /// A collection, a tuple or a user type's value, part by part.

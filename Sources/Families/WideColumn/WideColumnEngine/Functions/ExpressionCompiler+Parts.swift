@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ExpressionCompiler {
   func column(_ name: Identifier) throws(EngineError) -> SelectionScope.Column {

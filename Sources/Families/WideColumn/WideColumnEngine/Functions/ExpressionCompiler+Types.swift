@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension ExpressionCompiler {
   /// The type that a selector has by itself; nil if its place decides.

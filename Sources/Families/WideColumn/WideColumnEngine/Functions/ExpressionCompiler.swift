@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Resolves terms and selectors: finds their types, functions and columns.
 ///

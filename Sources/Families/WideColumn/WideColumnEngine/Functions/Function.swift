@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A native function or aggregate for arguments of certain types.
 struct Function: Sendable {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension FunctionRegistry {
   static let times: [Function] = makers + bounds + conversions

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The native functions by name. `token`, `toJson` and `fromJson` are not here: their types are
 /// those of the table and of the place.

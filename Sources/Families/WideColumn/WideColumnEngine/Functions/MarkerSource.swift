@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where the values of a statement's markers come from.
 enum MarkerSource {

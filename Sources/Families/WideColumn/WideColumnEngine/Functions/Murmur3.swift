@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The partitioner's hash: the first half of MurmurHash3 x64 128 with seed 0.
 ///

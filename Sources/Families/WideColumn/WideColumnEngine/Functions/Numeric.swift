@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A number of one of CQL's numeric types, on its way into another or through an operator.
 enum Numeric: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the planner of a selection needs to know of a table.
 struct SelectionScope {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Selector {
   /// A term as the selector that it would be. Terms are the selectors without columns, so both are

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The entries of secondary indexes, in the same tree as the table: the value first, then where
 /// the row is. See ``StorageKey``.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What follows from a mutation: entries of indexes, rows of materialized views.
 extension WideColumnEngine {

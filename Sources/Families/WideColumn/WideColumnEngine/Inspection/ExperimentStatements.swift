@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Statements about a table that experiments run.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The memtables of all tables: what `\view cql.memtable` draws.

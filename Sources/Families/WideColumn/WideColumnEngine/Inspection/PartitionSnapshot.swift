@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// The cells of one partition as they lie in the tree: what `\view cql.partition` draws.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a statement read: `\why`, `\view cql.readpath`, and what TRACING tells.

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import Storage
 
 /// What a write did: `\why` and TRACING.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The coloured parts of a statement as it is typed: also of one that is not finished or wrong.
 enum CQLHighlighter {

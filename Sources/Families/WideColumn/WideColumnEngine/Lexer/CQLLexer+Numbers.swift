@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLLexer {
   /// Steps over a number: `0xff`, `1h30m`, `1`, `1.5`, `1e-3`. In `1..2` the dots are a range.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CQL text to tokens, pulled one at a time.
 struct CQLLexer {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// How many tokens, blanks among them, the quoted piece of the statement has before the one that

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// `a = 1 AND b > 2 …`

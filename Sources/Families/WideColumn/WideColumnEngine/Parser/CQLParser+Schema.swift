@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   mutating func create() throws(EngineError) -> Statement {

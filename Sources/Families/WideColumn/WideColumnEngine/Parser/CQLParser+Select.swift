@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   mutating func select() throws(EngineError) -> SelectStatement {

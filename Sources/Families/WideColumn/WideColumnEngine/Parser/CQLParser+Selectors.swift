@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// `*`, or selectors with their aliases.

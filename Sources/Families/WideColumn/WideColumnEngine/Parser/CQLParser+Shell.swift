@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// The words that start a command of cqlsh, which ends with its line.

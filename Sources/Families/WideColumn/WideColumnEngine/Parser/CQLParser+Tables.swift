@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   mutating func tableDefinition() throws(EngineError) -> TableDefinition {

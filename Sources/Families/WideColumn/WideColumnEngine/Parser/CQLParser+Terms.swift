@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// A term, with its operators: Pratt's method over two levels of precedence.

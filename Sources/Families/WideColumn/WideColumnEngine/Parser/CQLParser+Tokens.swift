@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   var token: CQLToken { tokens[position] }

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// A type: `int`, `frozen<list<text>>`, `ks.address`, `'org.example.Type'`.

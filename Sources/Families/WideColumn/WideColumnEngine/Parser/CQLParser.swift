@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CQL text to statements, by recursive descent.
 ///

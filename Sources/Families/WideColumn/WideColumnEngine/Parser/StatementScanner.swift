@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLParser {
   /// Finds where the first statement of a text ends: see ``Session/extent(of:isAtEnd:)``.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The end of a stored key: which part of a collection or a user type a cell is.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The keys under which a table's cells lie in its tree.
 ///

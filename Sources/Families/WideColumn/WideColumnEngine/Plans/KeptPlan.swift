@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A plan with a gap for each term of its statement, which the next statement of its shape fills.
 ///

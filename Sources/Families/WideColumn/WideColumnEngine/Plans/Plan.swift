@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A statement that reads or writes rows, checked.
 enum Plan {

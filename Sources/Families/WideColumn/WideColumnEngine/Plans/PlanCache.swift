@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Plans of statements that came before, by their shapes: their tokens without the constants.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where a page of a result has ended. Whoever asks for the next one brings it along, so nothing is
 /// kept of a result that nobody may want to see the end of.

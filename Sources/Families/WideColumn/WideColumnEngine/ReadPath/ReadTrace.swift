@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a read touched: shown by `\why`, `cql.readpath` and TRACING. Filled while rows are pulled.

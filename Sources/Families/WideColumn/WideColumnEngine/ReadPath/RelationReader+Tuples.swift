@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Relations of several columns, and of tokens.
 extension RelationReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns single relations of a WHERE clause into restrictions.
 struct RelationReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a WHERE clause says of one column, or of several taken together, after its relations have
 /// been put together.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What is left to be checked row by row.
 extension Restrictions {

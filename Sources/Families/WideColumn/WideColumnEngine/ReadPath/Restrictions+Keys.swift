@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where to look: which partitions, which slices of them.
 extension Restrictions {

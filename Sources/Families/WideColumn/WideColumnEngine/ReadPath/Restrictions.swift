@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A WHERE clause, checked and sorted by what it is good for: finding partitions, finding rows in
 /// them, leaving rows out.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What rows must fulfil beside being where they were looked for.
 struct RowFilter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds the rows of a SELECT one by one: what is in the partitions and slices asked for and passes
 /// the filter.

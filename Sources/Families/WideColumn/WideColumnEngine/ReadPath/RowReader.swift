@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads rows of one partition, in the order in which they are stored or backwards.
 final class RowReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A SELECT, checked: what is read, what is left out, what becomes of it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The result of a SELECT, made while it is pulled.
 final class SelectRows: RowSource {

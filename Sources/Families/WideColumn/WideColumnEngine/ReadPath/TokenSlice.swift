@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a WHERE clause says of `token(…)`.
 struct TokenSlice {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that are all there, as values of their types.
 struct TypedRows {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Single rows, read from the store.
 extension WideColumnEngine {

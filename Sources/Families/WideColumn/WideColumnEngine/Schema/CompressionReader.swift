@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Reads `compression = {…}`. It is kept and shown; tables are not compressed.
 ///

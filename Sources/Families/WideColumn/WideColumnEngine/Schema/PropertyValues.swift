@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What stands behind WITH, each value read as the type that its option has.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads `WITH replication = {…} AND durable_writes = …`.
 ///

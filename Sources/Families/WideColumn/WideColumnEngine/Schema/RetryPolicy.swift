@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// When a read is sent to another replica too: `99p`, `50ms`, `MIN(99p,50ms)`. Kept and shown only.
 ///

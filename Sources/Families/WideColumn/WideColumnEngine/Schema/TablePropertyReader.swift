@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Reads what stands behind WITH for a table or a view.
 ///

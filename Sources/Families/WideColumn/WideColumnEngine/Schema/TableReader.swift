@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes columns of what CREATE TABLE says.
 struct TableReader {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// CREATE INDEX. The entries are made first, and the index when they are all there: if that fails
 /// or is cancelled, entries are left that nothing looks for.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Statements that create, alter and drop.

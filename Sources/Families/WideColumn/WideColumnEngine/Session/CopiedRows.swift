@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Rows as lines of a file.
 final class CopiedRows: RowSource {

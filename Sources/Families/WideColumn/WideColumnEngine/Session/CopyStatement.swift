@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `COPY table [(columns)] FROM STDIN | TO STDOUT [WITH option = value AND …];`, the lines of the
 /// file behind it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a file on their way into a new table, some at once in a batch.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// COPY, and the commands of cqlsh that the workbench does.
 extension WideColumnSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a person sees while typing: completion, the rest of the syntax, colours.
 extension WideColumnSession {

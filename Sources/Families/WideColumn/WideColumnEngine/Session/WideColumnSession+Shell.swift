@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The commands of cqlsh.
 extension WideColumnSession {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a write did, for `\why` and TRACING.

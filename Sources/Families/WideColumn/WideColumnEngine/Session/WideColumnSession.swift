@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One client of the cql engine: a keyspace, a consistency level, whether requests are traced.
 final class WideColumnSession: Session, Prompting, ImportExportSupport {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Moves over the live cells of a table, in the order of their keys, both ways.

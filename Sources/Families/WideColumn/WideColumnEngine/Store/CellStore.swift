@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// Everything that the engine keeps: a tree of cells for each table, the log that all of them

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What a record of the commit log holds: one mutation, and the last timestamp given out.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Why a definition in the store can't be read.
 struct SchemaFault: Error {

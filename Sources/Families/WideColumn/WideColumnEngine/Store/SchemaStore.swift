@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// What was created, and where the commit log begins, in a small tree of its own.

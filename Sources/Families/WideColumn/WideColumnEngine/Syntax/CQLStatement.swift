@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text of one statement with its tokens and syntax tree.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A name as the statement gives it: folded to lower case unless it was quoted.
 struct Identifier: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `USING TIMESTAMP … AND TTL …`
 struct Attributes: Equatable, Sendable {

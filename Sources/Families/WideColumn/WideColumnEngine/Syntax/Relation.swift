@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A comparison in a WHERE or an IF clause.
 enum RelationOperator: String, Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One `name = value` of a WITH clause, in the order written.
 struct Property: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `SELECT … FROM …`
 struct SelectStatement: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A command of cqlsh, which ends with its line.
 enum ShellCommand: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One statement of CQL, or one command of cqlsh.
 enum Statement: Equatable, Sendable {

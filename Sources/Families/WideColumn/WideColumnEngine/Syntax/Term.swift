@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A value as written in a statement: a constant, a marker, a call, a collection, a sum.
 struct Term: Equatable, Sendable {

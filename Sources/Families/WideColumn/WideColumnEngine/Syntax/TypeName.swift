@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A type as written, before its user types are looked up.
 struct TypeName: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The tables of the system's keyspaces: what drivers and cqlsh look at, made up when it is read.
 ///

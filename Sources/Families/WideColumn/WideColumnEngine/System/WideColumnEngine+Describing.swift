@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// DESCRIBE.
 extension WideColumnEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// `UPDATE system_views.settings SET value = 'batch' WHERE name = 'commitlog_sync'`

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the made-up tables hold.
 extension WideColumnEngine {

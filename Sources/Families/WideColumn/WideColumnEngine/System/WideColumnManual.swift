@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help pages of all statements.
 enum WideColumnManual {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLType {
   /// The value of a JSON form, as `fromJson()`, `INSERT JSON` and bound parameters take it.

@@ -1,6 +1,6 @@
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 
 extension CQLType {
   /// A value as `toJson()` gives it. Also the text form of a cell:

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A user type holds the types of its fields by value, and all code walks them recursively. So a
 /// chain of definitions, each using the one before it twice, must not grow without a limit.

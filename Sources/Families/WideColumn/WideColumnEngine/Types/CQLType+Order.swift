@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLType {
   /// Compares two values as Cassandra's type does: numbers by value, timeuuids by time, text by

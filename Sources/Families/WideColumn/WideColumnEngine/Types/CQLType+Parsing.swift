@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 extension CQLType {
   /// Whether a constant of a kind can be given to a place of this type.

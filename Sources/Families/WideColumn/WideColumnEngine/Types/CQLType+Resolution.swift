@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLType {
   /// Finds a user type by keyspace and name.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLType {
   /// The type in CQL: `frozen<list<int>>`, as `DESCRIBE` and messages write it.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension CQLType {
   /// Checks that bytes are a value of the type.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The framing of collections, tuples and user types: parts in one value and back.
 enum Composite {

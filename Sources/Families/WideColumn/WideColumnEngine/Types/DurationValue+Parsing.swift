@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension DurationValue {
   /// `1y2mo3w4d5h6m7s8ms9us10ns`, `P1Y2M3DT4H5M6S`, `P3W`, `P0001-02-03T04:05:06`, each with a

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A duration: months, days and nanoseconds, none of which is a whole number of another. All have
 /// the same sign.

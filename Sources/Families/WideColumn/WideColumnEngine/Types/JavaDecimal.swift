@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// What Java's `BigDecimal` and `BigInteger` add: bytes, text forms, and bounds. An integer (a
 /// varint) is a number of scale 0.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Decimals as bytes in the order of their values. Equal values give equal bytes, whatever their
 /// scales.

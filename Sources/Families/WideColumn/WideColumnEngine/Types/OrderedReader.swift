@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the ordered forms of values, which ``CQLType/appendOrdered(_:isDescending:to:)`` wrote.
 struct OrderedReader {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The written forms of timestamps, dates and times.
 enum TimeText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// UUIDs as 16 bytes.
 enum UUIDValue {

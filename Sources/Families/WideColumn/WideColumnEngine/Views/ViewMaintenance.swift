@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keeps materialized views as their bases are.
 ///

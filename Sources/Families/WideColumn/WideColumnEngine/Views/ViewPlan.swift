@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How rows of a materialized view are made of rows of its base.
 struct ViewPlan {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Storage
 
 /// CREATE and ALTER MATERIALIZED VIEW.

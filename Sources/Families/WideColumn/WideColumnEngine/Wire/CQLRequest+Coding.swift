@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// Decoding from the protocol, and the form that journals store.
 ///

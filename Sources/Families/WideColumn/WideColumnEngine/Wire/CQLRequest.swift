@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A parsed request from a driver or the prompt, with its values and options.
 ///
@@ -97,8 +97,8 @@ package struct CQLRequest: Request {
       && (statement?.isConditional ?? parts.contains(where: \.statement.isConditional))
   }
 
-  /// The options that apply to it: a driver's own, or for the prompt those that the session has set.
-  /// The consistency is nil if the session has not chosen one.
+  /// The options that apply to it: a driver's own, or for the prompt those that the session has
+  /// set. The consistency is nil if the session has not chosen one.
   /// - Parameter preamble: the session's ``Session/preamble``.
   package func options(after preamble: [String]) -> (
     consistency: Consistency?, serialConsistency: Consistency, isTracing: Bool

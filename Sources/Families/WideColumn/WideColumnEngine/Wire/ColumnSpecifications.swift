@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Columns of a result, or markers of a statement, as the protocol describes them.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What DESCRIBE answers to drivers, cqlsh among them: rows, since Cassandra 4.0.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the markers of a statement are for, gathered while it is planned without any values.
 final class MarkerNotes {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a driver has had traced: `system_traces` shows it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A statement for a real server, which answers a page at a time.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows as the protocol sends them, and where the next ones begin.
 struct ResultPage {

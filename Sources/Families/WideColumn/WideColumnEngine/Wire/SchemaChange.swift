@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What drivers are told of a change of the schema: `CREATED TABLE shop users`.
 struct SchemaChange: Equatable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Statements as drivers send them: values and rows in the protocol's binary form.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Statements that a driver prepares: what their markers are for, and which columns they give.
 extension WideColumnSession {

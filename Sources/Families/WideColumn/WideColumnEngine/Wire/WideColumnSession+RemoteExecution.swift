@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A real Cassandra gets one word, the body of a QUERY of protocol 4, and answers with the body of
 /// a RESULT. The levels of consistency are kept here, as cqlsh keeps them.

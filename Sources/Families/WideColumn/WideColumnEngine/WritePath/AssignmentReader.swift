@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns assignments and deletions, as typed, into changes of columns.
 ///

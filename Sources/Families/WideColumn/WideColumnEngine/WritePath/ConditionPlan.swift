@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What must hold for a modification to be applied, with its values worked out.
 enum ConditionPlan {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A lightweight transaction: modifications of one partition that are applied only if what they
 /// expect is there.

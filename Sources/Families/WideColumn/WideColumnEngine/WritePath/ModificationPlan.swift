@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An INSERT, an UPDATE or a DELETE, checked: which rows, which changes, on what condition.
 ///

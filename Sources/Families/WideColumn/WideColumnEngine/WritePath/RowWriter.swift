@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Turns the changes of statements into cells of a mutation.
 struct RowWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Modifications, alone and in batches, with conditions and without.
 extension WideColumnEngine {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `USING TIMESTAMP … AND TTL …`, worked out.
 struct WriteTime: Equatable, Sendable {

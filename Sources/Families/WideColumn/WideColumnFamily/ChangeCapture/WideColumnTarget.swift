@@ -1,5 +1,5 @@
 import ChangeCapture
-import Core
+import EngineAPI
 
 /// A row for each row, written with the change's number as its time, so an older one is hidden.
 struct WideColumnTarget: ChangeTarget {

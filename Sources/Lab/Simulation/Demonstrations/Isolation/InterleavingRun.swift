@@ -1,5 +1,5 @@
-import Core
 import ConsistencyCheckers
+import EngineAPI
 
 /// Plays an interleaving with sessions of a sql database, and takes down what they saw.
 ///

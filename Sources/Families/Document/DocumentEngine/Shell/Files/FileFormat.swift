@@ -1,7 +1,7 @@
 import Compression
-import Core
 import DataFormats
 import DateTime
+import EngineAPI
 import JavaScript
 
 /// The forms in which MongoDB's tools keep documents.

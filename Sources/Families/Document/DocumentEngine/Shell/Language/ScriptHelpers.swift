@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// What scripts of the old shell and of Node.js count on.

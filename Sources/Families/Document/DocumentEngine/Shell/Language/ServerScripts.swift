@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Functions that queries bring along: `$where`, `$function`, `$accumulator`. They run in a world

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Lines that are no JavaScript: `use shop`, `show dbs`, `it`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// The names that a script finds beside the language's own.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The help of the family: a page for each method, and for each line that is no JavaScript.
 enum DocumentManual {

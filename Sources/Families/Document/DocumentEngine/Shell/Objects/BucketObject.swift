@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// `new GridFSBucket(db)`: files in the collections `fs.files` and `fs.chunks`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Writes that are collected and then run together: `bulkWrite([…])` and

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// A query that runs when its first document is asked for, and fetches batch after batch.
@@ -208,9 +208,9 @@ final class CursorDocuments: DocumentSource {
     _ = try cursor.hasNext()
   }
 
-  func nextBatch() throws(EngineError) -> [Core.Value]? {
+  func nextBatch() throws(EngineError) -> [EngineAPI.Value]? {
     do throws(ScriptFault) {
-      var values: [Core.Value] = []
+      var values: [EngineAPI.Value] = []
       while values.count < Shell.batchCount, let next = try nextValue() { values.append(next) }
       // Known before anybody asks whether more follows.
       if !cursor.isTailing { _ = try cursor.hasNext() }
@@ -237,7 +237,7 @@ final class CursorDocuments: DocumentSource {
     return count
   }
 
-  private func nextValue() throws(ScriptFault) -> Core.Value? {
+  private func nextValue() throws(ScriptFault) -> EngineAPI.Value? {
     guard cursor.isTransformed else {
       return try cursor.nextDocument().map { BSONValue.document($0).answer }
     }

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// `db`: its methods, and a collection for every other name.

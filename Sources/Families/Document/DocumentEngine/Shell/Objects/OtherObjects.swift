@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// `db.getMongo()`, `new Mongo()`: the server that all databases are on.

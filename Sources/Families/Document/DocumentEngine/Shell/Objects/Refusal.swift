@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Methods of mongosh for what is not here: each says so by its name.

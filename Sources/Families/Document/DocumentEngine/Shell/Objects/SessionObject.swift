@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// `db.getMongo().startSession()`: a connection of its own, with transactions.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Finds what a chain of members and calls leads to, without running it:

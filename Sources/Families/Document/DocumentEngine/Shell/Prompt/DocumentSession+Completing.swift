@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// What Tab offers: databases, collections, methods, operators, and fields that documents have.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// What the prompt shows while something is typed.

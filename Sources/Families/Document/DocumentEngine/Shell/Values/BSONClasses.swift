@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// The constructors of BSON's types: `ObjectId()`, `NumberLong("5")`, `UUID()`.

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 import JavaScript
 
 /// A BSON value that scripts have no type for: `ObjectId('…')`, `Long('5')`.

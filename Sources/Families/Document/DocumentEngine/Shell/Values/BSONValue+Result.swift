@@ -1,9 +1,9 @@
-import Core
+import EngineAPI
 
 /// Between this engine's values and those that all families answer with.
 extension BSONValue {
   /// As an answer shows it: documents stay encoded.
-  var answer: Core.Value {
+  var answer: EngineAPI.Value {
     switch self {
     case .document(let document): .encoded(.init(document))
     case .array(let elements): .array(elements.map(\.answer))
@@ -12,7 +12,7 @@ extension BSONValue {
   }
 
   /// With all its parts.
-  var result: Core.Value {
+  var result: EngineAPI.Value {
     switch self {
     case .double(let number): .double(number)
     case .string(let text): .text(text)
@@ -43,7 +43,7 @@ extension BSONValue {
 }
 
 extension BSONDocument: EncodedDocument {
-  package var decoded: Core.Value { BSONValue.document(self).result }
+  package var decoded: EngineAPI.Value { BSONValue.document(self).result }
 
   package func write(to output: inout [UInt8]) {
     var writer = ExtendedJSONWriter(.shown, sizeBytes: sizeBytes)

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Reads arrays and objects of constants out of a script's text straight into BSON.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// One pass over a literal that turns it into BSON.

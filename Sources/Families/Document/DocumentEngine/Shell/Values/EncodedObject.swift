@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// A document or array that a script has and nobody has looked into: still in its encoded form.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import JavaScript
 
 /// Values of scripts as BSON, and back.
@@ -206,7 +206,7 @@ extension Shell {
   // Answers.
 
   /// A value as answers carry it; nil for what only a script has, such as functions.
-  func result(_ value: ScriptValue) throws(ScriptFault) -> Core.Value? {
+  func result(_ value: ScriptValue) throws(ScriptFault) -> EngineAPI.Value? {
     guard try isData(value) else { return nil }
     return try bson(value).answer
   }

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Adds a node to each row: every one that a scan or an index finds.
 final class BatchStart: BatchTarget {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows of a pattern by column: the numbers of what its variables stand for.
 ///

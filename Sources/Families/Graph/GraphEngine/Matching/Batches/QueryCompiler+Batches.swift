@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The steps of a plan that take rows by batches.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// The shortest paths between two nodes that are known.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryCompiler {
   /// Follows a repeated pattern from a node that is known.

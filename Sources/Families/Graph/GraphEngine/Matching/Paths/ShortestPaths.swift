@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Searches in circles around both ends at once, the smaller one first, until they meet.
 ///

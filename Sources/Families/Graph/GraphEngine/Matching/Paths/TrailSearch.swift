@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds the trails between two nodes by their length, the shortest first. A trail has no
 /// relationship twice.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One step of a trail: a relationship, or all that a repeated pattern has found once.
 struct TrailStep {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of a grouping set, fed batch by batch.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An aggregate, compiled for the rows of its input.
 struct CompiledAggregate {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys and aggregates, compiled for the rows of their input.
 struct CompiledGrouping {

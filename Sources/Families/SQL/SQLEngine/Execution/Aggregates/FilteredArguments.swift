@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The arguments of an aggregate or window function, whose FILTER may keep rows away for which they
 /// can't be computed: `sum(1 / x) FILTER (WHERE x <> 0)`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The keys that a join has on its other side, told to the aggregate below it: groups of other keys
 /// would find no partner, so their rows need not be counted.

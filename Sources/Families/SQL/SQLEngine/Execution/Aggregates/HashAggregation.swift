@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// GROUP BY with a hash table for each grouping set, and aggregates without groups.
 struct HashAggregation: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// rank, dense_rank, percent_rank and cume_dist of a row that is not there: where it would stand
 /// among the rows of its group.

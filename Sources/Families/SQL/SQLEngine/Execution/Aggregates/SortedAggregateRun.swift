@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of a grouping whose input comes in an order of the keys: a group is put out as
 /// soon as the next one begins.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// GROUP BY of rows that come in an order of the keys, see ``SortedAggregateRun``.
 struct SortedAggregation: PlanOperator {

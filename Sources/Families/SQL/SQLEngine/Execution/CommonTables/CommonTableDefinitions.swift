@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// WITH: makes tables known to the plan below. Each is computed when it is first read, and once.
 struct CommonTableDefinitions: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a common table; within its recursive term, the rows that the last round gave.
 struct CommonTableScan: PlanOperator {

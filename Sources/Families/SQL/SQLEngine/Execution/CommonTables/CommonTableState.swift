@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of a common table expression, as far as they have been asked for.
 final class CommonTableState {

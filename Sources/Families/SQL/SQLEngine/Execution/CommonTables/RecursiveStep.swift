@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The recursive term of WITH RECURSIVE, where it just computes each row from one before: rows are
 /// taken one by one, as most recursions give few at a time.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `a[1] = x`, `a[2:3] = '{…}'`: an array with elements replaced, made longer where needed.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Casts that are the same for every value and need no catalog: whole columns at once.
 enum CastKernel {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `commitdate < receiptdate`: two columns of numbers, compared where they lie if all that is asked
 /// is in which rows it is true.

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The loops of a ``ConstantComparison``, one for each storage of a column.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `x < 24`, `day >= DATE '1995-01-01' + INTERVAL '1 year'`, `name = 'abc'`: a column compared with
 /// what is the same for all rows, in a loop over the column's own storage.

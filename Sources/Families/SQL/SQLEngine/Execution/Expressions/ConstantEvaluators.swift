@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression that is the same for all rows of a run: computed once.
 final class OnceEvaluator: Evaluator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// AND and OR: the later parts are computed only for rows that the earlier ones leave open.
 final class LogicEvaluator: Evaluator {

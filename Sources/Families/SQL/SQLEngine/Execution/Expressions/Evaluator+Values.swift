@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Expressions that are computed row by row from the values of their parts.
 final class RowwiseEvaluator: Evaluator {

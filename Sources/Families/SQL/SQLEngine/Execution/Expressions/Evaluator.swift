@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression compiled for rows of one layout: a tree of operators on columns.
 protocol Evaluator: AnyObject {

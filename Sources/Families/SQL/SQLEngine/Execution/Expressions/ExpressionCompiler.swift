@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Compiles bound expressions for rows of one layout. A column that is not in the layout belongs to
 /// an outer row.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows for which something holds, in loops without jumps: every row is written, and the next
 /// one takes its place unless it counts.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A query inside of an expression: run once if it names no outer row, else once for each
 /// different set of outer values.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Joins by hashing, by merging, or by testing all pairs; see ``JoinRun``.
 struct BatchJoin: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Which columns of the two sides of a join go where.
 struct JoinShape {

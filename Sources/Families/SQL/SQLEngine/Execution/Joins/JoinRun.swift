@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of a join: the right side is read whole, the left batch by batch. What it puts out
 /// at once is bounded, however many partners a row has.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The integers that a join has on one side, told to the scan that its other side has them from.
 /// Rows with other keys would find no partner, so they are not tested, copied or joined on the way.

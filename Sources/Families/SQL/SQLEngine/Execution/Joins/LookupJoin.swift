@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A nested loop whose inner side is an index scan: its keys are looked up a batch at a time, see
 /// ``LookupJoinRun``.

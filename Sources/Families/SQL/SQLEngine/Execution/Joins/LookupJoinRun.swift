@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of a nested loop whose inner side is an index scan: the keys of a batch of the
 /// outer side are looked up one after the other, and what is found is read and tested as one batch.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A nested loop whose inner side runs once for each row of the outer one, see ``RowLoopRun``.
 struct RowLoop: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of a join whose inner side runs once for each row of the outer one: LATERAL, and
 /// index scans whose keys are not looked up all at once.

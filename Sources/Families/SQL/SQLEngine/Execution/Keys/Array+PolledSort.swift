@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Sorting that a statement can be stopped in.
 extension Array {

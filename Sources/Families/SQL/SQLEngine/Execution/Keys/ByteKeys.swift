@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Different keys of any length with their numbers, in the order in which they came.
 ///

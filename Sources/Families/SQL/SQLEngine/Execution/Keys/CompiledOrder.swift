@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ORDER BY, compiled for the rows of its input.
 struct CompiledOrder {

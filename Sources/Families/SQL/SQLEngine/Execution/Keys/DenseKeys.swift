@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Different integers of a narrow range with their numbers, in the order in which they came. Each
 /// integer of the range has a slot, so there is no search, and neighbours lie side by side.

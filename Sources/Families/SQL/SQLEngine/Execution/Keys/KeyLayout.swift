@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How the values of some columns are put into four words that are equal if the values are.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers for different keys, in the order of their first appearance: for grouping, DISTINCT and
 /// hash joins. Two NULLs count as the same key.

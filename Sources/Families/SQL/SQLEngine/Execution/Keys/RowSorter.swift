@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Puts rows in order: by the bytes of their keys, the first eight of which lie in a word.
 ///

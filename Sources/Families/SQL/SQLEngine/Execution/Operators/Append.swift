@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of one input after the other; each begins when the one before has ended.
 struct Append: PlanOperator {

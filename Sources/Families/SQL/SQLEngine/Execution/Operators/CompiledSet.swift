@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A call in FROM or a select list that may give many rows.
 struct CompiledSet {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// DISTINCT: the first of the rows that agree in some columns.
 struct Distinct: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Computes columns beside those that the rows have.
 struct Extension: PlanOperator {

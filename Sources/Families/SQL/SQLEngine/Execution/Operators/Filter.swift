@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows that fulfil a condition.
 struct Filter: PlanOperator {

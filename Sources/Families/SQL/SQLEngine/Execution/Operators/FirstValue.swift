@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An expression over the first row of its input: `min(x)` and `max(x)` by way of an index.
 struct FirstValue: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// INTERSECT and EXCEPT: rows of the left side that the right side has, or has not.
 struct HashSetOperation: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// OFFSET and LIMIT: the input is read as far as rows are wanted.
 struct Limit: PlanOperator {

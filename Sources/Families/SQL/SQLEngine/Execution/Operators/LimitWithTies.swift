@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// FETCH FIRST … WITH TIES: rows that are equal to the last one come with it.
 struct LimitWithTies: PlanOperator {

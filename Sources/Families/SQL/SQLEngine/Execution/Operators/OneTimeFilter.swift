@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An input that is not even begun unless a condition holds that is the same for all rows.
 struct OneTimeFilter: PlanOperator {

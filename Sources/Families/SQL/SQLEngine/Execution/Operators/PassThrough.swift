@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Hands on what its input gives: the join above does what the node stands for in a plan, as
 /// hashing the rows or keeping them.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Computes columns from each row, and keeps nothing else.
 struct Projection: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One row of single values, each with a plan of its own; NULL where that gives no row.
 struct RowOfValues: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Work on batches whose rows may not all be wanted, or must be done one after the other.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Set-returning calls in a select list.
 struct SetProjection: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// All rows in order.
 struct Sort: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ORDER BY under LIMIT: just the first rows are kept.
 ///

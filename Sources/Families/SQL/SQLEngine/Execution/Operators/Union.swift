@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// UNION: what its inputs have, each row once.
 struct Union: PlanOperator {

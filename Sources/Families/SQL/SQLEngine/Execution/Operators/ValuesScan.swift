@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// VALUES: rows of expressions.
 struct ValuesScan: PlanOperator {

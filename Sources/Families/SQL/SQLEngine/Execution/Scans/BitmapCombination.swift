@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The numbers of the versions that all of its inputs have found, or any of them.
 struct BitmapCombination: PlanOperator {

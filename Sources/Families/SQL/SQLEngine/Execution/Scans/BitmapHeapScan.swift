@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the rows that indexes have found, in the order of the table and each once.
 struct BitmapHeapScan: PlanOperator {

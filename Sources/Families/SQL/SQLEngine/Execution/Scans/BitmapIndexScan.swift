@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The numbers of the versions that an index finds, ascending.
 struct BitmapIndexScan: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Finds all that it puts out in the index, and asks the table only whether a row is seen.
 struct IndexOnlyScan: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The part of an index that a scan reads: keys that begin with some values, and perhaps a range of
 /// the next.

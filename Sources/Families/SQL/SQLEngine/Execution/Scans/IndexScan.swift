@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads the rows that an index finds, in its order.
 struct IndexScan: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// One execution of an index scan: gives the versions that the statement sees, in the order of the
 /// index, a few at first and more each time.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The rows of a SELECT, UPDATE or DELETE that names one by a whole unique key: they are found, and
 /// what is asked of them is computed, without batches.

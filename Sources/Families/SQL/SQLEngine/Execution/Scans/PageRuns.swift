@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The pages of a large scan, read some runs ahead of their use by whichever core is free.
 ///

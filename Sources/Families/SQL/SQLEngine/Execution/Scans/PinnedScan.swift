@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A scan that gives way to one row while that row is looked at again, see ``RowRecheck``.
 struct PinnedScan: PlanOperator {

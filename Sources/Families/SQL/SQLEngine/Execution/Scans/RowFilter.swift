@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Conditions on the rows of a table, and which of its columns are wanted behind them.
 struct RowFilter {

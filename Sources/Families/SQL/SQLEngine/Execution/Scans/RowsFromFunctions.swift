@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions in FROM, side by side.
 struct RowsFromFunctions: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A sequence as a table of one row: where it stands.
 struct SequenceScan: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a table page by page.
 struct SequentialScan: PlanOperator {

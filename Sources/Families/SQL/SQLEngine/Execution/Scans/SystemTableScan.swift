@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A table of the system's catalogs: its rows are computed when they are asked for.
 struct SystemTableScan: PlanOperator {

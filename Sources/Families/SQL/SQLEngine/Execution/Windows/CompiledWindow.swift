@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A window function, compiled for the rows of its input.
 struct CompiledWindow {

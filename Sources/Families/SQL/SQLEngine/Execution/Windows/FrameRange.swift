@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Where RANGE's offsets end: whether a key is within an offset of another.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// An aggregate over a frame that rows enter and leave.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Window functions: a column for each beside those of the input.
 struct WindowAggregation: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Where the frames of a partition's rows are, asked for in the order of the rows.

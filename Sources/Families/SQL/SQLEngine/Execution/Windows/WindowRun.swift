@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// One window function over all rows: partitions one after the other, each in its order.

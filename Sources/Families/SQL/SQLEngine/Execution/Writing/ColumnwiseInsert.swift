@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// INSERT of what a query gives, column by column.
 struct ColumnwiseInsert: PlanOperator {

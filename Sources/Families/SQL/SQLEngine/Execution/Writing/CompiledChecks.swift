@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// WITH CHECK OPTION of the views that are written through, compiled over a finished row.
 struct CompiledChecks {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// ON CONFLICT, compiled over the row that is there and the one that is proposed.
 struct CompiledConflict {

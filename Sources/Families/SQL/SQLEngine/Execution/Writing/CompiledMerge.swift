@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The branches of MERGE, compiled over a joined row.
 struct CompiledMerge {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// EXCLUDE, compiled: no two rows may answer yes to all its operators.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What an index says of rows: which are in it, and under which keys.
 struct IndexKeys {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// UPDATE or DELETE of the row that a unique key finds.
 final class KeyedChange: PlanOperator {

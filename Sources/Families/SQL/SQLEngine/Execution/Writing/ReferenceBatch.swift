@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The keys that many new rows refer to, each looked up once however many rows have it.
 ///

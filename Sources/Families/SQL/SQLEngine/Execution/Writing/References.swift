@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A reference between tables that has to be looked at.
 enum ReferenceCheck {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// INSERT, UPDATE, DELETE or MERGE, row by row: the way that does for all tables and transactions.
 struct RowChanges: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Looks at a row again that others have made another version since the statement saw it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Many rows at once.
 extension RowWriter {

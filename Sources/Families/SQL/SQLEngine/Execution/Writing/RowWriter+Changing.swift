@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Rows that a statement saw, and that others may have changed since.
 extension RowWriter {

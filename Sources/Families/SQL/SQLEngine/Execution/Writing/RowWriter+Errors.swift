@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How rows and keys are shown in errors.
 extension RowWriter {

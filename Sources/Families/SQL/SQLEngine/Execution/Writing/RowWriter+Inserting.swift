@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// New rows, and ON CONFLICT.
 extension RowWriter {

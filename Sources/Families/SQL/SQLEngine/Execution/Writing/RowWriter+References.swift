@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What other tables have to say about rows that are written.
 extension RowWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Keys that one row at most may have.
 extension RowWriter {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes rows of one table for one statement, and holds its constraints.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A plan that gives one row, whatever the data is: VALUES, and what is computed from it.
 struct SingleRow {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `INSERT … VALUES (…)` of one row: no batch is made for it.
 final class SingleRowInsert: PlanOperator {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes rows for one statement to the table that it names, and to those that inherit from it.
 ///

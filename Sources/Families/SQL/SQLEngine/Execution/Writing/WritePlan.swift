@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What writing to a table takes, compiled once for all statements of a session that do, until the
 /// catalog changes.

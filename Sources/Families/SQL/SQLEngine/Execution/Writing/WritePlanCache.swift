@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A session's ``WritePlan`` and ``PartitionIndex`` per table, valid until the catalog changes.
 final class WritePlanCache {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// to_char of timestamps, times and intervals.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The single fields of a text.
 extension DateTimeScanner {

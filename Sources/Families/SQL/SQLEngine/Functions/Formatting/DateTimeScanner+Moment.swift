@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// What the fields that were read make together: the second half of to_date and to_timestamp.
 ///

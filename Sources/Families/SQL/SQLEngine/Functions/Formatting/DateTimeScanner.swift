@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a text by a template of dates and times: the first half of to_date and to_timestamp.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// to_char, to_date, to_timestamp and to_number.
 enum FormattingFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// to_char of each type of number: the digits that go into the template.
 extension NumberFormat {

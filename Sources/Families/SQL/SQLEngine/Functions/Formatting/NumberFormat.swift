@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Writes a number's digits into a template.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The patterns of to_char and to_number for numbers.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a number by a template: to_number.
 ///

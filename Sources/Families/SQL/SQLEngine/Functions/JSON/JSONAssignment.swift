@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `j['a'][0] = …`: a member replaced, with all that is missing on the way to it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// json_object, json_strip_nulls, jsonb_set_lax, and the functions behind jsonb's operators.
 enum JSONBuilding {

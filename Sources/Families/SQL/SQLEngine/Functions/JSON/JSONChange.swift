@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// jsonb_set, jsonb_insert and `#-`.
 enum JSONChange {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// to_json and to_jsonb: how values of all types become JSON.
 enum JSONConversion {

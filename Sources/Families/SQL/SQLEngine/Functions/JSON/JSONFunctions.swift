@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions of json and jsonb.
 enum JSONFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `->`, `->>`, `#>`, `@>`, `?` and the rest of json and jsonb.
 enum JSONOperators {

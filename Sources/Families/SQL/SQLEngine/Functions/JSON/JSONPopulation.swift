@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Makes SQL values of JSON: what json_populate_record and json_to_record do for each column.
 ///

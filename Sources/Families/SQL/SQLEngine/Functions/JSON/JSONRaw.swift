@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The parts of a json text, each as it was written. The text is known to be well formed.
 enum JSONRaw {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// json_populate_record(set), json_to_record(set) and those of jsonb.
 enum JSONRecordFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A part of a json text or of a jsonb value, read in the same way.
 enum JSONSource {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// `datetime()`, and the order of what it gives.
 extension JSONPathEvaluator {

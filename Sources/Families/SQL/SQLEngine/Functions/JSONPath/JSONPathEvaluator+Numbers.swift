@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Arithmetic, and the methods but `datetime()`.
 extension JSONPathEvaluator {

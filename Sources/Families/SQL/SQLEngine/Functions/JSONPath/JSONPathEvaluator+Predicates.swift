@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Conditions: three-valued, and an error in them is "unknown".

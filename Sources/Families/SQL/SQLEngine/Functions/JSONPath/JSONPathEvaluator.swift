@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Follows a path through a jsonb value.
 ///

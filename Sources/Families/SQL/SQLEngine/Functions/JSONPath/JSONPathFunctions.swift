@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// jsonb_path_exists and its kin, `@?` and `@@`.
 enum JSONPathFunctions {

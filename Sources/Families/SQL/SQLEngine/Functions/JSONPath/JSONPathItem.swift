@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a path works on: JSON, or a moment that `datetime()` made, which JSON can't hold.
 enum JSONPathItem: Sendable {

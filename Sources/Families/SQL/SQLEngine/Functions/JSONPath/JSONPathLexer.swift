@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Cuts a jsonpath's text into tokens.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// What follows a value: keys, subscripts, filters, methods; and `like_regex`.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads a jsonpath by precedence: `||`, `&&`, `!`, comparisons, `+ -`, `* / %`, signs, accessors.
 ///

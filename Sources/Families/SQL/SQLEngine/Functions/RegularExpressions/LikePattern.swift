@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// LIKE: `%` stands for any text, `_` for one character.
 enum LikePattern {

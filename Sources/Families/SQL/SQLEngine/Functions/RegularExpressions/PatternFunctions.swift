@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What the grammar makes of LIKE … ESCAPE and SIMILAR TO, and the functions behind the operators.
 enum PatternFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import RegularExpressions
 
 /// Reads a pattern or searches a text, with PostgreSQL's errors.

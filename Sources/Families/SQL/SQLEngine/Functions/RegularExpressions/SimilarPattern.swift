@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// SQL's SIMILAR TO patterns, rewritten as regular expressions.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions of bytea beside those in ``MiscellaneousFunctions``, and character sets.
 enum BinaryFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Operators and functions of bit strings, and of bits in bytes.
 enum BitFunctions {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Functions of names and sizes: parse_ident, unistr, string_to_table, pg_size_pretty, to_regtype….
 enum IdentifierFunctions {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// OVERLAPS: whether two spans of time have a moment in common.
 enum OverlapFunctions {

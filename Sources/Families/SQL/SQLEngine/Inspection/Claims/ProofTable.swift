@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A table as the steps of an experiment reach it, from a session that is new.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The parts of a dump, in an order in which each finds what it needs.

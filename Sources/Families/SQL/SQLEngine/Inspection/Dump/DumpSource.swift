@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// `\dump`: a database as the statements that make it again, here or in PostgreSQL.

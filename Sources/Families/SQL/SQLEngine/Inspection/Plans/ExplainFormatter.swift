@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Puts what a node tests, sorts and groups by into words, in PostgreSQL's order of lines.
 struct ExplainFormatter {

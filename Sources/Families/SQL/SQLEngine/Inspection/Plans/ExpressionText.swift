@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Bound expressions as EXPLAIN writes them: every operator in parentheses, columns by name.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Says why a plan is as it is: which index serves or does not, how tables are joined and in what
 /// order, what is sorted and hashed.

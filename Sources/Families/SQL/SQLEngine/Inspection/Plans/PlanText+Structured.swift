@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A plan under PostgreSQL's names of properties, for JSON, XML and YAML.
 extension PlanText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A plan as EXPLAIN writes it.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A table of pg_catalog or information_schema: its columns, and how its rows are found.
 struct SystemTable: Sendable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// What refused a statement: a constraint, a lock, a setting, the state of its transaction.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\why` behind a statement that was refused: what refused it, and what would let it through.
 struct RefusalSnapshot: Snapshot {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// `\why` behind a statement that has no plan: what it did.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\why` of a statement that waits: for what, for whom, and for whom those wait.
 struct WaitSnapshot: Snapshot {

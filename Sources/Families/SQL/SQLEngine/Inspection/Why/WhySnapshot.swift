@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `\why`: why the last statement was carried out as it was, in a sentence or two for each node
 /// that matters.

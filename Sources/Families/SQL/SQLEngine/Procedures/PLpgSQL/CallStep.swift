@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// CALL: output parameters go to the variables that stand in their places.

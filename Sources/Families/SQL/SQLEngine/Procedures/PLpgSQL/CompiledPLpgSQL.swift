@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// A function in PL/pgSQL with its names looked up: a tree of steps over numbered variables.

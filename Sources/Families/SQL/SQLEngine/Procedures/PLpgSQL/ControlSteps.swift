@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `NULL`.
 final class NullStep: PLpgSQLStep {

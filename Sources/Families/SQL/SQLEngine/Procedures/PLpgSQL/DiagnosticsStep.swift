@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// GET DIAGNOSTICS.
 final class DiagnosticsStep: PLpgSQLStep {

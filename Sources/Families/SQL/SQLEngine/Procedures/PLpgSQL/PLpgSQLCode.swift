@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// An expression or query of a body: bound and planned when it first runs, and kept.

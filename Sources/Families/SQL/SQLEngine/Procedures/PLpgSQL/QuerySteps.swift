@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// `INTO STRICT a, b`.
 struct IntoCode {

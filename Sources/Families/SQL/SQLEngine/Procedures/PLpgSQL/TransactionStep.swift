@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// COMMIT and ROLLBACK in a procedure.
 final class TransactionStep: PLpgSQLStep {

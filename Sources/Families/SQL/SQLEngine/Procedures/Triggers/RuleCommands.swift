@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE RULE and DROP RULE. A rule is stored as a trigger; see ``RuleDefinition``.

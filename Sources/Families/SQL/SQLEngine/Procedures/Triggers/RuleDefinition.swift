@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// CREATE RULE: statements that run in place of another, or beside it.

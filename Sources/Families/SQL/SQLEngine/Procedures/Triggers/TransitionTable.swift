@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// The rows that a statement has changed, under the name that a trigger gives them.

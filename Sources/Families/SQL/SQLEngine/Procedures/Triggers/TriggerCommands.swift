@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Runs CREATE TRIGGER and DROP TRIGGER.

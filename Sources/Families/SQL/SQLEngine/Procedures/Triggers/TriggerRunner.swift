@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import SQLSyntax
 
 /// Binds a trigger's WHEN condition, and calls its function with NEW, OLD and the `TG_` variables.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a serializable transaction's scans tell of what they read.
 struct SerializableReads {

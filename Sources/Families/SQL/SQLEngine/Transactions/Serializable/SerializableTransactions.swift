@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Serializable snapshot isolation: lets transactions run on their snapshots, notes where one reads
 /// what another overwrites, and makes one of three fail when a cycle could arise.

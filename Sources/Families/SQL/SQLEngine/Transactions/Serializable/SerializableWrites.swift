@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// What a serializable transaction's writes tell of what they change.
 struct SerializableWrites {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The binary form of values, as drivers send and take them. Numbers are big-endian.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads values in the form that ``BinaryForm`` writes.
 struct BinaryReader {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A moment in its parts, as read from or to be written to text.
 struct DateTimeFields: Equatable {

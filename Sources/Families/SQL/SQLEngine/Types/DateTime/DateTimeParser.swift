@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Why a text is no date or time; the caller says for which type and text.
 enum DateTimeFault: Error {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension DateTimeText {
   /// date, time, timestamp and timestamptz.

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// Reads an interval from its text.
 ///

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// The text forms of intervals.
 enum IntervalText {

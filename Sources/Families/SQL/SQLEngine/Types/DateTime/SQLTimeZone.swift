@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A time zone: a fixed offset, or a named one with its rules.
 enum SQLTimeZone: Sendable, Equatable {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension TimeZoneTable {
   /// Abbreviations that mean one offset: seconds east, whether it is daylight saving.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// The text form of jsonb, and the check of json.
 enum JSONText {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Recursive descent over JSON's text, with PostgreSQL's errors.
 struct JSONTextParser {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Numeric {
   /// - Throws: 22003 if there are more digits than PostgreSQL stores.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Numeric {
   static let powersOfTen: [Int64] = {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Roots, powers and logarithms, with PostgreSQL's scales.
 ///

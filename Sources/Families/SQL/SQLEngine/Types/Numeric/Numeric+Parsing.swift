@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension Numeric {
   /// Reads numeric's text form: digits with point and exponent, `NaN`, `[+-]Inf[inity]`, blanks

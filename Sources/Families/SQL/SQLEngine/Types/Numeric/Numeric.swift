@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A decimal number of any precision, or NaN, or ±Infinity.
 ///

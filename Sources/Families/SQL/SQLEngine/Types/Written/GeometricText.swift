@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Points and what is made of them, kept as the text in which PostgreSQL prints them.
 ///

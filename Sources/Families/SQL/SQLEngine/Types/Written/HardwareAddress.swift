@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// macaddr and macaddr8: bytes in hexadecimal, kept as `08:00:2b:01:02:03`.
 enum HardwareAddress {

@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// inet and cidr: an address, and how many of its bits are the network's.
 ///

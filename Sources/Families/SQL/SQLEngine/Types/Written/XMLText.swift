@@ -1,5 +1,5 @@
-import Core
 import DataFormats
+import EngineAPI
 
 /// The `xml` type, which stores its text after checking tags, attributes and nesting.
 ///

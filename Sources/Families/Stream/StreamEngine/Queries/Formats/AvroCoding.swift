@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Reads Avro's binary form.
 ///

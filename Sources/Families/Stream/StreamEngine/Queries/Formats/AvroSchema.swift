@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How an Avro value is laid out.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How keys and values are written.
 enum QueryFormat: String, CaseIterable, Sendable {

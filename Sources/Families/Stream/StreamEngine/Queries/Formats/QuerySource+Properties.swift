@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// What stands behind `WITH`.
 extension QuerySource {

@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 /// A stream or a table: a topic, and how its records are read.
 struct QuerySource: Equatable {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Numbers for the schemas of Avro values. They are kept in the topic `_schemas`, as Confluent's
 /// registry keeps them, and each value says the number of its own:

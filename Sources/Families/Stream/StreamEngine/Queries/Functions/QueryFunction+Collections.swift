@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryFunction {
   private static let element: Typing = { $0.first?.part() ?? .text }

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 extension QueryFunction {
   static let texts: [QueryFunction] = [

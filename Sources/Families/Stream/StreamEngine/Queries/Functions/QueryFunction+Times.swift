@@ -1,5 +1,5 @@
-import Core
 import DateTime
+import EngineAPI
 
 extension QueryFunction {
   static let times: [QueryFunction] = [

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// A function of one row.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// How a query joins one more source.
 ///

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Joins what comes from a stream: with another stream first, then with tables.
 struct StreamJoiner {

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 
 /// Joins tables: a change on any side changes the rows that stand on it.
 struct TableJoiner {

@@ -1,8 +1,8 @@
 /// The words, file extensions and URL schemes that select a family.
 ///
-/// Each engine declares its names in `<Folder>Names.swift`, which may import only Core. A build
-/// that omits the family compiles that one file, so that it can say that the family is missing
-/// instead of taking its name for a data folder, or running its scripts in another family.
+/// Each engine declares its names in `<Folder>Names.swift`, which may import only EngineAPI. A
+/// build that omits the family compiles that one file, so that it can say that the family is
+/// missing instead of taking its name for a data folder, or running its scripts in another family.
 public struct FamilyNames: Equatable, Sendable {
   /// The name at the prompt.
   public var name: String

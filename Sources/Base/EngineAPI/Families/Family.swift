@@ -1,3 +1,6 @@
+// Importing EngineAPI also imports Core, whose errors and bytes every engine uses.
+@_exported import Core
+
 /// One kind of database that Loupe can host: its names, its manual and a factory for its engine.
 /// It holds no state.
 public struct Family: Sendable {

@@ -96,3 +96,11 @@ public struct DiskImage: Sendable, Equatable {
 
   public var sizeBytes: Int { files.values.reduce(0) { $0 + $1.count } }
 }
+
+extension EngineError {
+  /// The disk refused, and the statement did not take effect.
+  public static func device(_ error: DiskError) -> EngineError {
+    let category: Category = error.code == .damaged ? .corruption : .device
+    return EngineError("device", category, error.description)
+  }
+}
