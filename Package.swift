@@ -224,7 +224,7 @@ let interface: [Target] = [
 
 let platform: [Target] = [
   module("Platform/Sockets", uses: ["CSockets", "EngineAPI", "TLS"]),
-  module("Platform/TLS", uses: ["COpenSSL", "Core", "Digests"]),
+  module("Platform/TLS", uses: ["COpenSSL", "Digests", "EngineAPI"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
   .systemLibrary(

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Digests
 
 /// A client's side of a login in which the password does not cross the network.

@@ -1,4 +1,4 @@
-import Core
+import EngineAPI
 import Digests
 
 /// The server's side of SCRAM-SHA-256. It needs only a verifier, not the password.

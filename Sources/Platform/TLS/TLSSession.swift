@@ -1,5 +1,5 @@
 import COpenSSL
-import Core
+import EngineAPI
 
 /// What connections under TLS have in common: a server's certificate, or whom a client trusts.
 public final class TLSContext: Sendable {

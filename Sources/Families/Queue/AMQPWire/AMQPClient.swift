@@ -60,7 +60,7 @@ final class AMQPClient: ProtocolClient {
     ["tx.commit": .commit, "tx.rollback": .rollback("tx.rollback-ok")][(words.first ?? []).text]
   }
 
-  /// - Parameter words: a request's stored words, or `queue.exists` or `exchange.exists` and a name.
+  /// - Parameter words: stored words, or `queue.exists` or `exchange.exists` and a name.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if !openChannels.contains(Self.channel) {
       for request in modes.setup { _ = try perform(request) }
