@@ -63,7 +63,8 @@ import Testing
     return sharded.run(misplaced) == "0" ? nil : "documents are on the wrong shard"
   }
 
-  /// - Returns: the reply, or all batches of a cursor.
+  /// - Returns: the reply, or the batches of a cursor. Whether an empty batch ends a cursor depends
+  ///   on the plan, so it is left out.
   private static func run(_ text: String, on bench: ClusterBench, isTyped: Bool = false) throws
     -> String
   {
@@ -73,7 +74,7 @@ import Testing
         "r = db.runCommand(\(json)); out = [];"
           + " while (r.cursor) { out.push(r.cursor.firstBatch ?? r.cursor.nextBatch);"
           + " r = r.cursor.id == 0 ? {} : db.runCommand({getMore: r.cursor.id, batchSize: 3}) };"
-          + " EJSON.stringify([out, r])")
+          + " EJSON.stringify([out.filter(batch => batch.length), r])")
     }
     var command = try #require(try ExtendedJSONReader.value(json).document)
     let session = try bench.host.conversation(named: "driver")
@@ -84,7 +85,7 @@ import Testing
       else { return "no reply" }
       let reply = try BSONDocument(checking: bytes).removing("operationTime")
       let cursor = reply["cursor"]?.document
-      parts.append(.document(cursor?.removing("id") ?? reply))
+      if cursor?["nextBatch"] != [] { parts.append(.document(cursor?.removing("id") ?? reply)) }
       guard let id = cursor?["id"], id.integer != 0 else {
         return ExtendedJSONWriter.text(of: .array(parts), .canonical)
       }
