@@ -166,7 +166,7 @@ struct AMQPConnectionTests {
   @Test func `the list of clients does not show a password`() {
     _ = connect()
     let shown = harness.workbench.clients.map(\.lastStatementText)
-    #expect(shown == ["connection.open vhost=shop user=ann …"])
+    #expect(shown == ["connection.open shop ann"])
   }
 
   @Test func `undo does not bring back a client that has left`() throws {

@@ -90,9 +90,11 @@ extension Broker {
       queue = try declare(plan, by: channel.connection)
     }
     channel.lastQueue = queue.name
+    // Clients wait for the exact bytes that they sent, and equal strings can differ in bytes.
+    let name = request[.queue].isEmpty ? queue.name : request[.queue]
     return .records([
       [
-        "queue": .text(queue.name), "messages": .int64(Int64(queue.readyCount)),
+        "queue": .text(name), "messages": .int64(Int64(queue.readyCount)),
         "consumers": .int64(Int64(reportedConsumerCount(of: queue))),
       ]
     ])

@@ -41,7 +41,7 @@ package struct QueueRequest: Request {
 
   package var summary: RequestSummary {
     let targets: [AMQPMethod.Name] = [
-      .queue, .destination, .exchange, .source, .routingKey, .vhost,
+      .queue, .destination, .exchange, .source, .routingKey, .vhost, .user,
     ]
     return RequestSummary(
       operation: method.rawValue, targets: targets.map { self[$0] }.filter { !$0.isEmpty })
