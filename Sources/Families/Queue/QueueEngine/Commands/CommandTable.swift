@@ -37,7 +37,8 @@ enum CommandTable {
         .flag("passive", "only look whether it is there"), .arguments, .noWait,
       ]),
     Command(
-      .exchangeDelete, [.exchange], [.flag("if_unused", "only if nothing is bound to it"), .noWait]),
+      .exchangeDelete, [.exchange],
+      [.flag("if_unused", "only if nothing is bound to it"), .noWait]),
     Command(.exchangeBind, [.destination, .source], [.routingKey, .arguments, .noWait]),
     Command(.exchangeUnbind, [.destination, .source], [.routingKey, .arguments, .noWait]),
   ]

@@ -107,11 +107,11 @@ extension StreamEngine {
     group.state = .preparingRebalance
     let now = now
     for index in group.members.indices { group.change(index) { $0.beginJoining(now: now) } }
-    try goOn(group)
+    try resume(group)
   }
 
   /// Goes on with a rebalance as far as nobody has to be waited for.
-  func goOn(_ group: ConsumerGroup) throws(EngineError) {
+  func resume(_ group: ConsumerGroup) throws(EngineError) {
     if !isStepped { while try step(group) != nil {} }
   }
 
