@@ -93,7 +93,7 @@ static void ask(ScriptMachine *machine, lua_State *L, const ScriptBytes *bytes) 
   size_t added = bytes->count - machine->askedCount;
   if (added < MEMORY_INTERVAL) return;
   machine->askedCount = bytes->count;
-  if (!machine->host.mayGoOn(machine->host.context, added * HANDED_FACTOR)) stop(machine);
+  if (!machine->host.checkLimits(machine->host.context, added * HANDED_FACTOR)) stop(machine);
   if (machine->isStopped) luaL_error(L, "stopped");
 }
 
@@ -270,7 +270,7 @@ static void poll(lua_State *L, lua_Debug *place) {
     lua_pushliteral(L, "FUNCTION LOAD timeout");
     lua_error(L);
   }
-  if (!machine->isStopped && !machine->host.mayGoOn(machine->host.context, 0)) stop(machine);
+  if (!machine->isStopped && !machine->host.checkLimits(machine->host.context, 0)) stop(machine);
   if (machine->isStopped) luaL_error(L, "stopped");
 }
 
@@ -293,7 +293,7 @@ static void *allocate(void *context, void *block, size_t oldSize, size_t newSize
     if (machine->takenBytes >= MEMORY_INTERVAL) {
       size_t taken = machine->takenBytes;
       machine->takenBytes = 0;
-      if (!machine->host.mayGoOn(machine->host.context, taken)) {
+      if (!machine->host.checkLimits(machine->host.context, taken)) {
         stop(machine);
         return NULL;
       }

@@ -84,7 +84,7 @@ typedef struct {
   /// Does what a function of the host does: its arguments are in `arguments`.
   int32_t (*call)(void *context, int32_t function);
   /// Whether the script may go on, and take so many more bytes of memory.
-  bool (*mayGoOn)(void *context, size_t sizeBytes);
+  bool (*checkLimits)(void *context, size_t sizeBytes);
 } ScriptHost;
 
 /// Lua with all that scripts may use.
