@@ -17,6 +17,7 @@ public struct Glob: Sendable {
     case redis
   }
 
+  /// Borrowed bytes, so that scanning keys copies nothing.
   public typealias Bytes = UnsafeRawBufferPointer
 
   public let pattern: String

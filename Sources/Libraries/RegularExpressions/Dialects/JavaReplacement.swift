@@ -40,6 +40,7 @@ public struct JavaReplacement: Sendable {
     parts.reduce(0) { $0 + $1.text.count + ($1.group.flatMap { match[$0] }?.count ?? 0) }
   }
 
+  /// The text that replaces a match.
   public func bytes(for match: PCREPattern.Match, in subject: [UInt8]) -> [UInt8] {
     parts.flatMap { $0.text + subject[$0.group.flatMap { match[$0] } ?? 0..<0] }
   }

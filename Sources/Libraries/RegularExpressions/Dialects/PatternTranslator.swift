@@ -143,6 +143,8 @@ struct PatternTranslator {
       }
       // Java parses a count after a quantifier, but applies it to nothing.
       if !isRepeated || dialect != .java { fragment = fragment.wrapped("", quantifier) }
+      // A possessive quantifier would keep other characters when matched backward.
+      if quantifier.count > 1, quantifier.hasSuffix("+") { fragment.backward = nil }
       isRepeated = true
       skipIgnored()
     }

@@ -108,6 +108,7 @@ public struct PCREPattern: Sendable {
     return try PCRESearch(self, bytes, budget).matches(from: 0, limit: limit, isSticky: false)
   }
 
+  /// Whether the pattern matches anywhere in the subject.
   public func hasMatch(in subject: String, budget: StatementBudget?)
     throws(RegularExpressionFault) -> Bool
   { try !matches(in: subject, limit: 1, budget: budget).isEmpty }

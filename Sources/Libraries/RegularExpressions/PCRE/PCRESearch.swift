@@ -146,7 +146,8 @@ final class PCRESearch {
     if workSincePoll > 1 << 16 {
       workSincePoll = 0
       if remainingSteps < 0 { fault = .tooManySteps }
-      guard poll(taking: 0) else { return PCRE2_ERROR_CALLOUT }
+      // A nominal size, so that a long search also notices when memory runs out.
+      guard poll(taking: 4096) else { return PCRE2_ERROR_CALLOUT }
     }
     if number == Translation.emptyIterationCallout, block.pointee.capture_last > 0 {
       return block.pointee.offset_vector[2 * Int(block.pointee.capture_last)] == offset ? 1 : 0

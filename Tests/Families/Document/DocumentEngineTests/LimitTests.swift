@@ -60,7 +60,7 @@ private final class Tripwire: MemoryGauge {
     "db.c.aggregate([{$set: {b: 'x'.repeat(5000)}}, {$unwind: '$a'}, {$unset: '_id'},"
       + " {$out: 'c'}])",
     "db.c.findOneAndUpdate({}, [{$set: {x: \(reduce(1000, "0", reduce(1000, "0", "'$a'")))}}])",
-    "db.c.find({$expr: {$regexMatch: {input: 'ab'.repeat(1e5), regex: /(a|b){200}c/}}}).toArray()",
+    "db.c.find({$expr: {$regexMatch: {input: 'ab'.repeat(1e5), regex: /(a|b){200}\\d/}}}).next()",
     "(() => { let a = []; for (;;) a.push({}) })()",
     "(() => { let a = [1]; for (let i = 0; i < 60; i++) a = [a, a]; a.flat(99) })()",
     "Array(1e4).fill(\(large)).join()", "JSON.stringify(Array(1e4).fill(\(large)))",
