@@ -1,14 +1,15 @@
 import Testing
 
 /// Records a broken rule.
-func check(
+public func check(
   _ holds: Bool, _ rule: @autoclosure () -> String,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   if !holds { Issue.record(Comment(rawValue: rule()), sourceLocation: sourceLocation) }
 }
 
-func checkEqual<Value: Equatable>(
+/// Records an issue that shows both values if they differ.
+public func checkEqual<Value: Equatable>(
   _ actual: Value, _ expected: Value, _ what: @autoclosure () -> String,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
