@@ -11,7 +11,6 @@ public enum Calendar {
   public static let unixEpochDay = 2_440_588
   /// Years that may be read at all: the first Julian day is in 4714 BC.
   public static let yearMin = -4713
-  public static let yearMax = 5_874_898
 
   public static let millisecondsPerDay: Int64 = 86_400_000
   public static let microsecondsPerDay: Int64 = 86_400_000_000

@@ -46,7 +46,4 @@ public final class TextAnalyzer {
     let stem = stemmer?.stem(of: word) ?? word
     return foldsDiacritics ? Folding.withoutDiacritics(stem) : stem
   }
-
-  /// Whether a word in lower case is left out.
-  public func isStopWord(_ word: [UInt8]) -> Bool { stopWords.contains(word) }
 }

@@ -15,7 +15,6 @@ public enum Math {
   public static func atan(_ x: Double) -> Double { _atan(x) }
   public static func tan(_ x: Double) -> Double { _tan(x) }
   public static func cubeRoot(_ x: Double) -> Double { _cbrt(x) }
-  public static func floor(_ x: Double) -> Double { x.rounded(.down) }
 
   /// `%.17g` and its kin: what C prints for a number with so many significant digits.
   public static func format(_ x: Double, significantDigits: Int) -> String {

@@ -200,7 +200,6 @@ struct CursorTable {
   private var next = 1
 
   var ids: [String] { cursors.keys.sorted() }
-  var count: Int { cursors.count }
 
   mutating func add(_ cursor: Cursor) -> String {
     let id = Base64.text(of: Array("loupe-cursor-\(next)".utf8))

@@ -41,7 +41,6 @@ struct TypeCandidates: OptionSet, Equatable {
     .point, .comma, .wholePoint, .wholeComma, .narrow, .tight, .real, .json,
   ]
   static let dates: TypeCandidates = [.ymd, .dmy, .mdy]
-  static let stamps: TypeCandidates = [.stampYMD, .stampDMY, .stampMDY]
   /// Those that take nothing from a text that they are read from.
   static let exact: TypeCandidates = [.ymd, .stampYMD, .instant]
 }

@@ -23,5 +23,4 @@ struct FigureGlyphs {
   var crossing: String { usesASCII ? "+" : "┼" }
   var upright: String { usesASCII ? "|" : "│" }
   var markUp: String { usesASCII ? "^" : "▲" }
-  var times: String { usesASCII ? "x" : "×" }
 }

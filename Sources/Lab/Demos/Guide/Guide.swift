@@ -197,10 +197,4 @@ package struct Guide {
     Idea("a social network", "a graph and its feeds", .lesson("a-social-network")),
     Idea("which database?", "measured, not believed", .lesson("which-one")),
   ]
-
-  /// Every place that the guide leads to.
-  package static var sights: [Sight] {
-    uses.compactMap(\.reason.sight) + systems.flatMap(\.cells).compactMap(\.sight)
-      + ideas.map(\.sight) + comparisons.flatMap(\.rows).map(\.sight)
-  }
 }

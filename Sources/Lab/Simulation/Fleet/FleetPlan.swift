@@ -24,9 +24,6 @@ struct FleetPlan: Equatable, Sendable {
   /// X.
   var idleCountNeeded: Int { Int((1.5 * normallyDownCount).rounded(.up)) }
 
-  /// All copies of data that are there.
-  var servingCount: Int { shardCount * Self.replicaCount - missingCount + lentCount }
-
   mutating func add(_ count: Int) {
     var left = count
     func take(_ wanted: Int) -> Int {

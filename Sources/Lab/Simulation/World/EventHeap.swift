@@ -8,7 +8,6 @@ struct EventHeap: Sendable {
 
   private var events = BinaryHeap(EarliestFirst())
 
-  var count: Int { events.count }
   var first: Event? { events.first }
 
   mutating func insert(_ event: Event) { events.insert(event) }

@@ -65,8 +65,6 @@ struct ShardSplit: Equatable, Sendable {
   /// What the source did to its disk, and the target has not done.
   var captured: [DiskStep] = []
   var capturedCount = 0
-  /// Bytes caught and sent on so far.
-  var caughtSizeBytes = 0
   /// For how long clients had to wait.
   var pause: Tick = 0
   var end: Tick?

@@ -153,7 +153,6 @@ extension ShardedEngine {
           throw .device(error)
         }
       }
-      split.caughtSizeBytes += step.sizeBytes
       split.capturedCount += 1
     }
     split.captured = []

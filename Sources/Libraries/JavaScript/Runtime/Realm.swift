@@ -77,7 +77,6 @@ public final class Realm {
   var rejections: [(promise: ScriptPromise, reason: ScriptValue)] = []
 
   let noKeys = KeyList()
-  let resultKeys = KeyList([.name("value"), .name("done")])
   public let objectPrototype: ScriptObject
   public let functionPrototype: ScriptObject
   var prototypes: [Intrinsic: ScriptObject] = [:]

@@ -11,7 +11,6 @@ public enum EntryKind: UInt8, Sendable {
 /// Bounds of what one entry may hold.
 enum EntryLimits {
   static let keySizeBytesMax = 64 << 20
-  static let valueSizeBytesMax = 512 << 20
   /// Sequence numbers have 56 bits; the kind takes the other eight of a trailer.
   static let sequenceMax: UInt64 = 1 << 56 - 1
 }

@@ -61,13 +61,6 @@ public final class LSMIterator {
   /// Where the version that it shows was found.
   public var source: EntrySource { state.pointee.source }
 
-  /// All of the entry it stands on; nil if it stands on none.
-  public var entry: FoundEntry? {
-    guard isValid else { return nil }
-    return FoundEntry(
-      key: key, value: value, sequence: sequence, isTombstone: isTombstone, source: source)
-  }
-
   public func seekToFirst() throws(StorageError) { try state.pointee.seekToFirst() }
 
   public func seekToLast() throws(StorageError) { try state.pointee.seekToLast() }

@@ -12,19 +12,6 @@ extension LSMTree {
       ResolvingCursor.payload(found.value, found.trailer, self.options.mergeRule))
   }
 
-  /// As ``get(_:_:)``, with all that is known of the entry.
-  public func entry(
-    for key: [UInt8], _ options: ReadOptions = ReadOptions()
-  ) throws(StorageError) -> FoundEntry? {
-    let search = try find(key, options)
-    defer { search.keyCopy.free() }
-    guard let found = search.found, !found.isDead || options.includesTombstones else { return nil }
-    return FoundEntry(
-      key: key,
-      value: Array(ResolvingCursor.payload(found.value, found.trailer, self.options.mergeRule)),
-      sequence: found.trailer >> 8, isTombstone: found.isDead, source: found.source)
-  }
-
   /// A lookup of one key: what has been found so far.
   struct PointSearch {
     struct Found {

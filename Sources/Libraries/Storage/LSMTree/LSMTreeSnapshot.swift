@@ -75,12 +75,6 @@ public struct LSMTreeSnapshot: Snapshot {
   public var keyTexts: [[UInt8]: String]
 
   public var tableCount: Int { levels.reduce(0) { $0 + $1.tables.count } }
-
-  /// Bytes in tables for each byte in the lowest level that has any: what old versions cost.
-  public var spaceAmplification: Double {
-    let lowest = levels.last { !$0.tables.isEmpty }?.sizeBytes ?? 0
-    return lowest == 0 ? 1 : Double(levels.reduce(0) { $0 + $1.sizeBytes }) / Double(lowest)
-  }
 }
 
 extension LSMTree {

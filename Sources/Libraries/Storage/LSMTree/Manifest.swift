@@ -92,8 +92,6 @@ final class Manifest {
   static func logPrefix(_ name: String) -> String { name + "-manifest" }
   static func currentName(_ name: String) -> String { name + "-current" }
 
-  var logSizeBytes: Int { log?.segmentSizeBytes ?? 0 }
-
   /// Opens a manifest; nil if there is none.
   static func open(on disk: any Disk, name: String) throws(StorageError) -> Manifest? {
     guard let base = try readCurrent(on: disk, name: name) else { return nil }

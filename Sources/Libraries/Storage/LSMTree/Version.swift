@@ -17,8 +17,6 @@ final class Version {
 
   var tables: [SortedTable] { levels.flatMap { $0 } }
 
-  var sizeBytes: Int { levels.joined().reduce(0) { $0 + $1.sizeBytes } }
-
   /// A version after tables were added and removed.
   func changing(adding added: [(level: Int, table: SortedTable)], removing: Set<UInt64>) -> Version
   {

@@ -34,9 +34,6 @@ public struct WriteBatch: Sendable {
 
   public var isEmpty: Bool { count == 0 }
 
-  /// What the batch takes in the log.
-  public var sizeBytes: Int { bytes.count }
-
   public mutating func put(_ key: [UInt8], _ value: [UInt8]) {
     key.withUnsafeBytes { key in value.withUnsafeBytes { put(key, $0) } }
   }

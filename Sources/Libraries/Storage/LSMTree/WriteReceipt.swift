@@ -31,17 +31,6 @@ public enum EntrySource: Equatable, Sendable {
   case table(number: UInt64, level: Int)
 }
 
-/// One entry as a read found it.
-public struct FoundEntry: Equatable, Sendable {
-  public var key: [UInt8]
-  /// The whole cell under ``MergeRule/cell``; without the expiry under ``MergeRule/newest``.
-  public var value: [UInt8]
-  public var sequence: UInt64
-  /// Deleted, expired or a tombstone cell; only with ``ReadOptions/includesTombstones``.
-  public var isTombstone: Bool
-  public var source: EntrySource
-}
-
 /// A range delete as it lies in a tree: hides the keys `start ..< end` that are older.
 public struct RangeDelete: Equatable, Sendable {
   public var start: [UInt8]

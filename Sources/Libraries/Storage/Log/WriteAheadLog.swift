@@ -42,8 +42,6 @@ public final class WriteAheadLog {
   private var buffer: [UInt8] = []
   /// How many records are not durable yet.
   public private(set) var unsyncedRecordCount = 0
-  /// How many records were appended since the log was opened.
-  public private(set) var appendedRecordCount = 0
   public private(set) var syncCount = 0
   /// The newest records that were appended. Owners may put those there that recovery has read.
   public var newest = RecordRing()
@@ -90,7 +88,6 @@ public final class WriteAheadLog {
   public func append(_ payload: UnsafeBufferPointer<UInt8>) -> LSN {
     precondition(payload.count <= LogFormat.payloadSizeMax, "a record has at most 1 GiB")
     unsyncedRecordCount += 1
-    appendedRecordCount += 1
     let lsn = append(payload, size: UInt32(payload.count))
     newest.append(lsn: lsn, sizeBytes: LogFormat.recordHeaderSize + payload.count)
     return lsn
@@ -144,7 +141,6 @@ public final class WriteAheadLog {
     buffer.removeSubrange(Int(lsn - writtenLSN)...)
     newest.removeAll(from: lsn)
     unsyncedRecordCount -= 1
-    appendedRecordCount -= 1
   }
 
   /// Syncs, and puts a record without payload behind all others. It tells whoever opens the log

@@ -46,8 +46,6 @@ final class Memtable {
 
   var entryCount: Int { tree.pointee.count + rangeTombstones.count }
   var isEmpty: Bool { entryCount == 0 }
-  /// With nodes and unused ends of chunks.
-  var memorySizeBytes: Int { tree.pointee.memorySizeBytes }
 
   /// Adds an entry; its sequence number is higher than all before it.
   @inline(__always)
@@ -97,5 +95,4 @@ final class Memtable {
 
 extension MemtableEntry {
   var keyBytes: [UInt8] { Array(UnsafeRawBufferPointer(start: key, count: keyCount)) }
-  var valueBytes: [UInt8] { Array(UnsafeRawBufferPointer(start: value, count: valueCount)) }
 }

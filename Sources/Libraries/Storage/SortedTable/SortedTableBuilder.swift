@@ -55,8 +55,6 @@ final class SortedTableBuilder {
   /// What the file takes so far, about.
   var sizeBytes: Int { state.pointee.sizeBytes }
 
-  var isEmpty: Bool { state.pointee.properties.entryCount == 0 && rangeTombstones.isEmpty }
-
   /// Adds an entry, after all before it in key order and, of one key, newest first.
   @inline(__always)
   func add(

@@ -39,9 +39,6 @@ final class TableIndex {
     separators.free()
   }
 
-  /// What the index takes in memory.
-  var sizeBytes: Int { separators.capacity + count * 32 }
-
   func separator(_ index: Int) -> UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(
       start: separators.base + starts[index], count: starts[index + 1] - starts[index])

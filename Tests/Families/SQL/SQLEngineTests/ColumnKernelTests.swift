@@ -39,7 +39,6 @@ import Testing
           #expect(found[row] == (hasNull ? -1 : known[key] ?? -1), "\(place)")
           if model[key] == nil { model[key] = model.count }
           #expect(numbers[row] == model[key], "\(place)")
-          #expect(table.find(values) == model[key], "\(place)")
         }
       }
       #expect(table.count == model.count)

@@ -93,7 +93,6 @@ import Testing
       #expect(table.find(columns, count: keys.count) == due, "seed \(seed), batch \(batch)")
       for key in keys where model[key] == nil { model[key] = model.count }
       #expect(table.insert(columns, count: keys.count) == keys.map { model[$0] ?? -1 })
-      #expect(table.find(columns.map { $0[5] }) == model[keys[5]], "seed \(seed), batch \(batch)")
     }
     #expect(table.columns.allSatisfy { $0.count == model.count })
   }

@@ -64,7 +64,6 @@ struct KeyList {
   var arrayFields: UInt64 = 0
 
   var count: Int { ends.count }
-  var isEmpty: Bool { ends.isEmpty }
   var hasArrays: Bool { arrayFields != 0 }
 
   mutating func clear() {

@@ -9,7 +9,6 @@ struct Query {
   var limit = Int.max
   var hint: BSONValue?
   var lets: BSONDocument = [:]
-  var showsRecord = false
 
   /// Variables of the command, and an expression's scope that has their values.
   static func scope(_ lets: BSONDocument, _ context: CommandContext) throws(EngineError)

@@ -5,7 +5,6 @@ final class ReadingCounts {
   var keysExamined = 0
   var documentsExamined = 0
   var returned = 0
-  var works = 0
 }
 
 /// Reads all documents of a collection in their order, and hands on those that pass a test.

@@ -18,9 +18,6 @@ struct ExtendedJSONReader {
 
   init(_ text: [UInt8]) { scanner = JSONScanner(text) }
 
-  /// Where reading came to.
-  var offset: Int { scanner.offset }
-
   /// The one value of a text.
   static func value(_ text: String) throws(EngineError) -> BSONValue {
     var reader = ExtendedJSONReader(Array(text.utf8))

@@ -76,9 +76,6 @@ struct Pattern {
   /// What every match begins with; nil if that can't be told.
   var prefix: [UInt8]? { isAnchored && !literal.isEmpty ? literal : nil }
 
-  /// Whether whatever begins with ``prefix`` matches.
-  var isPrefixOnly: Bool { isAnchored && isLiteral }
-
   func matches(_ text: UnsafeRawBufferPointer) throws(EngineError) -> Bool {
     if isLiteral {
       return isAnchored ? Self.starts(text, at: 0, with: literal) : Self.contains(text, literal)

@@ -9,7 +9,6 @@ final class DocumentSession: Session {
   let name: String
   let engine: DocumentEngine
   let shell: Shell
-  private(set) var lastError: EngineError?
 
   init(name: String, engine: DocumentEngine) {
     self.name = name
@@ -27,12 +26,9 @@ final class DocumentSession: Session {
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     let state = stateToRepeat(statement)
     do throws(EngineError) {
-      let outcome = try run(statement, parameters)
-      lastError = nil
-      return outcome
+      return try run(statement, parameters)
     } catch {
       takeBack(to: state)
-      lastError = error
       throw error
     }
   }

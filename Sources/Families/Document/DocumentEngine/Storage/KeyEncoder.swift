@@ -39,13 +39,6 @@ struct KeyEncoder {
     appendBody(view)
   }
 
-  /// Adds an encoded value in descending order.
-  mutating func append(descending view: BSONView) {
-    let start = bytes.count
-    append(view)
-    invert(from: start)
-  }
-
   mutating func invert(from start: Int) {
     for index in start..<bytes.count { bytes[index] = ~bytes[index] }
   }

@@ -18,8 +18,6 @@ final class KeyNode {
     var size: UInt32
   }
 
-  /// No key is longer.
-  static let keySizeBytesMax = Int(sizeMask)
   private static let sizeMask: UInt32 = 1 << 24 - 1
 
   private(set) var count = 0

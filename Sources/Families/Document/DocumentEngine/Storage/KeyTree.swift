@@ -126,9 +126,6 @@ struct KeyTree {
 
   // MARK: - Looking up
 
-  /// Whether a key is there, whatever its record.
-  func contains(_ key: UnsafeRawBufferPointer) -> Bool { record(of: key) != nil }
-
   /// The first record that has a key.
   func record(of key: UnsafeRawBufferPointer) -> Int? {
     let target = KeyEntry(key, record: 0)

@@ -128,6 +128,4 @@ struct RecordStore {
     if let last = pages.last, last == nil { return "the last page is empty" }
     return total == (count, sizeBytes) ? nil : "\(total.count) documents, \(count) counted"
   }
-
-  var pageCount: Int { pages.count { $0 != nil } }
 }

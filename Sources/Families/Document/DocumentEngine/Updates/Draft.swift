@@ -26,13 +26,6 @@ indirect enum Draft {
       return .document(writer.finish())
     }
   }
-
-  var isArray: Bool {
-    switch self {
-    case .elements, .value(.array): true
-    default: false
-    }
-  }
 }
 
 /// One part of the path of an update.

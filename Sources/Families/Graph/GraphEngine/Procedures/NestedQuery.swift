@@ -5,7 +5,6 @@ struct NestedQuery {
   private let query: CompiledQuery
   private let slotCount: Int
 
-  var isWriting: Bool { query.isWriting }
   var columns: [String] { query.columns?.map(\.name) ?? [] }
 
   /// - Parameter mayWrite: false where the procedure promises to change nothing.

@@ -203,8 +203,6 @@ struct PropertyList: BitwiseCopyable {
     }
   }
 
-  var isEmpty: Bool { base == nil }
-
   var items: UnsafeBufferPointer<StoredValue> {
     guard let base else { return UnsafeBufferPointer(start: nil, count: 0) }
     let first = (base + Self.headSizeBytes).assumingMemoryBound(to: StoredValue.self)

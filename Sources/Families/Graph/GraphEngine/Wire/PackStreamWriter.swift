@@ -23,8 +23,6 @@ package struct PackStreamWriter {
 
   init(_ store: GraphStore?, _ form: Form) { (self.store, self.form) = (store, form) }
 
-  mutating func forget() { bytes.removeAll(keepingCapacity: true) }
-
   /// Begins something whose size is told later by ``end(_:)``.
   mutating func begin() -> Int {
     bytes.append(bigEndian: UInt32(0))

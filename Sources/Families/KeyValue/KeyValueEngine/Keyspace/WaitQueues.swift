@@ -23,8 +23,6 @@ final class WaitQueues {
   private var ready: [KeyPlace] = []
   private(set) var count = 0
 
-  var isEmpty: Bool { count == 0 }
-
   var hasReadyKeys: Bool { !ready.isEmpty }
 
   /// The soonest deadline.

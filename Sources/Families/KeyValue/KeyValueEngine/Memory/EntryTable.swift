@@ -73,8 +73,6 @@ struct EntryTable {
     old?.free(heap)
   }
 
-  var isRehashing: Bool { old != nil }
-
   @inline(__always)
   func hash(_ key: Word) -> UInt64 { StableHash.hash(key, seed: seed) }
 

@@ -30,9 +30,6 @@ struct Heap {
     memory.deallocate()
   }
 
-  /// Counts memory that lives elsewhere (Swift arrays) as this keyspace's; negative to take it off.
-  func note(_ delta: Int) { counter.pointee += delta }
-
   /// What the allocator takes for a request: 8 bytes of header, multiples of 16, at least 32.
   static func chunkSize(of size: Int) -> Int { max(32, (size + 23) & ~15) }
 }

@@ -7,7 +7,6 @@ struct ScriptWords {
   private var capacity = 32
   /// Numbers as texts.
   private var digits = ScriptBytes()
-  private static let digitCountMax = 32
 
   init() { words = .allocate(capacity: capacity) }
 

@@ -26,7 +26,6 @@ extension Broker {
     } else {
       follow(message, from: exchange, in: host, &route)
     }
-    if route.isEmpty { exchange.unroutedCount += 1 }
     return route
   }
 

@@ -35,8 +35,6 @@ final class Exchange {
   var routingMark = 0
   /// How many messages came in, for views.
   var publishedCount = 0
-  /// How many of them no queue took.
-  var unroutedCount = 0
 
   init(
     name: String, kind: Kind, isDelayed: Bool = false, isDurable: Bool, isAutoDelete: Bool = false,

@@ -31,7 +31,6 @@ final class Channel {
   /// Its connection is closing, so its consumers get no more messages.
   var isClosing = false
   var hasTimer = false
-  private var madeNameCount = 0
 
   init(session: String, number: Int, connection: Connection) {
     self.session = session

@@ -51,8 +51,6 @@ struct ConsumerRing {
   /// Highest priority first, and no level is empty.
   private var levels: [(priority: Int, consumers: Deque<Consumer>)] = []
 
-  var isEmpty: Bool { levels.isEmpty }
-
   var first: Consumer? { levels.first?.consumers.first }
 
   /// Whoever is next; it is put behind the others of its priority by ``append(_:)``.

@@ -85,18 +85,6 @@ enum NumericVectors {
     return result
   }
 
-  /// Coefficients of a scale that is larger by some digits; nil if one does not fit.
-  static func scaled(_ values: [Int64], by digits: Int) -> [Int64]? {
-    guard digits > 0 else { return values }
-    guard let power = power(digits) else { return nil }
-    let limit = UInt64(Numeric.smallMagnitudeMax / power)
-    return computed(values, values, []) { value, _ in
-      value &* power
-    } isTooLarge: { value, _ in
-      value.magnitude > limit
-    }
-  }
-
   /// double precision; what is not finite is left to the single values, for their errors.
   static func doubles(_ operation: Operation) -> VectorBody {
     { columns, _ throws(EngineError) in

@@ -47,8 +47,6 @@ final class SlowStatements {
     }
   }
 
-  func removeAll() { entries = [:] }
-
   /// A statement with its literals numbered, its blanks made one, and without comments.
   static func normalized(_ text: String) -> String {
     let bytes = Array(text.utf8.prefix(textLengthMax))

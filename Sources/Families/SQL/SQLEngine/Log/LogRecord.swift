@@ -72,9 +72,6 @@ enum LogRecord: Equatable {
         heap
       }
     }
-
-    /// How many rows it changes.
-    var rowCount: Int { if case .insert(_, _, let count, _, _) = self { count } else { 1 } }
   }
 
   /// What UPDATE did to one column.

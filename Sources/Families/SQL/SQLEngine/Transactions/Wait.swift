@@ -32,6 +32,4 @@ extension EngineError {
 
   static let statementTimeout = EngineError.sql(
     "57014", "canceling statement due to statement timeout")
-
-  static let cancelled = EngineError.sql("57014", "canceling statement due to user request")
 }

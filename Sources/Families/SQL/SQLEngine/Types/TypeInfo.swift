@@ -57,7 +57,6 @@ struct TypeInfo: Sendable {
   var isDomain: Bool { if case .domain = kind { true } else { false } }
   var isComposite: Bool { if case .composite = kind { true } else { id == .record } }
   var isEnumeration: Bool { if case .enumeration = kind { true } else { false } }
-  var isRange: Bool { if case .range = kind { true } else { false } }
 
   /// The type of an array's elements; nil for what is no array.
   var elementID: TypeID? { if case .array(let element) = kind { element } else { nil } }

@@ -12,7 +12,6 @@ final class Field {
   let hasDocValues: Bool
   let isStored: Bool
   let format: DateFormat
-  let hasOwnFormat: Bool
   let scalingFactor: Double
   let ignoresMalformed: Bool
   let ignoreAbove: Int
@@ -39,7 +38,6 @@ final class Field {
     hasDocValues =
       parameters["doc_values"]?.bool ?? (!type.isText && type != .binary && type != .geoShape)
     isStored = parameters["store"]?.bool ?? false
-    hasOwnFormat = parameters["format"] != nil
     format =
       try parameters["format"]?.text.map { (text) throws(SearchFault) in
         try DateFormat(text)

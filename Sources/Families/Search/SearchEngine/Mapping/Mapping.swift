@@ -180,9 +180,6 @@ struct Mapping {
   }
 
   var hasSource: Bool { description["_source"]?["enabled"]?.bool ?? true }
-
-  /// Which fields of a document are nested documents of their own.
-  var nestedPaths: [String] { objects.filter(\.value.isNested).keys.sorted() }
 }
 
 extension Glob {

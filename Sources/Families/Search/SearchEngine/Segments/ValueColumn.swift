@@ -46,18 +46,4 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
       }
     }
   }
-
-  /// Without values that a document has twice, as terms are.
-  func withoutRepetitions() -> ValueColumn {
-    guard values.count > starts.count - 1 else { return self }
-    var pairs: [(document: UInt32, value: Value)] = []
-    for document in 0..<UInt32(starts.count - 1) {
-      var last: Value?
-      for value in self[document] where value != last {
-        pairs.append((document, value))
-        last = value
-      }
-    }
-    return ValueColumn(pairs, documentCount: starts.count - 1)
-  }
 }

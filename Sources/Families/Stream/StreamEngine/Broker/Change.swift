@@ -67,9 +67,4 @@ struct ChangeSet {
     newTopics[topic.number] = topic
     changes.append(.topicCreated(record))
   }
-
-  mutating func append(_ other: ChangeSet) {
-    changes += other.changes
-    newTopics.merge(other.newTopics) { first, _ in first }
-  }
 }

@@ -48,8 +48,6 @@ struct GroupSnapshot: Snapshot {
   /// Members without a partition, if one more came.
   var idleCountWithOneMore: Int?
 
-  var idleCount: Int { members.count { $0.partitionCount == 0 } }
-
   func figure() -> Figure {
     let rows = partitions.prefix(Self.partitionsShownMax).map { partition in
       FigureTable.Row(

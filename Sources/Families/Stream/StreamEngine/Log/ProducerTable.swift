@@ -46,11 +46,6 @@ struct ProducerTable: Equatable, Sendable {
   /// Where the first open transaction begins; nil if there is none.
   var firstUnstableOffset: Int64? { transactionStarts.values.min() }
 
-  /// Producers with an open transaction, the one that began first in front.
-  var openTransactions: [(producerID: Int64, start: Int64)] {
-    transactionStarts.sorted { $0.value < $1.value }.map { ($0.key, $0.value) }
-  }
-
   /// What is known of a producer; one that has been silent for a day is forgotten.
   func entry(of producerID: Int64, now: Int64) -> Entry? {
     guard let entry = entries[producerID] else { return nil }

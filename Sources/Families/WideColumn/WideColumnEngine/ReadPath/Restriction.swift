@@ -41,8 +41,6 @@ struct Restriction {
 
   var isOneOf: Bool { if case .oneOf = kind { true } else { false } }
 
-  var isEqual: Bool { if case .equal = kind { true } else { false } }
-
   var firstSlot: Int { slots[0] }
 
   var lastSlot: Int { slots[slots.count - 1] }

@@ -23,14 +23,6 @@ struct RowFilter {
     conditions.allSatisfy { Self.holds($0, view) }
   }
 
-  /// Only the conditions on columns that a whole partition shares.
-  func partitionFilter(of table: TableSchema) -> RowFilter {
-    RowFilter(
-      conditions: conditions.filter {
-        $0.slot < table.partitionCount || table.columns[$0.slot].isStatic
-      })
-  }
-
   private static func holds(_ condition: Condition, _ view: RowView) -> Bool {
     let type = view.table.columns[condition.slot].type
     guard let found = view.value(ofSlot: condition.slot) else { return false }

@@ -18,10 +18,6 @@ final class CellCursor {
   /// The cell in its stored form.
   var cell: [UInt8] { iterator.value }
 
-  var keyBytes: UnsafeRawBufferPointer { iterator.keyBytes }
-
-  var cellBytes: UnsafeRawBufferPointer { iterator.valueBytes }
-
   var counters: ReadCounters { iterator.counters }
 
   var tableNumbers: [UInt64] { iterator.tableNumbers }

@@ -56,7 +56,4 @@ struct Mutation: Equatable, Sendable {
   mutating func append(_ other: Mutation) {
     for part in other.parts { for change in part.changes { add(change, to: part.table) } }
   }
-
-  /// The changes of one table.
-  func changes(of table: UInt32) -> [Change] { parts.first { $0.table == table }?.changes ?? [] }
 }

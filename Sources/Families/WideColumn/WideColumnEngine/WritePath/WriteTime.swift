@@ -33,12 +33,6 @@ struct WriteTime: Equatable, Sendable {
       atMilliseconds: nowMilliseconds + Int64(seconds) * 1000, timeToLiveSeconds: seconds)
   }
 
-  /// A write without attributes.
-  init(timestamp: Int64, nowMilliseconds: Int64) {
-    self.timestamp = timestamp
-    self.nowMilliseconds = nowMilliseconds
-  }
-
   /// - Returns: nil if a driver has left it unset.
   static func timestamp(
     _ term: Term, _ context: StatementContext

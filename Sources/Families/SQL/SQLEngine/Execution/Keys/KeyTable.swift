@@ -316,31 +316,4 @@ struct KeyTable {
     for row in column.nulls.indices where column.nulls[row] { numbers[row] = -1 }
     return numbers
   }
-
-  /// The number of a key with NULLs as values; nil if it is not there.
-  func find(_ key: [SQLValue]) -> Int? {
-    if types.isEmpty { return count > 0 ? 0 : nil }
-    let columns = key.map { ColumnVector(after: 0, nullsThen: $0) }
-    switch keys {
-    case .undecided: return nil
-    case .integers(let table):
-      if key[0].isNull { return table.nullNumber }
-      guard case .int(let value) = key[0] else { return nil }
-      return table.number(of: value)
-    case .dense: return find(columns, count: 1).first { $0 >= 0 }
-    case .led(let table, let column):
-      guard case .int(let value) = key[column], let number = table.number(of: value) else {
-        return nil
-      }
-      return has(columns, as: [number], from: count) ? number : nil
-    case .words(let table, let layout):
-      var unfit: [Int] = []
-      let words = layout.keys(of: columns, count: 1, unfit: &unfit)
-      return unfit.isEmpty ? table.number(of: words[0]) : nil
-    case .bytes(let table):
-      var bytes: [UInt8] = []
-      encode(columns, 0, &bytes)
-      return table.number(of: bytes)
-    }
-  }
 }

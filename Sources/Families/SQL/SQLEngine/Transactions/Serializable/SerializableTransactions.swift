@@ -56,8 +56,6 @@ final class SerializableTransactions {
     return new
   }
 
-  func transaction(_ id: TransactionID) -> SerializableTransaction? { byID[id] }
-
   func forgetAll() {
     all = []
     byID = [:]
