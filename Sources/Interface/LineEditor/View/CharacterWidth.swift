@@ -1,3 +1,5 @@
+import Core
+
 /// How many cells of a terminal a character takes.
 ///
 /// A cluster of code points (a flag, a family of emoji joined to one picture) is one character of
@@ -65,12 +67,7 @@ enum CharacterWidth {
 
   private static func isWide(_ value: UInt32) -> Bool {
     guard value >= 0x1100 else { return false }
-    var low = 0
-    var high = wideRanges.count
-    while low < high {
-      let middle = (low + high) / 2
-      if value > wideRanges[middle].upperBound { low = middle + 1 } else { high = middle }
-    }
+    let low = wideRanges.partitionPoint { $0.upperBound < value }
     return low < wideRanges.count && wideRanges[low].contains(value)
   }
 

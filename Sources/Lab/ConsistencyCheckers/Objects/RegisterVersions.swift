@@ -1,3 +1,5 @@
+import Core
+
 /// Whose value each read of registers has seen, where that can be told: every value is written
 /// once, and nothing but reads and writes happens.
 struct RegisterVersions {
@@ -69,11 +71,7 @@ struct LatestOperations {
   /// - Parameter end: the place behind the last one that counts.
   func latest(of client: Int, on key: Int, before end: Int) -> Int? {
     guard let numbers = numbers[Register(client: client, key: key)] else { return nil }
-    var (low, high) = (0, numbers.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if places[numbers[middle]] < end { low = middle + 1 } else { high = middle }
-    }
+    let low = numbers.partitionPoint { places[$0] < end }
     return low > 0 ? numbers[low - 1] : nil
   }
 }

@@ -53,11 +53,7 @@ struct HashRing: Equatable, Sendable {
 
   /// - Complexity: O(log tokens).
   private func tokenIndex(at position: UInt64) -> Int {
-    var (low, high) = (0, tokens.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if tokens[middle].position < position { low = middle + 1 } else { high = middle }
-    }
+    let low = tokens.partitionPoint { $0.position < position }
     return low == tokens.count ? 0 : low
   }
 

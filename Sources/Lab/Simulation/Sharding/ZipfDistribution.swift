@@ -22,11 +22,6 @@ struct ZipfDistribution: Sendable {
   /// - Complexity: O(log count).
   func draw(_ random: inout SeededRandom) -> Int {
     let point = random.unit()
-    var (low, high) = (0, sums.count - 1)
-    while low < high {
-      let middle = (low + high) / 2
-      if sums[middle] < point { low = middle + 1 } else { high = middle }
-    }
-    return low
+    return sums.dropLast().partitionPoint { $0 < point }
   }
 }

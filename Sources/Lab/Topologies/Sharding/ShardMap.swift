@@ -72,12 +72,8 @@ package struct ShardMap: Equatable, Sendable {
 
   /// - Complexity: O(log n).
   package func shard(at point: ShardPoint) -> Int {
-    var (low, high) = (0, parts.count - 1)
-    while low < high {
-      let middle = (low + high + 1) / 2
-      if parts[middle].start <= point { low = middle } else { high = middle - 1 }
-    }
-    return parts[low].shard
+    let index = parts.dropFirst().partitionPoint { $0.start <= point } - 1
+    return parts[index].shard
   }
 
   /// The shards that keys between two bounds may be on; nil where the map has another order.

@@ -1,3 +1,5 @@
+import Core
+
 /// One range delete: all keys of `start ..< end` that are older than it.
 ///
 /// In a write batch, and in a table's block of range deletes, its value is:
@@ -185,13 +187,7 @@ struct RangeTombstones: Equatable, Sendable {
   }
 
   private func firstIndex(endingAfter key: [UInt8]) -> Int {
-    var low = 0
-    var high = pieces.count
-    while low < high {
-      let middle = (low + high) / 2
-      if compareBytes(pieces[middle].end, key) <= 0 { low = middle + 1 } else { high = middle }
-    }
-    return low
+    pieces.partitionPoint { compareBytes($0.end, key) <= 0 }
   }
 
   private static func marks(_ marks: [RangeMark], adding mark: RangeMark) -> [RangeMark] {

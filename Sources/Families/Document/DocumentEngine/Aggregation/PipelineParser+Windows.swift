@@ -253,23 +253,14 @@ struct WindowOutput {
         let (from, to) = (try edge(low, value), try edge(high, value))
         let first =
           from.map { from in
-            Self.place(values) { BSONOrder.compare($0, from) < 0 }
+            values.partitionPoint { BSONOrder.compare($0, from) < 0 }
           } ?? 0
-        let last = to.map { to in Self.place(values) { BSONOrder.compare($0, to) <= 0 } } ?? count
+        let last =
+          to.map { to in values.partitionPoint { BSONOrder.compare($0, to) <= 0 } } ?? count
         ranges.append(first..<max(first, last))
       }
       return ranges
     }
-  }
-
-  /// How many of ascending values come before a border.
-  private static func place(_ values: [BSONValue], _ isBefore: (BSONValue) -> Bool) -> Int {
-    var (low, high) = (0, values.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if isBefore(values[middle]) { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 
   private func accumulated(_ documents: [BSONDocument], _ scope: ExpressionScope)

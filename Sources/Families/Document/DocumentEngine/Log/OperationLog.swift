@@ -57,11 +57,8 @@ struct OperationLog {
 
   /// Entries that have an operation behind a timestamp.
   func entries(after timestamp: BSONTimestamp) -> ArraySlice<Entry> {
-    var (low, high) = (first, entries.count)
-    while low < high {
-      let middle = (low + high) / 2
-      let last = entries[middle].timestamp.word + UInt64(max(entries[middle].count, 1) - 1)
-      if last <= timestamp.word { low = middle + 1 } else { high = middle }
+    let low = entries[first...].partitionPoint {
+      $0.timestamp.word + UInt64(max($0.count, 1) - 1) <= timestamp.word
     }
     return entries[low...]
   }

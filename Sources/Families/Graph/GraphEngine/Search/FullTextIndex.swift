@@ -102,12 +102,7 @@ struct FullTextIndex {
 
   private static func place(of entity: UInt32, in postings: [Posting]) -> Int {
     if let last = postings.last, last.entity < entity { return postings.count }
-    var (low, high) = (0, postings.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if postings[middle].entity < entity { low = middle + 1 } else { high = middle }
-    }
-    return low
+    return postings.partitionPoint { $0.entity < entity }
   }
 
   /// How well entities match something that they have a number of times.

@@ -1,3 +1,5 @@
+import Core
+
 /// Numbers by the hash of what they are found by: the part of an index that answers `=`.
 ///
 /// A table with open addressing. A hash that several entities share has a list of its own, so a
@@ -77,7 +79,7 @@ struct HashedEntries {
       if let last = lists[list].last, last < number {
         lists[list].append(number)
       } else {
-        lists[list].insert(number, at: Self.place(of: number, in: lists[list]))
+        lists[list].insert(number, at: lists[list].partitionPoint { $0 < number })
       }
     }
   }
@@ -92,7 +94,7 @@ struct HashedEntries {
       usedCount -= 1
     case .list:
       let list = Int(slots[place].number)
-      let index = Self.place(of: number, in: lists[list])
+      let index = lists[list].partitionPoint { $0 < number }
       guard index < lists[list].count, lists[list][index] == number else { return }
       lists[list].remove(at: index)
       if lists[list].count == 1 {
@@ -104,15 +106,6 @@ struct HashedEntries {
       }
     }
     count -= 1
-  }
-
-  private static func place(of number: UInt32, in list: [UInt32]) -> Int {
-    var (low, high) = (0, list.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if list[middle] < number { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 
   /// Frees a slot, and moves those behind it that were pushed away from their own.

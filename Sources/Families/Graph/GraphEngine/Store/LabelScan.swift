@@ -1,3 +1,5 @@
+import Core
+
 /// The nodes that have a label, by their numbers.
 ///
 /// A node that loses the label stays in the list until many have: so whoever reads it asks the
@@ -12,7 +14,7 @@ struct LabelScan {
   /// - Parameter isStale: of a node that is in the list, whether it had lost the label.
   mutating func insert(_ node: UInt32) {
     guard let last = nodes.last, last >= node else { return nodes.append(node) }
-    let index = place(of: node)
+    let index = nodes.partitionPoint { $0 < node }
     if nodes[index] == node { staleCount -= 1 } else { nodes.insert(node, at: index) }
   }
 
@@ -22,14 +24,5 @@ struct LabelScan {
     guard staleCount > 64, staleCount > nodes.count / 2 else { return }
     nodes.removeAll { !hasLabel($0) }
     staleCount = 0
-  }
-
-  private func place(of node: UInt32) -> Int {
-    var (low, high) = (0, nodes.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if nodes[middle] < node { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 }

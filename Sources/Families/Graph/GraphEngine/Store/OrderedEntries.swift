@@ -1,3 +1,5 @@
+import Core
+
 /// Keys in the order of their bytes, each with a number: what an index on a property is made of.
 ///
 /// Two levels are enough: leaves of up to 512 entries, and the first entry of each leaf above them.
@@ -19,34 +21,18 @@ struct OrderedEntries {
 
   /// The leaf that an entry belongs to.
   private func leaf(of key: [UInt8], _ number: UInt32) -> Int {
-    var (low, high) = (0, leaves.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if let first = leaves[middle].first, !first.precedes(key, number),
-        first.key != key || first.number != number
-      {
-        high = middle
-      } else {
-        low = middle + 1
-      }
+    let low = leaves.partitionPoint { leaf in
+      guard let first = leaf.first else { return true }
+      return first.precedes(key, number) || first.key == key && first.number == number
     }
     return max(0, low - 1)
-  }
-
-  private func place(of key: [UInt8], _ number: UInt32, in leaf: [Entry]) -> Int {
-    var (low, high) = (0, leaf.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if leaf[middle].precedes(key, number) { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 
   mutating func insert(_ key: [UInt8], _ number: UInt32) {
     count += 1
     guard !leaves.isEmpty else { return leaves.append([Entry(key: key, number: number)]) }
     let index = leaf(of: key, number)
-    let place = place(of: key, number, in: leaves[index])
+    let place = leaves[index].partitionPoint { $0.precedes(key, number) }
     leaves[index].insert(Entry(key: key, number: number), at: place)
     guard leaves[index].count > Self.leafCountMax else { return }
     // Rising keys fill their leaves: then only the last entry goes to a new one.
@@ -59,7 +45,7 @@ struct OrderedEntries {
   mutating func remove(_ key: [UInt8], _ number: UInt32) {
     guard !leaves.isEmpty else { return }
     let index = leaf(of: key, number)
-    let place = place(of: key, number, in: leaves[index])
+    let place = leaves[index].partitionPoint { $0.precedes(key, number) }
     guard place < leaves[index].count, leaves[index][place].key == key,
       leaves[index][place].number == number
     else { return }

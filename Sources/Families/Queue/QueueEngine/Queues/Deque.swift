@@ -1,3 +1,5 @@
+import Core
+
 /// A ring of elements that grows at both ends.
 ///
 /// Elements near the front can be put in and taken out at the cost of those before them: what comes
@@ -80,15 +82,6 @@ struct Deque<Element> {
 
   /// The first index whose element is not before a place, in a ring that is sorted so.
   func partition(where isBefore: (Element) -> Bool) -> Int {
-    var (low, high) = (0, count)
-    while low < high {
-      let middle = (low + high) / 2
-      if let element = ring[slot(middle)], isBefore(element) {
-        low = middle + 1
-      } else {
-        high = middle
-      }
-    }
-    return low
+    (0..<count).partitionPoint { ring[slot($0)].map(isBefore) ?? false }
   }
 }

@@ -1,3 +1,5 @@
+import Core
+
 /// The partitions of a table, ordered so that the one of a key is found without asking each.
 ///
 /// **Source:** PostgreSQL 15, partitioning/partbounds.c (PartitionBoundInfo).
@@ -39,13 +41,13 @@ final class PartitionIndex {
     switch partitioning.strategy {
     case .range:
       if key.contains(where: \.isNull) { return nil }
-      let end = Self.count(of: ranges) { partitioning.compare(key, $0.from) >= 0 }
+      let end = ranges.partitionPoint { partitioning.compare(key, $0.from) >= 0 }
       guard end > 0, partitioning.compare(key, ranges[end - 1].to) < 0 else { return nil }
       return ranges[end - 1].id
     case .list:
       if key[0].isNull { return nullID }
       let type = partitioning.types[0]
-      let place = Self.count(of: values) { ValueOrder.compare($0.value, key[0], as: type) < 0 }
+      let place = values.partitionPoint { ValueOrder.compare($0.value, key[0], as: type) < 0 }
       guard place < values.count, ValueOrder.compare(values[place].value, key[0], as: type) == 0
       else { return nil }
       return values[place].id
@@ -53,16 +55,5 @@ final class PartitionIndex {
       let hash = Partitioning.hash(key)
       return remainders.first { Int(hash % UInt64($0.modulus)) == $0.remainder }?.id
     }
-  }
-
-  /// How many of a list fulfil what is true of its beginning only.
-  private static func count<Item>(of items: [Item], where isBefore: (Item) -> Bool) -> Int {
-    var low = 0
-    var high = items.count
-    while low < high {
-      let middle = (low + high) / 2
-      if isBefore(items[middle]) { low = middle + 1 } else { high = middle }
-    }
-    return low
   }
 }

@@ -1,3 +1,5 @@
+import Core
+
 /// What a sample told of a column: what pg_stats shows, and what estimates are made of.
 ///
 /// **Source:** PostgreSQL 15, `analyze.c`: which figures, and how the number of different values is
@@ -42,16 +44,7 @@ struct ColumnStatistics: Sendable {
     }
     let rest = max(0, 1 - nullFraction - commonShare)
     guard bounds.count > 1 else { return result + rest / 3 }
-    var low = 0
-    var high = bounds.count
-    while low < high {
-      let middle = (low + high) / 2
-      if ValueOrder.compare(bounds[middle], value, as: type) < 0 {
-        low = middle + 1
-      } else {
-        high = middle
-      }
-    }
+    let low = bounds.partitionPoint { ValueOrder.compare($0, value, as: type) < 0 }
     guard low > 0 else { return result }
     guard low < bounds.count else { return result + rest }
     let within = Self.fraction(of: value, between: bounds[low - 1], and: bounds[low])

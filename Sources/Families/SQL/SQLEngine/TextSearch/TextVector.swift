@@ -97,16 +97,7 @@ struct TextVector {
 
   /// The word, or those that begin so.
   func find(_ lexeme: [UInt8], isPrefix: Bool) -> ArraySlice<Word> {
-    var low = 0
-    var high = words.count
-    while low < high {
-      let middle = (low + high) / 2
-      if words[middle].lexeme.lexicographicallyPrecedes(lexeme) {
-        low = middle + 1
-      } else {
-        high = middle
-      }
-    }
+    let low = words.partitionPoint { $0.lexeme.lexicographicallyPrecedes(lexeme) }
     var end = low
     while end < words.count,
       isPrefix ? words[end].lexeme.starts(with: lexeme) : words[end].lexeme == lexeme

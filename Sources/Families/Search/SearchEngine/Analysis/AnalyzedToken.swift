@@ -1,3 +1,4 @@
+import Core
 import TextAnalysis
 
 /// A word of a text on its way through an analyzer.
@@ -104,11 +105,7 @@ struct FilteredText {
 
   /// The offset in the text as it was given.
   func original(_ offset: Int) -> Int {
-    var (low, high) = (0, corrections.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if corrections[middle].offset <= offset { low = middle + 1 } else { high = middle }
-    }
+    let low = corrections.partitionPoint { $0.offset <= offset }
     return offset + (low > 0 ? corrections[low - 1].difference : 0)
   }
 

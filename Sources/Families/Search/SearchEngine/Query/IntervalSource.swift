@@ -191,11 +191,7 @@ extension QueryCompiler {
           defer { next += 1 }
           return ranges[next].flatMap { term -> [Int] in
             let postings = terms.postings(of: term)
-            var (low, high) = (postings.lowerBound, postings.upperBound)
-            while low < high {
-              let middle = (low + high) / 2
-              if terms.documents[middle] < document { low = middle + 1 } else { high = middle }
-            }
+            let low = postings.partitionPoint { terms.documents[$0] < document }
             guard low < postings.upperBound, terms.documents[low] == document else { return [] }
             return terms.positions(of: low).map { Int($0) }
           }.sorted()

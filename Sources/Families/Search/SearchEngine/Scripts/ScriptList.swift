@@ -1,3 +1,5 @@
+import Core
+
 /// A collection of a script: a list, a set, or a view of a map.
 ///
 /// Invariants:
@@ -73,24 +75,14 @@ final class ScriptList {
     var end = values.count
     if kind == .hashSet, !value.isContainer {
       let bucket = bucket(of: value)
-      start = firstIndex { self.bucket(of: $0) >= bucket }
-      end = firstIndex { self.bucket(of: $0) > bucket }
+      start = values.partitionPoint { self.bucket(of: $0) < bucket }
+      end = values.partitionPoint { self.bucket(of: $0) <= bucket }
     }
     for index in start..<end {
       if value.isContainer || index & 0x3FF == 0x3FF { try poll() }
       if isSame(values[index], value) { return index }
     }
     return nil
-  }
-
-  /// A binary search for the first element that passes a test, which all later ones pass, too.
-  private func firstIndex(_ isReached: (ScriptValue) -> Bool) -> Int {
-    var (low, high) = (0, values.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if isReached(values[middle]) { high = middle } else { low = middle + 1 }
-    }
-    return low
   }
 
   /// - Returns: false if a set has the value already.
@@ -104,7 +96,7 @@ final class ScriptList {
       guard Self.precedes(value, values.first ?? value) != nil else {
         throw .illegalArgument("a TreeSet holds either strings, numbers or dates")
       }
-      let index = firstIndex { Self.precedes($0, value) != true }
+      let index = values.partitionPoint { Self.precedes($0, value) == true }
       guard index == values.count || Self.precedes(value, values[index]) == true else {
         return false
       }
@@ -115,7 +107,7 @@ final class ScriptList {
     case .hashSet:
       guard try firstIndex(of: value, poll) == nil else { return false }
       let bucket = bucket(of: value)
-      values.insert(value, at: firstIndex { self.bucket(of: $0) > bucket })
+      values.insert(value, at: values.partitionPoint { self.bucket(of: $0) <= bucket })
       guard values.count > bucketCount / 4 * 3 else { return true }
       bucketCount *= 2
       values =

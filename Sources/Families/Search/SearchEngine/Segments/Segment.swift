@@ -151,12 +151,7 @@ struct SegmentReader {
 extension Array where Element: Comparable {
   /// The first place whose element is not less; the array is in order between start and end.
   func lowerBound(_ value: Element, from start: Int = 0, to end: Int? = nil) -> Int {
-    var (low, high) = (start, end ?? count)
-    while low < high {
-      let middle = (low + high) / 2
-      if self[middle] < value { low = middle + 1 } else { high = middle }
-    }
-    return low
+    (start..<Swift.max(start, end ?? count)).partitionPoint { self[$0] < value }
   }
 
   func binaryContains(_ value: Element) -> Bool {

@@ -103,11 +103,7 @@ extension PartitionLog {
 
   /// The last segment that begins at an offset or in front of it.
   func segmentNumber(of offset: Int64) -> Int {
-    var (low, high) = (0, segments.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if segments[middle].summary.baseOffset <= offset { low = middle + 1 } else { high = middle }
-    }
+    let low = segments.partitionPoint { $0.summary.baseOffset <= offset }
     return max(0, low - 1)
   }
 

@@ -65,11 +65,7 @@ struct SegmentIndex: Equatable, Sendable {
 
   /// The position of the last entry of those at the front for which a condition holds.
   private func position(where isBefore: (Entry) -> Bool) -> Int {
-    var (low, high) = (0, entries.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if isBefore(entries[middle]) { low = middle + 1 } else { high = middle }
-    }
+    let low = entries.partitionPoint(isBefore)
     return low == 0 ? 0 : Int(entries[low - 1].position)
   }
 

@@ -113,12 +113,6 @@ struct FixedKeys<Key: FixedKey> {
     (self.keys, self.slots, self.nullNumber) = (keys, slots, nullNumber)
   }
 
-  /// - Returns: nil if it is not there.
-  func number(of key: Key) -> Int? {
-    let number = find([key])[0]
-    return number < 0 ? nil : number
-  }
-
   /// The number of each key; −1 for one that is not there.
   ///
   /// Keys whose first slot is free are sorted out first, without a jump. So the processor fetches
