@@ -1,5 +1,18 @@
 /// Finding a byte, eight at a time.
 public enum ByteSearch {
+  /// The smallest byte string that sorts after every string with a prefix.
+  /// - Returns: nil if there is none, because all bytes of the prefix are 0xFF.
+  public static func upperBound(ofPrefix prefix: [UInt8]) -> [UInt8]? {
+    var bytes = prefix
+    while let last = bytes.popLast() {
+      if last < 0xFF {
+        bytes.append(last + 1)
+        return bytes
+      }
+    }
+    return nil
+  }
+
   /// The index of the first `byte` at or after `start`; nil if there is none.
   ///
   /// **Source:** Warren, "Hacker's Delight", 6-1 (find first zero byte).

@@ -32,3 +32,9 @@ public enum ASCII {
     }
   }
 }
+
+/// A number with leading zeros up to a minimum width.
+public func zeroPadded(_ number: some BinaryInteger, width: Int, radix: Int = 10) -> String {
+  let digits = String(number, radix: radix)
+  return String(repeating: "0", count: max(0, width - digits.utf8.count)) + digits
+}

@@ -60,12 +60,6 @@ struct FrontMatter {
 }
 
 extension StringProtocol {
-  /// Without blanks at both ends.
-  var trimmed: String {
-    let start = drop { $0.isWhitespace }
-    return start.lastIndex { !$0.isWhitespace }.map { String(start[...$0]) } ?? ""
-  }
-
   /// Without blanks at the end.
   var trimmedRight: String {
     lastIndex { !$0.isWhitespace }.map { String(self[...$0]) } ?? ""

@@ -1,3 +1,5 @@
+import Core
+
 /// The statements of this and earlier sessions, each once, oldest first.
 ///
 /// On disk it is a file of JSON lines that is only ever appended to, so that sessions can share it:
@@ -72,11 +74,6 @@ public final class StatementHistory {
 
   /// Without blank lines and blanks around it.
   static func trimmed(_ statement: String) -> String {
-    let blank: (UInt8) -> Bool = { $0 <= 0x20 }
-    let bytes = Array(statement.utf8)
-    guard let first = bytes.firstIndex(where: { !blank($0) }),
-      let last = bytes.lastIndex(where: { !blank($0) })
-    else { return "" }
-    return String(decoding: bytes[first...last], as: UTF8.self)
+    String(decoding: Array(statement.utf8).trimming { $0 <= 0x20 }, as: UTF8.self)
   }
 }

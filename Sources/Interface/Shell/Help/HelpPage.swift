@@ -64,8 +64,6 @@ enum HelpColumns {
   }
 
   private static func trimmed(_ text: String) -> String {
-    var text = text
-    while text.last == " " { text.removeLast() }
-    return text
+    String(text.trimmingSuffix { $0 == " " })
   }
 }

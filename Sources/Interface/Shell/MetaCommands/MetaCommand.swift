@@ -109,7 +109,7 @@ struct MetaCall {
   init(parsing line: String, workbench: Workbench, console: Console?, files: any FileStore)
     throws(EngineError)
   {
-    let trimmed = Self.trimmed(line)
+    let trimmed = line.trimmed
     guard trimmed.hasPrefix("\\") else {
       throw .usage("a command of the workbench starts with a backslash", hint: "\\help lists them")
     }
@@ -122,7 +122,7 @@ struct MetaCall {
     self.workbench = workbench
     self.console = console
     self.files = files
-    rest = Self.trimmed(String(trimmed.dropFirst(name.utf8.count + 1)))
+    rest = trimmed.dropFirst(name.utf8.count + 1).trimmed
     arguments = Self.words(of: rest)
   }
 
@@ -132,13 +132,6 @@ struct MetaCall {
     }
     workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)
     return try command.run(self)
-  }
-
-  private static func trimmed(_ text: String) -> String {
-    guard let first = text.firstIndex(where: { !$0.isWhitespace }),
-      let last = text.lastIndex(where: { !$0.isWhitespace })
-    else { return "" }
-    return String(text[first...last])
   }
 
   /// Words split at blanks; single or double quotes hold blanks together.

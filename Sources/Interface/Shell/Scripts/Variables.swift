@@ -121,13 +121,7 @@ public struct Variables {
   /// sequence of its own; families that quote otherwise take `:name` within their own quotes'
   /// place.
   private static func quoted(_ value: String, with quote: UInt8) -> [UInt8] {
-    var result = [quote]
-    for byte in value.utf8 {
-      if byte == quote { result.append(byte) }
-      result.append(byte)
-    }
-    result.append(quote)
-    return result
+    Array(QuotedText.quoted(value, with: quote).utf8)
   }
 
   private static func contains(_ byte: UInt8, _ text: Span<UInt8>) -> Bool {

@@ -59,8 +59,7 @@ public enum DateText {
   }
 
   static func padded(_ number: Int, _ count: Int = 2) -> String {
-    let digits = String(number)
-    return String(repeating: "0", count: max(0, count - digits.count)) + digits
+    zeroPadded(number, width: count)
   }
 
   private static func clock(_ parts: Parts) -> String {

@@ -40,8 +40,7 @@ enum LogFormat {
   static let markSize: UInt32 = 1 << 31
 
   static func fileName(prefix: String, base: UInt64) -> String {
-    let digits = String(base, radix: 16)
-    return prefix + "-" + String(repeating: "0", count: 16 - digits.count) + digits
+    prefix + "-" + zeroPadded(base, width: 16, radix: 16)
   }
 
   /// The base LSN in a segment's name; nil if it is no segment of that prefix.

@@ -51,8 +51,7 @@ enum TableFormat {
   static let lz4: UInt8 = 1
 
   static func fileName(_ name: String, number: UInt64) -> String {
-    let digits = String(number)
-    return "\(name)-\(String(repeating: "0", count: max(0, 8 - digits.count)))\(digits).table"
+    "\(name)-\(zeroPadded(number, width: 8)).table"
   }
 
   /// The number in a table's file name; nil if it is no table of that tree.

@@ -1,3 +1,5 @@
+import Core
+
 /// A stretch of keys: from one on, and up to another that is not in it.
 struct KeyRange: Equatable {
   var lower: [UInt8]
@@ -15,14 +17,7 @@ struct KeyRange: Equatable {
 
   /// What comes behind all that begins with some bytes.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
-    var bytes = prefix
-    while let last = bytes.popLast() {
-      if last < 0xFF {
-        bytes.append(last + 1)
-        return bytes
-      }
-    }
-    return [0xFF]
+    ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]
   }
 }
 

@@ -288,8 +288,7 @@ extension GraphFunction {
         text += run.filter { $0 != "'" }
         continue
       }
-      let digits = String(number)
-      text += String(repeating: "0", count: max(0, run.count - digits.count)) + digits
+      text += zeroPadded(number, width: run.count)
     }
     return text
   }

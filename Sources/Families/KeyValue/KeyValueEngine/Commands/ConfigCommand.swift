@@ -184,11 +184,10 @@ enum ConfigCommand {
     for index in stride(from: 2, to: call.count, by: 2) {
       let name = call[index].text.lowercased()
       guard let parameter = parameters.first(where: { $0.name == name }) else {
-        let nearest = NearestName.find(name, among: parameters.map(\.name))
         throw .reply(
           "ERR Unknown option or number of arguments for CONFIG SET - '\(call[index].text)'",
           .reference,
-          hint: nearest.map { "Did you mean `\($0)`?" })
+          hint: NearestName.hint(name, among: parameters.map(\.name)))
       }
       guard names.insert(name).inserted else {
         throw .reply(

@@ -60,10 +60,9 @@ extension KeyValueEngine {
     case "kv.memory": return MemorySnapshot(keyspace)
     case "kv.recovery": return recoveryReport
     default:
-      let nearest = NearestName.find(topic, among: topics.map(\.name))
       throw EngineError(
         "view", .reference, "there is no view '\(topic)'",
-        hint: nearest.map { "Did you mean `\($0)`?" })
+        hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
   }
 

@@ -29,12 +29,12 @@ struct WordSplitter {
     var index = 0
     var scratchUsed = 0
     while true {
-      while index < line.count, Self.isBlank(line[index]) { index += 1 }
+      while index < line.count, ASCII.isSpace(line[index]) { index += 1 }
       guard index < line.count else { break }
       if count == wordCapacity { growWords(count) }
       let start = index
       index = Self.plainEnd(of: line, from: index)
-      if index == line.count || Self.isBlank(line[index]) {
+      if index == line.count || ASCII.isSpace(line[index]) {
         words[count] = Word(rebasing: line[start..<index])
       } else {
         reserveScratch(line.count)
@@ -84,14 +84,14 @@ struct WordSplitter {
   ) -> Int? {
     var index = start
     let first = used
-    while index < line.count, !Self.isBlank(line[index]) {
+    while index < line.count, !ASCII.isSpace(line[index]) {
       let byte = line[index]
       index += 1
       if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
         guard let end = unquotePart(line, from: index, quote: byte, to: &used) else { return nil }
         index = end
         // What follows a closing quote must be a blank.
-        guard index == line.count || Self.isBlank(line[index]) else { return nil }
+        guard index == line.count || ASCII.isSpace(line[index]) else { return nil }
       } else {
         store(byte, &used)
       }
@@ -175,11 +175,7 @@ struct WordSplitter {
   @inline(__always)
   private static func isPlain(_ byte: UInt8) -> Bool {
     byte > UInt8(ascii: "'")
-      || !isBlank(byte) && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "'")
-  }
-
-  private static func isBlank(_ byte: UInt8) -> Bool {
-    byte == 0x20 || byte >= 0x09 && byte <= 0x0D
+      || !ASCII.isSpace(byte) && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "'")
   }
 
   private static func unescaped(_ byte: UInt8) -> UInt8 {

@@ -21,16 +21,16 @@ struct PromptWord {
   ///   - end: of the line.
   /// - Returns: nil if there are only blanks left.
   static func next(in text: Word, from offset: inout Int, end: Int) -> PromptWord? {
-    while offset < end, isBlank(text[offset]) { offset += 1 }
+    while offset < end, ASCII.isSpace(text[offset]) { offset += 1 }
     guard offset < end else { return nil }
     var word = PromptWord(range: offset..<offset)
-    while offset < end, !isBlank(text[offset]) {
+    while offset < end, !ASCII.isSpace(text[offset]) {
       let byte = text[offset]
       offset += 1
       guard byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") else { continue }
       if word.quoteOffset == nil { word.quoteOffset = offset - 1 } else { word.isBroken = true }
       skipQuoted(text, quote: byte, from: &offset, end: end, isOpen: &word.isOpen)
-      if offset < end, !isBlank(text[offset]) { word.isBroken = true }
+      if offset < end, !ASCII.isSpace(text[offset]) { word.isBroken = true }
     }
     word.range = word.range.lowerBound..<offset
     return word
@@ -66,8 +66,6 @@ struct PromptWord {
     return bytes
   }
 
-  static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte >= 0x09 && byte <= 0x0D }
-
   private static func skipQuoted(
     _ text: Word, quote: UInt8, from offset: inout Int, end: Int, isOpen: inout Bool
   ) {
@@ -92,21 +90,14 @@ struct PromptWord {
     case UInt8(ascii: "b"): return 0x08
     case UInt8(ascii: "a"): return 0x07
     case UInt8(ascii: "x"):
-      guard index + 1 < end, let high = digit(text[index]), let low = digit(text[index + 1]) else {
+      guard index + 1 < end, let high = Hexadecimal.value(of: text[index]),
+        let low = Hexadecimal.value(of: text[index + 1])
+      else {
         return byte
       }
       index += 2
       return high << 4 | low
     default: return byte
-    }
-  }
-
-  private static func digit(_ byte: UInt8) -> UInt8? {
-    switch byte {
-    case UInt8(ascii: "0")...UInt8(ascii: "9"): byte - UInt8(ascii: "0")
-    case UInt8(ascii: "a")...UInt8(ascii: "f"): byte - UInt8(ascii: "a") + 10
-    case UInt8(ascii: "A")...UInt8(ascii: "F"): byte - UInt8(ascii: "A") + 10
-    default: nil
     }
   }
 }

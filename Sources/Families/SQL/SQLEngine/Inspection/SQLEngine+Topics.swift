@@ -50,10 +50,9 @@ extension SQLEngine {
     case "sql.recovery": return recoveryReport
     default: break
     }
-    let nearest = NearestName.find(topic, among: topics.map(\.name))
     throw EngineError(
       "view", .reference, "there is no view '\(topic)'",
-      hint: nearest.map { "Did you mean `\($0)`?" })
+      hint: NearestName.hint(topic, among: topics.map(\.name)))
   }
 
   /// Names beyond these are not offered.

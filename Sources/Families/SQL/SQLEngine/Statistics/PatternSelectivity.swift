@@ -60,7 +60,8 @@ struct PatternSelectivity {
       }
     }
     result = min(result, 1)
-    guard !prefix.isEmpty, !ignoresCase, !statistics.bounds.isEmpty, let end = Self.next(prefix)
+    guard !prefix.isEmpty, !ignoresCase, !statistics.bounds.isEmpty,
+      let end = ByteSearch.upperBound(ofPrefix: prefix)
     else { return result * Math.pow(Self.fixedCharacter, Double(prefix.count)) }
     let rest = max(0.0001, 1 - statistics.nullFraction - statistics.commonShare)
     let above = statistics.share(below: .text(end))
@@ -69,17 +70,5 @@ struct PatternSelectivity {
 
   private static func isWild(_ byte: UInt8) -> Bool {
     byte == UInt8(ascii: "%") || byte == UInt8(ascii: "_")
-  }
-
-  /// The first text behind all that begin with a prefix.
-  private static func next(_ prefix: [UInt8]) -> [UInt8]? {
-    var result = prefix
-    while let last = result.popLast() {
-      if last < 0xFF {
-        result.append(last + 1)
-        return result
-      }
-    }
-    return nil
   }
 }

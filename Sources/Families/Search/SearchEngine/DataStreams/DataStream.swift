@@ -29,8 +29,7 @@ struct DataStream {
   }
 
   static func index(of name: String, generation: Int) -> String {
-    let digits = "\(generation)"
-    return ".ds-\(name)-" + String(repeating: "0", count: max(0, 6 - digits.count)) + digits
+    ".ds-\(name)-" + zeroPadded(generation, width: 6)
   }
 
   var writeIndex: String { indices.last ?? "" }

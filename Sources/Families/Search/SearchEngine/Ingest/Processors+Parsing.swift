@@ -169,10 +169,10 @@ extension Processor {
           throw .illegalArgument(
             "field [\(field)] does not contain value_split [\(inside.source)]")
         }
-        let key = sides[0].trimmed(of: keyMarks)
+        let key = String(sides[0].trimming { keyMarks.contains($0) })
         guard included?.contains(key) ?? true, !excluded.contains(key) else { continue }
-        var value = sides[1].trimmed(of: valueMarks)
-        if strips { value = value.trimmed(of: "()[]<>\"'") }
+        var value = String(sides[1].trimming { valueMarks.contains($0) })
+        if strips { value = String(value.trimming { "()[]<>\"'".contains($0) }) }
         try document.change(target + prefix + key) { old in
           old.map { .array($0.list + [.string(value)]) } ?? .string(value)
         }
@@ -221,15 +221,5 @@ extension Processor {
         }
       }
     }
-  }
-}
-
-extension String {
-  /// Without some characters at both ends.
-  func trimmed(of marks: String) -> String {
-    var text = self[...]
-    while let first = text.first, marks.contains(first) { text.removeFirst() }
-    while let last = text.last, marks.contains(last) { text.removeLast() }
-    return String(text)
   }
 }

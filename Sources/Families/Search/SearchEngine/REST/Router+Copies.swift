@@ -94,9 +94,7 @@ extension Router {
     guard let number = Int(digits), number < .max else {
       throw .illegalArgument("index name [\(old.name)] does not match pattern '^.*-\\d+$'")
     }
-    let next = "\(number + 1)"
-    return old.name.dropLast(digits.count)
-      + String(repeating: "0", count: max(0, 6 - next.count)) + next
+    return old.name.dropLast(digits.count) + zeroPadded(number + 1, width: 6)
   }
 
   private static func replace(

@@ -51,11 +51,10 @@ struct CommandTable: Sendable {
     if families.contains(Self.plain(typed)) {
       let names = visible.filter { $0.name.hasPrefix("\(Self.plain(typed)).") }.map(\.spokenName)
       let whole = words.prefix(2).map(\.text).joined(separator: " ")
-      let nearest = NearestName.find(whole, among: names)
       return .kafka(
         "UnknownCommandException", .syntax,
         words.count > 1 ? "there is no command '\(whole)'" : "'\(typed)' needs a second word",
-        hint: nearest.map { "Did you mean `\($0)`?" } ?? "There are: "
+        hint: NearestName.hint(whole, among: names) ?? "There are: "
           + names.map { $0.dropFirst(typed.count + 1) }.joined(separator: ", "))
     }
     let harmless = NearestName.harmless(visible.map(\.spokenName))

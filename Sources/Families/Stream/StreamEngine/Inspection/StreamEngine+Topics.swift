@@ -69,10 +69,9 @@ extension StreamEngine {
     case "stream.wal": return try logSnapshot
     case "stream.recovery": return broker.recovery
     default:
-      let nearest = NearestName.find(topic, among: topics.map(\.name))
       throw EngineError(
         "view", .reference, "there is no view '\(topic)'",
-        hint: nearest.map { "Did you mean `\($0)`?" })
+        hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
   }
 

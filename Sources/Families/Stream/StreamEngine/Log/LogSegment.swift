@@ -29,10 +29,9 @@ final class LogSegment {
   static let ending = ".log"
 
   private static func fileName(stem: String, _ summary: SegmentSummary) -> String {
-    let digits = String(summary.baseOffset)
-    let zeros = String(repeating: "0", count: max(0, 20 - digits.count))
+    let digits = zeroPadded(summary.baseOffset, width: 20)
     let version = summary.version == 0 ? "" : ".c\(summary.version)"
-    return "\(stem)-\(zeros)\(digits)\(version)\(ending)"
+    return "\(stem)-\(digits)\(version)\(ending)"
   }
 
   /// What the files of a partition begin with. Names are shortened: file systems have bounds.

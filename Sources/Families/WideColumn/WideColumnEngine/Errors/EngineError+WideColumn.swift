@@ -3,10 +3,9 @@ import EngineAPI
 /// What statements are refused for, in Cassandra's words.
 extension EngineError {
   static func undefinedColumn(_ name: Identifier, in table: TableSchema) -> EngineError {
-    let nearest = NearestName.find(name.text, among: table.columns.map(\.name))
     return .invalidRequest(
       "Undefined column name \(name.text)", at: name.span,
-      hint: nearest.map { "Did you mean `\($0)`?" })
+      hint: NearestName.hint(name.text, among: table.columns.map(\.name)))
   }
 
   /// A marker has no value, or a value no marker.

@@ -43,14 +43,7 @@ enum StorageKey {
 
   /// The first key behind all that begin with some bytes.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
-    var bytes = prefix
-    while let last = bytes.popLast() {
-      if last < 0xFF {
-        bytes.append(last + 1)
-        return bytes
-      }
-    }
-    return [0xFF]
+    ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]
   }
 
   static func appendColumn(_ id: UInt16, to bytes: inout [UInt8]) {

@@ -48,10 +48,9 @@ enum TablePropertyReader {
     for property in properties {
       let name = property.name.text
       if known.contains(name) || TableProperties.obsolete.contains(name) { continue }
-      let nearest = NearestName.find(name, among: known)
       throw .syntax(
         "Unknown property '\(name)'", at: property.name.span,
-        hint: nearest.map { "Did you mean `\($0)`?" })
+        hint: NearestName.hint(name, among: known))
     }
   }
 

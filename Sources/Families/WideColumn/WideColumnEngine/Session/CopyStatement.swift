@@ -89,13 +89,13 @@ struct CopyStatement {
     case "ESCAPE": form.escape = try Self.sign(value, name)
     case "NULL", "NULLVAL": form.null = value
     case "BOOLSTYLE":
-      let words = value.split(separator: ",").map { String($0).trimmingBlanks }
+      let words = value.split(separator: ",").map { String($0.trimming { $0 == " " }) }
       guard words.count == 2, words[0] != words[1] else {
         throw .invalidRequest("Invalid boolean styles \(value)", at: name.span)
       }
       form.booleans = (words[0], words[1])
     case "SKIPCOLS":
-      skippedColumns = value.split(separator: ",").map { String($0).trimmingBlanks }
+      skippedColumns = value.split(separator: ",").map { String($0.trimming { $0 == " " }) }
     case "SKIPROWS": skippedRowCount = max(0, number ?? 0)
     case "MAXROWS": rowCountMax = number.map { $0 < 0 ? .max : $0 } ?? .max
     case "TTL":
@@ -113,12 +113,5 @@ struct CopyStatement {
       throw .invalidRequest("\(name.text.uppercased()) has to be one character", at: name.span)
     }
     return byte
-  }
-}
-
-extension String {
-  fileprivate var trimmingBlanks: String {
-    let start = drop { $0 == " " }
-    return String(start.prefix(start.count - start.reversed().prefix { $0 == " " }.count))
   }
 }

@@ -79,9 +79,9 @@ extension WideColumnEngine {
   private func keyspace(named name: String) throws(EngineError) -> KeyspaceSchema {
     if VirtualTables.isSystem(name) { return VirtualTables.schema(of: name) }
     guard let keyspace = catalog.keyspaces[name] else {
-      let nearest = NearestName.find(name, among: catalog.keyspaces.keys.sorted())
       throw .invalidRequest(
-        "'\(name)' not found in keyspaces", hint: nearest.map { "Did you mean `\($0)`?" })
+        "'\(name)' not found in keyspaces",
+        hint: NearestName.hint(name, among: catalog.keyspaces.keys.sorted()))
     }
     return keyspace
   }
@@ -112,10 +112,9 @@ extension WideColumnEngine {
     if let keyspaceName, let keyspace = catalog.keyspaces[keyspaceName],
       keyspace.tables[name.name] == nil
     {
-      let nearest = NearestName.find(name.name, among: keyspace.tables.keys.sorted())
       throw .invalidRequest(
         "Table '\(name.name)' not found in keyspace '\(keyspaceName)'", at: name.span,
-        hint: nearest.map { "Did you mean `\($0)`?" })
+        hint: NearestName.hint(name.name, among: keyspace.tables.keys.sorted()))
     }
     let table = try table(name, context)
     return definitions.elements(of: table, in: catalog.keyspaces[table.keyspace])
@@ -158,9 +157,9 @@ extension WideColumnEngine {
     }
     let keyspace = name.keyspace ?? context.evaluation.keyspace
     let tables = keyspace.flatMap { catalog.keyspaces[$0]?.tables.keys.sorted() }
-    let nearest = NearestName.find(name.name, among: tables ?? catalog.keyspaces.keys.sorted())
     throw .invalidRequest(
       "'\(name.name)' not found in \(keyspace.map { "keyspace '\($0)'" } ?? "keyspaces")",
-      at: name.span, hint: nearest.map { "Did you mean `\($0)`?" })
+      at: name.span,
+      hint: NearestName.hint(name.name, among: tables ?? catalog.keyspaces.keys.sorted()))
   }
 }

@@ -26,7 +26,8 @@ final class ServerScripts {
   }
 
   private func compile(_ source: String, _ shell: Shell) throws(EngineError) -> ScriptValue {
-    let text = source.trimmingBlanks()
+    let text = String(
+      source.drop(while: \.isWhitespace).trimmingSuffix { $0.isWhitespace || $0 == ";" })
     var failure: EngineError?
     for form in ["(\(text)\n)", "(function() { return \(text)\n})", "(function() {\(text)\n})"] {
       do throws(EngineError) {
@@ -43,14 +44,5 @@ final class ServerScripts {
     if error.category == .interrupted { return error }
     return EngineError(
       "JSInterpreterFailure", .usage, "\(error.code): \(error.message)", hint: error.hint)
-  }
-}
-
-extension String {
-  fileprivate func trimmingBlanks() -> String {
-    var text = self[...]
-    while let first = text.first, first.isWhitespace { text.removeFirst() }
-    while let last = text.last, last.isWhitespace || last == ";" { text.removeLast() }
-    return String(text)
   }
 }

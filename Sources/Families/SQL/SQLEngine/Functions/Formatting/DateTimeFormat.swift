@@ -50,7 +50,7 @@ struct DateTimeFormat {
     let fills = modifiers.contains(.fill)
     if let text = word(pattern, fills) { return text }
     let text = number(pattern, fills)
-    guard modifiers.hasOrdinal, let last = text.last, FormatText.isDigit(last) else { return text }
+    guard modifiers.hasOrdinal, let last = text.last, ASCII.isDigit(last) else { return text }
     return text
       + FormatText.ordinalEnding(text, isUpper: modifiers.contains(.upperOrdinal))
   }

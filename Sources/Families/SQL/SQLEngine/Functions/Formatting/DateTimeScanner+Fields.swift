@@ -187,7 +187,7 @@ extension DateTimeScanner {
     }
     let first = index
     var value: Int? = 0
-    while index < text.endIndex, FormatText.isDigit(text[index]) {
+    while index < text.endIndex, ASCII.isDigit(text[index]) {
       let digit = Int(text[index] - 48)
       value = value.flatMap { $0 > 1 << 40 ? nil : $0 * 10 + digit }
       index += 1

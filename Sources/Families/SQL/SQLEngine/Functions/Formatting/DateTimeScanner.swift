@@ -156,7 +156,7 @@ struct DateTimeScanner {
     guard index + 1 < nodes.count else { return true }
     switch nodes[index + 1] {
     case .pattern(let pattern, _, _): return !pattern.isDigits
-    case .literal(let text): return !(text.count == 1 && FormatText.isDigit(text[0]))
+    case .literal(let text): return !(text.count == 1 && ASCII.isDigit(text[0]))
     case .space, .separator: return true
     }
   }

@@ -1,3 +1,5 @@
+import Core
+
 /// A template of to_char, to_date, to_timestamp or to_number, cut into patterns and what stands
 /// between them.
 ///
@@ -121,13 +123,7 @@ protocol FormatPattern {
 enum FormatText {
   /// Printable ASCII that is neither letter nor digit.
   static func isSeparator(_ byte: UInt8) -> Bool {
-    byte > 0x20 && byte < 0x7F && !isDigit(byte) && !isLetter(byte)
-  }
-
-  static func isDigit(_ byte: UInt8) -> Bool { (48...57).contains(byte) }
-
-  static func isLetter(_ byte: UInt8) -> Bool {
-    (65...90).contains(byte) || (97...122).contains(byte)
+    byte > 0x20 && byte < 0x7F && !ASCII.isDigit(byte) && !ASCII.isLetter(byte)
   }
 
   /// `st`, `nd`, `rd` or `th` for a number's text; the teens all take `th`.

@@ -86,7 +86,7 @@ struct NumberScanner {
     if number[0] == 0x20, isDigit, wholeDigits + decimals == 0 { readSignBefore() }
     guard let byte else { return }
     var hasRead = false
-    if FormatText.isDigit(byte) {
+    if ASCII.isDigit(byte) {
       if sawPoint, decimals == layout.decimals { return offset += 1 }
       number.append(byte)
       if sawPoint { decimals += 1 } else { wholeDigits += 1 }

@@ -28,7 +28,7 @@ struct JSONPathLexer {
 
   func failure(_ reason: String = "syntax error") -> EngineError {
     // A name that the text ends with is only known to be one at its end.
-    let isLastName = offset >= text.count && start < text.count && FormatText.isLetter(text[start])
+    let isLastName = offset >= text.count && start < text.count && ASCII.isLetter(text[start])
     if start >= text.count || isLastName {
       return .sql("42601", "\(reason) at end of jsonpath input")
     }
@@ -46,7 +46,7 @@ struct JSONPathLexer {
     case UInt8(ascii: "$"): return try dollar()
     case UInt8(ascii: "0")...UInt8(ascii: "9"): return try number()
     case UInt8(ascii: "."):
-      if FormatText.isDigit(at(offset + 1)) { return try number() }
+      if ASCII.isDigit(at(offset + 1)) { return try number() }
       return sign(1)
     default: break
     }
@@ -200,9 +200,9 @@ struct JSONPathLexer {
 
   private mutating func number() throws(EngineError) -> Token {
     var isDecimal = false
-    func digits() { while FormatText.isDigit(at(offset)) { offset += 1 } }
+    func digits() { while ASCII.isDigit(at(offset)) { offset += 1 } }
     if text[offset] == UInt8(ascii: "0") { offset += 1 } else { digits() }
-    if at(offset) == UInt8(ascii: "."), start < offset || FormatText.isDigit(at(offset + 1)) {
+    if at(offset) == UInt8(ascii: "."), start < offset || ASCII.isDigit(at(offset + 1)) {
       isDecimal = true
       offset += 1
       digits()
@@ -210,7 +210,7 @@ struct JSONPathLexer {
     if at(offset) | 32 == UInt8(ascii: "e") {
       var place = offset + 1
       if at(place) == UInt8(ascii: "+") || at(place) == UInt8(ascii: "-") { place += 1 }
-      if FormatText.isDigit(at(place)) {
+      if ASCII.isDigit(at(place)) {
         isDecimal = true
         offset = place
         digits()

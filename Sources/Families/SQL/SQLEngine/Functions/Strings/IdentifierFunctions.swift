@@ -56,9 +56,9 @@ enum IdentifierFunctions {
   }
 
   private static func isStart(_ byte: UInt8) -> Bool {
-    byte == 95 || FormatText.isLetter(byte) || byte >= 0x80
+    byte == 95 || ASCII.isLetter(byte) || byte >= 0x80
   }
-  private static func isInner(_ byte: UInt8) -> Bool { byte == 36 || FormatText.isDigit(byte) }
+  private static func isInner(_ byte: UInt8) -> Bool { byte == 36 || ASCII.isDigit(byte) }
 
   /// `\0061`, `\+000061`, `\u0061`, `\U00000061`, `\\`.
   private static func unescaped(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
@@ -181,7 +181,7 @@ enum IdentifierFunctions {
     let body = Array(Blanks.trimmed(text))
     var end = body.first == 43 || body.first == 45 ? 1 : 0
     let start = end
-    func digits() { while end < body.count, FormatText.isDigit(body[end]) { end += 1 } }
+    func digits() { while end < body.count, ASCII.isDigit(body[end]) { end += 1 } }
     digits()
     var count = end - start
     if end < body.count, body[end] == 46 {
@@ -194,7 +194,7 @@ enum IdentifierFunctions {
     if end < body.count, body[end] | 32 == 101 {
       var place = end + 1
       if place < body.count, body[place] == 43 || body[place] == 45 { place += 1 }
-      if place < body.count, FormatText.isDigit(body[place]) {
+      if place < body.count, ASCII.isDigit(body[place]) {
         end = place
         digits()
       }

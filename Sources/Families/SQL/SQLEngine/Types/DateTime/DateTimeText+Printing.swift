@@ -33,9 +33,7 @@ extension DateTimeText {
   static func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
 
   static func padded(_ number: Int, width: Int) -> String {
-    let digits = String(number.magnitude)
-    let zeros = String(repeating: "0", count: max(0, width - digits.utf8.count))
-    return (number < 0 ? "-" : "") + zeros + digits
+    (number < 0 ? "-" : "") + zeroPadded(number.magnitude, width: width)
   }
 
   static func timeText(_ fields: DateTimeFields) -> String {
