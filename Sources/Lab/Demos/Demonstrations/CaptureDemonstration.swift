@@ -74,7 +74,7 @@ private struct CaptureExperiment {
       Double(try databases.sizeBytes(of: "sql") - idleSizeBytes) / Double(count)
     try databases.restart()
     flow.advance(databases)
-    outcome.differentCount = try differentCount(databases)
+    outcome.differentCount = try databases.stalePriceCount()
     return outcome
   }
 
@@ -91,18 +91,6 @@ private struct CaptureExperiment {
     return rows.suffix(2).map { row in
       (try? JSON(parsing: row[4] ?? ""))?["row"]?["name"]?.stringValue ?? ""
     }
-  }
-
-  private func differentCount(_ databases: MemoryDatabases) throws(EngineError) -> Int {
-    var count = 0
-    for row in try databases.rows("SELECT id, price FROM products", in: "sql") {
-      let answer = try databases.run("HGET products:\(row[0] ?? "") price", in: "kv")
-      if case .reply(.bulk(let price)) = answer, String(decoding: price, as: UTF8.self) == row[1] {
-        continue
-      }
-      count += 1
-    }
-    return count
   }
 
   func report() -> DemonstrationReport {
@@ -144,5 +132,20 @@ private struct CaptureExperiment {
 
   private func factor(_ found: Outcome, _ none: Outcome) -> String {
     Math.format(found.writtenBytes / max(1, none.writtenBytes), decimals: 1)
+  }
+}
+
+extension MemoryDatabases {
+  /// The number of products whose price in kv differs from the price in sql.
+  func stalePriceCount() throws(EngineError) -> Int {
+    var count = 0
+    for row in try rows("SELECT id, price FROM products", in: "sql") {
+      let answer = try run("HGET products:\(row[0] ?? "") price", in: "kv")
+      if case .reply(.bulk(let price)) = answer, String(decoding: price, as: UTF8.self) == row[1] {
+        continue
+      }
+      count += 1
+    }
+    return count
   }
 }

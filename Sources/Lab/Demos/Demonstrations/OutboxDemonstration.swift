@@ -34,19 +34,6 @@ struct OutboxExperiment {
     return databases
   }
 
-  private func differentCount(_ databases: MemoryDatabases) throws(EngineError) -> Int {
-    var count = 0
-    for row in try databases.rows("SELECT id, price FROM products", in: "sql") {
-      let answer = try databases.run("HGET products:\(row[0] ?? "") price", in: "kv")
-      guard case .reply(.bulk(let price)) = answer, String(decoding: price, as: UTF8.self) == row[1]
-      else {
-        count += 1
-        continue
-      }
-    }
-    return count
-  }
-
   /// The program writes to both. One in ten times it dies in between, and one in ten times another
   /// one changes the same price: the first to write to sql is the last to write to kv.
   func writeTwice(seed: UInt64) throws(EngineError) -> Outcome {
@@ -75,7 +62,7 @@ struct OutboxExperiment {
         try tell(id, id)
       }
     }
-    outcome.differentCount = try differentCount(databases)
+    outcome.differentCount = try databases.stalePriceCount()
     return outcome
   }
 
@@ -106,7 +93,7 @@ struct OutboxExperiment {
     var flow = try ChangeFlow(from: "sql", "products", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)
-    outcome.differentCount = try differentCount(databases)
+    outcome.differentCount = try databases.stalePriceCount()
     let rows = try databases.rows("consume products partition=0 from=beginning", in: "stream")
     // No product has the same price twice.
     let told = rows.map { (try? JSON(parsing: $0[4] ?? ""))?["row"]?.serialized() ?? "" }

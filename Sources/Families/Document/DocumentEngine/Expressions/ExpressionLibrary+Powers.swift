@@ -2,17 +2,6 @@ import EngineAPI
 
 /// Powers, logarithms, angles.
 extension ExpressionLibrary {
-  /// The number of an operand; nil for none.
-  private static func number(_ value: BSONValue?, _ name: String) throws(EngineError)
-    -> BSONNumber?
-  {
-    if isNull(value) { return nil }
-    guard let number = value?.number else {
-      throw .server(28765, "\(name) only supports numeric types, not \(typeName(value))")
-    }
-    return number
-  }
-
   /// A function of doubles, for decimals too.
   private static func map(_ number: BSONNumber, _ body: (Double) -> Double) -> BSONValue {
     if case .decimal(let value) = number { return .decimal128(value.mapDouble(body)) }

@@ -166,7 +166,7 @@ extension ExpressionLibrary {
   }
 
   /// An operator that wants one number.
-  private static func number(_ value: BSONValue?, _ name: String) throws(EngineError)
+  static func number(_ value: BSONValue?, _ name: String) throws(EngineError)
     -> BSONNumber?
   {
     if isNull(value) { return nil }

@@ -16,12 +16,12 @@ extension CypherParser {
 
   /// `a OR b OR c`, from left to right.
   private mutating func chain(
-    of words: [(StaticString, BinaryOperator)],
+    of words: [(StaticString, BinaryOperator)], areSymbols: Bool = false,
     _ operand: (inout CypherParser) throws(EngineError) -> Expression
   ) throws(EngineError) -> Expression {
     let start = index
     var left = try operand(&self)
-    while let found = words.first(where: { isAt($0.0) }) {
+    while let found = words.first(where: { areSymbols ? isAtSymbol($0.0) : isAt($0.0) }) {
       index += 1
       let right = try operand(&self)
       left = Expression(.binary(found.1, left, right), at: place(from: start))
@@ -117,30 +117,16 @@ extension CypherParser {
   }
 
   private mutating func sum() throws(EngineError) -> Expression {
-    try operators([("+", .add), ("-", .subtract), ("||", .concatenate)]) {
+    try chain(of: [("+", .add), ("-", .subtract), ("||", .concatenate)], areSymbols: true) {
       (parser) throws(EngineError) in
-      try parser.operators([("*", .multiply), ("/", .divide), ("%", .remainder)]) {
+      try parser.chain(of: [("*", .multiply), ("/", .divide), ("%", .remainder)], areSymbols: true)
+      {
         (parser) throws(EngineError) in
-        try parser.operators([("^", .power)]) { (parser) throws(EngineError) in
+        try parser.chain(of: [("^", .power)], areSymbols: true) { (parser) throws(EngineError) in
           try parser.signed()
         }
       }
     }
-  }
-
-  private mutating func operators(
-    _ symbols: [(StaticString, BinaryOperator)],
-    _ operand: (inout CypherParser) throws(EngineError) -> Expression
-  ) throws(EngineError) -> Expression {
-    let start = index
-    var left = try operand(&self)
-    while let found = symbols.first(where: { isAtSymbol($0.0) }) {
-      index += 1
-      let right = try operand(&self)
-      left = Expression(.binary(found.1, left, right), at: place(from: start))
-      try checkDepth(of: left)
-    }
-    return left
   }
 
   private mutating func signed() throws(EngineError) -> Expression {

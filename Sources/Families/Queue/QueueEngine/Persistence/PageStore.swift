@@ -143,14 +143,7 @@ final class PageStore {
   {
     var reader = RecordReader(body)
     guard try reader.byte() == format else { throw reader.fault("a page of another format") }
-    return try reader.list { (reader) throws(RecordFault) in
-      let sequence: UInt64 = try reader.number()
-      let expiry: Int64 = try reader.number()
-      let deliveryCount: UInt32 = try reader.number()
-      return QueuedMessage(
-        message: try reader.message(), sequence: sequence, expiry: expiry,
-        deliveryCount: deliveryCount)
-    }
+    return try reader.list(TransientStateReader.entry)
   }
 
   /// How many pages are in use, in all files together.

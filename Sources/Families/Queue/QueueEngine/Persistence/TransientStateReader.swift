@@ -137,13 +137,13 @@ struct TransientStateReader {
     queue.activeConsumer = try reader.flag() ? try consumer(&reader) : nil
     for level in queue.levels.indices {
       for _ in 0..<(try reader.count()) {
-        let entry = try entry(&reader)
+        let entry = try Self.entry(&reader)
         broker.noteTransient(entry, in: queue)
         changes.append(.insert(entry, level: level, queue))
       }
     }
     for _ in 0..<(try reader.count()) {
-      let entry = try entry(&reader)
+      let entry = try Self.entry(&reader)
       if queue.stores(entry.message) { changes.append(.remove(entry, queue)) }
       queue.returned.append(entry)
     }
@@ -176,7 +176,7 @@ struct TransientStateReader {
     consumer.blockNumber = blockNumber
   }
 
-  private func entry(_ reader: inout RecordReader) throws(RecordFault) -> QueuedMessage {
+  static func entry(_ reader: inout RecordReader) throws(RecordFault) -> QueuedMessage {
     let sequence: UInt64 = try reader.number()
     let expiry: Int64 = try reader.number()
     let deliveryCount: UInt32 = try reader.number()
@@ -222,7 +222,7 @@ struct TransientStateReader {
     let queue = try queue(try reader.number(), reader)
     let time: Int64 = try reader.number()
     let name = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
-    let entry = try entry(&reader)
+    let entry = try Self.entry(&reader)
     queue.unackedCount += 1
     queue.unackedSizeBytes += entry.sizeBytes
     if !queue.isGone {

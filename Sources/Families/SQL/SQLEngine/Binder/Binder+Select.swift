@@ -315,7 +315,7 @@ extension Binder {
   private func bindLocking(_ query: Query, _ core: SelectCore) throws(EngineError) -> [RowLock] {
     var locks: [RowLock] = []
     for clause in query.locking {
-      let word = clause.strength.words
+      let word = clause.strength.rowLock.words
       if core.groupBy != nil || !level.aggregates.isEmpty {
         let what = core.groupBy != nil ? "GROUP BY clause" : "aggregate functions"
         throw .sql("0A000", "\(word) is not allowed with \(what)", at: clause.span)
@@ -358,15 +358,6 @@ extension SelectCore.Distinct {
 }
 
 extension LockingClause.Strength {
-  var words: String {
-    switch self {
-    case .keyShare: "FOR KEY SHARE"
-    case .share: "FOR SHARE"
-    case .noKeyUpdate: "FOR NO KEY UPDATE"
-    case .update: "FOR UPDATE"
-    }
-  }
-
   var rowLock: RowLockStrength {
     switch self {
     case .keyShare: .keyShare

@@ -67,6 +67,11 @@ struct NameResolver {
     return names.filter { !$0.isEmpty }
   }
 
+  func existingSchema(_ name: Identifier) throws(EngineError) -> ObjectID {
+    if let id = schema(named: name.text) { return id }
+    throw .undefinedSchema(name.text, at: name.span)
+  }
+
   /// A schema by its name; `pg_temp` is the session's own.
   func schema(named name: String) -> ObjectID? {
     if name == "pg_temp" { return session.temporarySchema }
@@ -111,9 +116,7 @@ struct NameResolver {
       try session.privileges.requireCreation(in: first)
       return first
     }
-    guard let id = self.schema(named: schema.text) else {
-      throw .undefinedSchema(schema.text, at: schema.span)
-    }
+    let id = try self.existingSchema(schema)
     if isTemporary, !Catalog.isTemporary(id) {
       throw .sql(
         "42P16", "cannot create temporary relation in non-temporary schema", at: schema.span)
@@ -195,9 +198,7 @@ struct NameResolver {
   /// `table.column%TYPE`.
   private func columnType(_ name: TypeName, _ column: Identifier) throws(EngineError) -> SQLType {
     let relation = try relation(named: name.name)
-    guard let index = relation.attribute(named: column.text) else {
-      throw .undefinedColumn(column.text, of: relation.name, at: column.span)
-    }
+    let index = try relation.existingAttribute(column)
     let type = relation.columns[index].type
     session.notices.append(
       "type reference \(NameTable.key(name.name)).\(column.text)%TYPE converted to "

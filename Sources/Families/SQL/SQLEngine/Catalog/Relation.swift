@@ -1,3 +1,4 @@
+import EngineAPI
 import SQLSyntax
 
 /// What names an object of the catalog for its whole life, as PostgreSQL's OIDs do.
@@ -73,6 +74,11 @@ struct Relation {
       if case .foreignKey(let key) = constraint.kind { targets.insert(key.target) }
     }
     return targets
+  }
+
+  func existingAttribute(_ column: Identifier) throws(EngineError) -> Int {
+    if let index = attribute(named: column.text) { return index }
+    throw .undefinedColumn(column.text, of: name, at: column.span)
   }
 
   func attribute(named name: String) -> Int? {

@@ -252,16 +252,7 @@ final class RelationBuilder {
   func bindOwn(_ expression: Expression, _ clause: Clause) throws(EngineError)
     -> BoundExpression
   {
-    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
-    var table = SourceTable(
-      alias: relation.name,
-      columns: relation.liveColumns.map { index, column in
-        SourceColumn(name: column.name, expression: .column(index, column.type))
-      })
-    table.relation = relation.id
-    table.rowType = session.names.rowType(of: relation)
-    binder.level.source = Source(table)
-    binder.level.clause = clause
+    let binder = session.binder(over: relation, clause)
     return try binder.bind(expression)
   }
 
@@ -332,4 +323,21 @@ extension TypeName {
 
   /// The name, if it can mean a serial type: without a schema.
   var serialWord: String { name.schema == nil ? name.name.text : "" }
+}
+
+extension SQLSession {
+  /// A binder for expressions over the columns of one table, which it numbers by attribute.
+  func binder(over relation: Relation, _ clause: Clause) -> Binder {
+    let binder = Binder(session: self, firstColumn: relation.columns.count + 1)
+    var table = SourceTable(
+      alias: relation.name,
+      columns: relation.liveColumns.map { index, column in
+        SourceColumn(name: column.name, expression: .column(index, column.type))
+      })
+    table.relation = relation.id
+    table.rowType = names.rowType(of: relation)
+    binder.level.source = Source(table)
+    binder.level.clause = clause
+    return binder
+  }
 }

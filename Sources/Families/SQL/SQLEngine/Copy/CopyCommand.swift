@@ -55,9 +55,7 @@ struct CopyCommand {
     }
     var result: [String] = []
     for name in names {
-      guard let index = relation.attribute(named: name.text) else {
-        throw .undefinedColumn(name.text, of: relation.name, at: name.span)
-      }
+      let index = try relation.existingAttribute(name)
       if result.contains(name.text) {
         throw .sql("42701", "column \"\(name.text)\" specified more than once", at: name.span)
       }

@@ -129,9 +129,7 @@ struct CommentCommand {
         "cannot set comment on relation \"\(relation.name)\"", at: name.span,
         detail: "This operation is not supported for sequences.")
     }
-    guard let index = relation.attribute(named: column.text) else {
-      throw .undefinedColumn(column.text, of: relation.name, at: column.span)
-    }
+    let index = try relation.existingAttribute(column)
     session.catalogEditor.change(relation.id) { $0.columns[index].comment = text }
   }
 

@@ -18,12 +18,7 @@ extension DefinitionPrinter {
     let table =
       isShort
       ? session.describer.shownName(.relation(relation)) : qualifiedName(.relation(relation))
-    let when =
-      switch trigger.timing {
-      case .before: "BEFORE"
-      case .after: "AFTER"
-      case .insteadOf: "INSTEAD OF"
-      }
+    let when = trigger.timing.keyword
     let events = trigger.operations.map { operation in
       guard operation == .update, !trigger.columns.isEmpty else { return operation.rawValue }
       let columns = trigger.columns.map { Deparser.quoted(relation.columns[$0].name) }

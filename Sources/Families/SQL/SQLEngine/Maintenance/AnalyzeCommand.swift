@@ -21,9 +21,7 @@ struct AnalyzeCommand {
       guard VacuumCommand(session: session).mayMaintain(relation, "analyze") else { continue }
       var attributes: Set<Int>?
       for column in target.columns {
-        guard let attribute = relation.attribute(named: column.text) else {
-          throw .undefinedColumn(column.text, of: relation.name, at: column.span)
-        }
+        let attribute = try relation.existingAttribute(column)
         attributes = (attributes ?? []).union([attribute])
       }
       sample(relation, of: attributes)

@@ -33,9 +33,7 @@ struct ReindexCommand {
       try rebuild(indexes, options)
     case .schema(let name):
       try session.refuseBlock("REINDEX SCHEMA")
-      guard let schema = session.names.schema(named: name.text) else {
-        throw .undefinedSchema(name.text, at: name.span)
-      }
+      let schema = try session.names.existingSchema(name)
       try reindexTables(options) { $0.schema == schema }
     case .database(let name), .system(let name):
       var isSystem = false

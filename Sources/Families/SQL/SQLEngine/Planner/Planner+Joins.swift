@@ -302,16 +302,18 @@ extension Planner {
 }
 
 extension JoinNode.Kind {
-  var label: String {
+  var word: String {
     switch self {
-    case .inner: ""
-    case .left: " Left Join"
-    case .right: " Right Join"
-    case .full: " Full Join"
-    case .semi: " Semi Join"
-    case .anti: " Anti Join"
+    case .inner: "Inner"
+    case .left: "Left"
+    case .right: "Right"
+    case .full: "Full"
+    case .semi: "Semi"
+    case .anti: "Anti"
     }
   }
+
+  var label: String { self == .inner ? "" : " \(word) Join" }
 }
 
 extension BoundExpression {

@@ -27,9 +27,7 @@ extension Binder {
       if !found.isEmpty { return found }
     }
     if let schema = name.schema {
-      guard let id = session.names.schema(named: schema.text) else {
-        throw .undefinedSchema(schema.text, at: schema.span)
-      }
+      let id = try session.names.existingSchema(schema)
       try session.privileges.requireUsage(of: schema)
       let isLibrary =
         id == Catalog.systemSchema || id == Catalog.informationSchema && text.hasPrefix("_pg_")

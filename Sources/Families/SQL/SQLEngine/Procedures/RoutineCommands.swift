@@ -95,9 +95,7 @@ struct RoutineCommands {
     let name = signature.name.name.text
     let schemas =
       try signature.name.schema.map { (schema) throws(EngineError) -> [ObjectID] in
-        guard let id = session.names.schema(named: schema.text) else {
-          throw .undefinedSchema(schema.text, at: schema.span)
-        }
+        let id = try session.names.existingSchema(schema)
         return [id]
       } ?? session.names.searchPath
     let candidates = session.catalog.routines(named: name).filter { schemas.contains($0.schema) }

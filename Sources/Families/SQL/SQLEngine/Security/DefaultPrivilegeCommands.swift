@@ -11,9 +11,7 @@ struct DefaultPrivilegeCommands {
     if owners.isEmpty { owners = [session.roles.current.id] }
     var schemas: [ObjectID] = []
     for name in statement.schemas {
-      guard let id = session.names.schema(named: name.text) else {
-        throw .undefinedSchema(name.text, at: name.span)
-      }
+      let id = try session.names.existingSchema(name)
       schemas.append(id)
     }
     if schemas.isEmpty { schemas = [0] }

@@ -205,9 +205,7 @@ struct GrantCommands {
           continue
         }
         for column in named.columns {
-          guard let index = relation.attribute(named: column.text) else {
-            throw .undefinedColumn(column.text, of: relation.name, at: column.span)
-          }
+          let index = try relation.existingAttribute(column)
           found.append((privilege, index))
         }
       }

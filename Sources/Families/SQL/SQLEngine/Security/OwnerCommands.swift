@@ -91,17 +91,7 @@ struct OwnerCommands {
   }
 
   func reassignOwned(from roles: [RoleName], to role: RoleName) throws(EngineError) -> Outcome {
-    var from: [ObjectID] = []
-    for name in roles + [role] {
-      let id = try session.roles.roleID(name)
-      guard
-        session.roles.isSuperuser
-          || session.roles.rolesHeld(by: session.roles.current.id).contains(id)
-      else {
-        throw .sql("42501", "permission denied to reassign objects")
-      }
-      from.append(id)
-    }
+    var from = try heldRoles(roles + [role], "reassign")
     let owner = from.removeLast()
     try refusePinned(from, "reassign ownership of")
     for rules in session.catalog.entries(of: .access).map(AccessRules.init)
@@ -119,18 +109,19 @@ struct OwnerCommands {
         + "system")
   }
 
-  func dropOwned(by roles: [RoleName], _ behavior: DropBehavior?) throws(EngineError) -> Outcome {
-    var ids: [ObjectID] = []
-    for role in roles {
-      let id = try session.roles.roleID(role)
+  private func heldRoles(_ names: [RoleName], _ verb: String) throws(EngineError) -> [ObjectID] {
+    try names.map { (name) throws(EngineError) in
+      let id = try session.roles.roleID(name)
       guard
         session.roles.isSuperuser
           || session.roles.rolesHeld(by: session.roles.current.id).contains(id)
-      else {
-        throw .sql("42501", "permission denied to drop objects")
-      }
-      ids.append(id)
+      else { throw .sql("42501", "permission denied to \(verb) objects") }
+      return id
     }
+  }
+
+  func dropOwned(by roles: [RoleName], _ behavior: DropBehavior?) throws(EngineError) -> Outcome {
+    let ids = try heldRoles(roles, "drop")
     try refusePinned(ids, "drop")
     let rules = session.catalog.entries(of: .access).map(AccessRules.init)
     let databases = Set(session.catalog.entries(of: .database).map(\.id))

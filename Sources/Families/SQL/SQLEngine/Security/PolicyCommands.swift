@@ -63,16 +63,7 @@ struct PolicyCommands {
   private func condition(_ expression: Expression, _ relation: Relation) throws(EngineError)
     -> PolicyCondition
   {
-    let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
-    var table = SourceTable(
-      alias: relation.name,
-      columns: relation.liveColumns.map { index, column in
-        SourceColumn(name: column.name, expression: .column(index, column.type))
-      })
-    table.relation = relation.id
-    table.rowType = session.names.rowType(of: relation)
-    binder.level.source = Source(table)
-    binder.level.clause = Clause(name: "policy expressions")
+    let binder = session.binder(over: relation, Clause(name: "policy expressions"))
     _ = try binder.asBoolean(try binder.bind(expression), of: "POLICY", at: expression.span)
     return PolicyCondition(expression, binder.foundNames, on: relation)
   }

@@ -160,9 +160,7 @@ extension SQLSession {
     for name in statement.constraints {
       let schemas =
         try name.schema.map { (schema) throws(EngineError) -> [ObjectID] in
-          guard let id = self.names.schema(named: schema.text) else {
-            throw .undefinedSchema(schema.text, at: schema.span)
-          }
+          let id = try self.names.existingSchema(schema)
           return [id]
         } ?? names.searchPath
       let relations = catalog.relations.filter { schemas.contains($0.schema) }

@@ -23,7 +23,7 @@ enum ArrayText {
   }
 
   /// A domain may refuse nulls.
-  private static func nullValue(_ type: SQLType, _ context: inout EvaluationContext)
+  static func nullValue(_ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
     if context.catalog.typeInfo(type.id)?.isDomain == true {

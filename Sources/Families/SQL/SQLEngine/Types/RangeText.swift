@@ -16,12 +16,12 @@ enum RangeText {
       throw malformed("Missing left parenthesis or bracket.")
     }
     var index = body.startIndex + 1
-    let lower = try bound(body, &index, malformed)
+    let lower = try RecordText.item(body, &index, isBound: true, malformed)
     guard index < body.endIndex, body[index] == UInt8(ascii: ",") else {
       throw malformed("Missing comma after lower bound.")
     }
     index += 1
-    let upper = try bound(body, &index, malformed)
+    let upper = try RecordText.item(body, &index, isBound: true, malformed)
     guard index < body.endIndex, body[index] == UInt8(ascii: "]") || body[index] == 41 else {
       throw malformed("Too many commas.")
     }
@@ -36,39 +36,6 @@ enum RangeText {
       lowerIsInclusive: first == UInt8(ascii: "[") && lower != nil,
       upperIsInclusive: closing == UInt8(ascii: "]") && upper != nil)
     return try range.canonical(subtype: subtype.id)
-  }
-
-  private static func bound(
-    _ body: ArraySlice<UInt8>, _ index: inout Int, _ malformed: (String) -> EngineError
-  ) throws(EngineError) -> [UInt8]? {
-    guard index < body.endIndex else { throw malformed("Unexpected end of input.") }
-    if [UInt8(ascii: ","), UInt8(ascii: ")"), UInt8(ascii: "]")].contains(body[index]) {
-      return nil
-    }
-    var item: [UInt8] = []
-    var isQuoted = false
-    while true {
-      guard index < body.endIndex else { throw malformed("Unexpected end of input.") }
-      let byte = body[index]
-      if !isQuoted, [UInt8(ascii: ","), UInt8(ascii: ")"), UInt8(ascii: "]")].contains(byte) {
-        return item
-      }
-      index += 1
-      if byte == UInt8(ascii: "\\") {
-        guard index < body.endIndex else { throw malformed("Unexpected end of input.") }
-        item.append(body[index])
-        index += 1
-      } else if byte == UInt8(ascii: "\"") {
-        if isQuoted, index < body.endIndex, body[index] == byte {
-          item.append(byte)
-          index += 1
-        } else {
-          isQuoted.toggle()
-        }
-      } else {
-        item.append(byte)
-      }
-    }
   }
 
   static func printed(_ range: SQLRange, subtype: SQLType, _ context: inout EvaluationContext)

@@ -34,18 +34,23 @@ enum RecordText {
     return SQLRecord(type: type, fields: fields, values: values)
   }
 
+  /// - Parameter isBound: the item is a bound of a range, which `]` also ends.
   /// - Returns: nil for nothing at all, which is null.
-  private static func item(
-    _ body: ArraySlice<UInt8>, _ index: inout Int, _ malformed: (String) -> EngineError
+  static func item(
+    _ body: ArraySlice<UInt8>, _ index: inout Int, isBound: Bool = false,
+    _ malformed: (String) -> EngineError
   ) throws(EngineError) -> [UInt8]? {
+    func isEnd(_ byte: UInt8) -> Bool {
+      byte == UInt8(ascii: ",") || byte == UInt8(ascii: ")") || isBound && byte == UInt8(ascii: "]")
+    }
     guard index < body.endIndex else { throw malformed("Unexpected end of input.") }
-    if body[index] == UInt8(ascii: ",") || body[index] == UInt8(ascii: ")") { return nil }
+    if isEnd(body[index]) { return nil }
     var item: [UInt8] = []
     var isQuoted = false
     while true {
       guard index < body.endIndex else { throw malformed("Unexpected end of input.") }
       let byte = body[index]
-      if !isQuoted, byte == UInt8(ascii: ",") || byte == UInt8(ascii: ")") { return item }
+      if !isQuoted, isEnd(byte) { return item }
       index += 1
       if byte == UInt8(ascii: "\\") {
         guard index < body.endIndex else { throw malformed("Unexpected end of input.") }

@@ -45,7 +45,7 @@ extension Parser {
       return .defaultValue(try restrictedExpression())
     case .check:
       advance()
-      let condition = try checkCondition()
+      let condition = try expressionInParentheses()
       return .check(condition, noInherit: take(.no, .inherit))
     case .unique:
       advance()
@@ -61,7 +61,7 @@ extension Parser {
     }
   }
 
-  private mutating func checkCondition() throws(EngineError) -> Expression {
+  mutating func expressionInParentheses() throws(EngineError) -> Expression {
     try expectMark(.leftParenthesis)
     let condition = try expression()
     try expectMark(.rightParenthesis)
@@ -78,7 +78,7 @@ extension Parser {
     guard isAlways else {
       throw .grammar("for a generated column, GENERATED ALWAYS must be specified", at: word.span)
     }
-    let value = try checkCondition()
+    let value = try expressionInParentheses()
     try expect(.stored)
     return .generated(value)
   }
@@ -255,7 +255,7 @@ extension Parser {
   }
 
   private mutating func tableConstraintKind() throws(EngineError) -> TableConstraint.Kind {
-    if take(.check) { return .check(try checkCondition(), noInherit: false) }
+    if take(.check) { return .check(try expressionInParentheses(), noInherit: false) }
     if take(.unique) {
       if take(.using) {
         try expect(.index)
@@ -290,7 +290,7 @@ extension Parser {
         element: element, operatorName: try parser.exclusionOperator())
     }
     let settings = try indexSettings()
-    let filter = take(.where) ? try checkCondition() : nil
+    let filter = take(.where) ? try expressionInParentheses() : nil
     return .exclude(method: method, exclusions, settings, filter: filter)
   }
 

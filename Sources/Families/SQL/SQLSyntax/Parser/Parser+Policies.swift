@@ -27,19 +27,12 @@ extension Parser {
       policy.command = command
     }
     if take(.to) { policy.roles = try roleNames() }
-    if take(.using) { policy.filter = try parenthesisedExpression() }
+    if take(.using) { policy.filter = try expressionInParentheses() }
     if take(.with) {
       try expect(.check)
-      policy.check = try parenthesisedExpression()
+      policy.check = try expressionInParentheses()
     }
     return .policy(policy)
-  }
-
-  private mutating func parenthesisedExpression() throws(EngineError) -> Expression {
-    try expectMark(.leftParenthesis)
-    let value = try expression()
-    try expectMark(.rightParenthesis)
-    return value
   }
 
   /// At `TRUSTED`, `PROCEDURAL` or `LANGUAGE`.

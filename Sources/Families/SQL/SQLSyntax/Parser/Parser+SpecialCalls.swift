@@ -190,9 +190,7 @@ extension Parser {
     let start = token
     advance()
     advance()
-    try expectMark(.leftParenthesis)
-    let value = try expression()
-    try expectMark(.rightParenthesis)
+    let value = try expressionInParentheses()
     return Expression(special("pg_collation_for", [value], start.span), span: span(from: start))
   }
 }

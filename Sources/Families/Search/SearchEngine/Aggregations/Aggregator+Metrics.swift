@@ -199,15 +199,7 @@ extension Aggregator {
         hits.append(hit)
       }
     }
-    hits.sort { a, b in
-      for (index, key) in keys.enumerated() {
-        if let order = a.sort[index].precedes(b.sort[index], isDescending: key.isDescending) {
-          return order
-        }
-      }
-      if keys.isEmpty, a.score != b.score { return a.score > b.score }
-      return (a.target, a.reader, a.document) < (b.target, b.reader, b.document)
-    }
+    hits.sort { SearchRunner.isBefore($0, $1, by: keys) }
     let writer = HitWriter(runner, body, RequestParameters())
     let shown = hits.dropFirst(try body.count("from", 0)).prefix(try body.count("size", 3))
     let written = try shown.map { (hit) throws(SearchFault) in

@@ -68,20 +68,7 @@ struct ESQLLexer {
     .parsing("\(position(of: offset)): \(reason)")
   }
 
-  mutating func skipBlanks() {
-    while place < text.count {
-      if text[place].properties.isWhitespace {
-        place += 1
-      } else if text[place...].starts(with: "//".unicodeScalars) {
-        while place < text.count, text[place] != "\n" { place += 1 }
-      } else if text[place...].starts(with: "/*".unicodeScalars) {
-        while place < text.count, !text[place...].starts(with: "*/".unicodeScalars) { place += 1 }
-        place = min(place + 2, text.count)
-      } else {
-        return
-      }
-    }
-  }
+  mutating func skipBlanks() { ScriptScanner.skipBlanks(in: text, at: &place) }
 
   private static func isNamePart(_ scalar: Unicode.Scalar) -> Bool {
     scalar.properties.isAlphabetic || isDigit(scalar) || scalar == "_" || scalar == "@"

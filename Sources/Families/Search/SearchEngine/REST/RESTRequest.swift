@@ -73,12 +73,7 @@ package struct RESTRequest: Request {
 
   /// Path and parameters as a request line has them.
   var target: String {
-    func encoded(_ text: String) -> String {
-      text.utf8.map { byte in
-        ASCII.isWord(byte) || "-.,*:".utf8.contains(byte)
-          ? String(Unicode.Scalar(byte)) : PercentText.encoded(byte)
-      }.joined()
-    }
+    func encoded(_ text: String) -> String { PercentText.encoded(text, keeping: "-.,*:") }
     let pairs = parameters.values.sorted { $0.key < $1.key }.map { name, value in
       encoded(name) + (value.isEmpty ? "" : "=" + encoded(value))
     }

@@ -54,9 +54,9 @@ struct RequestParameters {
 /// Bytes of an address that are written with `%`.
 enum PercentText {
   /// With all but letters, digits and a few marks in that form.
-  static func encoded(_ text: String) -> String {
+  static func encoded(_ text: String, keeping marks: String = "-./") -> String {
     text.utf8.map { byte in
-      ASCII.isWord(byte) || "-./".utf8.contains(byte)
+      ASCII.isWord(byte) || marks.utf8.contains(byte)
         ? String(Unicode.Scalar(byte)) : encoded(byte)
     }.joined()
   }

@@ -19,7 +19,7 @@ struct ScriptScanner {
 
   /// - Returns: nil at the end.
   mutating func next() throws(SearchFault) -> ScriptParser.Token? {
-    skipBlanks()
+    Self.skipBlanks(in: text, at: &place)
     guard place < text.count else { return nil }
     let first = text[place]
     if expectsPattern { return try pattern() }
@@ -63,7 +63,8 @@ struct ScriptScanner {
     return result
   }
 
-  private mutating func skipBlanks() {
+  /// Skips whitespace and comments, which scripts and ES|QL write alike.
+  static func skipBlanks(in text: [Unicode.Scalar], at place: inout Int) {
     while place < text.count {
       if text[place].properties.isWhitespace {
         place += 1

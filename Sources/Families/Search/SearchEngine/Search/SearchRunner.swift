@@ -109,7 +109,9 @@ final class SearchRunner {
   /// Where hits have scores of their own, the first one has the greatest.
   func setMaximumScore(_ score: Float?) { maximumScore = score }
 
-  private func isBefore(_ a: Hit, _ b: Hit) -> Bool {
+  private func isBefore(_ a: Hit, _ b: Hit) -> Bool { Self.isBefore(a, b, by: keys) }
+
+  static func isBefore(_ a: Hit, _ b: Hit, by keys: [SortKey]) -> Bool {
     for (index, key) in keys.enumerated() {
       if let order = a.sort[index].precedes(b.sort[index], isDescending: key.isDescending) {
         return order

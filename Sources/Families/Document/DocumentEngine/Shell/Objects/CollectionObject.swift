@@ -53,30 +53,26 @@ final class CollectionObject: HostObject {
 
   // Reading.
 
+  private func findCommand(_ call: Invocation) throws(ScriptFault) -> BSONDocument {
+    var command: BSONDocument = ["find": .string(name), "filter": try shell.filter(call[0])]
+    if case .object(let projection) = call[1] {
+      command.append("projection", .document(try shell.document(projection)))
+    }
+    try shell.add(call[2], to: &command)
+    return command
+  }
+
   private static var reading: KeyValuePairs<String, NativeFunction> {
     [
       "find": { call throws(ScriptFault) in
         let collection = try this(call)
-        let shell = collection.shell
-        var command: BSONDocument = [
-          "find": .string(collection.name), "filter": try shell.filter(call[0]),
-        ]
-        if case .object(let projection) = call[1] {
-          command.append("projection", .document(try shell.document(projection)))
-        }
-        try shell.add(call[2], to: &command)
-        return shell.cursor(CursorObject(collection.database, command))
+        let command = try collection.findCommand(call)
+        return collection.shell.cursor(CursorObject(collection.database, command))
       },
       "findOne": { call throws(ScriptFault) in
         let collection = try this(call)
         let shell = collection.shell
-        var command: BSONDocument = [
-          "find": .string(collection.name), "filter": try shell.filter(call[0]),
-        ]
-        if case .object(let projection) = call[1] {
-          command.append("projection", .document(try shell.document(projection)))
-        }
-        try shell.add(call[2], to: &command)
+        var command = try collection.findCommand(call)
         command.append("limit", 1)
         command.append("singleBatch", true)
         let reply = try collection.run(command)

@@ -22,20 +22,10 @@ struct JSONPopulation {
       } else if let before {
         values.append(before)
       } else {
-        values.append(try missing(field.type, &context))
+        values.append(try ArrayText.nullValue(field.type, &context))
       }
     }
     return SQLRecord(type: type, fields: fields, values: values)
-  }
-
-  /// A column without a member is null, which a domain may refuse.
-  private func missing(_ type: SQLType, _ context: inout EvaluationContext)
-    throws(EngineError) -> SQLValue
-  {
-    if context.catalog.typeInfo(type.id)?.isDomain == true {
-      try context.catalog.checkDomain(.null, type: type.id, &context)
-    }
-    return .null
   }
 
   func value(

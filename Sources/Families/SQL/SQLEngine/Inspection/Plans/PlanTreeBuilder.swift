@@ -138,17 +138,6 @@ final class PlanTreeBuilder {
       children: subplans.initial + children + subplans.others)
   }
 
-  private static func word(_ kind: JoinNode.Kind) -> String {
-    switch kind {
-    case .inner: "Inner"
-    case .left: "Left"
-    case .right: "Right"
-    case .full: "Full"
-    case .semi: "Semi"
-    case .anti: "Anti"
-    }
-  }
-
   private func schema(of target: NodeDetail.Target?) -> String? {
     guard let id = target?.relation, let relation = session.catalog.relation(id) else { return nil }
     return session.catalog.schemaName(relation.schema)

@@ -179,12 +179,7 @@ extension SystemTables {
     let database: SQLValue = .text(reader.session.databaseName)
     return relation.triggers.filter { $0.rule == nil }.flatMap { trigger in
       trigger.operations.filter { $0 != .truncate }.map { operation in
-        let timing: String =
-          switch trigger.timing {
-          case .before: "BEFORE"
-          case .after: "AFTER"
-          case .insteadOf: "INSTEAD OF"
-          }
+        let timing = trigger.timing.keyword
         let text = reader.session.printer.triggerDefinition(of: trigger, in: relation)
         return [
           database, schema, .text(trigger.name), .text(operation.rawValue), database, schema,

@@ -4,7 +4,11 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE TRIGGER"; catalog pg_trigger.
 struct Trigger {
-  enum Timing: UInt8 { case before, after, insteadOf }
+  enum Timing: UInt8 {
+    case before, after, insteadOf
+
+    var keyword: String { self == .before ? "BEFORE" : self == .after ? "AFTER" : "INSTEAD OF" }
+  }
 
   enum Operation: String {
     case insert = "INSERT"

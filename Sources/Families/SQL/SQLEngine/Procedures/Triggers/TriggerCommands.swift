@@ -100,9 +100,7 @@ struct TriggerCommands {
       case .update(let columns):
         trigger.operations.append(.update)
         for column in columns {
-          guard let index = relation.attribute(named: column.text) else {
-            throw .undefinedColumn(column.text, of: relation.name, at: column.span)
-          }
+          let index = try relation.existingAttribute(column)
           if trigger.columns.contains(index) {
             throw .sql(
               "42701", "column \"\(column.text)\" specified more than once", at: column.span)

@@ -25,12 +25,7 @@ struct TriggerRunner {
       return .record(
         SQLRecord(type: type, fields: fields, values: relation.liveColumns.map { row[$0.index] }))
     }
-    let when =
-      switch trigger.timing {
-      case .before: "BEFORE"
-      case .after: "AFTER"
-      case .insteadOf: "INSTEAD OF"
-      }
+    let when = trigger.timing.keyword
     let arguments = trigger.arguments.map { SQLValue.text($0) }
     let list = SQLArray(
       arguments,
