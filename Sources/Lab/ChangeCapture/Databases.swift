@@ -20,16 +20,7 @@ extension Databases {
     -> [[String?]]
   {
     guard case .rows(let source) = try run(statement, in: family) else { return [] }
-    var rows: [[String?]] = []
-    while let batch = try source.nextBatch() {
-      for row in 0..<batch.rowCount {
-        rows.append(
-          (0..<batch.columnCount).map { column in
-            batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
-          })
-      }
-    }
-    return rows
+    return try source.cellTexts()
   }
 
   package func rows(_ statement: String, in family: String) throws(EngineError) -> [[String?]] {

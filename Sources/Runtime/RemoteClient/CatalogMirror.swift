@@ -51,13 +51,7 @@ final class CatalogMirror {
 extension RowSource {
   /// All rows; NULL is an empty text.
   package func texts() throws(EngineError) -> [[String]] {
-    var rows: [[String]] = []
-    while let batch = try nextBatch() {
-      rows += (0..<batch.rowCount).map { row in
-        columns.indices.map { Array(batch.cell(row: row, column: $0) ?? []).text }
-      }
-    }
-    return rows
+    try cellTexts().map { $0.map { $0 ?? "" } }
   }
 }
 

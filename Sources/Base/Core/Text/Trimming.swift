@@ -14,3 +14,10 @@ extension StringProtocol {
   /// The text without leading and trailing whitespace.
   public var trimmed: String { String(Substring(self).trimming(while: \.isWhitespace)) }
 }
+
+extension String {
+  /// The text with a prefix replaced, or unchanged if it lacks that prefix.
+  public func replacingPrefix(_ prefix: String, with other: String) -> String {
+    hasPrefix(prefix) ? other + dropFirst(prefix.count) : self
+  }
+}

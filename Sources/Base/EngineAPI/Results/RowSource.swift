@@ -53,6 +53,20 @@ extension RowSource {
   public var notices: [String] { [] }
 
   public var drawing: Figure? { nil }
+
+  /// Reads all remaining rows as text, with nil for NULL.
+  package func cellTexts() throws(EngineError) -> [[String?]] {
+    var rows: [[String?]] = []
+    while let batch = try nextBatch() {
+      for row in 0..<batch.rowCount {
+        rows.append(
+          (0..<batch.columnCount).map { column in
+            batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
+          })
+      }
+    }
+    return rows
+  }
 }
 
 /// Some rows as text cells, laid out flat: one buffer, one end offset a cell.

@@ -105,6 +105,15 @@ public struct Record: Equatable, Sendable {
   }
 }
 
+extension Record {
+  package subscript(field name: String) -> Value? { fields.first { $0.name == name }?.value }
+
+  /// The text of a field; empty if there is none.
+  package func text(_ name: String) -> String {
+    if case .text(let text)? = self[field: name] { text } else { "" }
+  }
+}
+
 extension Record: ExpressibleByDictionaryLiteral {
   public init(dictionaryLiteral elements: (String, Value)...) {
     self.init(elements.map { Value.Field($0.0, $0.1) })

@@ -80,11 +80,3 @@ extension PostgreSQLHandler {
     return expiry >= connection.client.nowMilliseconds
   }
 }
-
-extension Record {
-  fileprivate subscript(field name: String) -> Value? { fields.first { $0.name == name }?.value }
-
-  fileprivate func text(_ name: String) -> String {
-    if case .text(let text)? = self[field: name] { text } else { "" }
-  }
-}

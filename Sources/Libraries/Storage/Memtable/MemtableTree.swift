@@ -21,8 +21,6 @@ struct MemtableTree {
 
   func free() { arena.free() }
 
-  var memorySizeBytes: Int { arena.sizeBytes }
-
   /// Adds an entry; none may have the same key and trailer.
   mutating func insert(
     key: UnsafeRawPointer, keyCount: Int, trailer: UInt64, value: UnsafeRawPointer, valueCount: Int

@@ -47,12 +47,3 @@ extension QueueSession: RemoteExecution {
     return .record(Record(Broker.brief(record.fields)))
   }
 }
-
-extension Record {
-  package subscript(field name: String) -> Value? { fields.first { $0.name == name }?.value }
-
-  /// The text of a field; empty if there is none.
-  package func text(_ name: String) -> String {
-    if case .text(let text)? = self[field: name] { text } else { "" }
-  }
-}

@@ -246,13 +246,6 @@ extension Binder {
   }
 }
 
-extension String {
-  /// The text with another beginning, if it begins so.
-  func replacingPrefix(_ prefix: String, with other: String) -> String {
-    hasPrefix(prefix) ? other + dropFirst(prefix.count) : self
-  }
-}
-
 extension Binder.ResolvedCall {
   /// The call, if it is one of a procedure.
   func checkedProcedure(_ session: SQLSession, at span: SyntaxSpan) throws(EngineError)

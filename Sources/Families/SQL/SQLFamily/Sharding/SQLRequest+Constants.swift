@@ -35,7 +35,7 @@ extension SQLRequest {
         column.type == "text" || place < columns.count && columns[place]?.type == column.type
       casts.append(isRead ? nil : try SQLParser.parseTypeName(column.type))
     }
-    return try source.texts().map { row in
+    return try source.cellTexts().map { row in
       zip(row, casts).map { text, type in
         let literal = Expression(.literal(text.map { .string($0) } ?? .null))
         return type.map { Expression(.cast(literal, $0)) } ?? literal

@@ -71,7 +71,7 @@ extension SQLRequest {
   private func housekeeper(at node: Int) -> SQLShardMaintenance {
     SQLShardMaintenance { (question) throws(EngineError) in
       switch try cluster.run(ClientStatement(Array(question.utf8)), at: node, for: client) {
-      case .rows(let source): return try source.texts()
+      case .rows(let source): return try source.cellTexts()
       case .blocked:
         cluster.stopWaits(of: client.name)
         throw EngineError("55P03", .conflict, "could not obtain lock on rows of n\(node + 1)")

@@ -96,7 +96,7 @@ extension SQLRequest {
     guard SQLReferences(.query(declare.query), in: tables).needsShards, declare.query.into == nil,
       case .rows(let source) = try result(of: declare.query)
     else { return try runAtHome() }
-    let (columns, rows) = (source.columns, try source.texts())
+    let (columns, rows) = (source.columns, try source.cellTexts())
     let items = columns.enumerated().map { index, column in
       "CAST(column\(index + 1) AS \(column.type)) AS \(Deparser.quoted(column.name))"
     }

@@ -133,7 +133,7 @@ extension SQLRequest {
     let names = Set(references.spread.map(\.name)).sorted().joined(separator: ", ")
     var batch = RowBatch(columnCount: 1)
     batch.append("Gather from \(nodes.map { "n\($0 + 1)" }.joined(separator: " ")): \(names)")
-    for row in try source.texts() { batch.append("  " + (row.first.flatMap { $0 } ?? "")) }
+    for row in try source.cellTexts() { batch.append("  " + (row.first.flatMap { $0 } ?? "")) }
     return .rows(RowList(columns: source.columns, batch: batch, tag: source.tag))
   }
 
@@ -225,7 +225,7 @@ extension SQLRequest {
     let question = statement.replacingText(
       with: Array("SELECT \(text);".utf8))
     guard case .rows(let rows) = try question.run(in: try homeSession()) else { return nil }
-    return try rows.texts().first?.first.flatMap { $0 }
+    return try rows.cellTexts().first?.first.flatMap { $0 }
   }
 }
 

@@ -18,7 +18,7 @@ extension SQLRequest {
     var (rows, columns) = ([String](), [Column]())
     for case .rows(let source) in try cluster.results(answers) {
       columns = source.columns
-      for row in try source.texts() {
+      for row in try source.cellTexts() {
         let cells = zip(row, columns).map { text, column in
           "CAST(\(text.map { Deparser.literal($0) } ?? "NULL") AS \(column.type))"
         }

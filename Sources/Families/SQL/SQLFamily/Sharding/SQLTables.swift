@@ -142,7 +142,7 @@ extension Session {
   /// - Throws: `55P03` if it would have to wait.
   func rows(_ query: String) throws(EngineError) -> [[String?]] {
     switch try execute(query) {
-    case .rows(let source): return try source.texts()
+    case .rows(let source): return try source.cellTexts()
     case .blocked(let holder):
       cancelWait()
       throw EngineError(
@@ -150,20 +150,5 @@ extension Session {
         hint: "\(holder ?? "Somebody") has it: \\view sql.transactions.")
     default: return []
     }
-  }
-}
-
-extension RowSource {
-  func texts() throws(EngineError) -> [[String?]] {
-    var rows: [[String?]] = []
-    while let batch = try nextBatch() {
-      for row in 0..<batch.rowCount {
-        rows.append(
-          (0..<batch.columnCount).map { column in
-            batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
-          })
-      }
-    }
-    return rows
   }
 }

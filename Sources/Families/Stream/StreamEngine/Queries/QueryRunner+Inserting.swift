@@ -66,9 +66,3 @@ extension QueryRunner {
     return .tag("", notices: [])
   }
 }
-
-extension String {
-  func replacingPrefix(_ prefix: String, with other: String) -> String {
-    hasPrefix(prefix) ? other + dropFirst(prefix.count) : self
-  }
-}

@@ -75,7 +75,7 @@ extension DocumentSession {
 
   /// The collection whose method's arguments are being typed.
   private func collectionAround(_ head: String) -> String? {
-    guard let call = head.range(ofLast: "(") else { return nil }
+    guard let call = head.lastIndex(of: "(") else { return nil }
     let callee = head[..<call]
     let method = callee.reversed().prefix { $0.isLetter }
     guard !method.isEmpty, callee.dropLast(method.count).last == "." else { return nil }
@@ -103,7 +103,7 @@ extension DocumentSession {
 
   /// Stages in a pipeline, changes in an update, conditions elsewhere.
   private func operators(in head: String) -> [CompletionList.Candidate] {
-    let callee = head.range(ofLast: "(").map { head[..<$0] } ?? head[...]
+    let callee = head.lastIndex(of: "(").map { head[..<$0] } ?? head[...]
     let depth = head.count { $0 == "{" } - head.count { $0 == "}" }
     if callee.hasSuffix("aggregate"), depth <= 1 { return OperatorNames.stages.map { .init($0) } }
     if callee.hasSuffix("aggregate") {
@@ -112,10 +112,6 @@ extension DocumentSession {
     let isChange = callee.contains("pdate") && head.contains("}")
     return (isChange ? OperatorNames.changes : OperatorNames.conditions).map { .init($0) }
   }
-}
-
-extension String {
-  fileprivate func range(ofLast character: Character) -> Index? { lastIndex(of: character) }
 }
 
 /// Operators that Tab offers.

@@ -124,7 +124,7 @@ final class PlanTreeBuilder {
     let target = detail.target
     let top = folded.top?.facts ?? node.facts
     return PlanTree(
-      name: scribe.name, joinKind: detail.join.map(Self.word), strategy: scribe.strategy,
+      name: scribe.name, joinKind: detail.join.map(\.word), strategy: scribe.strategy,
       index: detail.index?.name, isBackward: detail.index?.isBackward ?? false,
       relation: target?.name, schema: schema(of: target),
       alias: names.alias(of: node) ?? target?.alias,
