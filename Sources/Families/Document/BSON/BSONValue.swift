@@ -104,6 +104,9 @@ extension BSONValue {
 
   package var array: [BSONValue]? { if case .array(let elements) = self { elements } else { nil } }
 
+  /// The content of a binary value.
+  package var binary: [UInt8]? { if case .binary(let bytes, _) = self { bytes } else { nil } }
+
   /// A number as a double; decimals are rounded.
   package var double: Double? {
     switch self {

@@ -161,6 +161,13 @@ package struct BSONWriter {
     bytes.append(contentsOf: view.bytes)
   }
 
+  /// Adds bytes that are not validated yet. The caller must validate the finished document.
+  package mutating func append(index: Int, encodedDocument: ArraySlice<UInt8>) {
+    bytes.append(BSONType.document.rawValue)
+    Self.append(index: index, to: &bytes)
+    bytes.append(contentsOf: encodedDocument)
+  }
+
   package mutating func append(index: Int, _ value: BSONValue) {
     bytes.append(value.type.rawValue)
     Self.append(index: index, to: &bytes)

@@ -62,7 +62,7 @@ struct OrderedEntries {
   ) throws(Failure) {
     guard !leaves.isEmpty else { return }
     var index = leaf(of: start, 0)
-    var place = place(of: start, 0, in: leaves[index])
+    var place = leaves[index].partitionPoint { $0.precedes(start, 0) }
     while index < leaves.count {
       while place < leaves[index].count {
         let entry = leaves[index][place]

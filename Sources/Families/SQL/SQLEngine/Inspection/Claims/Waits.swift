@@ -107,6 +107,15 @@ extension Waits {
   }
 }
 
+extension Wait {
+  fileprivate var isForAdvisoryLock: Bool {
+    switch self {
+    case .lock(.advisory, _), .lock(.advisoryPair, _): true
+    case .lock, .parts, .safeSnapshot, .time: false
+    }
+  }
+}
+
 extension Experiment.Step {
   /// Ends what holds others up: a session, or a prepared transaction.
   static func ending(_ holder: String) -> Experiment.Step {
