@@ -5,14 +5,12 @@ package struct MembershipChange: Hashable, Sendable {
   /// They get the log and have no vote.
   var learners: NodeSet
   /// Two majorities decide until somebody asks for the end of the change.
-  var waitsForEnd: Bool
+  var waitsForEnd = false
 
   package init(
-    removed: NodeSet = NodeSet(), voters: NodeSet = NodeSet(), learners: NodeSet = NodeSet(),
-    waitsForEnd: Bool = false
+    removed: NodeSet = NodeSet(), voters: NodeSet = NodeSet(), learners: NodeSet = NodeSet()
   ) {
     (self.removed, self.voters, self.learners) = (removed, voters, learners)
-    self.waitsForEnd = waitsForEnd
   }
 
   func names(_ node: Int) -> Bool {

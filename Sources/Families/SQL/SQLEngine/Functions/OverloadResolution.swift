@@ -18,8 +18,6 @@ enum OverloadResolution {
     /// parameter's type; nil for calls that pass the array, or are not variadic. A parameter of
     /// type `"any"` collects nothing: its arguments are passed one by one.
     var variadicStart: Int?
-    /// Where each argument of a call with named arguments goes; empty for positional calls.
-    var argumentOrder: [Int] = []
   }
 
   /// Picks the function for a call.
@@ -33,11 +31,9 @@ enum OverloadResolution {
     names: [String] = [], isVariadicArray: Bool = false, catalog: any CatalogAccess
   ) throws(EngineError) -> Resolved<FunctionDefinition> {
     var candidates: [Candidate] = []
-    var orders: [Int: [Int]] = [:]
     for (index, definition) in definitions.enumerated() {
       if !names.isEmpty {
         guard let order = namedOrder(definition, arguments.count, names) else { continue }
-        orders[index] = order
         candidates.append(
           Candidate(
             index: index, parameters: order.map { definition.arguments[$0] },
@@ -57,8 +53,7 @@ enum OverloadResolution {
     let collects = chosen.isVariadicExpansion && definition.arguments.last != .any
     return Resolved(
       definition: definition, argumentTypes: types, resultType: result,
-      defaultCount: chosen.defaultCount, variadicStart: collects ? start : nil,
-      argumentOrder: orders[chosen.index] ?? [])
+      defaultCount: chosen.defaultCount, variadicStart: collects ? start : nil)
   }
 
   /// Where the arguments go if the last ones are named.

@@ -201,13 +201,9 @@ public struct FunctionSignature: Equatable, Sendable {
   /// `agg (direct ORDER BY aggregated)`.
   public var orderedParameters: [FunctionParameter] = []
 
-  public init(
-    name: QualifiedName, parameters: [FunctionParameter]? = nil,
-    orderedParameters: [FunctionParameter] = []
-  ) {
+  public init(name: QualifiedName, parameters: [FunctionParameter]? = nil) {
     self.name = name
     self.parameters = parameters
-    self.orderedParameters = orderedParameters
   }
 }
 

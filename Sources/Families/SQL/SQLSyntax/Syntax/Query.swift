@@ -154,15 +154,12 @@ public struct CommonTableExpression: Equatable, Sendable {
 
   public init(
     name: Identifier, columns: [Identifier], statement: Statement,
-    isMaterialized: Bool? = nil, search: SearchClause? = nil, cycle: CycleClause? = nil,
-    span: SyntaxSpan = .none
+    isMaterialized: Bool? = nil, span: SyntaxSpan = .none
   ) {
     self.name = name
     self.columns = columns
     self.isMaterialized = isMaterialized
     self.statement = statement
-    self.search = search
-    self.cycle = cycle
     self.span = span
   }
 }

@@ -7,23 +7,19 @@ final class LogRows: RowSource {
   let tag: String? = nil
   let notices: [String]
   private let feed: RecordFeed
-  private let hasTopic: Bool
   private let hasHeaders: Bool
 
   /// - Parameter showsHeaders: also where the first records have none.
   init(
-    _ feed: RecordFeed, showsTopic: Bool = false, showsHeaders: Bool = false,
-    notices: [String] = []
+    _ feed: RecordFeed, showsHeaders: Bool = false, notices: [String] = []
   ) throws(EngineError) {
     self.feed = feed
     self.notices = notices
-    hasTopic = showsTopic
     let first = try feed.peek()
     hasHeaders = showsHeaders || first.contains { !$0.message.headers.isEmpty }
-    let topic = hasTopic ? [Column("topic", type: "string", kind: .text)] : []
     let headers = hasHeaders ? [Column("headers", type: "string", kind: .text)] : []
     columns =
-      topic + [
+      [
         Column("partition", type: "int32", kind: .number),
         Column("offset", type: "int64", kind: .number),
         Column("timestamp", type: "timestamp", kind: .text),
@@ -39,7 +35,6 @@ final class LogRows: RowSource {
     var batch = RowBatch(columnCount: columns.count)
     for item in polled {
       let message = item.message
-      if hasTopic { batch.append(item.partition.topic) }
       batch.append(String(item.partition.partition))
       batch.append(String(message.offset))
       batch.append(InstantText.text(ofMilliseconds: message.timestamp))
