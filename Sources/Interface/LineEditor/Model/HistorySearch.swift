@@ -1,3 +1,5 @@
+import Core
+
 /// An incremental search through earlier statements: Ctrl-R.
 ///
 /// The newest entry that contains the query is shown while the query is typed. A query without
@@ -76,17 +78,13 @@ struct HistorySearch {
   /// Finds the last place of a text in another; ASCII letters may differ in case.
   /// - Returns: UTF-8 offsets.
   static func find(_ query: String, in text: String, ignoringCase: Bool) -> Range<Int>? {
-    let wanted = ignoringCase ? query.utf8.map(lowercased) : Array(query.utf8)
-    let bytes = ignoringCase ? text.utf8.map(lowercased) : Array(text.utf8)
+    let wanted = ignoringCase ? query.utf8.map(ASCII.lowercased) : Array(query.utf8)
+    let bytes = ignoringCase ? text.utf8.map(ASCII.lowercased) : Array(text.utf8)
     guard !wanted.isEmpty, wanted.count <= bytes.count else { return nil }
     for start in stride(from: bytes.count - wanted.count, through: 0, by: -1)
     where bytes[start] == wanted[0] && bytes[start..<(start + wanted.count)].elementsEqual(wanted) {
       return start..<(start + wanted.count)
     }
     return nil
-  }
-
-  private static func lowercased(_ byte: UInt8) -> UInt8 {
-    (0x41...0x5A).contains(byte) ? byte | 0x20 : byte
   }
 }

@@ -13,7 +13,8 @@ struct InsertRows: RowWriter {
 
   mutating func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink) {
     kinds = columns.map(\.kind)
-    let names = columns.map { Self.quoted($0.name, mark: "\"") }.joined(separator: ", ")
+    let names = columns.map { QuotedText.quoted($0.name, with: UInt8(ascii: "\"")) }.joined(
+      separator: ", ")
     head = "INSERT INTO \(table) (\(names)) VALUES ("
   }
 
@@ -32,16 +33,6 @@ struct InsertRows: RowWriter {
       return String(decoding: cell, as: UTF8.self)
     }
     if kind == .boolean, let value = CellText.boolean(cell) { return value ? "TRUE" : "FALSE" }
-    return Self.quoted(String(decoding: cell, as: UTF8.self), mark: "'")
-  }
-
-  private static func quoted(_ text: String, mark: Unicode.Scalar) -> String {
-    var result = String(Character(mark))
-    for scalar in text.unicodeScalars {
-      if scalar == mark { result.unicodeScalars.append(mark) }
-      result.unicodeScalars.append(scalar)
-    }
-    result.unicodeScalars.append(mark)
-    return result
+    return QuotedText.quoted(String(decoding: cell, as: UTF8.self), with: UInt8(ascii: "'"))
   }
 }

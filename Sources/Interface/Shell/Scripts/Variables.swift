@@ -28,13 +28,7 @@ public struct Variables {
 
   /// Letters, digits and `_`.
   public static func isName(_ text: String) -> Bool {
-    !text.isEmpty && text.utf8.allSatisfy(isNameByte)
-  }
-
-  private static func isNameByte(_ byte: UInt8) -> Bool {
-    byte == UInt8(ascii: "_")
-      || (byte | 0x20 >= UInt8(ascii: "a") && byte | 0x20 <= UInt8(ascii: "z"))
-      || (byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9"))
+    !text.isEmpty && text.utf8.allSatisfy(ASCII.isWord)
   }
 
   /// A text with its variables replaced; nil if there are none in it.
@@ -92,7 +86,7 @@ public struct Variables {
       }
     let start = closing == nil ? colon + 1 : colon + 2
     var end = start
-    while end < text.count, Self.isNameByte(text[end]) { end += 1 }
+    while end < text.count, ASCII.isWord(text[end]) { end += 1 }
     guard end > start else { return nil }
     if let closing { guard end < text.count, text[end] == closing else { return nil } }
     let name = text.extracting(start..<end).withUnsafeBufferPointer {
@@ -109,7 +103,7 @@ public struct Variables {
   /// `:{?name}`, from its name on.
   private func question(_ text: Span<UInt8>, from start: Int) -> (value: [UInt8], end: Int)? {
     var end = start
-    while end < text.count, Self.isNameByte(text[end]) { end += 1 }
+    while end < text.count, ASCII.isWord(text[end]) { end += 1 }
     guard end > start, end < text.count, text[end] == UInt8(ascii: "}") else { return nil }
     let name = text.extracting(start..<end).withUnsafeBufferPointer {
       String(decoding: $0, as: UTF8.self)

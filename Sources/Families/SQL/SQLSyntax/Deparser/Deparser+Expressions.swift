@@ -1,3 +1,5 @@
+import Core
+
 extension Deparser {
   /// An expression where any may stand.
   mutating func write(_ expression: Expression) {
@@ -59,8 +61,8 @@ extension Deparser {
       }
     case .numeric(let digits): write(digits.hasPrefix("-") ? "(" + digits + ")" : digits)
     case .string(let value): write(Deparser.literal(value))
-    case .bits(let digits): write("B'" + Deparser.doubling(UInt8(ascii: "'"), in: digits) + "'")
-    case .hexBits(let digits): write("X'" + Deparser.doubling(UInt8(ascii: "'"), in: digits) + "'")
+    case .bits(let digits): write("B" + QuotedText.quoted(digits, with: UInt8(ascii: "'")))
+    case .hexBits(let digits): write("X" + QuotedText.quoted(digits, with: UInt8(ascii: "'")))
     }
   }
 

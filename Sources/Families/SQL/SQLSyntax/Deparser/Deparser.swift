@@ -1,3 +1,5 @@
+import Core
+
 /// Writes trees as text, laid out as PostgreSQL's catalog functions lay them out.
 ///
 /// - ``Style/catalog``: `pg_get_viewdef(v)`, `pg_get_constraintdef(c)`: every operator in
@@ -113,25 +115,15 @@ public struct Deparser {
     }
     if isSafe, let keyword = Keyword.named(name), keyword.needsQuotes { isSafe = false }
     if isSafe { return name }
-    return "\"" + doubling(UInt8(ascii: "\""), in: name) + "\""
+    return QuotedText.quoted(name, with: UInt8(ascii: "\""))
   }
 
   /// A string literal, as `quote_literal` writes it.
   public static func literal(_ value: String) -> String {
-    let isEscaped = value.utf8.contains(UInt8(ascii: "\\"))
-    var inner = doubling(UInt8(ascii: "'"), in: value)
-    if isEscaped { inner = doubling(UInt8(ascii: "\\"), in: inner) }
-    return (isEscaped ? "E'" : "'") + inner + "'"
-  }
-
-  static func doubling(_ quote: UInt8, in value: String) -> String {
-    guard value.utf8.contains(quote) else { return value }
-    var bytes: [UInt8] = []
-    for byte in value.utf8 {
-      if byte == quote { bytes.append(byte) }
-      bytes.append(byte)
-    }
-    return String(decoding: bytes, as: UTF8.self)
+    let quoted = QuotedText.quoted(value, with: UInt8(ascii: "'"))
+    guard value.utf8.contains(UInt8(ascii: "\\")) else { return quoted }
+    let bytes = quoted.utf8.flatMap { $0 == UInt8(ascii: "\\") ? [$0, $0] : [$0] }
+    return "E" + String(decoding: bytes, as: UTF8.self)
   }
 
   static func qualified(_ name: QualifiedName) -> String {

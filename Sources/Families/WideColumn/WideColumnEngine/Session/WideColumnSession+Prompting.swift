@@ -5,7 +5,7 @@ extension WideColumnSession {
   func completions(in text: String, at offset: Int) -> CompletionList {
     let bytes = Array(text.utf8.prefix(offset))
     var start = bytes.count
-    while start > 0, Self.isNamePart(bytes[start - 1]) { start -= 1 }
+    while start > 0, ASCII.isWord(bytes[start - 1]) { start -= 1 }
     let typed = String(decoding: bytes[start...], as: UTF8.self)
     let before = CQLLexer.tokens(of: Array(bytes[..<start])).filter { $0.kind != .end }
     let words = before.map { token in
@@ -20,11 +20,6 @@ extension WideColumnSession {
   }
 
   private static let candidateCountMax = 200
-
-  private static func isNamePart(_ byte: UInt8) -> Bool {
-    byte == UInt8(ascii: "_") || byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
-      || byte | 0x20 >= UInt8(ascii: "a") && byte | 0x20 <= UInt8(ascii: "z")
-  }
 
   /// The syntax of the statement that was begun, as far as it is not typed yet.
   func hint(after text: String) -> String? {

@@ -66,9 +66,7 @@ extension DocumentSession: ImportExportSupport {
   }
 
   static func quoted(_ text: String) -> String {
-    var bytes: [UInt8] = []
-    JSON.write(text, to: &bytes)
-    return String(decoding: bytes, as: UTF8.self)
+    JSON.string(text).serialized()
   }
 
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
