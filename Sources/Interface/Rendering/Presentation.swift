@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// How results are written, by the name that `\format` and `--format` take.
 public enum OutputFormat: String, CaseIterable, Sendable {
   case aligned, box, vertical, json, jsonl, csv, tsv, markdown, html, insert, graph

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Compressed files: `.gz` and `.zst`.
 extension Codec {
   private static var fileFormats: [(codec: Codec, suffix: String, magic: [UInt8])] {

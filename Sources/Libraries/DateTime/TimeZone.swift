@@ -1,5 +1,3 @@
-import Core
-
 /// A fixed offset from UTC, or a region with its rules.
 ///
 /// Databases accept different spellings of a zone, so each engine parses its own.

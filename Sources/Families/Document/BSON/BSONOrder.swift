@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// MongoDB's total order of BSON values. Comparisons return less than 0, 0 or more than 0.
 ///
 ///     MinKey < undefined < null < numbers < strings < documents < arrays < binary < ObjectId

@@ -2,7 +2,6 @@ import ChangeCapture
 import DocumentEngine
 import EngineAPI
 import MongoWire
-import RemoteClient
 import Samples
 import Topologies
 import Workbench

@@ -1,5 +1,4 @@
 import DocumentEngine
-import EngineAPI
 
 /// The answer to `hello`: a replica set of one node, at the address where the client has found it.
 ///

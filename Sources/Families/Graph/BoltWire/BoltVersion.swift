@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The version that client and server agree on before the first message.
 ///
 ///     60 60 B0 17 │ 00 00 01 FF │ 00 08 08 05 │ 00 02 04 04 │ 00 00 00 03

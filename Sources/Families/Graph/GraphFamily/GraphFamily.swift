@@ -1,7 +1,6 @@
 import BoltWire
 import EngineAPI
 import GraphEngine
-import RemoteClient
 import Samples
 import Topologies
 import Workbench

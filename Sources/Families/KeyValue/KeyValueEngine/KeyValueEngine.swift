@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// The kv engine: a keyspace, the log and snapshots that keep it, and its sessions.
 ///

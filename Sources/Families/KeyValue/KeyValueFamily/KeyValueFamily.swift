@@ -2,7 +2,6 @@ import ChangeCapture
 import EngineAPI
 import KeyValueEngine
 import RESPWire
-import RemoteClient
 import Samples
 import Topologies
 import Workbench

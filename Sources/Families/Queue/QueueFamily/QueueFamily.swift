@@ -1,7 +1,6 @@
 import AMQPWire
 import EngineAPI
 import QueueEngine
-import RemoteClient
 import Samples
 import Topologies
 import Workbench

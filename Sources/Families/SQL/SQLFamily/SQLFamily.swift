@@ -1,7 +1,6 @@
 import ChangeCapture
 import EngineAPI
 import PostgresWire
-import RemoteClient
 import SQLEngine
 import Samples
 import Topologies

@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 import SearchEngine
 import Server
 import Workbench

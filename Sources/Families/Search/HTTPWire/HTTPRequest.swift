@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The head of a request of HTTP/1.1.
 ///
 /// **Source:** RFC 9112.

@@ -1,7 +1,6 @@
 import ChangeCapture
 import EngineAPI
 import HTTPWire
-import RemoteClient
 import Samples
 import SearchEngine
 import Workbench

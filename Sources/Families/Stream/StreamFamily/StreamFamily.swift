@@ -1,7 +1,6 @@
 import ChangeCapture
 import EngineAPI
 import KafkaWire
-import RemoteClient
 import Samples
 import StreamEngine
 import Topologies

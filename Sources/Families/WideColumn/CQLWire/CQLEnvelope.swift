@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 
 /// A message of Cassandra's native protocol.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 import WideColumnEngine
 
 /// Errors as Cassandra's drivers tell them apart, with what each has besides its message.

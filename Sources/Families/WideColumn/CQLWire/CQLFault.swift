@@ -1,6 +1,3 @@
-import EngineAPI
-import RemoteClient
-
 /// What breaks the rules of the protocol.
 struct CQLFault: Error {
   var reason: String

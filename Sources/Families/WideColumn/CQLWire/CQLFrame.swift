@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 
 /// What version 5 puts around its messages once a connection is ready: one frame has several
 /// messages, or a piece of one.

@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 import Server
 import WideColumnEngine
 import Workbench

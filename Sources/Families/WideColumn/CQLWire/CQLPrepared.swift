@@ -1,5 +1,4 @@
 import EngineAPI
-import RemoteClient
 import Server
 
 /// A prepared statement. All connections know it by its id, and nobody else: who has forgotten it

@@ -1,7 +1,6 @@
 import CQLWire
 import ChangeCapture
 import EngineAPI
-import RemoteClient
 import Samples
 import Topologies
 import WideColumnEngine

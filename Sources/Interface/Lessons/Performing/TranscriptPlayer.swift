@@ -1,5 +1,4 @@
 import EngineAPI
-import Rendering
 
 /// Writes a lesson's transcript: at once, or as fast as somebody would type it and others can read.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import EngineHost
 import Rendering
 import Shell
 

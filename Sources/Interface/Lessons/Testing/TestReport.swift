@@ -1,5 +1,4 @@
 import DataFormats
-import EngineAPI
 
 /// What came of testing lessons, for programs that read JUnit's XML: a suite a lesson, a case a
 /// step.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What the editor shows.
 extension LineEditor {
   /// A longer text is shown without colours.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// How wide each column of a table is, and how many columns are shown.
 ///
 /// On a terminal a table never is wider than the screen. Texts are shortened first, the widest

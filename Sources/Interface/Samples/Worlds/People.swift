@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Names that samples draw from.
 package enum People {
   package static let names = [

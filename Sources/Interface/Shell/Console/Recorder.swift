@@ -1,6 +1,5 @@
 import EngineAPI
 import EngineHost
-import Rendering
 import Workbench
 
 /// Writes a session down while it is typed.

@@ -1,5 +1,4 @@
 import EngineAPI
-import EngineHost
 import Workbench
 
 extension MetaCommand {

@@ -1,6 +1,4 @@
 import EngineAPI
-import Rendering
-import Simulation
 
 extension MetaCommand {
   static let compareCommand = MetaCommand(

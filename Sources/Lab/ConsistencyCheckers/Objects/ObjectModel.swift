@@ -1,5 +1,3 @@
-import Core
-
 /// What an object does with one operation after the other.
 enum ObjectModel: String, CaseIterable {
   case register = "cas-register"

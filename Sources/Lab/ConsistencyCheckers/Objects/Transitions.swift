@@ -1,5 +1,3 @@
-import Core
-
 /// The states of one object by number, and which operation leads from where to where.
 struct Transitions {
   private static let refused: Int32 = -1

@@ -1,4 +1,3 @@
-import ChangeCapture
 import EngineAPI
 import Simulation
 

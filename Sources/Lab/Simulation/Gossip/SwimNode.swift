@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A node that knows who else is there, without anybody who keeps a list.
 ///
 ///     n1 ── are you there? ──► n2          no answer for a while:

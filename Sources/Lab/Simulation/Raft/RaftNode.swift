@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A Raft server: it replicates a log through one elected leader per term.
 ///
 ///     follower ──timeout──► pre-candidate ──pre-votes──► candidate ──votes──► leader

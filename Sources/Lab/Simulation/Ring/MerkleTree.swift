@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The range of the ring that one Merkle tree node covers. Level 0 is the whole ring.
 package struct MerkleRange: Hashable, Sendable {
   var level: Int

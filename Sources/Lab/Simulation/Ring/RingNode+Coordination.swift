@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension RingNode {
   /// Coordinates a get or put: contacts the first N nodes of the key's preference list (§4.3) and
   /// waits for R or W responses (§4.5).

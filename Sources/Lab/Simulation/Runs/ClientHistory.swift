@@ -1,5 +1,4 @@
 import ConsistencyCheckers
-import EngineAPI
 
 /// What clients asked for and were told: what checkers judge, and nothing else.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What clients of a trial do.
 struct Workload: Equatable, Sendable {
   enum Place: Equatable, Sendable {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Keys that move while clients write, and a node that loses power in the middle of it.
 struct MoveSimulation {
   /// A node that is down for a while.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A node that hands on what it gets, and does nothing else: what is left is the simulator's own
 /// work. It sets its timer anew with each message, as a follower does with that of elections.
 struct RelayNode: NodeLogic {

@@ -1,4 +1,3 @@
-import EngineAPI
 import Simulation
 
 /// The replicas that must answer a request in a leaderless cluster.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What a row is spread by: the value of its sharding key, as its database writes it.
 package struct ShardKey: Hashable, Sendable {
   /// Nil for NULL.

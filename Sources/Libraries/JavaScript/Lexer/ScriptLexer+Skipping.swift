@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What a lexer passes over as a whole.
 extension ScriptLexer {
   /// Skips blanks and comments.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Calls and `new`.
 extension Realm {
   public func call(_ callee: ScriptValue, this: ScriptValue, _ arguments: [ScriptValue])

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// One type of value as another.
 extension Realm {
   /// What an object should rather become.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A value that a script may only have later. Here all that can settle it has run when the
 /// statement ends.
 public final class ScriptPromise {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A regular expression as a non-deterministic automaton.
 ///
 /// A back reference is replaced by what it refers to, so the automaton may accept too much; the

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The parts of an expression whose places in the text matter, with automata that find them.
 struct DissectionPlan: Sendable {
   /// A part among others: where it can end and begin, and whether it takes as little as it can.

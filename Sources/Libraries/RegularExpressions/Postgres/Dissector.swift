@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Finds what the groups of an expression matched, once the whole match is known.
 ///
 /// Of the places where two parts may meet the one is taken that the left part prefers; automata

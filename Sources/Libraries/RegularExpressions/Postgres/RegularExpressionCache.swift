@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The regular expressions that a session compiled last.
 public struct RegularExpressionCache {
   private struct Key: Hashable {

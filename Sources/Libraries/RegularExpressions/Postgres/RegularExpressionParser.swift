@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Reads a regular expression in one of PostgreSQL's flavors.
 ///
 /// **Source:** PostgreSQL 15, manual 9.7.3; regcomp.c and regc_lex.c for what is an error.

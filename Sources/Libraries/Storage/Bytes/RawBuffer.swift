@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Bytes in raw memory that grow at the end. A plain value without an owner: whoever made it frees
 /// it.
 struct RawBuffer {

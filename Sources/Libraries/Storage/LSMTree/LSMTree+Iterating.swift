@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension LSMTree {
   /// An iterator over the tree as it is now, or was at a view.
   public func iterator(

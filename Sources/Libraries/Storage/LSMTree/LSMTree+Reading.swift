@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension LSMTree {
   /// The value of a key; nil if it is not there, or deleted, or expired.
   public func get(

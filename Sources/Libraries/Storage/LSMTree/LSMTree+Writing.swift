@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension LSMTree {
   /// Applies a batch: all of it, or after an error nothing.
   ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A fault that `\fault` injects once, at the nth matching request or connection of a family.
 package struct ClientFault: Equatable {
   package enum Action: Equatable {

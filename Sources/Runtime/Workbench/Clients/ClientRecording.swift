@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Converts client requests to script lines that replay them.
 ///
 /// Binary requests (doc, cypher, stream, and cql with bound values) cannot be converted.

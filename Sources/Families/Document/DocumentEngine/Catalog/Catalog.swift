@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// All collections by their names. A transaction has a copy.
 final class Catalog {
   private(set) var collections: [Namespace: Collection] = [:] { didSet { version += 1 } }

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// An index with its keys.
 struct Index {
   let definition: IndexDefinition

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Reads the values back that a key was made of, so that a query which asks for nothing else needs
 /// no document.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// `db.setProfilingLevel()`: the commands that ran, or those of them that took long.
 struct Profiler {
   static let entryCountMax = 1000

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Sums and products of numbers of any type: the result has the widest type of both, and a wider
 /// one where it would not fit.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What an `$expr` says of one field, so that an index on it can be used: `{$gt: ["$a", 5]}`.
 ///
 /// Expressions compare values of all types, and arrays as a whole. So the interval goes on to the

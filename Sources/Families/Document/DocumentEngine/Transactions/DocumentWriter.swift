@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// Changes documents for one command: in memory first, then in the journal, all at once.
 ///

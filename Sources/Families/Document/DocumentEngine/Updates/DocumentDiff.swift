@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What an update did to a document, as the log of operations writes it.
 ///
 ///     {d: {gone: false}, u: {changed: 5}, i: {new: 1}, sinner: {u: {…}}}

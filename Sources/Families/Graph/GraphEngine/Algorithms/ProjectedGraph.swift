@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A part of the graph as algorithms walk it: nodes by place, and for each the places of its
 /// neighbours, one behind the other.
 struct ProjectedGraph {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Tells what expressions, patterns and clauses look at and change, from what is known of their
 /// variables before anything runs.
 struct EagerAnalyzer {

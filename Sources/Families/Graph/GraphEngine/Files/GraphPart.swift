@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A part of a graph that is drawn or written: some nodes, and relationships between them.
 struct GraphPart {
   private(set) var nodes = NumberTable()

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What tokens stand for.
 enum CypherText {
   /// A name without its backticks.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A step that a plan takes to find what a pattern describes.
 enum MatchStep {
   case scanAll(node: Int)

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A property of a node or a relationship.
 struct Property: Sendable {
   /// Its name in ``GraphStore/keys``.

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// A span of time in months, days and seconds, which are not multiples of each other: a month has
 /// 28 to 31 days, a day 23 to 25 hours.

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Reads a duration: `P1Y2M3DT4H5M6.5S`, with signs and with fractions, or `P2012-02-02T14:37:21`.
 enum DurationReader {

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 extension Temporal {
   /// A value so much later. Months come first, then days, then the rest; what the kind has no room

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// How temporal values are written, and what is asked of them.
 extension Temporal {

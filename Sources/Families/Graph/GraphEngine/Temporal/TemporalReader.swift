@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Parses temporal values in the ISO 8601 forms that Cypher accepts.
 enum TemporalReader {

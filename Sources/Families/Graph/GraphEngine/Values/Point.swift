@@ -1,5 +1,4 @@
 import DataFormats
-import EngineAPI
 import Geo
 
 /// A place, on a plane or on the earth.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Making and changing values, with what has to be said about it.
 extension Call {
   /// Sets a key to a string and says so (event `set`).

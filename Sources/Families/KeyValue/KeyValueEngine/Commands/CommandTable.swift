@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// All commands, found by name in any case.
 struct CommandTable: Sendable {
   /// The one table of the family.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What Redis says of its commands besides what a ``Command`` needs to run: for COMMAND INFO, and
 /// for programs that ask by category.
 ///

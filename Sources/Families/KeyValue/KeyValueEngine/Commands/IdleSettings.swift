@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Settings of Redis that clients and scripts set as a matter of course, and that have nothing to
 /// do here: there are no sockets, no replicas and no processes in the background. What is set is
 /// kept and answered.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Reads values in the form of Redis's DUMP; see ``DumpWriter``.
 struct DumpReader {
   let bytes: Word

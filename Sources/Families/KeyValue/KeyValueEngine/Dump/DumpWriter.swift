@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Writes values in the form of Redis's DUMP, which is that of its snapshot files.
 ///
 /// | length | bytes |

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Redis's own listpack, as its dumps hold it: small values one behind the other.
 ///
 ///     total size (4) │ count (2) │ element … │ 0xFF

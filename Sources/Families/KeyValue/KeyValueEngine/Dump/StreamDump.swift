@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A stream as Redis's DUMP gives it.
 ///
 /// | | |

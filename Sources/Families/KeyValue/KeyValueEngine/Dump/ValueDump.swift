@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A value as Redis's DUMP gives it, so that a real server restores it.
 ///
 /// The first byte says what follows; of the forms that Redis knows for each type, the plainest is

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// One numbered database: its keys, and which of them expire.
 struct Database {
   let heap: Heap

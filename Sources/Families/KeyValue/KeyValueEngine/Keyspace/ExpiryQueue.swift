@@ -1,5 +1,4 @@
 import Containers
-import EngineAPI
 
 /// The entries of a database that expire, soonest first: a binary heap that knows where each entry
 /// stands.

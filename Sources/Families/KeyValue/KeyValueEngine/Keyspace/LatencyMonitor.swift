@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// When commands took longer than `latency-monitor-threshold`, event by event.
 ///
 /// **Source:** Redis documentation, "Redis latency monitoring".

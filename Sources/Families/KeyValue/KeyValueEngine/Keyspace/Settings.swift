@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What CONFIG sets, with Redis 7.0's defaults.
 struct Settings: Equatable, Sendable {
   var notifications: EventClass = []

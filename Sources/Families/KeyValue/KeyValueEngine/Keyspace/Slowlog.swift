@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Commands that took longer than `slowlog-log-slower-than`, newest first.
 struct Slowlog {
   struct Item: Equatable {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What INFO counts.
 struct Statistics {
   /// When the engine was opened, in milliseconds since 1970.

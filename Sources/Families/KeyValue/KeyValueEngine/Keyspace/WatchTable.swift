@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Which sessions watch which keys. A session whose watched key is touched can't execute its
 /// transaction.
 final class WatchTable {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A growable byte string behind one pointer, so that it fits an entry's payload.
 ///
 /// | offset | size | field |

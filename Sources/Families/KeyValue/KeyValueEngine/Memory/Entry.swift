@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A byte string that somebody else owns: an argument, a key, a member. Valid while its owner is
 /// not changed.
 typealias Word = UnsafeRawBufferPointer

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Where the values of a keyspace live, and the count of what they take.
 ///
 /// A value here is memory behind a pointer with one owner: Swift's arrays and classes cost a

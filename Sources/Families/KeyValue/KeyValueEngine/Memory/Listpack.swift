@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A short sequence of byte strings in one blob: what small hashes and sorted sets, and the nodes
 /// of lists are.
 ///

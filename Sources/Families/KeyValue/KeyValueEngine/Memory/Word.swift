@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension UnsafeRawBufferPointer {
   /// Whether two byte strings are the same.
   @inline(__always)

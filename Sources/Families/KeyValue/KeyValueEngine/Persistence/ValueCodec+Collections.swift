@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension ValueCodec {
   func encodeCollection(_ entry: Entry, into output: inout [UInt8]) {
     switch entry.kind {

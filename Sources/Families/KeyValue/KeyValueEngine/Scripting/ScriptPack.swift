@@ -1,5 +1,4 @@
 import CLua
-import EngineAPI
 
 /// The library `cmsgpack`: values as MessagePack.
 ///

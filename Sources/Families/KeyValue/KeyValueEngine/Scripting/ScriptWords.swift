@@ -1,5 +1,4 @@
 import CLua
-import EngineAPI
 
 /// The words of a command that a script calls. Strings stay where the script has put them.
 struct ScriptWords {

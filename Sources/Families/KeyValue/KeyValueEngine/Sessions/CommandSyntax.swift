@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What may follow a command's name, read from the notation of the manual.
 ///
 ///     key value [NX | XX] [GET] [EX seconds | KEEPTTL]

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A walk over a command's syntax along the words that have been typed: what each of them is, and
 /// what may still come.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What commands that take any collection ask of it.
 extension Entry {
   /// Calls for each element of a list, set or sorted set, in its own order.

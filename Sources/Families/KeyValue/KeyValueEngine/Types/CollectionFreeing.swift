@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension Entry {
   /// Frees the value of a list, set, hash, sorted set or stream.
   func freeCollection(_ heap: Heap) {

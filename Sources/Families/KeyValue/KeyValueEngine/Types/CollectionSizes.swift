@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension Entry {
   /// What the value of a list, set, hash, sorted set or stream takes, counted exactly.
   var collectionSizeBytes: Int {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension Entry {
   /// Frees what the payload points to.
   func freeValue(_ heap: Heap) {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A HyperLogLog in a string, bit for bit as Redis keeps it: 16,384 registers of 6 bits, error 0.81
 /// %.
 ///

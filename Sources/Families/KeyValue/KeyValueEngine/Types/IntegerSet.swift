@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A small set of integers: sorted, all of the same width, in one blob.
 ///
 ///     width 2:  [-5│3│7│900]      inserting 70000 ─►  width 4:  [-5│3│7│900│70000]

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The 64-bit Murmur hash that HyperLogLogs of Redis are made with.
 ///
 /// **Source:** Austin Appleby, MurmurHash2, 64-bit version; endian-neutral as in Redis.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Something with a name that stands in a ``NameList``.
 protocol Named {
   var name: Blob { get }

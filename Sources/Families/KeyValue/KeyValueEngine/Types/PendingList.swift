@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// An entry that was delivered to a consumer and is not acknowledged yet: in the list of its group
 /// and in that of its consumer.
 ///

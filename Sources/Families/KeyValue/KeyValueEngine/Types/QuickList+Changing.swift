@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Putting elements in and taking them out. A `word` that is put in must not be part of the list
 /// itself.
 extension QuickList {

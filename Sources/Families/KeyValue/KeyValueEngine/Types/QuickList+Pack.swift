@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What lists, hashes and their copies ask of a listpack beyond single elements.
 extension Listpack {
   /// What an element takes.

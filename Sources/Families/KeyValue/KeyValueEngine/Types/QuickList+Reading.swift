@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Finding elements and going from one to the next.
 extension QuickList {
   enum Direction { case forwards, backwards }

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The value of a list: a chain of nodes, each a listpack of neighbouring elements.
 ///
 ///     header ─► first ⇄ node ⇄ last

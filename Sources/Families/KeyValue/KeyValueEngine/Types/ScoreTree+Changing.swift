@@ -1,5 +1,4 @@
 import CPrefetch
-import EngineAPI
 
 extension ScoreTree {
   /// Puts in a member that is not in the tree. The entry's own payload is the caller's to set.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension ScoreTree {
   /// Checks the invariants; for tests.
   func checkInvariants() {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The members of a sorted set in order: a B+tree over (score, member) that counts what lies below
 /// each branch.
 ///

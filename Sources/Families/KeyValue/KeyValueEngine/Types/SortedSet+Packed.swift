@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A listpack as a sorted set: members and scores in turn.
 extension Listpack {
   /// The score in the element at an offset.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// From one score to another, either end in it or not.
 struct ScoreRange: Equatable {
   var minimum: Double

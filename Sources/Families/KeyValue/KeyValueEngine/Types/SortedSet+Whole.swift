@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Sorted sets as wholes.
 extension Entry {
   var isSortedSet: Bool { kind == .packedSortedSet || kind == .treeSortedSet }

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The sorted set that a key holds, in either encoding: a ``Listpack`` of members and scores in
 /// turn, in order, while it is small, then a ``TreeSortedSet``.
 ///

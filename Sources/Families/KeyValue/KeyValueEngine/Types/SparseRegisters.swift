@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Raising one register of a sparse HyperLogLog in place.
 enum SparseRegisters {
   /// Neighbouring runs of one value are joined only so far behind the change.

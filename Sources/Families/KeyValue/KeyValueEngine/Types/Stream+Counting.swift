@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// How far groups have read, counted in entries.
 ///
 /// **Source:** Redis 7.0, t_stream.c: streamEstimateDistanceFromFirstEverEntry and its callers.

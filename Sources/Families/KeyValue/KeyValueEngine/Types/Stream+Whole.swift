@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Streams as wholes.
 extension Entry {
   /// How many entries a stream has.

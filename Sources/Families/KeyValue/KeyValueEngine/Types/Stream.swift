@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// An append-only log of entries, each a list of fields and values under an ID, and the groups that
 /// read it.
 ///

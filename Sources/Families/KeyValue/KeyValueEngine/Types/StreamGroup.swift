@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A consumer group: how far it has read, who reads, and what is delivered but not acknowledged.
 ///
 ///     group ──► pending:  1-1   1-2   1-3          by ID, all of the group

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Nodes by their first IDs, in order: the root of a tree of two levels.
 ///
 ///     memory ─► [free] [ID ► node] [ID ► node] [ID ► node] [free]

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Reads varints and sized words from memory that is known to hold them.
 struct RawReader {
   private var place: UnsafeMutableRawPointer

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Strings: inline in the entry up to 44 bytes, as an integer where they read as one, else in a
 /// blob.
 extension Database {

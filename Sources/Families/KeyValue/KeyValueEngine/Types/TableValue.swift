@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A hash table as the payload of a set or hash: an ``EntryTable`` in a piece of the heap of its
 /// own.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A sorted set that is no longer small: a table from members to scores, and a tree that orders
 /// them.
 ///

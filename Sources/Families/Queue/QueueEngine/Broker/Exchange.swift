@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Where messages are published to: it keeps none, and passes each on by its bindings.
 final class Exchange {
   /// How a message's way is found.

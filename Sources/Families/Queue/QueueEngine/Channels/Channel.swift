@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// One conversation within a connection: its consumers, and what they have not settled.
 final class Channel {
   /// The session that speaks through it.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A client: a user in a virtual host, with channels. Queues may be its own.
 ///
 /// The user, the virtual host and the exclusive queues outlast any channel; ``SessionDirectory``

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A message that was handed out and is not settled yet.
 struct Delivery {
   /// Counts on each channel from 1, with what needs no acknowledgement too.

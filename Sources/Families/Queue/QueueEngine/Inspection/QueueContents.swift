@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What of a queue's messages a power cut would leave.
 struct QueueContents: Equatable, Sendable {
   /// Persistent messages of a durable queue, the held ones too.

@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// Does again what ``EntryWriter`` wrote down.
 struct EntryReader {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Somebody who is handed messages of a queue as they come.
 final class Consumer {
   let tag: String

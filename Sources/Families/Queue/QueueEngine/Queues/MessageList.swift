@@ -1,4 +1,3 @@
-import EngineAPI
 import Storage
 
 /// Messages in the order of their sequence numbers. The middle of a long list is on the disk.

@@ -1,6 +1,3 @@
-import EngineAPI
-import Storage
-
 /// A queue: messages in order, and the consumers that they are handed to.
 ///
 ///     publish ─► ready ─► handed to a consumer ─► acknowledged

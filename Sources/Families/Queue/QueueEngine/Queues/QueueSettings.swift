@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What a queue does with its messages: its arguments and the policies that match it, together.
 struct QueueSettings: Equatable, Sendable {
   /// What happens where the queue is full.

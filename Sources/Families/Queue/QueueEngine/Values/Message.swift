@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A message as it was published. Queues that hold it share it, so it never changes.
 final class Message {
   let exchange: String

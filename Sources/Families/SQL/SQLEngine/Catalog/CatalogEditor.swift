@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Changes the catalog transactionally: other sessions see a definition only after it commits.
 ///

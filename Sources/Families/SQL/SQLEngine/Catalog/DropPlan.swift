@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What a DROP takes with it, and in which order.
 ///
 /// **Source:** PostgreSQL 15, dependency.c (findDependentObjects, reportDependentObjects): a

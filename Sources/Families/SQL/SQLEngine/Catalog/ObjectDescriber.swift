@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// Names catalog objects in errors and notices, with a schema only where the search path requires

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 import Storage
 
 /// Slots, for the functions that make, read and drop them.

@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// Triggers, rules, partitions and routines.

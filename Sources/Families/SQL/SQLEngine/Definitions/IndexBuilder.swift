@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Builds an index from a table's rows, and checks its unique or exclusion constraint.
 struct IndexBuilder {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// What an alteration does to the rows that are there, and what it has them prove.
 extension TableAlteration {

@@ -1,6 +1,5 @@
 import EngineAPI
 import SQLSyntax
-import Storage
 
 /// Runs TRUNCATE by giving each table a new, empty heap, so that a rollback restores the old one.
 struct TruncateCommand {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What COLLATE and its consequences are bound to. The names can't be typed by mistake.
 enum CollationFunctions {
   /// Marks a text whose order is the root collation's.

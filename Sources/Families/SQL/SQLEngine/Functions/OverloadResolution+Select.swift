@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension OverloadResolution {
   /// A candidate with as many parameter types as the call has arguments.
   struct Candidate {

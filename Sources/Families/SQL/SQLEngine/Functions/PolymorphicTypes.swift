@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What anyelement and its kin stand for in one call.
 ///
 /// **Source:** PostgreSQL 15, parse_coerce.c: enforce_generic_type_consistency.

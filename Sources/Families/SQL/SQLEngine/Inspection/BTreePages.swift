@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Reads an index for people.
 struct BTreePages {
   let tree: BTreeIndex

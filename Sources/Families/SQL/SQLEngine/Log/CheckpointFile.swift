@@ -1,4 +1,3 @@
-import EngineAPI
 import Storage
 
 /// A checkpoint: everything at one LSN of the log, in a file of ``CheckpointFormat``.

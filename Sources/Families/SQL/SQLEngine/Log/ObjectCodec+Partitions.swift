@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// How a table is partitioned, and what a partition holds.
 extension ObjectCodec {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Tables, views, sequences and indexes.
 extension ObjectReader {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Types that users made.
 extension ObjectReader {

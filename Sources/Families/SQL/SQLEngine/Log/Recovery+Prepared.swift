@@ -1,4 +1,3 @@
-import EngineAPI
 import Storage
 
 /// Transactions that were prepared: they are there again, with what they have defined and locked.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// An order that the node above would like its rows in, and how many of them it will ask for.
 struct RequiredOrdering {
   var terms: [SortTerm]

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// How many rows a condition leaves.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Grouping.
 extension Planner {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What EXPLAIN calls the nodes that change rows.
 extension Planner {
   /// The node under the name of what it does, with the table that it does it to.

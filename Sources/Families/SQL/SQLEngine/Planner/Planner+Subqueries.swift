@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Queries in conditions as joins, where that gives the same.
 ///
 ///     WHERE EXISTS (SELECT … FROM t WHERE t.a = o.a)    semi join on t.a = o.a

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Runs the routines that users made, and keeps what their bodies were compiled to.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What a statement wants of a relation.
 ///
 /// The binder notes requests while names get their meaning, and they are granted or refused when

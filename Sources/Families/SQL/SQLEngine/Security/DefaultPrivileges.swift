@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// What is granted on things that are yet to be made.

@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// Which rows of a table a role may see and write.

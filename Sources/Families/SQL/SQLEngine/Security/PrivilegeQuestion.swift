@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// What `has_table_privilege` and its kin ask.
 struct PrivilegeQuestion: Sendable {

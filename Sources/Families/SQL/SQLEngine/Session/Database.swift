@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// What all sessions share: the catalog, the rows, the transactions, the locks.
 final class Database {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The plan that a session ran last, and what it did: for `\view sql.plan` and `\why`.
 struct LastPlan {
   let plan: StatementPlan

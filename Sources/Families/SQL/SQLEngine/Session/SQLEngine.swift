@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 import Storage
 
 /// PostgreSQL's dialect over multi-version rows.

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Evaluates expressions and internal queries that have no statement of their own.
 extension SQLSession {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The run-time parameters that SET has changed in a session, with typed forms of those that every
 /// statement reads.
 ///

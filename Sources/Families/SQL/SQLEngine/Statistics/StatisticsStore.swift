@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The statistics of all tables, by the heap that they were drawn from.
 ///
 /// What ANALYZE finds is logged and kept in checkpoints. Where it has not been, or a table has

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Values back from the bytes of their keys, for types whose values have just one form: what
 /// index-only scans live on.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// How transactions, and parts of them, begin and end.
 extension SQLSession {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Taking locks, and waiting where they are not free.
 extension SQLSession {

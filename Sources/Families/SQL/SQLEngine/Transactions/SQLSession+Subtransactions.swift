@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Parts of a transaction that can be rolled back by themselves: the blocks of PL/pgSQL that handle
 /// errors.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A running transaction of a session. How transactions are kept apart, from a row's version to
 /// VACUUM:
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A transaction's number. Numbers only grow; a savepoint gets one of its own.
 typealias TransactionID = UInt32
 

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Runs PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED. See ``PreparedTransaction``.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Removes versions that nobody can see any more, from the indexes and from the heap.
 ///
 ///     before   v1 (ended by 5)  v2 (ended by 9)  v3          oldest snapshot shows all below 8

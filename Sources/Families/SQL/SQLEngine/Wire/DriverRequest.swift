@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// A driver's request that is not a statement. It changes the effect of later statements, so the
 /// undo journal stores it.

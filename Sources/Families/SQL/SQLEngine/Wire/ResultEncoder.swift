@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Describes result columns, and encodes values in the format and encoding that the client
 /// requested.

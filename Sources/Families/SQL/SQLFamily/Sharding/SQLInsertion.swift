@@ -1,6 +1,5 @@
 import EngineAPI
 import SQLSyntax
-import Topologies
 
 /// An INSERT whose rows are known one by one.
 struct SQLInsertion {

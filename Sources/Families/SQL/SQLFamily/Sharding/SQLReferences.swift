@@ -1,6 +1,4 @@
-import EngineAPI
 import SQLSyntax
-import Topologies
 
 /// The tables that a statement reads, wherever in it they stand.
 struct SQLReferences {

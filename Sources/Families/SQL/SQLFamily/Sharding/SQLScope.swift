@@ -1,6 +1,4 @@
-import EngineAPI
 import SQLSyntax
-import Topologies
 
 /// What a statement says of the tables that it joins: which of them meet by their sharding keys,
 /// and which values these have.

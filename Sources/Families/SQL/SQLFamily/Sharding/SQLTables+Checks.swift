@@ -1,6 +1,5 @@
 import EngineAPI
 import SQLSyntax
-import Topologies
 
 /// What can't be spread over shards.
 extension SQLTables {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What tokens say, without quotes and escapes.
 extension Lexer {
   /// An unquoted word as a name: in lower case (ASCII only), cut to 63 bytes.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What is computed over a part of the documents.
 extension Aggregator {
   /// The best documents of each index only; few of each value, if they are to be diverse.

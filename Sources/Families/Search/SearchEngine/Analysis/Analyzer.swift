@@ -1,5 +1,4 @@
 import EngineAPI
-import TextAnalysis
 
 /// Cuts texts into the terms that they are found by.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import TextAnalysis
 
 /// Elasticsearch's token filters that make several words of one, or one of several.
 enum GramFilters {

@@ -1,4 +1,3 @@
-import EngineAPI
 import TextAnalysis
 
 /// Letters that stand for others in some languages.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Adds words that mean the same: `wtf, what the fudge`, or puts others in their place: `foo =>
 /// bar`.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Takes a text apart at the marks between its parts: `%{date} [%{level}] %{text}`.
 ///
 /// | key | does |

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A function over the values of many rows.
 struct ESQLAggregate {
   static let names: Set<String> = [

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Functions over dates.
 extension ESQLFunction {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Functions that choose among values, or look into a list of them.
 extension ESQLFunction {
   private static func extreme(_ isGreater: Bool) -> ESQLFunction {

@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// Documents that opening has read and that no search finds yet.
 ///

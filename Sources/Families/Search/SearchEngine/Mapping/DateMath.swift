@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Dates that are reckoned: `now-1d/d`, `2024-02-01||+1M`.
 enum DateMath {

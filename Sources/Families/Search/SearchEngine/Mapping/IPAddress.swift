@@ -1,5 +1,4 @@
 import DataFormats
-import EngineAPI
 
 /// The values of `ip` fields, which have 16 bytes. An IPv4 address is mapped to `::ffff:a.b.c.d`.
 enum IPAddress {

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// A point in time, to the nanosecond.
 struct Instant: Equatable, Comparable, Sendable {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What `q=` and `query_string` are written in: `title:fox AND (quick OR "brown dog"~2) -cat`.
 ///
 /// **Source:** Lucene's classic query parser, whose AND and OR make clauses necessary or not, and

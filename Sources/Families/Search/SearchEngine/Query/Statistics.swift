@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension QueryCompiler {
   /// How many documents there are with a term; deleted ones don't count.
   func frequency(of term: [UInt8], in field: String) -> Int {

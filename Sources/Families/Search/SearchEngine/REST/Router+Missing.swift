@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What Elasticsearch answers and this family does not: each says so by its name.
 extension Router {
   private static let missing: [String: String] = [

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What the scripts of `moving_fn` ask of a window of values.
 ///
 /// **Source:** Elasticsearch, MovingFunctions. `holt` and `holtWinters` are not there yet.

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Java's dates, as far as scripts ask them: `doc['@timestamp'].value.dayOfWeekEnum`.
 enum ScriptDates {

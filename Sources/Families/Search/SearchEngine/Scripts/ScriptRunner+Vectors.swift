@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension ScriptRunner {
   /// Functions that compare a vector of the request with a document's:
   /// `cosineSimilarity(params.vector, 'embedding') + 1.0`.

@@ -1,5 +1,4 @@
 import Containers
-import EngineAPI
 
 /// An index as a search sees it, with the plan that it is asked by.
 struct SearchTarget {

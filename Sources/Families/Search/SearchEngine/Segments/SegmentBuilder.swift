@@ -1,5 +1,4 @@
 import EngineAPI
-import TextAnalysis
 
 /// Takes documents up one by one, and makes a segment of them.
 struct SegmentBuilder {

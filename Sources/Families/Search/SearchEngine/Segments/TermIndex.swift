@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Which documents of a segment have which terms in a field, and where.
 ///
 ///     terms       brown        fox          quick        sorted, one after the other

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Something that a statement does to the broker. The changes of one statement are one record of
 /// the broker's log, so all of them are on the disk or none is.
 enum Change: Equatable, Sendable {

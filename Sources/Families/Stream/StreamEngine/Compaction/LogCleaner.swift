@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// One pass of compaction over the closed segments of a partition.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// How the partitions of a group's topics are shared out among its members.
 enum Assignor: String, CaseIterable, Sendable {
   case range

@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// The log of one partition: record batches in the order of their offsets, cut into segments.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A partition by name: `orders-0`.
 struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {
   var topic: String

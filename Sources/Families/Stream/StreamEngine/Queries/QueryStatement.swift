@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A statement of the query language.
 enum QueryStatement {
   case createSource(SourceDefinition)

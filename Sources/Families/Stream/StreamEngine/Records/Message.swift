@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// One record as producers and consumers know it.
 struct Message: Equatable, Sendable {
   /// A name and a value that travel with a record.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A term or a selector, resolved: what it is computed from.
 indirect enum Expression: Sendable {
   case value([UInt8]?)

@@ -1,4 +1,3 @@
-import EngineAPI
 import Storage
 
 /// Statements about a table that experiments run.

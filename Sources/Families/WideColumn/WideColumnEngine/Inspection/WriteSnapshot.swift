@@ -1,6 +1,5 @@
 import DataFormats
 import EngineAPI
-import Storage
 
 /// What a write did: `\why` and TRACING.
 struct WriteSnapshot: Snapshot {

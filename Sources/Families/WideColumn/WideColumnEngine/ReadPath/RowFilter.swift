@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What rows must fulfil beside being where they were looked for.
 struct RowFilter {
   enum Condition {

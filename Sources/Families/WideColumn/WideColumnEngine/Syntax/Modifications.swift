@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// `USING TIMESTAMP … AND TTL …`
 struct Attributes: Equatable, Sendable {
   var timestamp: Term?

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A command of cqlsh, which ends with its line.
 enum ShellCommand: Equatable, Sendable {
   /// What `DESCRIBE` is asked about.

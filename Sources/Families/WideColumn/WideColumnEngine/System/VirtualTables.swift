@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// The tables of the system's keyspaces: what drivers and cqlsh look at, made up when it is read.
 ///
 /// **Source:** Cassandra 4.0, `SchemaKeyspace`, `SystemKeyspace`, `TraceKeyspace` and

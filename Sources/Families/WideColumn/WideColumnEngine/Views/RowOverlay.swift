@@ -1,5 +1,3 @@
-import Storage
-
 /// Rows as they will be once a mutation is in the store.
 ///
 /// **Differs:** what the store holds under a tombstone is not seen, so a write with a timestamp of

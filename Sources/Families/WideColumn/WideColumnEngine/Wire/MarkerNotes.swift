@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What the markers of a statement are for, gathered while it is planned without any values.
 final class MarkerNotes {
   struct Note {

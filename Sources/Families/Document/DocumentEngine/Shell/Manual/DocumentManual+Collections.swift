@@ -1,5 +1,3 @@
-import EngineAPI
-
 extension DocumentManual {
   private static let one = ("db.a.insertOne({_id: 1, n: 5}).insertedId", "1")
 

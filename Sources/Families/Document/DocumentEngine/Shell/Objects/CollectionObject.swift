@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 /// `db.users`: its methods, and `db.system.users` as `db.system` with a name more.

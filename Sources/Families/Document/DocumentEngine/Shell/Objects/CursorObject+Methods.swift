@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 extension CursorObject {

@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 /// `db`: its methods, and a collection for every other name.

@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 /// Methods of mongosh for what is not here: each says so by its name.

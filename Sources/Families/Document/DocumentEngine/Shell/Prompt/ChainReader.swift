@@ -1,5 +1,4 @@
 import EngineAPI
-import JavaScript
 
 /// Finds what a chain of members and calls leads to, without running it:
 /// `db.users.find({a: 1}).` is a cursor.

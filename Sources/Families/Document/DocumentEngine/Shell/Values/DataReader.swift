@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 /// Reads arrays and objects of constants out of a script's text straight into BSON.

@@ -1,4 +1,3 @@
-import EngineAPI
 import JavaScript
 
 /// Values: texts, numbers and words.

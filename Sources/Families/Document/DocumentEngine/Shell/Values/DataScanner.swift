@@ -1,5 +1,4 @@
 import EngineAPI
-import JavaScript
 
 /// One pass over a literal that turns it into BSON.
 ///

@@ -1,5 +1,4 @@
 import EngineAPI
-import JavaScript
 
 /// Reads a statement that is a chain of names and calls with data in them, in one pass: where it
 /// ends, and its data as BSON.

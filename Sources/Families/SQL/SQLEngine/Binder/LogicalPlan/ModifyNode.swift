@@ -1,5 +1,3 @@
-import SQLSyntax
-
 /// INSERT, UPDATE, DELETE or MERGE: what its input's rows do to a table.
 struct ModifyNode: Sendable {
   enum Action: Sendable {

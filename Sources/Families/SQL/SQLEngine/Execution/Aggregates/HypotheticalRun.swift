@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// rank, dense_rank, percent_rank and cume_dist of a row that is not there: where it would stand
 /// among the rows of its group.
 struct HypotheticalRun {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Casts that are the same for every value and need no catalog: whole columns at once.
 enum CastKernel {
   /// The value is the same in both types.

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// The loops of a ``ConstantComparison``, one for each storage of a column.
 ///

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// UNION: what its inputs have, each row once.
 struct Union: PlanOperator {
   let rows: Append

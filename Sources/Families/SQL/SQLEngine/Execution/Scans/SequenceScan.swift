@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A sequence as a table of one row: where it stands.
 struct SequenceScan: PlanOperator {
   let sequence: ObjectID

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A table of the system's catalogs: its rows are computed when they are asked for.
 struct SystemTableScan: PlanOperator {
   let relation: Relation

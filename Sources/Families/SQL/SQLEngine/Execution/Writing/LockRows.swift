@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// FOR UPDATE and its kin.
 struct LockRows: PlanOperator {

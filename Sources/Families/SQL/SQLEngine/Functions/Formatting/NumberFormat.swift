@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Writes a number's digits into a template.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: NUM_processor and NUM_numpart_to_char.

@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// Whose things are, who may do what with them, and which rows.

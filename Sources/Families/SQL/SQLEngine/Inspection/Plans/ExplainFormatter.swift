@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Puts what a node tests, sorts and groups by into words, in PostgreSQL's order of lines.
 struct ExplainFormatter {
   private let node: PlanNode

@@ -1,4 +1,3 @@
-import EngineAPI
 import SQLSyntax
 
 /// Bound expressions as EXPLAIN writes them: every operator in parentheses, columns by name.

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Makes a ``PlanTree`` of a plan: folds what PostgreSQL has no node for into the node below, adds
 /// the nodes that it has and this engine has not, and puts all conditions into words.
 ///

@@ -1,5 +1,3 @@
-import SQLSyntax
-
 /// Settings, cursors, prepared statements; views that list things by name.
 extension SystemTables {
   static let activityTables: [SystemTable] = [

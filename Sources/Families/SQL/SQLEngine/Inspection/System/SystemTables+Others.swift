@@ -1,5 +1,3 @@
-import SQLSyntax
-
 /// Schemas, roles, databases, comments, dependencies, sequences.
 extension SystemTables {
   static let otherTables: [SystemTable] = [

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A table of pg_catalog or information_schema: its columns, and how its rows are found.
 struct SystemTable: Sendable {
   let id: ObjectID

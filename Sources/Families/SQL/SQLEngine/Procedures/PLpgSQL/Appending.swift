@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// An expression that adds to the end of a variable: `a || x`, `array_append(a, x)`.
 ///

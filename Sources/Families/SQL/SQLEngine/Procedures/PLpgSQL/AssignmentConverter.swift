@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Converts values and records to a target type by the assignment rules of PL/pgSQL.
 struct AssignmentConverter {

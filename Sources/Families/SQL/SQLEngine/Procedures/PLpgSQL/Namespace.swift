@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// A variable of a function: its place is its index among the variables.
 struct PLpgSQLVariable {

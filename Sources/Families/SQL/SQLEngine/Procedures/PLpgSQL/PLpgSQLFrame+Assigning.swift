@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Putting values into variables.
 extension PLpgSQLFrame {

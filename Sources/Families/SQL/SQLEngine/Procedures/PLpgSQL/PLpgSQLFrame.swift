@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// One run of a function in PL/pgSQL: its variables and what it has put out so far.
 final class PLpgSQLFrame {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// Where a value goes, with its names looked up.
 struct PLpgSQLTargetCode {

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// RETURN QUERY.
 final class ReturnQueryStep: PLpgSQLStep {

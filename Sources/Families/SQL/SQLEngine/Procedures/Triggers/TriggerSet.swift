@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// The triggers of a table that one statement may fire.
 ///

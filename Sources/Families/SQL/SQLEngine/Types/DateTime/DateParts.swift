@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// The date in a text, as far as it has been read: numbers mean what is still missing when they
 /// come, in the order that `DateStyle` sets.

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// A moment in its parts, as read from or to be written to text.
 struct DateTimeFields: Equatable {

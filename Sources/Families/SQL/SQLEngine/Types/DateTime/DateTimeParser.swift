@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Why a text is no date or time; the caller says for which type and text.
 enum DateTimeFault: Error {

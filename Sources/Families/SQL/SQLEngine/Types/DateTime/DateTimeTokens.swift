@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// The first pass over a date's or time's text: what looks like which kind of part.
 ///

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Intervals as ISO 8601 writes them: `P1Y2M3DT4H5M6S`, `P0001-02-03T04:05:06`, `P00010203T040506`.
 ///

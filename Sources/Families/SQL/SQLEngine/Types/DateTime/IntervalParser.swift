@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 /// Reads an interval from its text.
 ///

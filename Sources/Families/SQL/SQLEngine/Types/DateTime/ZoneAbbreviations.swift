@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 extension TimeZoneTable {
   /// Abbreviations that mean one offset: seconds east, whether it is daylight saving.

@@ -1,4 +1,3 @@
-import EngineAPI
 import RegularExpressions
 
 extension QueryFunction {

@@ -1,5 +1,4 @@
 import DateTime
-import EngineAPI
 
 extension QueryFunction {
   static let times: [QueryFunction] = [

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// A function of one row.
 ///
 /// **Source:** ksqlDB's reference, "Scalar functions" (version 0.29).

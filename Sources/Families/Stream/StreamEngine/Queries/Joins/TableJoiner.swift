@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Joins tables: a change on any side changes the rows that stand on it.
 struct TableJoiner {
   struct Change {
