@@ -1,3 +1,5 @@
+import Core
+
 /// What stands in fences and comments.
 extension LessonParser {
   mutating func dialogue(_ range: Range<Int>) -> ConsoleBlock {

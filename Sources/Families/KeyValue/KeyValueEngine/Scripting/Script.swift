@@ -16,6 +16,8 @@ struct ScriptFlags: OptionSet, Sendable {
   ]
 
   static func flag(named name: String) -> ScriptFlags? { names.first { $0.name == name }?.flag }
+
+  var names: [String] { Self.names.filter { contains($0.flag) }.map(\.name) }
 }
 
 /// A script that EVALSHA finds by its digest.

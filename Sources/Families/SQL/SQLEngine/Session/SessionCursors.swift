@@ -44,7 +44,7 @@ final class SessionCursors {
       }
     }
     if let lock = statement.query.locking.first {
-      let word = lock.strength.words
+      let word = lock.strength.rowLock.words
       if statement.isHeld {
         throw .sql(
           "0A000", "DECLARE CURSOR WITH HOLD ... \(word) is not supported",

@@ -20,7 +20,7 @@ struct PlannedWrite {
       })
     else { return nil }
     if statement.isQuery, let strength = binder.firstRowLockStrength {
-      command = "SELECT \(strength.words)"
+      command = "SELECT \(strength.rowLock.words)"
     } else {
       command = statement.words
     }
