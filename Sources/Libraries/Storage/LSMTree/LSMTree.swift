@@ -31,7 +31,7 @@ public final class LSMTree {
   public internal(set) var events: EventLog<StorageEvent>
   /// What recovery found in the tree's own log.
   public internal(set) var recovery = LogRecovery()
-  /// What the last ``get(_:_:)`` or ``entry(for:_:)`` touched.
+  /// What the last ``get(_:_:)`` touched.
   public internal(set) var lastReadPath = ReadPath()
   /// Counts and bytes of all writes since the tree was opened.
   public internal(set) var writeCounters = WriteCounters()
