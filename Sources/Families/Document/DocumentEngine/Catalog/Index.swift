@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// An index with its keys.
 struct Index {
   let definition: IndexDefinition
@@ -64,7 +62,6 @@ struct KeyList {
   var arrayFields: UInt64 = 0
 
   var count: Int { ends.count }
-  var isEmpty: Bool { ends.isEmpty }
   var hasArrays: Bool { arrayFields != 0 }
 
   mutating func clear() {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Where the values of a keyspace live, and the count of what they take.
 ///
 /// A value here is memory behind a pointer with one owner: Swift's arrays and classes cost a
@@ -29,9 +27,6 @@ struct Heap {
     counter.pointee -= Self.chunkSize(of: size)
     memory.deallocate()
   }
-
-  /// Counts memory that lives elsewhere (Swift arrays) as this keyspace's; negative to take it off.
-  func note(_ delta: Int) { counter.pointee += delta }
 
   /// What the allocator takes for a request: 8 bytes of header, multiples of 16, at least 32.
   static func chunkSize(of size: Int) -> Int { max(32, (size + 23) & ~15) }

@@ -1,5 +1,4 @@
 import CLua
-import EngineAPI
 
 /// The words of a command that a script calls. Strings stay where the script has put them.
 struct ScriptWords {
@@ -7,7 +6,6 @@ struct ScriptWords {
   private var capacity = 32
   /// Numbers as texts.
   private var digits = ScriptBytes()
-  private static let digitCountMax = 32
 
   init() { words = .allocate(capacity: capacity) }
 

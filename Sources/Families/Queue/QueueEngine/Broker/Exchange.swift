@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Where messages are published to: it keeps none, and passes each on by its bindings.
 final class Exchange {
   /// How a message's way is found.
@@ -35,8 +33,6 @@ final class Exchange {
   var routingMark = 0
   /// How many messages came in, for views.
   var publishedCount = 0
-  /// How many of them no queue took.
-  var unroutedCount = 0
 
   init(
     name: String, kind: Kind, isDelayed: Bool = false, isDurable: Bool, isAutoDelete: Bool = false,

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// One conversation within a connection: its consumers, and what they have not settled.
 final class Channel {
   /// The session that speaks through it.
@@ -31,7 +29,6 @@ final class Channel {
   /// Its connection is closing, so its consumers get no more messages.
   var isClosing = false
   var hasTimer = false
-  private var madeNameCount = 0
 
   init(session: String, number: Int, connection: Connection) {
     self.session = session

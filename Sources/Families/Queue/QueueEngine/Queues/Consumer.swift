@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Somebody who is handed messages of a queue as they come.
 final class Consumer {
   let tag: String
@@ -50,8 +48,6 @@ final class Consumer {
 struct ConsumerRing {
   /// Highest priority first, and no level is empty.
   private var levels: [(priority: Int, consumers: Deque<Consumer>)] = []
-
-  var isEmpty: Bool { levels.isEmpty }
 
   var first: Consumer? { levels.first?.consumers.first }
 

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Something that a statement does to the broker. The changes of one statement are one record of
 /// the broker's log, so all of them are on the disk or none is.
 enum Change: Equatable, Sendable {
@@ -66,10 +64,5 @@ struct ChangeSet {
   mutating func add(_ topic: StreamTopic, _ record: Change.TopicRecord) {
     newTopics[topic.number] = topic
     changes.append(.topicCreated(record))
-  }
-
-  mutating func append(_ other: ChangeSet) {
-    changes += other.changes
-    newTopics.merge(other.newTopics) { first, _ in first }
   }
 }

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// What rows must fulfil beside being where they were looked for.
 struct RowFilter {
   enum Condition {
@@ -21,14 +19,6 @@ struct RowFilter {
 
   func passes(_ view: RowView) -> Bool {
     conditions.allSatisfy { Self.holds($0, view) }
-  }
-
-  /// Only the conditions on columns that a whole partition shares.
-  func partitionFilter(of table: TableSchema) -> RowFilter {
-    RowFilter(
-      conditions: conditions.filter {
-        $0.slot < table.partitionCount || table.columns[$0.slot].isStatic
-      })
   }
 
   private static func holds(_ condition: Condition, _ view: RowView) -> Bool {

@@ -1,5 +1,3 @@
-import EngineAPI
-
 /// Makes a ``PlanTree`` of a plan: folds what PostgreSQL has no node for into the node below, adds
 /// the nodes that it has and this engine has not, and puts all conditions into words.
 ///
@@ -124,7 +122,7 @@ final class PlanTreeBuilder {
     let target = detail.target
     let top = folded.top?.facts ?? node.facts
     return PlanTree(
-      name: scribe.name, joinKind: detail.join.map(Self.word), strategy: scribe.strategy,
+      name: scribe.name, joinKind: detail.join.map(\.word), strategy: scribe.strategy,
       index: detail.index?.name, isBackward: detail.index?.isBackward ?? false,
       relation: target?.name, schema: schema(of: target),
       alias: names.alias(of: node) ?? target?.alias,
@@ -136,17 +134,6 @@ final class PlanTreeBuilder {
       outputs: self.words(for: outputs, of: node),
       conditionText: scribe.conditionText, conditionCount: scribe.conditionCount,
       children: subplans.initial + children + subplans.others)
-  }
-
-  private static func word(_ kind: JoinNode.Kind) -> String {
-    switch kind {
-    case .inner: "Inner"
-    case .left: "Left"
-    case .right: "Right"
-    case .full: "Full"
-    case .semi: "Semi"
-    case .anti: "Anti"
-    }
   }
 
   private func schema(of target: NodeDetail.Target?) -> String? {
