@@ -161,7 +161,7 @@ let libraries: [Target] = [
   module(
     "Libraries/JavaScript", uses: ["DateTime", "EngineAPI", "RegularExpressions", "UnicodeText"]),
   module("Libraries/RegularExpressions", uses: ["CPCRE2", "EngineAPI"]),
-  module("Libraries/Storage", uses: ["Compression", "Containers", "EngineAPI"]),
+  module("Libraries/Storage", uses: ["Compression", "Containers", "Core", "EngineAPI"]),
   module("Libraries/TextAnalysis", uses: ["CStemmer", "Core", "UnicodeText"], library: "stemmer"),
   module("Libraries/UnicodeText", uses: ["CUTF8Proc"]),
 ]
@@ -209,8 +209,8 @@ let interface: [Target] = [
   module("Interface/ImportExport", uses: ["Compression", "DataFormats", "DateTime", "EngineAPI"]),
   module(
     "Interface/Lessons",
-    uses: ["DataFormats", "EngineAPI", "EngineHost", "Rendering", "Shell", "Workbench"]),
-  module("Interface/LineEditor", uses: ["CEdit", "EngineAPI"]),
+    uses: ["Core", "DataFormats", "EngineAPI", "EngineHost", "Rendering", "Shell", "Workbench"]),
+  module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI"]),
   module("Interface/Rendering", uses: ["DataFormats", "DateTime", "EngineAPI"]),
   module("Interface/Samples", uses: ["EngineAPI"]),
   module(
