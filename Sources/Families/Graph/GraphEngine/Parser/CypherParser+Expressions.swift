@@ -88,7 +88,7 @@ extension CypherParser {
     }
   }
 
-  /// Behind `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`.
+  /// After `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`.
   private mutating func isPredicate(_ operand: Expression, from start: Int) throws(EngineError)
     -> Expression
   {
