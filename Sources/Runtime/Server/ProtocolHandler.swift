@@ -1,11 +1,10 @@
 import EngineAPI
 import Workbench
 
-/// One client's side of a protocol, without its socket: bytes come in, bytes go out.
+/// The server side of a wire protocol for one connection. It reads and writes bytes, not sockets.
 ///
-/// A dialogue is asked again with the same bytes until it says that it has used them. It is not
-/// asked while a statement of its client waits, unless it says that it can do several things at
-/// once.
+/// A handler is given the same input again until it reports that it has consumed it. It is not
+/// called while a statement of its client is waiting, unless it sets ``isConcurrent``.
 public protocol ProtocolHandler: AnyObject {
   /// - Parameter connection: owns the dialogue and outlives it.
   init(_ connection: Connection)

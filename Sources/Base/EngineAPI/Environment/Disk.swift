@@ -1,9 +1,8 @@
-/// A folder of files: the one door through which an engine keeps anything.
+/// A flat folder of files, and an engine's only persistent storage.
 ///
-/// Names are flat (no `/`). A change of names (create, rename, remove) is durable only after
-/// ``syncNames()``, a change of content only after ``DiskFile/sync()``, as POSIX promises and no
-/// more. Three disks exist: the real one (`loupe`), one in memory that can lose power, and one that
-/// fails on purpose (tests).
+/// Names contain no `/`. As in POSIX, creating, renaming or removing a file is durable only after
+/// ``syncNames()``, and a write only after ``DiskFile/sync()``. The implementations are the real
+/// disk, ``MemoryDisk``, which can simulate a crash, and a disk for tests that injects failures.
 public protocol Disk: AnyObject {
   /// The names of all files, sorted by their bytes.
   func names() throws(DiskError) -> [String]

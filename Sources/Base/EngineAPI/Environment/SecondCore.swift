@@ -1,7 +1,7 @@
-/// A processor beside the one that runs the engines, handed in as the clock is.
+/// A second processor core for parallel scans. Like the clock, it is passed to the engine.
 ///
-/// It is given work that needs values alone and gives a value. So no answer tells which core has
-/// done the work, or when, and an engine without a second core answers the same.
+/// It runs only pure functions of values, so results do not depend on which core did the work or
+/// when, and they are the same without a second core.
 public protocol SecondCore: AnyObject {
   /// Offers work whose result will be wanted soon.
   /// - Returns: a function that gives the result, and does the work itself if that has not begun.

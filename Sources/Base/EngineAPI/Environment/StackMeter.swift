@@ -1,8 +1,8 @@
-/// How far the stack has grown since a statement began, and whether it may grow on.
+/// Measures how far the stack has grown since a statement began, to prevent a stack overflow.
 ///
-/// Whoever goes down a tree that a user wrote asks at every level, so that the depth of a statement
-/// is bounded by the stack that there is, not by a guess of what a level takes. Those who go down
-/// the same tree with less on the stack, as the release of its memory does, need not ask.
+/// Code that recurses over a user's input checks it at every level, so nesting is limited by the
+/// actual stack rather than by an estimate of the frame size. Code that walks the same tree with
+/// smaller frames, such as its deallocation, needs no check.
 public struct StackMeter: Sendable {
   private let base: UInt
   private let sizeBytes: UInt

@@ -1,4 +1,4 @@
-/// One running database of a family: what its sessions share. Single-owner and synchronous.
+/// One running database: the state that its sessions share. It is synchronous and has one owner.
 public protocol Engine: AnyObject {
   /// Opens a conversation. A name is used by one open session at a time.
   /// - Throws: if there can be no more of them, or this one is not let in.

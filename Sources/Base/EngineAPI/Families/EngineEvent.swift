@@ -1,4 +1,4 @@
-/// What happened in an engine that nobody asked for just then.
+/// An event that is not the immediate result of a statement, such as the end of a lock wait.
 public enum EngineEvent {
   /// A statement that had to wait has its answer.
   case finished(FinishedWait)

@@ -1,5 +1,5 @@
-/// How a session moves data between files, which no engine opens, and what it holds. Everything
-/// here may be left out.
+/// A session's support for importing and exporting rows. The engine opens no files itself. Every
+/// member has a default implementation.
 public protocol ImportExportSupport: AnyObject {
   /// What `\copy TEXT` means: which statement moves data, and between it and which file. nil if the
   /// family has no such statement.

@@ -1,5 +1,4 @@
-/// What a prompt can offer when a family has said no more than its manual does: the names of
-/// commands, their syntax in grey, and their colour.
+/// Completion, syntax hints and highlighting that are derived from a family's manual.
 ///
 ///     var prompting: (any Prompting)? { ManualPrompt(manual) }
 public final class ManualPrompt: Prompting {

@@ -1,5 +1,5 @@
-/// What drivers ask a session beside its statements, where the system's own protocol prepares
-/// statements and carries values in binary (sql). Nothing here changes data, so no journal has it.
+/// A session's support for a protocol with prepared statements and binary values (sql). No member
+/// changes data, so calls are not journaled.
 public protocol Preparing: AnyObject {
   /// Where the statements of a text stand, without what ends them.
   /// - Throws: if one of several is wrong by its form: then none is to be run.

@@ -1,4 +1,4 @@
-/// What a session offers to a person at the prompt. Everything here may be left out.
+/// Completion, hints and highlighting at the prompt. Every member has a default implementation.
 public protocol Prompting: AnyObject {
   /// What the prompt shows of the conversation's state behind the family's name: `[3]`, `(TX)`, or
   /// nothing.

@@ -1,8 +1,7 @@
-/// A session whose statements say themselves how many nodes must have what they write, as MongoDB's
+/// A session whose statements can say how many replicas must acknowledge a write, as MongoDB's
 /// write concern and Kafka's `acks` do.
 ///
-/// An engine knows of no other nodes but what it is told here. It passes on what was asked for, and
-/// a cluster that runs it sees to that.
+/// The engine only reports the requirement, and the cluster that runs the engine enforces it.
 public protocol Replicable: AnyObject {
   /// What the last statement asked for; nil where it leaves that to the cluster.
   var replicationDemand: ReplicationDemand? { get }

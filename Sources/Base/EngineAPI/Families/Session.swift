@@ -6,6 +6,9 @@
 /// (prepared statements for drivers).
 public protocol Session: AnyObject {
   var name: String { get }
+
+  // MARK: - Running statements
+
   /// Finds the first statement in a text.
   /// - Parameter isAtEnd: no more text will follow, so what is there must do.
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent
@@ -25,10 +28,16 @@ public protocol Session: AnyObject {
   /// caches. Nothing changes.
   /// - Returns: how many bytes it has looked at, or need not hear of again.
   func prefetch(_ text: Span<UInt8>) -> Int
+
+  // MARK: - Ending
+
   /// Gives up the wait that the last statement is in (Ctrl-C, a closed connection).
   func cancelWait()
-  /// Ends the conversation: rolls back, unsubscribes, unblocks.
+  /// Ends the session: rolls back, unsubscribes, unblocks.
   func close()
+
+  // MARK: - Restoring a session after `\undo`
+
   /// Statements that bring a new session to this one's state (database, protocol, subscriptions);
   /// nil while there is state that neither they nor ``savedState`` can bring back (an open
   /// transaction).
@@ -38,10 +47,16 @@ public protocol Session: AnyObject {
   var savedState: [UInt8] { get }
   /// Takes up what ``savedState`` gave; called on a new session, behind its preamble.
   func restore(_ savedState: [UInt8]) throws(EngineError)
+
+  // MARK: - Explaining statements
+
   /// The path that the last statement took; nil before the first, and in a family that has none.
   func why() -> (any Snapshot)?
   /// Why the last statement was refused; nil where the family has no more to say than the error.
   func whyRefused() -> (any Snapshot)?
+
+  // MARK: - Optional features
+
   /// What serves the prompt; nil if nothing does.
   var prompting: (any Prompting)? { get }
   /// What moves data in and out; nil if nothing does.

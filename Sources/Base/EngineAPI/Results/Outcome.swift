@@ -1,6 +1,6 @@
-/// What a statement answers. Closed: renderers and the pipe protocol switch over it.
+/// The result of a statement. Renderers and the pipe protocol switch over all cases.
 ///
-/// Large cases lie elsewhere, as an outcome is handed on through many calls.
+/// Large cases are stored indirectly, because an outcome is passed through many calls.
 public enum Outcome {
   /// A command tag (`CREATE TABLE`) and what the engine remarked on the way.
   case tag(String, notices: [String])
