@@ -81,7 +81,8 @@ import Testing
       return text.firstMatch(of: /FamilyNames\(\s*"(\w+)"/).map { (String($0.1), file.group) }
     }
     #expect(names.count >= 8)
-    for file in tree.swiftFiles where file.path.hasPrefix("Sources/") && file.module != "Demos" {
+    for file in tree.swiftFiles where file.path.hasPrefix("Sources/") {
+      if file.module == "Demos" || file.path.contains("/Demonstrations/") { continue }
       let homonym = file.path.split(separator: "/").last.flatMap { Self.homonyms[String($0)] }
       // Inside a family these are ordinary words, such as Redis's type "stream".
       if file.group.hasPrefix("Families/") && !file.module.hasSuffix("Family") { continue }

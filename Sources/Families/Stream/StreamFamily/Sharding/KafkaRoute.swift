@@ -48,7 +48,7 @@ struct KafkaRoute {
   }
 
   private func broadcast() throws(EngineError) -> Outcome {
-    client.route.reason = "all brokers have to know it"
+    client.route.reason = "it applies to every broker"
     let answers = try router.run(
       ClientStatement(request: request), at: cluster.serving, client, cluster)
     try router.prepare(cluster)
@@ -193,7 +193,7 @@ struct KafkaRoute {
 
   /// Each broker counts producer IDs by itself, so all of them advance to one that none has used.
   private func allocateProducerID() throws(EngineError) -> Outcome {
-    client.route.reason = "all brokers have to know it"
+    client.route.reason = "it applies to every broker"
     var responses: [MessageFields] = []
     for node in cluster.serving { responses.append(try response(try run(request, at: node))) }
     if let failed = responses.first(where: { $0.integer("error") != 0 }) { return outcome(failed) }

@@ -43,7 +43,7 @@ final class StreamRouter: ShardRouter {
     guard Self.broadcast.contains(kind) else {
       throw Self.unsupported(command.name == nil ? statement.words.first ?? "" : kind)
     }
-    client.route.reason = "all brokers have to know it"
+    client.route.reason = "it applies to every broker"
     let answers = try run(statement, at: cluster.serving, client, cluster)
     if kind == "set" {
       let names = [command.subject] + command.optionNames
