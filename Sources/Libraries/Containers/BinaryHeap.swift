@@ -7,6 +7,7 @@
 ///
 /// **Source:** J. W. J. Williams, "Algorithm 232: Heapsort", 1964.
 public struct BinaryHeap<Order: HeapOrder> {
+  /// The type that the order compares.
   public typealias Element = Order.Element
 
   public let order: Order

@@ -22,6 +22,7 @@ public struct DateScanner: Sendable {
 
   public var isAtDigit: Bool { ASCII.isDigit(peek()) }
   public var isAtSign: Bool { isAt("+") || isAt("-") }
+  /// Whether the next byte is this ASCII character.
   public func isAt(_ character: Unicode.Scalar) -> Bool {
     !isAtEnd && bytes[offset] == character.value
   }

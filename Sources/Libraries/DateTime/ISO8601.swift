@@ -7,6 +7,7 @@ import Core
 /// describe. The parser stops before the time zone, because zone names differ as well; use
 /// ``DateScanner/utcOffset(hourMax:allowsSeconds:)`` for a numeric one.
 public struct ISO8601: Sendable {
+  /// The forms that a dialect accepts.
   public struct Options: OptionSet, Sendable {
     public let rawValue: UInt16
     public init(rawValue: UInt16) { self.rawValue = rawValue }
@@ -70,6 +71,7 @@ public struct ISO8601: Sendable {
     return fields
   }
 
+  /// Reads a date; nil if it is malformed.
   public func date(_ scanner: inout DateScanner) -> DateFields? {
     guard let digits = scanner.isAtSign ? signedYearDigits : yearDigits else { return nil }
     let sign = scanner.sign()
@@ -98,6 +100,7 @@ public struct ISO8601: Sendable {
     return fields
   }
 
+  /// Reads a time of day; nil if it is malformed.
   public func time(_ scanner: inout DateScanner) -> DateFields? {
     var fields = DateFields()
     return readTime(&scanner, into: &fields) ? fields : nil

@@ -10,9 +10,12 @@ import Core
 /// The caller adds up the components, because databases differ in the units that they allow, in
 /// their ranges, and in how they distribute a fraction.
 public struct ISODuration: Sendable {
+  /// The unit of a component.
   public enum Unit: Sendable { case year, month, week, day, hour, minute, second }
+  /// Why a text is not a duration.
   public enum Failure: Sendable { case syntax, overflow }
 
+  /// One number with its unit, such as `3D`.
   public struct Component: Sendable {
     public let unit: Unit
     public let value: Double
@@ -22,6 +25,7 @@ public struct ISODuration: Sendable {
     public let hasDesignator: Bool
   }
 
+  /// The forms that a dialect accepts.
   public struct Options: OptionSet, Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }

@@ -59,6 +59,7 @@ extension WriteAheadLog {
     try sync()
   }
 
+  /// Writes the buffer, without a sync, once it has reached the policy's limit.
   public func writeIfBufferIsFull() throws(StorageError) {
     if bufferedSizeBytes >= policy.bufferSizeBytesMax { try write() }
   }
