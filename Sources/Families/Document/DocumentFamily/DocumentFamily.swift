@@ -7,17 +7,18 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let documentFamily: Family =
+public var documentFamily: Family {
   documentEngineFamily
-  .adding { mongoWire }
-  .adding { ReplicationSupport.mongoDB }
-  .adding { ShardingSupport { DocumentRouter(by: $0) } }
-  .adding { DocumentSample() as any SampleWriter }
-  .adding {
-    ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
-  }
-  .adding { shellSupport }
-  .adding { faultSupport }
+    .adding { mongoWire }
+    .adding { ReplicationSupport.mongoDB }
+    .adding { ShardingSupport { DocumentRouter(by: $0) } }
+    .adding { DocumentSample() as any SampleWriter }
+    .adding {
+      ChangeCaptureSupport(sources: { [CollectionSource(table: $0)] }, target: DocumentTarget())
+    }
+    .adding { shellSupport }
+    .adding { faultSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -6,13 +6,14 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let graphFamily: Family =
+public var graphFamily: Family {
   graphEngineFamily
-  .adding { boltWire }
-  .adding { ReplicationSupport.neo4j }
-  .adding { GraphSample() as any SampleWriter }
-  .adding { shellSupport }
-  .adding { faultSupport }
+    .adding { boltWire }
+    .adding { ReplicationSupport.neo4j }
+    .adding { GraphSample() as any SampleWriter }
+    .adding { shellSupport }
+    .adding { faultSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -7,16 +7,17 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let keyValueFamily: Family =
+public var keyValueFamily: Family {
   keyValueEngineFamily
-  .adding { respWire }
-  .adding { ReplicationSupport.redis }
-  .adding { LeaderlessSupport.redis }
-  .adding { ShardingSupport { _ in KeyValueRouter() } }
-  .adding { KeyValueSample() as any SampleWriter }
-  .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
-  .adding { shellSupport }
-  .adding { faultSupport }
+    .adding { respWire }
+    .adding { ReplicationSupport.redis }
+    .adding { LeaderlessSupport.redis }
+    .adding { ShardingSupport { _ in KeyValueRouter() } }
+    .adding { KeyValueSample() as any SampleWriter }
+    .adding { ChangeCaptureSupport(target: KeyValueTarget()) }
+    .adding { shellSupport }
+    .adding { faultSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -6,12 +6,13 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let queueFamily: Family =
+public var queueFamily: Family {
   queueEngineFamily
-  .adding { amqpWire }
-  .adding { ReplicationSupport.rabbitMQ }
-  .adding { QueueSample() as any SampleWriter }
-  .adding { shellSupport }
+    .adding { amqpWire }
+    .adding { ReplicationSupport.rabbitMQ }
+    .adding { QueueSample() as any SampleWriter }
+    .adding { shellSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -7,15 +7,16 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let sqlFamily: Family =
+public var sqlFamily: Family {
   sqlEngineFamily
-  .adding { postgresWire }
-  .adding { ReplicationSupport.postgres }
-  .adding { ShardingSupport { SQLRouter(by: $0) } }
-  .adding { SQLSample() as any SampleWriter }
-  .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
-  .adding { shellSupport }
-  .adding { faultSupport }
+    .adding { postgresWire }
+    .adding { ReplicationSupport.postgres }
+    .adding { ShardingSupport { SQLRouter(by: $0) } }
+    .adding { SQLSample() as any SampleWriter }
+    .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
+    .adding { shellSupport }
+    .adding { faultSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -6,12 +6,13 @@ import SearchEngine
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let searchFamily: Family =
+public var searchFamily: Family {
   searchEngineFamily
-  .adding { httpWire }
-  .adding { SearchSample() as any SampleWriter }
-  .adding { ChangeCaptureSupport(target: SearchTarget()) }
-  .adding { shellSupport }
+    .adding { httpWire }
+    .adding { SearchSample() as any SampleWriter }
+    .adding { ChangeCaptureSupport(target: SearchTarget()) }
+    .adding { shellSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

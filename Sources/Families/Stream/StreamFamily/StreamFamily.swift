@@ -7,14 +7,15 @@ import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let streamFamily: Family =
+public var streamFamily: Family {
   streamEngineFamily
-  .adding { kafkaWire }
-  .adding { ReplicationSupport.kafka }
-  .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
-  .adding { StreamSample() as any SampleWriter }
-  .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
-  .adding { shellSupport }
+    .adding { kafkaWire }
+    .adding { ReplicationSupport.kafka }
+    .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
+    .adding { StreamSample() as any SampleWriter }
+    .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }
+    .adding { shellSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()

@@ -7,15 +7,16 @@ import WideColumnEngine
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
-public let wideColumnFamily: Family =
+public var wideColumnFamily: Family {
   wideColumnEngineFamily
-  .adding { cqlWire }
-  .adding { ReplicationSupport.cassandra }
-  .adding { LeaderlessSupport.cassandra }
-  .adding { WideColumnSample() as any SampleWriter }
-  .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
-  .adding { shellSupport }
-  .adding { faultSupport }
+    .adding { cqlWire }
+    .adding { ReplicationSupport.cassandra }
+    .adding { LeaderlessSupport.cassandra }
+    .adding { WideColumnSample() as any SampleWriter }
+    .adding { ChangeCaptureSupport(target: WideColumnTarget()) }
+    .adding { shellSupport }
+    .adding { faultSupport }
+}
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
