@@ -19,7 +19,8 @@ let package = Package(
     .executableTarget(
       name: "ClusterBench",
       dependencies: [
-        .product(name: "Simulation", package: "loupe"), .product(name: "EngineAPI", package: "loupe"),
+        .product(name: "Simulation", package: "loupe"),
+        .product(name: "EngineAPI", package: "loupe"),
       ], swiftSettings: rules),
   ]
 )

@@ -10,7 +10,8 @@ enum ImportRules {
 
   /// The system modules and C wrappers that a module may import.
   private static let outside: [String: [String]] = [
-    "EngineAPI": ["Synchronization"], "DateTime": ["Synchronization"], "Compression": ["CCompression"],
+    "EngineAPI": ["Synchronization"], "DateTime": ["Synchronization"],
+    "Compression": ["CCompression"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
     "KeyValueEngine": ["CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
     "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],

@@ -130,7 +130,8 @@ private let cases = [
     let spans = layout.rows[0].spans.map { "\($0.style):\($0.text)" }
     let expected = [
       "prompt:> ", "token(EngineAPI.Token.Kind.keyword):select", "plain: ",
-      "token(EngineAPI.Token.Kind.string):'ü'", "plain: ", "token(EngineAPI.Token.Kind.keyword):from",
+      "token(EngineAPI.Token.Kind.string):'ü'", "plain: ",
+      "token(EngineAPI.Token.Kind.keyword):from",
       "plain: aaa", "chip:▣ 3 bytes", "match:cc", "plain:c",
     ]
     check(spans, Case(name: "spans", text: "", width: 60, rows: expected))
