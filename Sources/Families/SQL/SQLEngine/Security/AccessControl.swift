@@ -146,13 +146,13 @@ struct AccessControl {
     return accessRules(of: object)?.owner ?? Role.superuserID
   }
 
-  /// As whom a SECURITY DEFINER function runs, and whoever has all of a role's privileges acts.
+  /// Whether the current role is a superuser or has the privileges of the object's owner.
   func owns(_ object: CatalogObject) -> Bool {
     session.roles.isSuperuser
       || session.roles.rolesHeld(by: session.roles.current.id).contains(owner(of: object.id))
   }
 
-  /// Only the owner, and whoever has its privileges, may change or drop a thing.
+  /// Only a role with the owner's privileges may alter or drop an object.
   /// - Parameter word: how the error calls it; nil for what it is.
   func requireOwner(of object: CatalogObject, as word: String? = nil) throws(EngineError) {
     guard !owns(object) else { return }
@@ -175,7 +175,7 @@ struct AccessControl {
     guard isGrantedByColumn else { throw denied(.relation(relation)) }
   }
 
-  /// Who reads what a view reads: its owner, or whoever asks if it says `security_invoker`.
+  /// The role that reads a view's tables: its owner, or the caller with `security_invoker`.
   func actingRole(within view: Relation) -> ObjectID? {
     let isInvoker = view.options.contains { option in
       ["true", "on", "yes", "1", "t", "y"].contains { option == "security_invoker=" + $0 }
@@ -183,8 +183,8 @@ struct AccessControl {
     return isInvoker ? nil : owner(of: view.id)
   }
 
-  /// `ann=arwdDxt/ann`, `bob=r*/ann`, `=r/ann`: who has what, from whom, and `*` for what he may
-  /// hand on.
+  /// `ann=arwdDxt/ann`, `bob=r*/ann`, `=r/ann`: grantee, privileges and grantor. `*` marks a
+  /// privilege with the grant option.
   /// - Parameter column: nil for the object as a whole.
   /// - Returns: nil if nobody has said anything.
   func accessList(of object: CatalogObject, column: Int? = nil) -> [String]? {

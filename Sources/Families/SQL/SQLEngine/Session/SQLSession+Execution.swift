@@ -321,7 +321,7 @@ extension SQLSession {
     if settings.timeoutMilliseconds > 0 { evaluation.budget.stopTimer() }
   }
 
-  /// The types of a statement's parameters, where whoever sent it has told them.
+  /// The types of a statement's parameters, where the client specified them.
   func parameterTypes(of values: [SQLValue]) -> [SQLType?] {
     guard let types = run?.driven?.types, types.count == values.count else {
       return Array(repeating: nil, count: values.count)

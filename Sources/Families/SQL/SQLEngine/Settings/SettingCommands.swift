@@ -84,7 +84,7 @@ struct SettingCommands {
     case .variable(let name): try change(name.text.lowercased(), [], isLocal: false)
     case .all:
       var fresh = Settings()
-      // Where the session is connected, and as whom it acts, is no matter of taste.
+      // A reset keeps the session's database and role.
       for key in Self.identitySettings {
         if let value = session.settings.values[key] { fresh.put(key, value, isLocal: false) }
       }

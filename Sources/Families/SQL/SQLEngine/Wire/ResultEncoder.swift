@@ -22,7 +22,7 @@ struct ResultEncoder {
       name, type: session.access.displayName(of: type), kind: kind(of: type), numbers: numbers)
   }
 
-  /// A value of a result that is not null, as whoever asked wants it.
+  /// Encodes a non-null result value in the format that the client requested.
   func cell(_ value: SQLValue, _ type: SQLType, at column: Int, _ forms: ResultForms?)
     throws(EngineError) -> [UInt8]
   {

@@ -134,7 +134,7 @@ final class SQLRouter: ShardRouter {
     return tables
   }
 
-  /// Whoever asks one shard may look, and change nothing.
+  /// A client connected directly to a shard can only read.
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
     throws(EngineError)
   {

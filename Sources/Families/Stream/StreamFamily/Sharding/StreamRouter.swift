@@ -120,7 +120,7 @@ final class StreamRouter: ShardRouter {
 
   // Answers.
 
-  /// Records of all brokers. Who waits for some waits no longer if another one had any.
+  /// Reads from all brokers. The read does not wait if any broker returned records.
   private func read(
     _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
@@ -206,7 +206,7 @@ final class StreamRouter: ShardRouter {
 
   // Partitions.
 
-  /// The broker of a partition: whoever has the fewest, when it is first asked for.
+  /// The broker of a partition. On first use, it goes to the broker with the fewest partitions.
   func owner(of name: String, _ cluster: ShardedEngine) throws(EngineError) -> Int {
     if let node = cluster.map.places[name] { return node }
     let counts = cluster.serving.map { node in
