@@ -26,6 +26,7 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     case (.light, .warning): "1;38;5;130"
     case (.light, .bad): "38;5;160"
     case (.light, .accent): "1;38;5;25"
+    default: ""
     }
   }
 

@@ -13,8 +13,16 @@ public indirect enum Figure: Equatable, Sendable {
   case stack([Figure])
   /// A line of words.
   case text(String)
+  /// Labeled lines. The labels form a column, and the texts wrap beside them.
+  case notes([FigureNote])
+  /// Left to right at their natural widths, or one under the other if they do not fit.
+  case beside([Figure])
+  /// Columns of equal width with a rule between them.
+  case columns([Figure])
+  /// Nodes on a circle.
+  case circle(FigureRing)
 
-  /// A titled view. `\view` prints ≤ 78 columns and ≤ 18 rows of it.
+  /// A titled view.
   public struct Panel: Equatable, Sendable {
     /// What is shown, after the family: `wal`.
     public var title: String
@@ -26,62 +34,59 @@ public indirect enum Figure: Equatable, Sendable {
     /// What follows from the state, without the leading `so: `:
     /// `if the power fails now, T8 is lost`.
     public var consequence: String
+    /// The keys that work while the view's pane has the focus.
+    public var keys: [Key]
+    /// Names of nodes, sessions or consumers. Each gets its color wherever it appears as a word.
+    public var actors: [String]
 
     /// - Parameter claim: what the snapshot says; nil if the view only lists.
     public init(
-      title: String, subject: String, facts: [String] = [], body: Figure, claim: Claim?
+      title: String, subject: String, facts: [String] = [], body: Figure, claim: Claim?,
+      keys: [Key] = [], actors: [String] = []
     ) {
       self.title = title
       self.subject = subject
       self.facts = facts
       self.body = body
       consequence = claim?.words ?? ""
+      self.keys = keys
+      self.actors = actors
     }
   }
 
-  /// A cell's part in the meaning; colour only repeats what a glyph or a word says.
-  public enum Role: String, Sendable {
+  /// A key of a pane. Pressing it types a command or statement at the prompt.
+  public struct Key: Equatable, Sendable {
+    /// In a command, this stands for the selected row's ``FigureTable/Row/item``.
+    public static let selection = "{}"
+
+    public var character: Character
+    /// A word or two for the key line: `stop node`.
+    public var label: String
+    public var command: String
+    /// The command is left at the prompt for the user to finish, instead of being run.
+    public var isDraft: Bool
+
+    public init(_ character: Character, _ label: String, _ command: String, isDraft: Bool = false) {
+      self.character = character
+      self.label = label
+      self.command = command
+      self.isDraft = isDraft
+    }
+  }
+
+  /// What a piece of text means. Color only repeats what a symbol or a word already says.
+  public enum Role: String, Sendable, CaseIterable {
     case plain, good, warning, bad, dim, accent
-  }
-}
+    case actor1, actor2, actor3, actor4, actor5, actor6
 
-/// Rows and columns. The first column names the row, so that a change can be told from a new row.
-public struct FigureTable: Equatable, Sendable {
-  /// The head of a column.
-  public struct Heading: Equatable, Sendable {
-    public var title: String
-    public var alignsRight: Bool
-
-    public init(_ title: String, alignsRight: Bool = false) {
-      self.title = title
-      self.alignsRight = alignsRight
+    /// The color of a node or session. It depends only on the name, so it is the same in every
+    /// view: `n1`, `c1` and `A` have the first, and `n2`, `c2` and `B` the second.
+    public static func actor(_ name: String) -> Role {
+      let roles: [Role] = [.actor1, .actor2, .actor3, .actor4, .actor5, .actor6]
+      let digits = String(name.reversed().prefix { $0.isASCII && $0.isNumber }.prefix(6).reversed())
+      let number = Int(digits) ?? Int(name.utf8.first ?? 1) % 32
+      return roles[(number + roles.count - 1) % roles.count]
     }
-  }
-
-  /// One line, with a cell for each heading.
-  public struct Row: Equatable, Sendable {
-    public var cells: [String]
-    public var role: Figure.Role
-
-    public init(_ cells: [String], role: Figure.Role = .plain) {
-      self.cells = cells
-      self.role = role
-    }
-  }
-
-  public var headings: [Heading]
-  public var rows: [Row]
-  /// How many rows were left out, and which: `older records`. A renderer says so under the table.
-  public var omittedCount: Int
-  public var omittedWhat: String
-
-  public init(
-    _ headings: [Heading], rows: [Row], omittedCount: Int = 0, omittedWhat: String = "rows"
-  ) {
-    self.headings = headings
-    self.rows = rows
-    self.omittedCount = omittedCount
-    self.omittedWhat = omittedWhat
   }
 }
 
@@ -95,34 +100,6 @@ public struct FigureTree: Equatable, Sendable {
     self.label = label
     self.role = role
     self.children = children
-  }
-}
-
-/// One horizontal lane of a timeline: marks and stretches at places `0 ... 1`.
-public struct Lane: Equatable, Sendable {
-  /// A point or a stretch of a lane.
-  public struct Mark: Equatable, Sendable {
-    /// From the left end (0) to the right end (1).
-    public var start: Double
-    /// Equal to `start` for a point.
-    public var end: Double
-    public var label: String
-    public var role: Figure.Role
-
-    public init(from start: Double, to end: Double, label: String, role: Figure.Role = .plain) {
-      self.start = start
-      self.end = end
-      self.label = label
-      self.role = role
-    }
-  }
-
-  public var name: String
-  public var marks: [Mark]
-
-  public init(_ name: String, marks: [Mark]) {
-    self.name = name
-    self.marks = marks
   }
 }
 

@@ -42,6 +42,7 @@ struct FigureRenderer {
     case .bars(let bars): lines = self.lines(of: bars)
     case .stack(let figures): lines = figures.flatMap { self.lines(of: $0) }
     case .text(let text): lines = wrapped(text)
+    default: lines = []
     }
     return lines.map { fitting($0) }
   }

@@ -88,6 +88,7 @@ public final class Console {
 
   public internal(set) var renderer: Renderer
   let last = LastAnswer()
+  var player = Player()
   var watch = Watch() { didSet { noteExtras() } }
   var recorder: Recorder? { didSet { noteExtras() } }
   /// A file of `\record` does not hold everything.

@@ -8,6 +8,7 @@ package struct NodeSnapshot: Snapshot, CustomReflectable {
   package init(_ base: any Snapshot, of node: String) { (self.base, self.node) = (base, node) }
 
   package var claim: Claim? { base.claim }
+  package var playback: Playback? { base.playback }
 
   /// `--json` has the same members as on one node.
   package var customMirror: Mirror { Mirror(reflecting: base) }

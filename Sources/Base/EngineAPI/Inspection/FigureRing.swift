@@ -1,0 +1,31 @@
+/// A token ring drawn as a circle. Positions are fractions of a turn, clockwise from the top.
+public struct FigureRing: Equatable, Sendable {
+  /// A symbol on the circle with a label outside it: a node, or a key's token.
+  public struct Point: Equatable, Sendable {
+    public var position: Double
+    /// One column wide: `●`, `○`, `◆`.
+    public var symbol: Character
+    public var label: String
+    public var role: Figure.Role
+
+    public init(at position: Double, _ symbol: Character, label: String, role: Figure.Role) {
+      self.position = position
+      self.symbol = symbol
+      self.label = label
+      self.role = role
+    }
+  }
+
+  /// The circle takes their roles. Their labels are not drawn.
+  public var arcs: [Arc]
+  /// If two labels would overlap, the earlier one is kept.
+  public var points: [Point]
+  /// Up to three short lines in the middle.
+  public var center: [FigureText]
+
+  public init(arcs: [Arc], points: [Point], center: [FigureText] = []) {
+    self.arcs = arcs
+    self.points = points
+    self.center = center
+  }
+}

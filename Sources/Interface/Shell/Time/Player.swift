@@ -1,0 +1,4 @@
+/// The state of the time controls.
+struct Player {
+  var isPlaying = false
+}
