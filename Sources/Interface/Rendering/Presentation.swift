@@ -24,6 +24,8 @@ public struct Presentation: Sendable {
   /// `\o` sends results to a file, which gets the exact bytes of the data.
   public var isRedirected = false
   private var chosenNullText: String?
+  /// ``width`` is that of a real window.
+  private var fitsWindow = false
 
   /// What stands for NULL. Unless it has been set, it follows the format: `\N` in tsv, nothing in
   /// csv (where an empty text is `""`), `NULL` elsewhere. Formats with a NULL of their own don't
@@ -62,7 +64,12 @@ public struct Presentation: Sendable {
     self.width = width
     self.height = height
     linesShownMax = max(Self.linesShownMin, height - 2)
+    fitsWindow = true
   }
+
+  /// Figures use the whole window. In pipes and lessons they have a fixed width, which leaves room
+  /// to quote and mark them in 80 columns.
+  var figureWidth: Int { fitsWindow ? width : min(width, 78) }
 
   /// However low the window is, so many lines are shown.
   private static let linesShownMin = 10

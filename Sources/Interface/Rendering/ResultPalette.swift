@@ -5,7 +5,7 @@ import EngineAPI
 public enum ResultPalette: String, CaseIterable, Sendable {
   /// No escape sequence at all: `NO_COLOR`, pipes, files.
   case none
-  /// Readable on any background: bold, faint, and two of the sixteen colours.
+  /// Readable on any background: bold, faint, and the sixteen standard colors.
   case neutral
   case dark
   case light
@@ -16,7 +16,8 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     case (.none, _), (_, .plain): ""
     case (_, .dim): "2"
     case (.neutral, .good): "32"
-    case (.neutral, .warning), (.neutral, .accent): "1"
+    case (.neutral, .warning): "33"
+    case (.neutral, .accent): "1;36"
     case (.neutral, .bad): "1;31"
     case (.dark, .good): "92"
     case (.dark, .warning): "93"
@@ -26,7 +27,21 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     case (.light, .warning): "1;38;5;130"
     case (.light, .bad): "38;5;160"
     case (.light, .accent): "1;38;5;25"
-    default: ""
+    case (_, .actor1): actorParameters[0]
+    case (_, .actor2): actorParameters[1]
+    case (_, .actor3): actorParameters[2]
+    case (_, .actor4): actorParameters[3]
+    case (_, .actor5): actorParameters[4]
+    case (_, .actor6): actorParameters[5]
+    }
+  }
+
+  /// Nodes and sessions are never red or green, which mean bad and good.
+  private var actorParameters: [String] {
+    switch self {
+    case .none, .neutral: ["94", "35", "1;33", "36", "95", "1;34"]
+    case .dark: ["38;5;75", "38;5;212", "38;5;215", "38;5;80", "38;5;141", "38;5;187"]
+    case .light: ["38;5;26", "38;5;162", "38;5;166", "38;5;30", "38;5;92", "38;5;94"]
     }
   }
 

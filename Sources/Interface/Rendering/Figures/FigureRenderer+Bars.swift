@@ -12,18 +12,20 @@ extension FigureRenderer {
     let textMax = texts.reduce(0) { max($0, TextWidth.columns(of: $1)) }
     let labelColumns = min(labelMax, width / 3)
     // Two ends and a blank on each side.
-    let barColumns = min(24, max(4, width - labelColumns - textMax - 4))
+    let barColumns = min(max(24, width / 3), max(8, width - labelColumns - textMax - 4))
     let barGlyphs = BarGlyphs(usesASCII: glyphs.usesASCII)
-    return bars.indices.map { index in
-      let label = TextWidth.fitting(
-        labels[index], columns: labelColumns, ellipsis: glyphs.ellipsis)
-      var line = StyledLine(TextWidth.padded(label, toColumns: labelColumns) + " ")
+    return bars.indices.flatMap { index in
+      // A label that is too long for its column gets lines of its own.
+      let isLong = TextWidth.columns(of: labels[index]) > labelColumns
+      var line = StyledLine(isLong ? "" : labels[index])
+      line.pad(toColumns: labelColumns + 1)
       let bar = barGlyphs.bar(
         fraction: bars[index].fraction, secondFraction: bars[index].secondFraction,
         columns: barColumns)
       line.append(bar, bars[index].role)
       line.append(" " + texts[index])
-      return line
+      return (isLong ? wrapped(labels[index]) : [])
+        + line.wrapped(to: width, hanging: labelColumns + 1)
     }
   }
 }

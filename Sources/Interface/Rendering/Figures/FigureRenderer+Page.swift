@@ -17,7 +17,7 @@ extension FigureRenderer {
 
   private func lines(of field: BytePage.Field, digitCount: Int) -> [StyledLine] {
     let lineCount = max(1, (field.bytes.count + Self.bytesPerLine - 1) / Self.bytesPerLine)
-    return (0..<lineCount).map { index in
+    return (0..<lineCount).flatMap { index in
       let start = index * Self.bytesPerLine
       let part = field.bytes[start..<min(start + Self.bytesPerLine, field.bytes.count)]
       let offset = String(field.offset + start, radix: 16)
@@ -28,7 +28,7 @@ extension FigureRenderer {
         line.pad(toColumns: digitCount + 2 + Self.bytesPerLine * 3 - 1 + 2)
         line.append(VisibleText.line(field.meaning), field.role)
       }
-      return line
+      return line.wrapped(to: width, hanging: digitCount + Self.bytesPerLine * 3 + 3)
     }
   }
 }

@@ -7,13 +7,15 @@ extension FigureRenderer {
   ///      …
   ///      so: if the power fails now, nothing is lost
   func lines(of panel: Figure.Panel) -> [StyledLine] {
-    let inner = narrowed(by: 1)
-    let body = inner.lines(of: panel.body).map { line -> StyledLine in
-      var indented = StyledLine(" ")
-      indented.append(line)
-      return indented
-    }
-    return [title(of: panel)] + body + consequence(of: panel)
+    [title(of: panel)] + narrowed(by: 1).content(of: panel).map { $0.indented(by: 1) }
+  }
+
+  /// The body and the consequence.
+  func content(of panel: Figure.Panel) -> [StyledLine] {
+    var lines = lines(of: panel.body)
+    if !panel.consequence.isEmpty { lines += wrapped("so: \(panel.consequence)", hanging: 4) }
+    let actors = Set(panel.actors)
+    return actors.isEmpty ? lines : lines.map { $0.coloring(actors: actors) }
   }
 
   private func title(of panel: Figure.Panel) -> StyledLine {
@@ -38,14 +40,5 @@ extension FigureRenderer {
       line.append(rule, .dim)
     }
     return line
-  }
-
-  private func consequence(of panel: Figure.Panel) -> [StyledLine] {
-    if panel.consequence.isEmpty { return [] }
-    return narrowed(by: 1).wrapped("so: \(panel.consequence)", hanging: 4).map { line in
-      var indented = StyledLine(" ")
-      indented.append(line)
-      return indented
-    }
   }
 }

@@ -2,62 +2,119 @@ import EngineAPI
 
 extension FigureRenderer {
   private static let gapColumns = 2
+  /// A cell that needs more lines than this is cut.
+  private static let cellLinesMax = 12
+  /// A longer cell can wrap, so it is no reason to drop an optional column.
+  private static let comfortableColumns = 28
 
-  /// Headings, rows, and how many rows are left out. The widest left-aligned column gives way where
-  /// the table is too wide.
+  /// Headings, rows, and how many rows are left out. If the table is too wide, optional columns are
+  /// dropped, and then the widest left-aligned columns wrap.
   ///
   ///     key      type    ttl
   ///     cart:42  hash      -
   ///     … 12 older records
   func lines(of table: FigureTable) -> [StyledLine] {
-    let count = max(table.headings.count, table.rows.map(\.cells.count).max() ?? 0)
-    guard count > 0 else { return omission(of: table) }
-    let titles = table.headings.map(\.title)
-    let grid = ([titles] + table.rows.map(\.cells)).map { cells in
-      (0..<count).map { $0 < cells.count ? VisibleText.line(cells[$0]) : "" }
+    let rows = table.rows.filter { !$0.isDivider }
+    let count = max(table.headings.count, rows.map(\.texts.count).max() ?? 0)
+    let headings = (0..<count).map { $0 < table.headings.count ? table.headings[$0] : .init("") }
+    let titles = headings.map { StyledLine(VisibleText.line($0.title), .dim) }
+    let grid = table.rows.map { row in
+      (0..<count).map {
+        $0 < row.texts.count && !row.isDivider ? StyledLine(row.texts[$0], row.role) : StyledLine()
+      }
     }
-    let rightAligned = (0..<count).map {
-      $0 < table.headings.count && table.headings[$0].alignsRight
+    let natural = (0..<count).map { column in
+      grid.reduce(titles[column].columns) { max($0, $1[column].columns) }
     }
-    let widths = widths(of: grid, rightAligned: rightAligned)
-    var lines: [StyledLine] = []
-    if titles.contains(where: { !$0.isEmpty }) {
-      lines.append(line(grid[0], widths, rightAligned, .dim))
-    }
-    for (cells, row) in zip(grid.dropFirst(), table.rows) {
-      lines.append(line(cells, widths, rightAligned, row.role))
+    let shown = shownColumns(headings, natural: natural)
+    let widths = TableLayout(
+      natural: shown.map { natural[$0] }, isShortenable: shown.map { !headings[$0].alignsRight },
+      limit: width, edge: 0, separator: Self.gapColumns
+    ).widths
+    let layout = zip(shown, widths).map { (index: $0, width: $1, heading: headings[$0]) }
+    let tableWidth = widths.reduce(-Self.gapColumns) { $0 + $1 + Self.gapColumns }
+    var lines = titles.contains { $0.columns > 0 } ? self.lines(of: titles, layout) : []
+    for (cells, row) in zip(grid, table.rows) {
+      guard !row.isDivider else {
+        lines += divider(row, columns: tableWidth)
+        continue
+      }
+      var rowLines = self.lines(of: cells, layout)
+      // Columns that found no room at all follow the row, each after its heading.
+      for index in shown.dropFirst(widths.count) where cells[index].columns > 0 {
+        var line = titles[index].indented(by: 2)
+        line.append(" ")
+        line.append(cells[index])
+        rowLines += line.wrapped(to: width, hanging: 4).prefix(Self.cellLinesMax)
+      }
+      if height != nil {
+        rowLines[0].row = StyledLine.Row(
+          item: row.item, explanation: row.explanation ?? explanation(of: cells, headings),
+          columns: 0..<max(1, tableWidth))
+      }
+      lines += rowLines
     }
     return lines + omission(of: table)
   }
 
-  private func widths(of grid: [[String]], rightAligned: [Bool]) -> [Int] {
-    let natural = rightAligned.indices.map { column in
-      grid.reduce(0) { max($0, TextWidth.columns(of: $1[column])) }
+  private func shownColumns(_ headings: [FigureTable.Heading], natural: [Int]) -> [Int] {
+    var shown = Array(headings.indices)
+    func needed() -> Int {
+      shown.reduce(-Self.gapColumns) {
+        $0 + min(natural[$1], Self.comfortableColumns) + Self.gapColumns
+      }
     }
-    let layout = TableLayout(
-      natural: natural, isShortenable: rightAligned.map { !$0 }, limit: width, edge: 0,
-      separator: Self.gapColumns)
-    return layout.widths
+    while needed() > width, let last = shown.lastIndex(where: { headings[$0].isOptional }) {
+      shown.remove(at: last)
+    }
+    return shown
   }
 
-  private func line(
-    _ cells: [String], _ widths: [Int], _ rightAligned: [Bool], _ role: Figure.Role
-  ) -> StyledLine {
-    var text = ""
-    for (index, columns) in widths.enumerated() {
-      if index > 0 { text += String(repeating: " ", count: Self.gapColumns) }
-      let cell = TextWidth.fitting(cells[index], columns: columns, ellipsis: glyphs.ellipsis)
-      text += TextWidth.padded(cell, toColumns: columns, alignsRight: rightAligned[index])
+  /// The lines of one row: at least one.
+  private func lines(
+    of cells: [StyledLine], _ layout: [(index: Int, width: Int, heading: FigureTable.Heading)]
+  ) -> [StyledLine] {
+    var lines = [StyledLine()]
+    var start = 0
+    for column in layout {
+      var parts = cells[column.index].wrapped(to: column.width)
+      if parts.count > Self.cellLinesMax {
+        parts[(Self.cellLinesMax - 1)...] = [StyledLine(glyphs.ellipsis, .dim)]
+      }
+      for (index, part) in parts.enumerated() {
+        if index == lines.count { lines.append(StyledLine()) }
+        let shift = column.heading.alignsRight ? column.width - part.columns : 0
+        lines[index].pad(toColumns: start + shift)
+        lines[index].append(part)
+      }
+      start += column.width + Self.gapColumns
     }
-    // A column that found no room at all is marked, as one that is cut is.
-    if widths.count < cells.count { text += "  \(glyphs.ellipsis)" }
-    return StyledLine(text, role)
+    return lines
+  }
+
+  private func divider(_ row: FigureTable.Row, columns: Int) -> [StyledLine] {
+    let label = row.texts.first.map { StyledLine($0, row.role) } ?? StyledLine()
+    guard label.columns + 6 <= width else { return label.wrapped(to: width) }
+    let blank = label.columns > 0 ? " " : ""
+    let free = max(4, min(width, columns) - label.columns - 2 * blank.count)
+    var line = StyledLine(String(repeating: "┄", count: free / 2) + blank, row.role)
+    line.append(label)
+    line.append(blank + String(repeating: "┄", count: free - free / 2), row.role)
+    return [line]
+  }
+
+  /// Every cell after its heading, including the columns that were dropped.
+  private func explanation(of cells: [StyledLine], _ headings: [FigureTable.Heading]) -> String {
+    zip(cells, headings).filter { $0.0.columns > 0 }.map { cell, heading in
+      (heading.title.isEmpty ? "" : "\(heading.title): ") + cell.plain
+        + (heading.meaning.isEmpty ? "" : " (\(heading.meaning))")
+    }.joined(separator: "\n")
   }
 
   private func omission(of table: FigureTable) -> [StyledLine] {
     guard table.omittedCount > 0 else { return [] }
     let count = ProgressLine.grouped(table.omittedCount)
     let noun = agreeing(table.omittedCount, "more", VisibleText.line(table.omittedWhat))
-    return [StyledLine("\(glyphs.dots) \(count) \(noun)", .dim)]
+    return wrapped("\(glyphs.dots) \(count) \(noun)", .dim, hanging: 2)
   }
 }

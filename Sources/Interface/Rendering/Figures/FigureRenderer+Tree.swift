@@ -20,9 +20,11 @@ extension FigureRenderer {
     _ tree: FigureTree, head: String, trunk: String, to lines: inout [StyledLine]
   ) {
     let labelLines = VisibleText.lines(ArraySlice(tree.label.utf8))
-    for (index, label) in labelLines.enumerated() {
+    let room = max(Self.widthMin / 2, width - TextWidth.columns(of: head))
+    let parts = labelLines.flatMap { StyledLine($0, tree.role).wrapped(to: room, hanging: 2) }
+    for (index, part) in parts.enumerated() {
       var line = StyledLine(index == 0 ? head : trunk, .dim)
-      line.append(label, tree.role)
+      line.append(part)
       lines.append(line)
     }
     for (index, child) in tree.children.enumerated() {

@@ -7,12 +7,30 @@ struct StyledLine: Equatable {
     var role: Figure.Role
   }
 
+  /// The table row that a line shows, which can be selected in a pane.
+  struct Row: Equatable {
+    var item: String?
+    var explanation: String
+    /// The part of the line that the table takes.
+    var columns: Range<Int>
+  }
+
   private(set) var pieces: [Piece] = []
   private(set) var columns = 0
+  var row: Row?
 
   init() {}
 
   init(_ text: String, _ role: Figure.Role = .plain) { append(text, role) }
+
+  /// - Parameter role: for the parts that have none of their own.
+  init(_ text: FigureText, _ role: Figure.Role = .plain) {
+    for piece in text.pieces {
+      append(VisibleText.line(piece.text), piece.role == .plain ? role : piece.role)
+    }
+  }
+
+  var plain: String { pieces.map(\.text).joined() }
 
   mutating func append(_ text: String, _ role: Figure.Role = .plain) {
     if text.isEmpty { return }
@@ -25,6 +43,10 @@ struct StyledLine: Equatable {
   }
 
   mutating func append(_ line: StyledLine) {
+    if row == nil, var added = line.row {
+      added.columns = added.columns.lowerBound + columns..<added.columns.upperBound + columns
+      row = added
+    }
     for piece in line.pieces { append(piece.text, piece.role) }
   }
 
@@ -33,10 +55,25 @@ struct StyledLine: Equatable {
     if columns < width { append(String(repeating: " ", count: width - columns)) }
   }
 
+  func indented(by count: Int) -> StyledLine {
+    var line = StyledLine(String(repeating: " ", count: count))
+    line.append(self)
+    return line
+  }
+
+  /// The line with each piece replaced by others.
+  func rewritten(_ rewrite: (Piece, inout StyledLine) -> Void) -> StyledLine {
+    var line = StyledLine()
+    line.row = row
+    for piece in pieces { rewrite(piece, &line) }
+    return line
+  }
+
   /// The line cut to a width, marked where it was cut.
   func fitting(_ width: Int, ellipsis: String) -> StyledLine {
     if columns <= width { return self }
     var result = StyledLine()
+    result.row = row
     for piece in pieces {
       let room = width - result.columns
       if TextWidth.columns(of: piece.text) < room {
@@ -51,8 +88,14 @@ struct StyledLine: Equatable {
     return result
   }
 
-  /// The text without trailing blanks, its pieces coloured.
+  /// The text without trailing blanks, its pieces colored.
   func text(palette: ResultPalette) -> String {
+    trimmed.pieces.reduce("") { $0 + palette.painted($1.text, as: $1.role) }
+  }
+
+  /// The line without trailing blanks.
+  var trimmed: StyledLine {
+    guard pieces.last?.text.utf8.last == 0x20 else { return self }
     var rest = pieces
     while let last = rest.last {
       let trimmed = Self.trimmed(last.text)
@@ -63,7 +106,10 @@ struct StyledLine: Equatable {
         break
       }
     }
-    return rest.reduce("") { $0 + palette.painted($1.text, as: $1.role) }
+    var line = StyledLine()
+    line.row = row
+    for piece in rest { line.append(piece.text, piece.role) }
+    return line
   }
 
   private static func trimmed(_ text: String) -> String {

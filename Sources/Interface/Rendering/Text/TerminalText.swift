@@ -8,7 +8,7 @@ import EngineAPI
 /// pass, so text that bypasses the renderer cannot control the terminal either.
 public enum TerminalText {
   private static let colors: Set<[UInt8]> = {
-    let roles: [Figure.Role] = [.dim, .good, .warning, .bad, .accent]
+    let roles = Figure.Role.allCases
     let parameters = ResultPalette.allCases.flatMap { roles.map($0.parameters) } + ["0"]
     return Set(parameters.filter { !$0.isEmpty }.map { Array("\u{1B}[\($0)m".utf8) })
   }()
