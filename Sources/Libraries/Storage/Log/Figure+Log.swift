@@ -1,39 +1,65 @@
 import EngineAPI
 
 extension Figure {
-  /// A row of a log's view, and whether the record would survive a power cut.
+  /// A row of a log's view, and whether the record would survive a power failure.
   public typealias LogRecord = (cells: [String], isDurable: Bool)
 
-  /// The end of a family's log: how much of the segment a power cut would lose, and the newest
-  /// records.
+  /// The end of a family's log: a bar for the current segment, and the newest records with a
+  /// divider at the position of the last fsync.
   /// - Parameters:
-  ///   - columns: of the records' cells.
+  ///   - subject: the family, optionally followed by a colon and a detail.
+  ///   - columns: the headings of the records' cells. The first cell is the LSN.
   ///   - notes: lines under the records.
+  ///   - flushLabel: what `\flush` does to this log, for its key; nil if it has no effect on it.
   public static func log(
     subject: String, facts: [String], segmentFile: String, segmentSizeBytes: Int,
     undurableSizeBytes: Int, columns: [FigureTable.Heading], records: [LogRecord],
-    notes: [String] = [], claim: Claim?
+    olderRecordCount: Int = 0, notes: [String] = [], flushLabel: String? = "fsync", claim: Claim?
   ) -> Figure {
+    let pending = undurableSizeBytes > 0 ? ", \(ByteText.size(undurableSizeBytes)) not fsynced" : ""
     let bar = Bar(
-      segmentFile, fraction: segmentSizeBytes == 0 ? 0 : 1,
+      "segment", fraction: segmentSizeBytes == 0 ? 0 : 1,
       secondFraction: Double(undurableSizeBytes) / Double(max(segmentSizeBytes, 1)),
-      text: "\(segmentSizeBytes) B")
-    let rows = records.map {
-      FigureTable.Row($0.cells + [$0.isDurable ? "✓" : "·"], role: $0.isDurable ? .dim : .plain)
-    }
-    let table = FigureTable(columns + [.init("on disk")], rows: rows)
+      text: ByteText.size(segmentSizeBytes) + pending, role: .good)
+    var rows = records.map { logRow($0, in: segmentFile) }
+    let durableCount = records.count(where: \.isDurable)
+    // With older records left out, the last fsync may be further back than the first row.
+    let label = durableCount > 0 ? "fsynced up to here" : "not fsynced yet"
+    rows.insert(.divider(label, role: durableCount > 0 ? .good : .warning), at: durableCount)
+    let onDisk = FigureTable.Heading(
+      "on disk", meaning: "✓ if an fsync has made the record durable")
+    let table = FigureTable(
+      columns + [onDisk], rows: rows, omittedCount: olderRecordCount, omittedWhat: "older records")
+    let list: Figure = records.isEmpty ? .text("\(segmentFile) has no records yet.") : .table(table)
+    let family = subject.prefix { $0 != ":" }
+    let flush = flushLabel.map { [Key("f", $0, "\\flush \(family)")] } ?? []
     return .panel(
       Panel(
         title: "wal", subject: subject, facts: facts,
-        body: .stack([.bars([bar]), .table(table)] + notes.map { .text($0) }), claim: claim))
+        body: .stack([.bars([bar]), list] + notes.map { .text($0) }), claim: claim,
+        keys: [Key("c", "crash", "\\crash \(family)")] + flush
+          + [Key("k", "checkpoint", "\\checkpoint \(family)")]))
+  }
+
+  private static func logRow(_ record: LogRecord, in file: String) -> FigureTable.Row {
+    let cells = record.cells.enumerated().map { index, cell in
+      FigureText(cell, index == 0 && record.isDurable ? .dim : .plain)
+    }
+    return FigureTable.Row(
+      styled: cells + [record.isDurable ? FigureText("✓", .good) : "·"],
+      role: record.isDurable ? .plain : .warning,
+      explanation: record.isDurable
+        ? "This record is durable in \(file), so it survives a power failure."
+        : "This record has not been fsynced to \(file) yet, so a power failure would lose it.")
   }
 }
 
-extension WriteAheadLog {
-  /// The newest records that can still be read, oldest first, with what they hold.
-  public func newestPayloads(_ countMax: Int) -> [(record: RecordRing.Entry, payload: [UInt8])] {
-    newest.newest(countMax).compactMap { record in
-      payload(at: record.lsn, sizeBytes: record.sizeBytes).map { (record, $0) }
-    }
-  }
+extension FigureTable.Heading {
+  /// The column of a log record's position.
+  public static let lsn = Self(
+    "LSN", alignsRight: true, meaning: "log sequence number: the record's byte position in the log")
+
+  /// The column of a log record's size.
+  public static let recordLength = Self(
+    "len", alignsRight: true, isOptional: true, meaning: "the record's size in bytes, with header")
 }

@@ -29,31 +29,15 @@ public struct LogSnapshot: Snapshot {
   public var cut: String?
 
   public func figure() -> Figure {
-    let rows = records.map {
-      FigureTable.Row(
-        [Self.text($0.lsn), "\($0.sizeBytes)", $0.words, $0.isDurable ? "✓" : "·"],
-        role: $0.isDurable ? .dim : .accent)
-    }
-    let size = Double(max(1, endLSN - segmentBase))
-    let unsynced = Double(endLSN - durableLSN) / size
-    return .panel(
-      Figure.Panel(
-        title: "wal", subject: subject,
-        facts: ["end \(Self.text(endLSN))", "flushed \(Self.text(durableLSN))"],
-        body: .stack(
-          [
-            .bars([
-              Bar(
-                file, fraction: 1, secondFraction: unsynced,
-                text: "\(ByteText.size(Int(endLSN - segmentBase)))  \(policy)")
-            ]),
-            .table(
-              FigureTable(
-                [
-                  .init("LSN", alignsRight: true), .init("len", alignsRight: true), .init("record"),
-                  .init("on disk"),
-                ], rows: rows, omittedCount: olderRecordCount, omittedWhat: "older records")),
-          ] + (cut.map { [.text("when it was opened, \($0)")] } ?? [])), claim: claim))
+    .log(
+      subject: subject,
+      facts: ["end \(Self.text(endLSN))", "flushed \(Self.text(durableLSN))", policy],
+      segmentFile: file, segmentSizeBytes: Int(endLSN - segmentBase),
+      undurableSizeBytes: Int(endLSN - durableLSN),
+      columns: [.lsn, .recordLength, .init("record")],
+      records: records.map { ([Self.text($0.lsn), "\($0.sizeBytes)", $0.words], $0.isDurable) },
+      olderRecordCount: olderRecordCount, notes: cut.map { ["when it was opened, \($0)"] } ?? [],
+      flushLabel: unsyncedRecordCount > 0 ? "flush" : nil, claim: claim)
   }
 
   public var claim: Claim? {
@@ -83,28 +67,46 @@ extension WriteAheadLog {
     subject: String, policy: String, countMax: Int, cut: LogRecovery.Cut? = nil,
     words: ([UInt8]) -> String
   ) throws(StorageError) -> LogSnapshot {
-    var records: [LogSnapshot.RecordState] = []
-    var count = 0
-    try visitSegment { lsn, payload in
-      count += 1
-      records.append(
-        LogSnapshot.RecordState(
-          lsn: lsn, sizeBytes: LogFormat.recordHeaderSize + payload.count, words: words(payload),
-          isDurable: lsn < durableLSN, isWritten: lsn < writtenLSN))
-      if records.count > countMax { records.removeFirst() }
-    }
+    let records = try newestRecords(countMax, words: words)
     return LogSnapshot(
       subject: subject, file: fileName, segmentBase: segmentBase, durableLSN: durableLSN,
       writtenLSN: writtenLSN, endLSN: endLSN, unsyncedRecordCount: unsyncedRecordCount,
       syncCount: syncCount, policy: policy, records: records,
-      olderRecordCount: count - records.count, cut: cut?.words)
+      olderRecordCount: segmentRecordCount - records.count, cut: cut?.words)
   }
 
-  /// Every record of the current segment, in the file and in the buffer.
-  private func visitSegment(_ visit: (LSN, [UInt8]) -> Void) throws(StorageError) {
-    var reader = try LogReader(file: file, base: segmentBase)
-    while reader.lsn < writtenLSN, let (lsn, payload) = try reader.next() { visit(lsn, payload) }
-    visitBuffer(visit)
+  /// A record of this size is decoded only once while it stays among the newest.
+  private static let largeRecordSizeBytes = 16 << 10
+
+  /// The newest records of the current segment, oldest first.
+  /// - Parameter words: describes a payload.
+  /// - Complexity: O(`countMax`), whatever the size of the log.
+  public func newestRecords(_ countMax: Int, words: ([UInt8]) -> String) throws(StorageError)
+    -> [LogSnapshot.RecordState]
+  {
+    var records: [LogSnapshot.RecordState] = []
+    var large: [LSN: String] = [:]
+    for entry in newest.newest(countMax) where entry.lsn >= segmentBase {
+      var text = largeRecordTexts[entry.lsn]
+      if text == nil {
+        text = try readPayload(at: entry.lsn, sizeBytes: entry.sizeBytes).map(words)
+      }
+      guard let text else { continue }
+      if entry.sizeBytes >= Self.largeRecordSizeBytes { large[entry.lsn] = text }
+      records.append(
+        LogSnapshot.RecordState(
+          lsn: entry.lsn, sizeBytes: entry.sizeBytes, words: text,
+          isDurable: entry.lsn < durableLSN, isWritten: entry.lsn < writtenLSN))
+    }
+    largeRecordTexts = large
+    return records
+  }
+
+  /// The newest records that can still be read, oldest first, with their payloads.
+  public func newestPayloads(_ countMax: Int) -> [(record: RecordRing.Entry, payload: [UInt8])] {
+    newest.newest(countMax).compactMap { record in
+      payload(at: record.lsn, sizeBytes: record.sizeBytes).map { (record, $0) }
+    }
   }
 }
 

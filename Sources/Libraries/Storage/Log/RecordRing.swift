@@ -13,10 +13,8 @@ public struct RecordRing: Sendable {
   private var entries = [Entry](repeating: Entry(), count: countMax)
   private var count = 0
 
-  public init() {}
-
   /// Adds a record, and forgets the oldest.
-  public mutating func append(lsn: UInt64, sizeBytes: Int) {
+  mutating func append(lsn: UInt64, sizeBytes: Int) {
     entries[count % Self.countMax] = Entry(lsn: lsn, sizeBytes: sizeBytes)
     count += 1
   }

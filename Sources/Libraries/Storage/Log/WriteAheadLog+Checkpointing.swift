@@ -24,24 +24,21 @@ extension WriteAheadLog {
   /// Opens a log and replays the records that follow a checkpoint.
   /// - Parameters:
   ///   - now: when the first sync interval starts.
-  ///   - listsReplayed: whether ``newest`` starts with the replayed records, for views.
   ///   - redo: receives each record. A `RecordFault` is reported as corruption of the log.
   public static func recover(
     on disk: any Disk, prefix: String, after checkpoint: Checkpoint?, policy: LogPolicy,
-    now: Int64 = 0, listsReplayed: Bool = false, redo: (LSN, [UInt8]) throws -> Void
+    now: Int64 = 0, redo: (LSN, [UInt8]) throws -> Void
   ) throws(StorageError) -> (WriteAheadLog, LogRecovery) {
     let start = checkpoint?.lsn ?? 0
-    var newest = RecordRing()
     let (log, found) = try open(on: disk, prefix: prefix, from: start) {
       (lsn, payload) throws(StorageError) in
-      if listsReplayed { newest.append(lsn: lsn, sizeBytes: recordHeaderSizeBytes + payload.count) }
       do { try redo(lsn, payload) } catch {
         throw StorageError(replaying: error) {
           .damaged(file: prefix, offset: Int(clamping: lsn - start) + $0, reason: $1)
         }
       }
     }
-    (log.policy, log.newest, log.lastSyncMilliseconds) = (policy, newest, now)
+    (log.policy, log.lastSyncMilliseconds) = (policy, now)
     log.checkpointSizeBytes = checkpoint?.sizeBytes ?? 0
     return (log, found)
   }

@@ -111,15 +111,20 @@ private struct LogOpening {
     try onDisk { () throws(DiskError) in try file.sync() }
     var reader = try LogReader(file: file, base: base)
     recovery.segmentCount += 1
+    var newest = RecordRing()
+    let earlierCount = recovery.recordCount
     while let (lsn, payload) = try reader.next() {
       recovery.recordCount += 1
+      newest.append(lsn: lsn, sizeBytes: LogFormat.recordHeaderSize + payload.count)
       try visit(lsn, payload)
     }
     recovery.sizeBytes += reader.offset - LogFormat.segmentHeaderSize
     let next = try segment(after: base, endingAt: reader.lsn)
     try checkEnd(&reader, name, next: next)
-    return WriteAheadLog(
+    let log = WriteAheadLog(
       disk: disk, prefix: prefix, file: file, fileName: name, base: base, end: reader.lsn)
+    (log.newest, log.segmentRecordCount) = (newest, recovery.recordCount - earlierCount)
+    return log
   }
 
   /// The segment that follows one; nil if that is the last.

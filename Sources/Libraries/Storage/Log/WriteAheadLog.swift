@@ -43,8 +43,13 @@ public final class WriteAheadLog {
   /// How many records are not durable yet.
   public private(set) var unsyncedRecordCount = 0
   public private(set) var syncCount = 0
-  /// The newest records that were appended. Owners may put those there that recovery has read.
-  public var newest = RecordRing()
+  /// The newest records that were appended or replayed.
+  public internal(set) var newest = RecordRing()
+  /// The number of records in the current segment, including buffered ones.
+  public internal(set) var segmentRecordCount = 0
+  /// The descriptions of the large records that a view showed last, so that a redraw need not
+  /// decode them again.
+  var largeRecordTexts: [LSN: String] = [:]
   /// When the current sync interval started.
   public var lastSyncMilliseconds: Int64 = 0
   public var policy = LogPolicy()
@@ -88,6 +93,7 @@ public final class WriteAheadLog {
   public func append(_ payload: UnsafeBufferPointer<UInt8>) -> LSN {
     precondition(payload.count <= LogFormat.payloadSizeMax, "a record has at most 1 GiB")
     unsyncedRecordCount += 1
+    segmentRecordCount += 1
     let lsn = append(payload, size: UInt32(payload.count))
     newest.append(lsn: lsn, sizeBytes: LogFormat.recordHeaderSize + payload.count)
     return lsn
@@ -140,7 +146,9 @@ public final class WriteAheadLog {
     guard lsn < endLSN else { return }
     buffer.removeSubrange(Int(lsn - writtenLSN)...)
     newest.removeAll(from: lsn)
+    largeRecordTexts = [:]
     unsyncedRecordCount -= 1
+    segmentRecordCount -= 1
   }
 
   /// Syncs, and puts a record without payload behind all others. It tells whoever opens the log
@@ -183,6 +191,7 @@ public final class WriteAheadLog {
     writtenLSN = base
     durableLSN = base
     unsyncedRecordCount = 0
+    segmentRecordCount = 0
   }
 
   /// Where the segment begins that ``abandonSegment(beyond:)`` would make: behind all that the file
@@ -197,6 +206,8 @@ public final class WriteAheadLog {
   public func rollBackToDurable() throws(StorageError) {
     buffer.removeAll(keepingCapacity: true)
     writtenLSN = durableLSN
+    largeRecordTexts = [:]
+    segmentRecordCount -= unsyncedRecordCount
     unsyncedRecordCount = 0
     newest.removeAll(from: durableLSN)
     try onDisk { () throws(DiskError) in
@@ -212,36 +223,26 @@ public final class WriteAheadLog {
     guard base != segmentBase else { return }
     (file, fileName) = try Self.createSegment(on: disk, prefix: prefix, base: base)
     segmentBase = base
+    segmentRecordCount = 0
   }
 
   /// The payload of a record of the current segment, for views; nil if it is not there (any more),
   /// or can't be read.
   /// - Parameter size: of the record with its header.
   public func payload(at lsn: LSN, sizeBytes size: Int) -> [UInt8]? {
+    try? readPayload(at: lsn, sizeBytes: size)
+  }
+
+  func readPayload(at lsn: LSN, sizeBytes size: Int) throws(StorageError) -> [UInt8]? {
     guard lsn >= segmentBase, lsn + LSN(size) <= endLSN else { return nil }
     if lsn >= writtenLSN {
       let start = Int(lsn - writtenLSN)
       return Array(buffer[start + LogFormat.recordHeaderSize..<start + size])
     }
-    do throws(DiskError) {
-      let bytes = try file.read(at: fileOffset(of: lsn), count: size)
-      return bytes.count == size ? Array(bytes[LogFormat.recordHeaderSize...]) : nil
-    } catch { return nil }
-  }
-
-  /// Every record that is in the buffer only.
-  func visitBuffer(_ visit: (LSN, [UInt8]) -> Void) {
-    var start = 0
-    while start + LogFormat.recordHeaderSize <= buffer.count {
-      let stored = buffer.withUnsafeBytes { bytes in
-        bytes.baseAddress.map { loadLittleEndian32($0, start + 4) } ?? 0
-      }
-      let isMark = stored == Int(LogFormat.markSize)
-      let size = isMark ? 0 : stored
-      let body = start + LogFormat.recordHeaderSize
-      if !isMark { visit(writtenLSN + LSN(start), Array(buffer[body..<body + size])) }
-      start = body + size
+    let bytes = try onDisk { () throws(DiskError) in
+      try file.read(at: fileOffset(of: lsn), count: size)
     }
+    return bytes.count == size ? Array(bytes[LogFormat.recordHeaderSize...]) : nil
   }
 
   func fileOffset(of lsn: LSN) -> Int { LogFormat.segmentHeaderSize + Int(lsn - segmentBase) }

@@ -26,8 +26,7 @@ final class Recovery {
     }
     let (log, found) = try WriteAheadLog.recover(
       on: disk, prefix: DocumentEngine.walPrefix, after: checkpoint,
-      policy: DocumentEngine.walPolicy, now: engine.environment.time.nowMilliseconds,
-      listsReplayed: true
+      policy: DocumentEngine.walPolicy, now: engine.environment.time.nowMilliseconds
     ) { _, payload in try redo(payload) }
     (report.checkpointFile, report.log) = (checkpoint?.fileName, found)
     if isLegacy {

@@ -82,7 +82,7 @@ final class Recovery {
     let (log, found) = try WriteAheadLog.recover(
       on: environment.disk, prefix: TransactionLog.prefix, after: try loadNewestCheckpoint(),
       policy: LogPolicy(bufferSizeBytesMax: TransactionLog.bufferSizeBytesMax),
-      now: environment.time.nowMilliseconds, listsReplayed: true
+      now: environment.time.nowMilliseconds
     ) { lsn, payload in try redo(try LogRecord(payload), lsn) }
     report.log = found
     undo()
