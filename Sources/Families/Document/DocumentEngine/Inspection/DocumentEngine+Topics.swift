@@ -4,14 +4,15 @@ import EngineAPI
 extension DocumentEngine {
   var topics: [Topic] {
     [
-      Topic("doc.collection", "the pages that documents lie in", syntax: "COLLECTION"),
+      Topic(
+        "doc.collection", "a collection's newest documents, and the pages that store them",
+        syntax: "[COLLECTION]", pane: 1),
       Topic(
         "doc.index", "the nodes of an index with their keys, and which fields hold arrays",
-        syntax: "INDEX [COLLECTION]"),
+        syntax: "[INDEX [COLLECTION]]", pane: 2),
       Topic(
-        "doc.plan", "the way that a session's last query took, and what it read",
-        syntax: "[SESSION]"),
-      Topic("doc.journal", "the journal: what each statement did, what a power cut would lose"),
+        "doc.plan", "the plan of a session's last query, and what it read", syntax: "[SESSION]"),
+      Topic("doc.journal", "the journal: its records, and which are durable", pane: 3),
       Topic("doc.oplog", "the log of operations that change streams read"),
       Topic(
         "doc.schema", "which shapes the documents have, and where they differ", syntax: "COLLECTION"
@@ -22,9 +23,17 @@ extension DocumentEngine {
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     switch topic {
+    case "doc.collection" where arguments.isEmpty:
+      guard let collection = lastWritten else { return NoCollectionSnapshot(view: "collection") }
+      return CollectionSnapshot(collection)
+    case "doc.index" where arguments.isEmpty:
+      guard let collection = lastWritten, let index = collection.indexes.last else {
+        return NoCollectionSnapshot(view: "index")
+      }
+      return IndexSnapshot(collection, index)
     case "doc.collection": return CollectionSnapshot(try collection(arguments.first))
     case "doc.schema": return SchemaSnapshot(try collection(arguments.first))
-    case "doc.index": return try indexSnapshot(arguments)
+    case "doc.index": return try indexSnapshot(arguments[0], in: arguments.dropFirst().first)
     case "doc.plan":
       let client = clients.last { client in
         client.trace != nil && (arguments.first.map { $0 == client.name } ?? true)
@@ -34,7 +43,7 @@ extension DocumentEngine {
       }
       return PlanSnapshot(trace)
     case "doc.journal":
-      guard let snapshot = JournalSnapshot(self) else {
+      guard let snapshot = try JournalSnapshot(self) else {
         throw EngineError("view", .reference, "there is no journal")
       }
       return snapshot
@@ -46,6 +55,19 @@ extension DocumentEngine {
         "view", .reference, "there is no view '\(topic)'",
         hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
+  }
+
+  /// The collection of the newest oplog entry, or else the newest collection.
+  private var lastWritten: Collection? {
+    let namespace = operations.live.last?.bytes.withUnsafeBytes { bytes -> String? in
+      guard var reader = try? OperationReader(bytes), let operation = try? reader.next() else {
+        return nil
+      }
+      guard case .command(let database, let command) = operation else { return reader.namespace }
+      return command.first { _ in true }?.1.text.map { "\(database).\($0)" }
+    }
+    let collections = catalog.sorted.filter { !$0.isView }
+    return collections.first { $0.name == namespace } ?? collections.last
   }
 
   /// A collection by its full name, or by its own if one database has it.
@@ -65,11 +87,9 @@ extension DocumentEngine {
     return found
   }
 
-  private func indexSnapshot(_ arguments: [String]) throws(EngineError) -> any Snapshot {
-    guard let name = arguments.first else {
-      throw EngineError("usage", .usage, "the view needs the name of an index")
-    }
-    let collections = arguments.count > 1 ? [try collection(arguments[1])] : catalog.sorted
+  private func indexSnapshot(_ name: String, in owner: String?) throws(EngineError) -> any Snapshot
+  {
+    let collections = owner != nil ? [try collection(owner)] : catalog.sorted
     for collection in collections {
       if let place = collection.index(named: name) {
         return IndexSnapshot(collection, collection.indexes[place])
@@ -102,8 +122,8 @@ extension DocumentEngine {
 }
 
 extension Excerpt {
-  /// As much of a text as a line of a view has room for.
-  static func of(_ text: String) -> String { line(of: Array(text.utf8)[...], lengthMax: 40) }
+  /// A text on one line. Only a huge one is truncated.
+  static func of(_ text: String) -> String { line(of: Array(text.utf8)[...], lengthMax: 200) }
 }
 
 extension Namespace {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `\view doc.index INDEX`: the upper nodes of an index with real keys.
+/// `\view doc.index [INDEX]`: the upper nodes of an index with real keys.
 struct IndexSnapshot: Snapshot {
   private static let childrenShownMax = 4
 
@@ -69,15 +69,19 @@ struct IndexSnapshot: Snapshot {
     let levels = (0..<height).map { level in
       level == height - 1 ? "leaf" : level == 0 ? "root" : "inner"
     }
-    let arrays = multikeyPaths.isEmpty ? "" : "arrays in " + multikeyPaths.joined(separator: ", ")
+    let arrays = multikeyPaths.isEmpty ? "" : "  arrays in " + multikeyPaths.joined(separator: ", ")
     return .panel(
       Figure.Panel(
         title: "index", subject: "doc:\(collection) \(name)",
         facts: [counted(entryCount, "key"), "height \(height)"],
         body: .stack([
-          .text("\(key)  \(arrays)"),
+          .notes([FigureNote("key", "\(key, .accent)\(arrays, .warning)")]),
           .layers(LayeredTree(levels: levels, root: Self.layered(root))),
-        ]), claim: claim))
+        ]), claim: claim,
+        keys: [
+          .init("i", "insert", "\(script).insertOne({", isDraft: true),
+          .init("f", "find", "\(script).find({", isDraft: true),
+        ]))
   }
 
   var claim: Claim? {
@@ -87,7 +91,7 @@ struct IndexSnapshot: Snapshot {
         .rule(source: "MongoDB manual, \"Index Types\""))
     }
     return Claim(
-      "documents come sorted by \(key) without a sort, for \(counted(entryCount, "key")) read",
+      "sorting by \(key) needs no sort stage: a scan reads \(counted(entryCount, "key")) in order",
       shownBy: [
         .run("\(script).find().sort(\(key)).hint(\"\(name)\").toArray().length"),
         Experiment.Step(.why(session: "proof", value: "isSorted"), due: "false"),

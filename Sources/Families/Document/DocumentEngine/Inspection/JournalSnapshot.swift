@@ -18,19 +18,21 @@ struct JournalSnapshot: Snapshot {
   var segmentSizeBytes: Int
   var unsyncedRecordCount: Int
   var entries: [Entry]
+  var olderRecordCount: Int
 
-  init?(_ engine: DocumentEngine) {
+  init?(_ engine: DocumentEngine) throws(EngineError) {
     guard let log = engine.wal else { return nil }
     file = log.fileName
     endLSN = log.endLSN
     durableLSN = log.durableLSN
     segmentSizeBytes = log.segmentSizeBytes
     unsyncedRecordCount = log.unsyncedRecordCount
-    entries = log.newestPayloads(Self.recordsShownMax).map { record, payload in
-      Entry(
-        lsn: record.lsn, sizeBytes: record.sizeBytes, words: Self.words(payload),
-        isDurable: record.lsn < log.durableLSN)
-    }
+    do throws(StorageError) {
+      entries = try log.newestRecords(Self.recordsShownMax, words: Self.words).map {
+        Entry(lsn: $0.lsn, sizeBytes: $0.sizeBytes, words: $0.words, isDurable: $0.isDurable)
+      }
+    } catch { throw error.engineError }
+    olderRecordCount = log.segmentRecordCount - entries.count
   }
 
   /// What a record does, in a line.
@@ -63,11 +65,9 @@ struct JournalSnapshot: Snapshot {
     .log(
       subject: "doc", facts: ["end \(endLSN)", "durable \(durableLSN)"], segmentFile: file,
       segmentSizeBytes: segmentSizeBytes, undurableSizeBytes: Int(endLSN - durableLSN),
-      columns: [
-        .init("LSN", alignsRight: true), .init("bytes", alignsRight: true), .init("what it did"),
-      ],
+      columns: [.lsn, .recordLength, .init("record")],
       records: entries.map { (["\($0.lsn)", "\($0.sizeBytes)", $0.words], $0.isDurable) },
-      claim: claim)
+      olderRecordCount: olderRecordCount, claim: claim)
   }
 
   var claim: Claim? {

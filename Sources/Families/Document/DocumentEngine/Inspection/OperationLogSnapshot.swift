@@ -45,7 +45,7 @@ struct OperationLogSnapshot: Snapshot {
       FigureTable.Row([$0.timestamp, $0.operation, $0.namespace, $0.content])
     }
     let table = FigureTable(
-      [.init("time"), .init("op"), .init("collection"), .init("what")], rows: rows,
+      [.init("time"), .init("op"), .init("collection"), .init("change")], rows: rows,
       omittedCount: operationCount - newest.count, omittedWhat: "older operations")
     return .panel(
       Figure.Panel(

@@ -50,24 +50,30 @@ struct PlanSnapshot: Snapshot {
             .bars([
               Bar(
                 "documents read", fraction: min(1, Double(documentsExamined) / whole),
-                text: "\(documentsExamined) of \(collectionCount)"),
+                text: "\(documentsExamined) of \(collectionCount)",
+                role: documentsExamined > returned ? .warning : .good),
               Bar(
-                "keys read", fraction: min(1, Double(keysExamined) / whole), text: "\(keysExamined)"
+                "keys read", fraction: min(1, Double(keysExamined) / whole),
+                text: "\(keysExamined)", role: .accent
               ),
             ]),
-          ] + (rejected.isEmpty ? [] : [.text("not taken  " + rejected.joined(separator: "  "))])),
+          ]
+            + (rejected.isEmpty
+              ? [] : [.text("rejected plans  " + rejected.joined(separator: "  "))])),
         claim: claim))
   }
 
   var claim: Claim? {
-    let source = "MongoDB manual, \"Analyze Query Performance\""
     if stages.last == "COLLSCAN", collectionCount > 0 {
-      return Claim(
-        "without an index every query like this one reads all documents, however few it finds",
-        .rule(source: source))
+      let all = counted(collectionCount, "document")
+      let words =
+        documentsExamined < collectionCount
+        ? "the collection scan stopped early, after \(documentsExamined) of \(all)"
+        : "no index was used, so it scanned the whole collection (\(all)) to find \(returned)"
+      return Claim(words, .observation)
     }
-    if isCovered {
-      return Claim("the keys have all that was asked for: no document was read", .observation)
+    if isCovered, documentsExamined == 0 {
+      return Claim("the index covers the query: no document was read", .observation)
     }
     if index != nil {
       let cost = "\(counted(keysExamined, "key")) and \(counted(documentsExamined, "document"))"

@@ -100,11 +100,22 @@ struct RecordStore {
     return nil
   }
 
-  /// What the pages take, for views.
-  var pageStates: [(firstRecord: Int, count: Int, usedSizeBytes: Int, liveSizeBytes: Int)] {
-    pages.enumerated().compactMap { index, page in
-      page.map { (index << 6, $0.count, $0.usedSizeBytes, $0.liveSizeBytes) }
+  typealias PageState = (firstRecord: Int, count: Int, usedSizeBytes: Int, liveSizeBytes: Int)
+
+  var pageCount: Int { pages.count { $0 != nil } }
+
+  /// The sizes of all pages.
+  var pageStates: [PageState] { newestPageStates(.max) }
+
+  /// The sizes of the newest pages, oldest first.
+  func newestPageStates(_ countMax: Int) -> [PageState] {
+    var states: [PageState] = []
+    for index in pages.indices.reversed() {
+      guard states.count < countMax else { break }
+      guard let page = pages[index] else { continue }
+      states.append((index << 6, page.count, page.usedSizeBytes, page.liveSizeBytes))
     }
+    return states.reversed()
   }
 
   /// What must hold between two calls.

@@ -1,8 +1,10 @@
 import EngineAPI
 
-/// `\view kv.expiry [DB]`: which keys go when.
+/// `\view kv.expiry [DB]`: the keys with a TTL, soonest to expire first.
 struct ExpirySnapshot: Snapshot {
   static let keysShownMax = 10
+  /// A shorter TTL is drawn as a warning.
+  private static let soonMilliseconds: Int64 = 10_000
 
   struct Key: Equatable, Sendable {
     var key: String
@@ -15,11 +17,11 @@ struct ExpirySnapshot: Snapshot {
       let name = QuotedBytes.short(key)
       guard remainingMilliseconds > 0 else {
         return Claim(
-          "\(name) is due: nobody sees it any more", shownBy: start + [.run(question, due: "-2")])
+          "\(name) has expired: no command sees it", shownBy: start + [.run(question, due: "-2")])
       }
       let time = ExpirySnapshot.duration(remainingMilliseconds)
       return Claim(
-        "\(name) goes in \(time), looked at or not"
+        "\(name) expires in \(time), whether or not it is read"
           + (bound.evictsExpiring ? "; sooner if it is evicted" : ""),
         shownBy: start + [
           Experiment.Step(.pass(milliseconds: remainingMilliseconds - 1)),
@@ -39,21 +41,35 @@ struct ExpirySnapshot: Snapshot {
 
   func figure() -> Figure {
     let longest = max(next.map(\.remainingMilliseconds).max() ?? 1, 1)
-    let bars = next.map { key in
-      Bar(
-        key.key, fraction: Double(max(0, key.remainingMilliseconds)) / Double(longest),
-        text: "\(Self.duration(key.remainingMilliseconds))  \(key.type)")
+    let rows = next.map { key in
+      let left = key.remainingMilliseconds
+      let role: Figure.Role = left <= 0 ? .bad : left < Self.soonMilliseconds ? .warning : .good
+      return FigureTable.Row(
+        styled: [
+          FigureText(KeyspaceSnapshot.label(key.key)), FigureText(key.type, .dim),
+          FigureText(left > 0 ? Self.duration(left) : "expired", role),
+          .bar(Double(left) / Double(longest), columns: 16, role),
+        ], item: key.key)
     }
-    let more = expiringCount - next.count
-    let body: Figure = more > 0 ? .stack([.bars(bars), .text("… \(more) later")]) : .bars(bars)
+    let table = FigureTable(
+      [
+        .init("key"), .init("type", isOptional: true),
+        .init("ttl", alignsRight: true, meaning: "the time until the key expires"),
+        .init("", isOptional: true),
+      ], rows: rows, omittedCount: expiringCount - next.count, omittedWhat: "keys with a TTL")
     return .panel(
       Figure.Panel(
         title: "expiry", subject: "kv:db\(databaseIndex)",
         facts: [
-          "\(expiringCount) of \(counted(keyCount, "key")) "
-            + "\(agreeing(expiringCount, "expires", "expire"))", "\(expiredCount) gone so far",
+          "\(expiringCount) of \(counted(keyCount, "key")) with a TTL", "\(expiredCount) expired",
         ],
-        body: body, claim: claim))
+        body: next.isEmpty ? .text("No key has a TTL. Try SET session abc EX 60.") : .table(table),
+        claim: claim,
+        keys: [
+          .init("t", "TTL", "EXPIRE {} ", isDraft: true),
+          .init("p", "persist", "PERSIST {}", isDraft: true),
+          .init("w", "wait 10 s", "\\clock +10s"),
+        ]))
   }
 
   var claim: Claim? {

@@ -4,9 +4,10 @@ import EngineAPI
 extension KeyValueEngine {
   var topics: [Topic] {
     [
-      Topic("kv.keyspace", "the hash table: slots, load, a rehash in progress", syntax: "[DB]"),
-      Topic("kv.wal", "the log: records, what is synced, what a power cut would lose"),
-      Topic("kv.expiry", "which keys go when", syntax: "[DB]"),
+      Topic(
+        "kv.keyspace", "the hash table: slots, load, a rehash in progress", syntax: "[DB]", pane: 1),
+      Topic("kv.wal", "the append-only log: its records, and which are durable", pane: 2),
+      Topic("kv.expiry", "the keys with a TTL, soonest to expire first", syntax: "[DB]", pane: 3),
       Topic("kv.encoding", "how one value lies in memory", syntax: "KEY [DB]"),
       Topic(
         "kv.stream", "how far the groups of a stream have read", syntax: "KEY [DB]"),
@@ -39,11 +40,16 @@ extension KeyValueEngine {
     let now = environment.time.nowMilliseconds
     switch topic {
     case "kv.keyspace":
-      return KeyspaceSnapshot(keyspace, databaseIndex: try database(arguments, at: 0), now: now)
+      let index = try database(arguments, at: 0)
+      let recent = sessions.suffix(KeyspaceSnapshot.keysShownMax).map(\.lastTrace).filter {
+        $0.commandIndex >= 0 && $0.databaseIndex == index && !$0.isKeyCut && !$0.key.isEmpty
+      }
+      return KeyspaceSnapshot(
+        keyspace, databaseIndex: index, recentKeys: recent.map(\.key), now: now)
     case "kv.expiry":
       return ExpirySnapshot(keyspace, databaseIndex: try database(arguments, at: 0), now: now)
     case "kv.wal":
-      guard let snapshot = LogSnapshot(self) else {
+      guard let snapshot = try LogSnapshot(self) else {
         throw EngineError("view", .reference, "there is no log")
       }
       return snapshot

@@ -5,6 +5,10 @@ struct KeyspaceSnapshot: Snapshot {
   /// The table is drawn as so many stretches of neighbouring slots.
   static let stretchCount = 32
   static let keysShownMax = 6
+  /// Of a longer stretch, only this many slots are sampled.
+  static let slotsSampledMax = 256
+  /// The search for keys to list gives up after this many slots.
+  static let slotsSearchedMax = 1 << 16
 
   struct Table: Equatable, Sendable {
     var slotCount: Int
@@ -13,6 +17,8 @@ struct KeyspaceSnapshot: Snapshot {
     var stretches: [Double]
     /// The longest run of full slots: how far a search may have to look.
     var longestRun: Int
+    /// `stretches` and `longestRun` come from a sample of the slots.
+    var isSampled: Bool
   }
 
   struct Key: Equatable, Sendable {
@@ -22,6 +28,8 @@ struct KeyspaceSnapshot: Snapshot {
     var sizeBytes: Int
     var homeSlot: Int
     var ttlMilliseconds: Int64?
+    /// The last command of a session named it.
+    var isRecent: Bool
   }
 
   var databaseIndex: Int
@@ -34,42 +42,60 @@ struct KeyspaceSnapshot: Snapshot {
   var bound: MemoryBound
 
   func figure() -> Figure {
-    var parts: [Figure] = [bars(main, label: old == nil ? "table" : "new")]
-    if let old { parts.append(bars(old, label: "old")) }
-    if !sampleKeys.isEmpty { parts.append(.table(keyTable)) }
+    var parts: [Figure] = [bars(main, label: old == nil ? "table" : "new", role: .good)]
+    if let old { parts.append(bars(old, label: "old", role: .warning)) }
+    parts.append(
+      keyCount == 0 ? .text("There are no keys yet. Try SET greeting hello.") : .table(keyTable))
+    let database = databaseIndex == 0 ? "" : " \(databaseIndex)"
     return .panel(
       Figure.Panel(
         title: "keyspace", subject: "kv:db\(databaseIndex)",
-        facts: [
-          counted(keyCount, "key"),
-          "load \(percent(main.fullCount, main.slotCount))",
-        ],
-        body: .stack(parts), claim: claim))
+        facts: [counted(keyCount, "key"), "load \(percent(main.fullCount, main.slotCount))"],
+        body: .stack(parts), claim: claim,
+        keys: [
+          .init("s", "set", "SET ", isDraft: true), .init("d", "delete", "DEL {}", isDraft: true),
+          .init("t", "TTL", "EXPIRE {} ", isDraft: true),
+          .init("e", "encoding", "\\view kv.encoding {}" + database),
+        ]))
   }
 
-  private func bars(_ table: Table, label: String) -> Figure {
-    .stack([
+  private func bars(_ table: Table, label: String, role: Figure.Role) -> Figure {
+    let run = (table.isSampled ? "at least " : "") + "\(table.longestRun)"
+    var density = FigureText(table.stretches.map(Self.block).joined(), role)
+    if table.isSampled { density.append(" (sampled)", .dim) }
+    return .stack([
       .bars([
         Bar(
           label, fraction: Double(table.fullCount) / Double(table.slotCount),
-          text: "\(table.fullCount) of \(table.slotCount) slots, longest run \(table.longestRun)")
+          text: "\(table.fullCount) of \(table.slotCount) slots, longest run \(run)", role: role)
       ]),
-      .text("hash order  " + table.stretches.map(Self.block).joined()),
+      .notes([FigureNote("slots", density)]),
     ])
   }
 
   private var keyTable: FigureTable {
     let rows = sampleKeys.map { key in
-      FigureTable.Row([
-        key.key, key.type, key.encoding, String(key.sizeBytes), String(key.homeSlot),
-        key.ttlMilliseconds.map { "\($0) ms" } ?? "",
-      ])
+      FigureTable.Row(
+        styled: [
+          FigureText(Self.label(key.key), key.isRecent ? .accent : .plain), FigureText(key.type),
+          FigureText(key.encoding, .dim), "\(key.sizeBytes)", "\(key.homeSlot)",
+          FigureText(key.ttlMilliseconds.map { "\($0) ms" } ?? "", .warning),
+        ], item: key.key)
     }
     return FigureTable(
       [
-        .init("key"), .init("type"), .init("encoding"), .init("bytes", alignsRight: true),
-        .init("home", alignsRight: true), .init("ttl", alignsRight: true),
+        .init("key"), .init("type"),
+        .init("encoding", isOptional: true, meaning: "the value's layout in memory"),
+        .init("bytes", alignsRight: true, isOptional: true, meaning: "memory for key and value"),
+        .init("home", alignsRight: true, meaning: "the slot where a lookup of the key starts"),
+        .init("ttl", alignsRight: true, meaning: "the time until the key expires"),
       ], rows: rows, omittedCount: keyCount - sampleKeys.count, omittedWhat: "keys")
+  }
+
+  /// A key for display. Only a huge one is truncated.
+  static func label(_ key: String) -> String {
+    let shown = key.prefix(200)
+    return shown.endIndex < key.endIndex ? shown + "…" : key
   }
 
   var claim: Claim? {
@@ -81,7 +107,7 @@ struct KeyspaceSnapshot: Snapshot {
     let start = bound.lifting + Experiment.Step.selecting(databaseIndex)
     if let old {
       return Claim(
-        "until the rehash is over a search looks into both tables: \(movedSlotCount) of "
+        "until the rehash ends, a lookup searches both tables: \(movedSlotCount) of "
           + "\(old.slotCount) slots \(agreeing(movedSlotCount, "is", "are")) moved, "
           + "\(EntryTable.movedSlotsPerOperation) more with each "
           + "new key",
@@ -115,30 +141,41 @@ struct KeyspaceSnapshot: Snapshot {
 }
 
 extension KeyspaceSnapshot {
-  init(_ keyspace: Keyspace, databaseIndex: Int, now: Int64) {
+  init(_ keyspace: Keyspace, databaseIndex: Int, recentKeys: [[UInt8]], now: Int64) {
     let database = keyspace.databases[databaseIndex].pointee
     self.databaseIndex = databaseIndex
     keyCount = database.table.count
     expiringCount = database.expiries.count
-    main = Table(database.table.main)
-    old = database.table.old.map(Table.init)
+    main = Table(database.table.main, fullCount: database.table.mainCount)
+    old = database.table.old.map {
+      Table($0, fullCount: database.table.count - database.table.mainCount)
+    }
     movedSlotCount = database.table.movedCount
     bound = MemoryBound(keyspace)
-    sampleKeys = Self.firstEntries(of: database.table, count: Self.keysShownMax).map { entry in
+    let recent = recentKeys.compactMap { key in withWord(key) { database.table.find($0) } }
+    var entries: [Entry] = []
+    for entry in recent + Self.firstEntries(of: database.table, count: Self.keysShownMax)
+    where entries.count < Self.keysShownMax && !entries.contains(where: { $0.base == entry.base }) {
+      entries.append(entry)
+    }
+    // In hash order, so that a key keeps its row when it is used.
+    entries.sort { database.table.hash($0.key) < database.table.hash($1.key) }
+    sampleKeys = entries.map { entry in
       Key(
         key: QuotedBytes.plain(entry.key.copied), type: entry.typeName,
         encoding: entry.encodingName, sizeBytes: entry.usageBytes,
         homeSlot: database.table.homeSlot(of: entry),
-        ttlMilliseconds: entry.expiry.map { $0 - now })
+        ttlMilliseconds: entry.expiry.map { $0 - now },
+        isRecent: recent.contains { $0.base == entry.base })
     }
   }
 
   private static func firstEntries(of table: EntryTable, count: Int) -> [Entry] {
     var entries: [Entry] = []
-    for slots in [table.main, table.old] {
+    for (slots, start) in [(table.main, 0), (table.old, table.movedCount)] {
       guard let slots else { continue }
-      var index = 0
-      while index < slots.slotCount, entries.count < count {
+      var index = start
+      while index < min(slots.slotCount, start + slotsSearchedMax), entries.count < count {
         let slot = slots.memory[index]
         if EntryTable.isFull(slot) { entries.append(EntryTable.entry(slot)) }
         index += 1
@@ -149,27 +186,25 @@ extension KeyspaceSnapshot {
 }
 
 extension KeyspaceSnapshot.Table {
-  init(_ slots: EntryTable.Slots) {
+  init(_ slots: EntryTable.Slots, fullCount: Int) {
     slotCount = slots.slotCount
+    self.fullCount = fullCount
     let stretchSize = max(1, slots.slotCount / KeyspaceSnapshot.stretchCount)
+    let sampleSize = min(stretchSize, KeyspaceSnapshot.slotsSampledMax)
+    isSampled = sampleSize < stretchSize
     stretches = []
-    fullCount = 0
     longestRun = 0
     var run = 0
-    var fullInStretch = 0
-    for index in 0..<slots.slotCount {
-      if EntryTable.isFull(slots.memory[index]) {
-        fullCount += 1
-        fullInStretch += 1
-        run += 1
+    for start in stride(from: 0, to: slots.slotCount, by: stretchSize) {
+      if isSampled { run = 0 }
+      var fullInSample = 0
+      for index in start..<start + sampleSize {
+        let isFull = EntryTable.isFull(slots.memory[index])
+        fullInSample += isFull ? 1 : 0
+        run = isFull ? run + 1 : 0
         longestRun = max(longestRun, run)
-      } else {
-        run = 0
       }
-      if (index + 1) % stretchSize == 0 {
-        stretches.append(Double(fullInStretch) / Double(stretchSize))
-        fullInStretch = 0
-      }
+      stretches.append(Double(fullInSample) / Double(sampleSize))
     }
   }
 }

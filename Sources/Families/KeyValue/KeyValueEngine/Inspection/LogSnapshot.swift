@@ -21,6 +21,7 @@ struct LogSnapshot: Snapshot {
   var unsyncedRecordCount: Int
   var sync: String
   var newestRecords: [Record]
+  var olderRecordCount: Int
   var snapshotFile: String?
   var failure: String?
   /// What the last opening cut off, and why; nil if the log was whole.
@@ -32,12 +33,11 @@ struct LogSnapshot: Snapshot {
       facts: ["end \(hex(endLSN))", "synced \(hex(durableLSN))", "appendfsync \(sync)"],
       segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),
-      columns: [
-        .init("LSN", alignsRight: true), .init("len", alignsRight: true), .init("record"),
-      ],
+      columns: [.lsn, .recordLength, .init("record")],
       records: newestRecords.map {
         ([hex($0.lsn), String($0.sizeBytes), $0.text], $0.isDurable)
-      }, notes: cut.map { ["when it was opened, \($0)"] } ?? [], claim: claim)
+      }, olderRecordCount: olderRecordCount, notes: cut.map { ["when it was opened, \($0)"] } ?? [],
+      claim: claim)
   }
 
   var claim: Claim? {
@@ -49,7 +49,7 @@ struct LogSnapshot: Snapshot {
     }
     let records = unsyncedRecordCount == 1 ? "record is" : "records are"
     let buffered =
-      bufferedSizeBytes == 0 ? "" : "; \(bufferedSizeBytes) of them not even handed to the disk"
+      bufferedSizeBytes == 0 ? "" : "; \(bufferedSizeBytes) of them still in the log buffer"
     let words =
       "if the power fails now, the newest \(unsyncedRecordCount) \(records) lost "
       + "(\(counted(endLSN - durableLSN, "byte"))\(buffered))"
@@ -61,7 +61,7 @@ struct LogSnapshot: Snapshot {
 
 extension LogSnapshot {
   /// Nil before the log is open.
-  init?(_ engine: KeyValueEngine) {
+  init?(_ engine: KeyValueEngine) throws(EngineError) {
     guard let log = engine.store.log else { return nil }
     segmentFile = log.fileName
     segmentSizeBytes = log.segmentSizeBytes
@@ -71,12 +71,13 @@ extension LogSnapshot {
     bufferedSizeBytes = log.bufferedSizeBytes
     unsyncedRecordCount = log.unsyncedRecordCount
     sync = engine.keyspace.settings.pointee.logSync.rawValue
-    newestRecords = log.newestPayloads(Self.recordsShownMax).map { record, payload in
-      Record(
-        lsn: record.lsn, sizeBytes: record.sizeBytes,
-        text: CommandLog.decode(payload).map(RecoverySnapshot.text) ?? "",
-        isDurable: record.lsn < log.durableLSN)
-    }
+    do throws(StorageError) {
+      newestRecords = try log.newestRecords(Self.recordsShownMax) { payload in
+        CommandLog.decode(payload).map(RecoverySnapshot.text) ?? ""
+      }
+      .map { Record(lsn: $0.lsn, sizeBytes: $0.sizeBytes, text: $0.words, isDurable: $0.isDurable) }
+    } catch { throw error.engineError }
+    olderRecordCount = log.segmentRecordCount - newestRecords.count
     snapshotFile = engine.recoveryReport.snapshotFile
     failure = engine.store.health.error?.description
     cut = engine.recoveryReport.log.cut?.words

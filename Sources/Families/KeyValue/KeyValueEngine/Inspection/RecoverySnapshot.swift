@@ -5,6 +5,8 @@ import Storage
 struct RecoverySnapshot: Snapshot {
   /// Records shown: the newest.
   static let recordsShownMax = 8
+  /// A longer command is truncated.
+  private static let commandSizeBytesMax = 200
 
   var snapshotFile: String?
   var snapshotKeyCount = 0
@@ -22,8 +24,13 @@ struct RecoverySnapshot: Snapshot {
     let commands = stride(from: record.commands.count > 1 ? 1 : 0, to: record.commands.count, by: 2)
       .map { record.commands[$0] }
     let first = commands.first.map { words in
-      words.prefix(6).map { QuotedBytes.plain(Array($0.prefix(40))) }.joined(separator: " ")
-        + (words.count > 6 ? " …" : "")
+      var (shown, room) = ([String](), commandSizeBytesMax)
+      for word in words {
+        shown.append(room > 0 ? QuotedBytes.plain(Array(word.prefix(room))) : "")
+        room -= word.count + 1
+        if room < -1 { return shown.joined(separator: " ") + "…" }
+      }
+      return shown.joined(separator: " ")
     }
     let more = commands.count > 1 ? " (+\(commands.count - 1) in one step)" : ""
     return (first ?? "") + more

@@ -50,7 +50,7 @@ struct EntryTable {
   /// Slots of the old table before this one have been moved.
   private(set) var movedCount = 0
   private(set) var count = 0
-  private var mainCount = 0
+  private(set) var mainCount = 0
   let heap: Heap
   let seed: UInt64
 

@@ -28,7 +28,9 @@ extension BTreePages {
   }
 
   private static func leafCount(below node: BTreeIndex.Node) -> Int {
-    node.isLeaf ? 1 : node.children.reduce(0) { $0 + leafCount(below: $1) }
+    guard let first = node.children.first else { return 1 }
+    return first.isLeaf
+      ? node.children.count : node.children.reduce(0) { $0 + leafCount(below: $1) }
   }
 
   /// Statements that give a leaf more entries: each change of a row enters its key anew, behind the

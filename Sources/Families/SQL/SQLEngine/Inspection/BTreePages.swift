@@ -13,15 +13,15 @@ struct BTreePages {
     self.tree = tree
     self.text = text
     path = tree.lastTouch.map { tree.path(to: $0.key) } ?? []
+    // The leaves are only counted, so that the cost depends on the inner pages alone.
     var level = [tree.root]
-    var starts: [Int] = []
-    var count = 0
-    var leafCount = 0
-    while !level.isEmpty {
+    var starts = [0]
+    var (count, leafCount) = (1, 1)
+    while let first = level.first, !first.isLeaf {
       starts.append(count)
-      count += level.count
-      leafCount = level.count
-      level = level.flatMap(\.children)
+      leafCount = level.reduce(0) { $0 + $1.children.count }
+      count += leafCount
+      level = first.children[0].isLeaf ? [] : level.flatMap(\.children)
     }
     levelStarts = starts
     pageCount = count
@@ -93,6 +93,37 @@ struct BTreePages {
     var node = node
     while let child = node.children.first { node = child }
     return node.entries.first
+  }
+
+  /// The leaf at the end of the path, or the first leaf.
+  func leaf(_ database: Database) -> BTreeSnapshot.Leaf {
+    var (node, number) = (tree.root, 1)
+    for depth in 0..<levelStarts.count - 1 {
+      let step = depth < path.count ? path[depth] : 0
+      number = levelStarts[depth + 1] + childrenBefore(depth: depth) + step + 1
+      node = node.children[step]
+    }
+    let place = tree.lastTouch.map { BTreeIndex.lowerBound(node.entries, $0.key) }
+    let shownMax = BTreeSnapshot.entriesShownMax
+    let start = max(0, min((place ?? 0) - shownMax / 2, node.entries.count - shownMax))
+    let end = min(node.entries.count, start + shownMax)
+    let heap = database.heaps[text.relation.heap]
+    let entries = (start..<end).map { position in
+      let index = node.entries[position].version
+      var isDead = true
+      if let heap, index < heap.versionCount, !heap.version(index).isRemoved {
+        let version = heap.version(index)
+        isDead =
+          database.transactions.status(of: version.xmin) == .aborted
+          || version.xmax != 0 && database.transactions.status(of: version.xmax) == .committed
+      }
+      return BTreeSnapshot.Leaf.Entry(
+        key: text.text(ofVersion: index),
+        isTouched: position == place && tree.lastTouch?.kind != .removal, isDead: isDead)
+    }
+    return BTreeSnapshot.Leaf(
+      number: number, entries: entries, omittedBefore: start, omittedAfter: node.entries.count - end
+    )
   }
 
   var touch: BTreeSnapshot.Touch? {

@@ -8,15 +8,44 @@ extension BTreeSnapshot {
         ? .text("The index is empty: its root is a leaf without entries.")
         : .layers(LayeredTree(levels: levelNames, root: Self.node(root, columnsMax: 66)))
     ]
-    if let touch { parts.append(.text(Self.words(touch, columns))) }
+    var notes = entryCount == 0 ? [] : [FigureNote("p\(leaf.number)", leafText)]
+    if let touch { notes.append(FigureNote("last", FigureText(Self.words(touch, columns)))) }
+    if !notes.isEmpty { parts.append(.notes(notes)) }
     return .panel(
       Figure.Panel(
         title: "btree", subject: "sql:\(index)",
         facts: [
           counted(entryCount, "entry", "entries"), "height \(height)",
           counted(pageCount, "page"), "fill \(percent) %",
-          "\(fanOut) a page",
-        ], body: .stack(parts), claim: claim))
+          "\(fanOut) per page",
+        ], body: .stack(parts), claim: claim, keys: keys))
+  }
+
+  private var keys: [Figure.Key] {
+    var keys = [Figure.Key("i", "insert", "INSERT INTO \(typedTable) VALUES (", isDraft: true)]
+    if let typedColumn {
+      let rows = "FROM \(typedTable) WHERE \(typedColumn)"
+      keys += [
+        .init("d", "delete", "DELETE \(rows) = ", isDraft: true),
+        .init("l", "lookup", "SELECT * \(rows) = ", isDraft: true),
+        .init("s", "scan range", "SELECT * \(rows) BETWEEN ", isDraft: true),
+      ]
+    }
+    return keys + [.init("p", "last split", "\\view sql.split \(index)")]
+  }
+
+  /// `… 30 33✝ [36] 40 …`: the touched entry is in brackets, and dead entries have a cross.
+  private var leafText: FigureText {
+    let entries = leaf.entries.map { entry in
+      let key = entry.key + (entry.isDead ? "✝" : "")
+      return entry.isTouched
+        ? FigureText("[\(key)]", .accent) : FigureText(key, entry.isDead ? .dim : .plain)
+    }
+    let more = [FigureText("…", .dim)]
+    let legend = leaf.entries.contains(where: \.isDead) ? [FigureText("(✝ dead row)", .dim)] : []
+    return FigureText(
+      joining: (leaf.omittedBefore > 0 ? more : []) + entries + (leaf.omittedAfter > 0 ? more : [])
+        + legend)
   }
 
   private var levelNames: [String] {
@@ -94,10 +123,10 @@ extension BTreeSnapshot {
         case 1: "1 page was split"
         default: "\(touch.splitCount) pages were split"
         }
-      return "last: INSERT \(key ?? ""): \(way), \(splits)"
-    case BTreeIndex.Touch.Kind.removal.rawValue: return "last: removal, \(way)"
+      return "INSERT \(key ?? ""): \(way), \(splits)"
+    case BTreeIndex.Touch.Kind.removal.rawValue: return "removal, \(way)"
     default:
-      return "last: search, \(way), " + (key.map { "to \($0)" } ?? "beyond the last key")
+      return "search, \(way), " + (key.map { "to \($0)" } ?? "beyond the last key")
     }
   }
 

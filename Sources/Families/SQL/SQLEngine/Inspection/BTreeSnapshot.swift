@@ -1,12 +1,14 @@
 import EngineAPI
+import SQLSyntax
 
-/// `\view sql.btree INDEX`: the pages of an index from the root to the leaves, and the way that the
+/// `\view sql.btree [INDEX]`: the pages of an index from the root to the leaves, and the way that the
 /// last search or insertion took.
 struct BTreeSnapshot: Snapshot {
   /// Leaves, and pages of an inner level, that are shown beside each other.
   static let leavesShownMax = 5
   static let innerShownMax = 3
   static let separatorsShownMax = 3
+  static let entriesShownMax = 10
 
   /// A page and what of the level below it is shown.
   struct Page: Equatable, Sendable {
@@ -48,6 +50,26 @@ struct BTreeSnapshot: Snapshot {
   var root: Page
   var touch: Touch?
   var growth: Growth
+  /// The leaf at the end of the path, or the first leaf.
+  var leaf: Leaf
+  /// The table and the first key column as a statement names them; no column for an expression.
+  var typedTable: String
+  var typedColumn: String?
+
+  /// The entries of a leaf around the one that was touched last.
+  struct Leaf: Equatable, Sendable {
+    struct Entry: Equatable, Sendable {
+      var key: String
+      var isTouched: Bool
+      /// Its row version was replaced, deleted or rolled back, and awaits VACUUM.
+      var isDead: Bool
+    }
+
+    var number: Int
+    var entries: [Entry]
+    var omittedBefore: Int
+    var omittedAfter: Int
+  }
 
   /// How far a leaf is from being split.
   struct Growth: Equatable, Sendable {
@@ -60,18 +82,8 @@ struct BTreeSnapshot: Snapshot {
     var fill: [String]?
   }
 
-  init(_ engine: SQLEngine, _ arguments: [String]) throws(EngineError) {
-    guard let name = arguments.first else {
-      throw EngineError(
-        "view", .usage, "sql.btree needs an index",
-        hint: "\\view sql.btree \(engine.indexNames.first ?? "stock_pkey")")
-    }
-    let definition = try engine.index(named: name)
-    guard let tree = engine.database.indexes[definition.storage],
-      let text = try IndexKeyText(definition, engine)
-    else {
-      throw EngineError("view", .reference, "index '\(name)' has no pages of its own")
-    }
+  init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
+    let (tree, text) = try engine.pages(of: definition)
     let reader = BTreePages(tree, text)
     index = definition.name
     table = text.relation.name
@@ -85,6 +97,11 @@ struct BTreeSnapshot: Snapshot {
     root = reader.root
     touch = reader.touch
     growth = reader.growth(among: root.leaves, engine)
+    leaf = reader.leaf(engine.database)
+    typedTable = ProofTable(text.relation, engine).typedName
+    typedColumn = definition.keys.first?.attribute.map {
+      Deparser.quoted(text.relation.columns[$0].name)
+    }
   }
 }
 
@@ -95,6 +112,16 @@ extension SQLEngine {
       guard case .index(let index) = object else { return nil }
       return index.name
     }
+  }
+
+  /// The tree of an index, and the formatter of its keys.
+  func pages(of definition: IndexDefinition) throws(EngineError) -> (BTreeIndex, IndexKeyText) {
+    guard let tree = database.indexes[definition.storage],
+      let text = try IndexKeyText(definition, self)
+    else {
+      throw EngineError("view", .reference, "index '\(definition.name)' has no pages of its own")
+    }
+    return (tree, text)
   }
 
   /// The index that a view's argument names.

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The keys of an index as a person reads them.
 struct IndexKeyText {
-  static let lengthMax = 14
+  static let lengthMax = 60
 
   let relation: Relation
   let columns: [String]

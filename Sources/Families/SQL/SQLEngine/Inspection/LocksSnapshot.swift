@@ -14,11 +14,17 @@ struct LocksSnapshot: Snapshot {
     /// Of a wait.
     var waitMilliseconds: Int64 = 0
     var blockers: [String] = []
+
+    /// A wait in a line: `B waits for A: row stock (1) ┄ 2 s`.
+    var waitText: FigureText {
+      let cause = blockers.isEmpty ? "" : " for " + blockers.joined(separator: ", ")
+      return "\(session) \("waits", .warning)\(cause): \(target) ┄ \(time(waitMilliseconds))"
+    }
   }
 
   /// A statement that would have to wait for what is held.
   struct Obstacle: Equatable, Sendable {
-    /// `whoever deletes stock (1)`.
+    /// `a DELETE of stock (1)`.
     var who: String
     var holder: String
     /// Run in a new session, the last of them waits.
@@ -45,25 +51,41 @@ struct LocksSnapshot: Snapshot {
     let all = engine.waiting.compactMap { reader.wait(of: $0, waits) } + held.flatMap(\.rows)
     rows = Array(all.prefix(Self.rowsShownMax))
     waitCount = engine.waiting.count
-    omittedCount = all.count - rows.count
+    omittedCount = all.count - rows.count + held.reduce(0) { $0 + $1.unlistedCount }
     obstacle = held.compactMap(\.obstacle).min { $0.rank < $1.rank }?.obstacle
   }
 
   func figure() -> Figure {
+    let waiting = rows.filter { !$0.isGranted }
     let table = FigureTable(
-      [.init("lock"), .init("mode"), .init("session"), .init("state")],
+      [
+        .init("lock"), .init("mode", isOptional: true, meaning: "the lock's strength"),
+        .init("session"), .init("state"),
+      ],
       rows: rows.map { row in
-        let state =
-          row.isGranted
-          ? "held"
-          : "waits for \(row.blockers.joined(separator: ", ")) ┄ \(Self.time(row.waitMilliseconds))"
-        return FigureTable.Row(
-          [row.target, row.mode, row.session, state], role: row.isGranted ? .plain : .warning)
+        FigureTable.Row(
+          styled: [
+            FigureText(row.target), FigureText(row.mode, .dim), FigureText(row.session),
+            Self.state(of: row, waiting),
+          ], role: row.isGranted ? .plain : .warning, item: row.session)
       }, omittedCount: omittedCount, omittedWhat: "locks")
+    let blocked = waiting.map { FigureNote("blocked", $0.waitText) }
+    let list: Figure = rows.isEmpty ? .text("No session holds a lock.") : .table(table)
     return .panel(
       Figure.Panel(
         title: "locks", subject: "sql", facts: ["\(waitCount) waiting"],
-        body: rows.isEmpty ? .text("Nobody holds a lock.") : .table(table), claim: claim))
+        body: blocked.isEmpty ? list : .stack([.notes(blocked), list]), claim: claim,
+        keys: [
+          .init("s", "switch to session", "\\session {}"),
+          .init("x", "close session", "\\close {}", isDraft: true),
+        ], actors: waits.sessions))
+  }
+
+  private static func state(of row: Row, _ waiting: [Row]) -> FigureText {
+    guard row.isGranted else { return "waiting" }
+    let blocked = waiting.filter { $0.target == row.target && $0.blockers.contains(row.session) }
+    guard !blocked.isEmpty else { return FigureText("held", .good) }
+    return "\("blocks", .bad) \(blocked.map(\.session).joined(separator: ", "))"
   }
 
   static func time(_ milliseconds: Int64) -> String {
@@ -74,7 +96,7 @@ struct LocksSnapshot: Snapshot {
     if let wait = waits.claim() { return wait }
     guard let obstacle else {
       return Claim(
-        "nobody waits; a row is locked by those who change it, never by those who read it",
+        "no session is waiting; writes lock the rows they change, and plain reads lock no rows",
         .rule(source: "PostgreSQL 15, 13.3.2 Row-Level Locks"))
     }
     var steps = obstacle.statements.map { Experiment.Step.run($0) }
@@ -88,6 +110,8 @@ struct LockReader {
   /// What a session holds.
   struct Held {
     var rows: [LocksSnapshot.Row] = []
+    /// Row locks that were only counted.
+    var unlistedCount = 0
     /// What would have to wait for it, and how much that matters: less is more.
     var obstacle: (rank: Int, obstacle: LocksSnapshot.Obstacle)?
 
@@ -163,8 +187,11 @@ struct LockReader {
       }
     }
     guard let transaction = session.transaction else { return held }
-    for row in database.rowLocks.rows(of: transaction.id) {
-      if let only, only.heap != row.heap { continue }
+    let locked = database.rowLocks.rows(of: transaction.id).filter {
+      only == nil || only?.heap == $0.heap
+    }
+    held.unlistedCount = max(0, locked.count - Self.changesMax)
+    for row in locked.prefix(Self.changesMax) {
       for holder in database.rowLocks.holders[row] ?? [] where holder.owner == transaction.id {
         add("row \(name(of: row))", holder.strength.words)
         obstacle(row, session).map { held.offer(0, $0) }
@@ -216,7 +243,7 @@ struct LockReader {
     let place = String(
       decoding: TupleID.printed(TupleID.value(ofVersion: row.version)), as: UTF8.self)
     return LocksSnapshot.Obstacle(
-      who: "whoever deletes \(name(of: row))", holder: session.name,
+      who: "a DELETE of \(name(of: row))", holder: session.name,
       statements: ["DELETE FROM \(ProofTable(relation, engine).name) WHERE ctid = '\(place)'"])
   }
 
@@ -231,25 +258,25 @@ struct LockReader {
       let name = ProofTable(relation, engine).name
       let (rank, who, statements): (Int, String, [String]) =
         if mode.conflicts(with: .accessShare) {
-          (1, "whoever reads \(relation.name)", ["SELECT count(*) FROM \(name)"])
+          (1, "a query that reads \(relation.name)", ["SELECT count(*) FROM \(name)"])
         } else if mode.conflicts(with: .rowExclusive) {
-          (2, "whoever writes to \(relation.name)", ["DELETE FROM \(name) WHERE false"])
+          (2, "a write to \(relation.name)", ["DELETE FROM \(name) WHERE false"])
         } else {
-          (4, "whoever drops or alters \(relation.name)", ["BEGIN", "LOCK TABLE \(name)"])
+          (4, "a DROP or ALTER of \(relation.name)", ["BEGIN", "LOCK TABLE \(name)"])
         }
       return (rank, .init(who: who, holder: session.name, statements: statements))
     case .advisory(let key):
       return (
         3,
         .init(
-          who: "whoever locks advisory \(key)", holder: session.name,
+          who: "a request for advisory lock \(key)", holder: session.name,
           statements: ["SELECT pg_advisory_lock(\(key))"])
       )
     case .advisoryPair(let high, let low):
       return (
         3,
         .init(
-          who: "whoever locks advisory \(high), \(low)", holder: session.name,
+          who: "a request for advisory lock \(high), \(low)", holder: session.name,
           statements: ["SELECT pg_advisory_lock(\(high), \(low))"])
       )
     }

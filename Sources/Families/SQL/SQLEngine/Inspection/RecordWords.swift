@@ -12,8 +12,8 @@ struct RecordWords: Equatable, Sendable {
   var change: String
 
   /// Values longer than this are cut.
-  static let valueLengthMax = 24
-  static let changeLengthMax = 60
+  static let valueLengthMax = 100
+  static let changeLengthMax = 300
 
   init(_ record: LogRecord, _ database: Database, _ session: SQLSession) {
     transaction = ""

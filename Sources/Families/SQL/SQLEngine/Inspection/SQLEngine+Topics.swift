@@ -5,10 +5,12 @@ extension SQLEngine {
   var topics: [Topic] {
     [
       Topic(
-        "sql.mvcc", "the versions of a row, and who sees which", syntax: "TABLE KEY"),
+        "sql.mvcc", "row versions, and the version that each session sees",
+        syntax: "[TABLE [KEY]]", pane: 1, sessionPane: 1),
       Topic(
-        "sql.btree", "the pages of an index, and the way of the last search or insertion",
-        syntax: "INDEX"),
+        "sql.btree", "the pages of an index, and the path of the last search or insert",
+        syntax: "[INDEX]", pane: 2),
+      Topic("sql.split", "the last page split of an index, step by step", syntax: "[INDEX]"),
       Topic(
         "sql.pages", "the pages of a table: what of them is alive, how columns are kept",
         syntax: "TABLE"),
@@ -20,9 +22,11 @@ extension SQLEngine {
         syntax: "[SESSION]"),
       Topic(
         "sql.slow", "statements that took long or did much, and their plans", syntax: "[NUMBER]"),
-      Topic("sql.locks", "who holds which lock, and who waits for whom", syntax: "[TABLE]"),
+      Topic(
+        "sql.locks", "the locks that sessions hold, and those they wait for", syntax: "[TABLE]",
+        sessionPane: 2),
       Topic("sql.transactions", "open transactions: level, snapshot, what they wrote and read"),
-      Topic("sql.wal", "the log: records with their images, what a power cut would lose"),
+      Topic("sql.wal", "the write-ahead log: its records, and which are durable", pane: 3),
       Topic("sql.recovery", "what the last opening found in the log, and what it undid"),
     ]
   }
@@ -37,8 +41,17 @@ extension SQLEngine {
     -> any Snapshot
   {
     switch topic {
-    case "sql.mvcc": return try VersionsSnapshot(self, arguments)
-    case "sql.btree": return try BTreeSnapshot(self, arguments)
+    case "sql.mvcc":
+      let relation = arguments.isEmpty ? lastWrittenTable : try table(named: arguments[0])
+      guard let relation else { return NoTableSnapshot(view: "mvcc") }
+      return try VersionsSnapshot(self, relation, key: Array(arguments.dropFirst()))
+    case "sql.btree", "sql.split":
+      let isSplit = topic == "sql.split"
+      guard let definition = try followedIndex(arguments.first) else {
+        return NoTableSnapshot(view: isSplit ? "split" : "btree", table: lastWrittenTable?.name)
+      }
+      if isSplit { return try SplitSnapshot(self, definition) }
+      return try BTreeSnapshot(self, definition)
     case "sql.pages": return try PagesSnapshot(self, arguments)
     case "sql.stats": return try StatisticsSnapshot(self, arguments)
     case "sql.plan": return try PlanSnapshot(self, arguments)
@@ -65,7 +78,7 @@ extension SQLEngine {
     }
     var names: [String] = []
     switch (topic, words.count) {
-    case ("sql.btree", 0): names = indexNames
+    case ("sql.btree", 0), ("sql.split", 0): names = indexNames
     case ("sql.pages", 0), ("sql.mvcc", 0), ("sql.locks", 0), ("sql.stats", 0):
       names = tables.map(\.name).sorted()
     case ("sql.stats", 1):
@@ -76,6 +89,22 @@ extension SQLEngine {
     default: break
     }
     return Array(names.prefix(Self.argumentCountMax))
+  }
+
+  /// The table that was written last, or else the newest table. Views without arguments show it.
+  private var lastWrittenTable: Relation? {
+    let tables = database.catalog.relations.filter {
+      $0.kind == .table && database.heaps[$0.heap] != nil
+    }
+    return tables.first { $0.heap == database.log.lastChange.heap } ?? tables.last
+  }
+
+  /// The named index, or else the primary key or first index of the table that was written last.
+  private func followedIndex(_ name: String?) throws(EngineError) -> IndexDefinition? {
+    if let name { return try index(named: name) }
+    guard let table = lastWrittenTable else { return nil }
+    return ([table.primaryKeyIndex].compactMap { $0 } + table.indexes).lazy
+      .compactMap(database.catalog.index).first { database.indexes[$0.storage] != nil }
   }
 
   /// The table that a view's argument names.
@@ -91,5 +120,15 @@ extension SQLEngine {
     throw EngineError(
       "view", .reference, "there is no table '\(name)'",
       hint: NearestName.hint(name, among: names))
+  }
+}
+
+extension Relation {
+  /// The index that enforces the primary key; nil if there is none.
+  var primaryKeyIndex: ObjectID? {
+    for constraint in constraints {
+      if case .primaryKey(let index) = constraint.kind { return index }
+    }
+    return nil
   }
 }

@@ -75,7 +75,8 @@ struct TransactionsSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "transactions", subject: "sql", facts: ["next T\(nextID)", "\(rows.count) open"],
-        body: rows.isEmpty ? .text("No transaction is open.") : .table(table), claim: claim))
+        body: rows.isEmpty ? .text("No transaction is open.") : .table(table), claim: claim,
+        actors: shown.indices.map { rows[$0].session }))
   }
 
   private func words(for row: Row) -> String {

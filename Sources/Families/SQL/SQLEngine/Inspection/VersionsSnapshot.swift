@@ -1,13 +1,13 @@
 import EngineAPI
-import SQLSyntax
 
-/// `\view sql.mvcc TABLE KEY`: the versions of one row, and which session sees which.
+/// `\view sql.mvcc [TABLE [KEY]]`: the versions of one row, or of the rows written last, and the
+/// version that each session sees.
 struct VersionsSnapshot: Snapshot {
   static let versionsShownMax = 10
-  static let viewersShownMax = 4
+  static let viewersShownMax = 6
 
   struct Version: Equatable, Sendable {
-    /// From 1, in the order in which they were made.
+    /// From 1, in the order in which they were made: within the row, or without a key, the table.
     var number: Int
     var xmin: TransactionID
     var xmax: TransactionID
@@ -19,6 +19,8 @@ struct VersionsSnapshot: Snapshot {
     var text: String
     /// VACUUM may remove it.
     var isRemovable: Bool
+    /// A committed transaction has replaced or deleted it.
+    var isDead: Bool
   }
 
   /// A session that looks at the row.
@@ -32,11 +34,21 @@ struct VersionsSnapshot: Snapshot {
     var ctids: [String]
     /// It would answer a query now.
     var answers: Bool
+    /// The snapshot that it keeps; nil if its next statement takes a new one.
+    var snapshot: Bounds?
+  }
+
+  /// The transactions that a snapshot does not see: those from `xmax` on, and the running ones.
+  struct Bounds: Equatable, Sendable {
+    var xmin: TransactionID
+    var xmax: TransactionID
+    var running: [TransactionID]
   }
 
   /// What was asked for: the table, the parts of the key.
   var arguments: [String]
   var table: String
+  /// Empty for the rows that were written last.
   var key: String
   /// The newest.
   var versions: [Version]
@@ -46,92 +58,67 @@ struct VersionsSnapshot: Snapshot {
   /// A session that would begin now.
   var newcomer: Viewer
   var waits: [String]
+  var blocked: [LocksSnapshot.Row]
+  /// Without a key: the table may have versions that are not listed.
+  var isPartial = false
   var nextID: TransactionID
   /// What finds the row.
   var query: String
   var reach: ProofTable
 
-  init(_ engine: SQLEngine, _ arguments: [String]) throws(EngineError) {
-    guard arguments.count >= 2 else {
-      throw EngineError(
-        "view", .usage, "sql.mvcc needs a table and a key", hint: "\\view sql.mvcc stock A1")
-    }
-    self.arguments = arguments
-    let relation = try engine.table(named: arguments[0])
+  init(_ engine: SQLEngine, _ relation: Relation, key parts: [String]) throws(EngineError) {
     let reader = try VersionReader(engine, relation)
-    table = relation.name
-    key = arguments.dropFirst().joined(separator: ",")
-    let found = reader.versions(withKey: Array(arguments.dropFirst()))
-    guard let first = found.first else {
-      throw EngineError(
-        "view", .reference, "no version of table '\(table)' has the key \(key)")
-    }
     reach = ProofTable(relation, engine)
-    query =
-      "SELECT ctid FROM ONLY \(reach.name) WHERE "
-      + reader.condition(for: first, partCount: arguments.count - 1) + " ORDER BY 1"
+    table = relation.name
+    key = parts.joined(separator: ",")
+    arguments = [reach.typedName] + parts
+    let found: [(number: Int, index: Int)]
+    let condition: String
+    if parts.isEmpty {
+      let recent = reader.recentVersions(countMax: Self.versionsShownMax)
+      found = recent.versions.map { ($0 + 1, $0) }
+      isPartial = recent.isPartial
+      condition = (["false"] + found.map { "ctid = '\(reader.ctid($0.index))'" })
+        .joined(separator: " OR ")
+    } else {
+      found = reader.versions(withKey: parts).enumerated().map { ($0 + 1, $1) }
+      guard let first = found.first else {
+        throw EngineError("view", .reference, "no version of table '\(table)' has the key \(key)")
+      }
+      condition = reader.condition(for: first.index, partCount: parts.count)
+    }
+    query = "SELECT ctid FROM ONLY \(reach.name) WHERE \(condition) ORDER BY 1"
     versionCount = found.count
-    removableCount = found.count { reader.isRemovable($0) }
-    versions = found.enumerated().suffix(Self.versionsShownMax).map { place, index in
-      reader.describe(index, number: place + 1)
+    removableCount = found.count { reader.isRemovable($0.index) }
+    versions = found.suffix(Self.versionsShownMax).map {
+      reader.describe($0.index, number: $0.number)
     }
     viewers = engine.sessions.map { reader.viewer($0, found) }
     newcomer = reader.viewer(nil, found)
-    waits = Waits(engine).all.map {
-      "\($0.session) waits for \($0.blockers.joined(separator: ", "))"
-    }
+    let all = Waits(engine)
+    waits = all.all.map { "\($0.session) waits for \($0.blockers.joined(separator: ", "))" }
+    blocked = engine.waiting.compactMap { LockReader(engine).wait(of: $0, all) }
     nextID = engine.database.transactions.nextID
-  }
-
-  func figure() -> Figure {
-    let shown = viewers.prefix(Self.viewersShownMax)
-    let rows = versions.map { version in
-      FigureTable.Row(
-        [
-          "v\(version.number)", "\(version.xmin)\(version.xminMark)",
-          version.xmax == 0 ? "-" : "\(version.xmax)\(version.xmaxMark)", version.text,
-        ] + shown.map { $0.sees.contains(version.number) ? "◉ sees" : "·" }
-          + [version.isRemovable ? "✝" : ""],
-        role: version.isRemovable ? .dim : .plain)
-    }
-    let headings: [FigureTable.Heading] =
-      [
-        .init("ver"), .init("xmin", alignsRight: true), .init("xmax", alignsRight: true),
-        .init("row"),
-      ]
-      + shown.map { viewer in
-        FigureTable.Heading(
-          viewer.transaction.map { "\(viewer.session) T\($0)" } ?? viewer.session)
-      } + [.init("")]
-    let table = FigureTable(
-      headings, rows: rows, omittedCount: versionCount - versions.count,
-      omittedWhat: "older versions")
-    let lines = waits.prefix(2).map { Figure.text("locks   \($0)") }
-    return .panel(
-      Figure.Panel(
-        title: "mvcc", subject: "sql:\(self.table) (\(key))", facts: ["next T\(nextID)"],
-        body: .stack([.table(table)] + lines), claim: claim))
   }
 
   var claim: Claim? {
     if let claim = reach.claim { return claim }
+    guard !versions.isEmpty else { return nil }
     let others = viewers.filter { $0.sees != newcomer.sees }
-    var words = ""
+    var words: String
     if others.isEmpty {
-      words = "every session \(Self.words(newcomer.sees))"
+      words = "every session " + (key.isEmpty ? "sees the same rows" : sight(of: newcomer))
     } else {
-      let groups = others.prefix(Self.viewersShownMax).map {
-        "\($0.session) \(Self.words($0.sees))"
-      }
+      let groups = others.prefix(Self.viewersShownMax).map { "\($0.session) \(sight(of: $0))" }
       words =
         groups.joined(separator: ", ")
         + (others.count > groups.count ? "; a new session " : "; every other session ")
-        + Self.words(newcomer.sees)
+        + sight(of: newcomer)
     }
     var steps = others.filter(\.answers).map { step(of: $0, in: $0.session) }
     steps.append(step(of: newcomer, in: "proof"))
     let keptCount = versionCount - removableCount
-    if removableCount > 0, keptCount > 0, reach.vacuumWaitsFor.isEmpty {
+    if !key.isEmpty, removableCount > 0, keptCount > 0, reach.vacuumWaitsFor.isEmpty {
       words += "; VACUUM may remove \(removableCount) of \(counted(versionCount, "version"))"
       steps += [
         Experiment.Step(.housekeeping(.compact(oneStep: false))),
@@ -141,109 +128,19 @@ struct VersionsSnapshot: Snapshot {
     return Claim(words, shownBy: steps)
   }
 
-  private static func words(_ versions: [Int]) -> String {
-    versions.isEmpty
-      ? "sees no such row" : "sees " + versions.map { "v\($0)" }.joined(separator: " and ")
+  /// The versions that a session sees. Without a key, those that every session sees are left out.
+  private func sight(of viewer: Viewer) -> String {
+    let seen = viewer.sees.filter { number in
+      !key.isEmpty || !(viewers + [newcomer]).allSatisfy { $0.sees.contains(number) }
+    }
+    guard seen.isEmpty else { return "sees " + seen.map { "v\($0)" }.joined(separator: " and ") }
+    guard key.isEmpty else { return "sees no such row" }
+    let missed = Set((viewers + [newcomer]).flatMap(\.sees)).subtracting(viewer.sees).sorted()
+    return "does not see " + missed.map { "v\($0)" }.joined(separator: " or ")
   }
 
   private func step(of viewer: Viewer, in session: String) -> Experiment.Step {
     let due = viewer.ctids.isEmpty ? "SELECT 0" : viewer.ctids.joined(separator: "; ")
     return .run(query, in: session, due: due)
-  }
-}
-
-/// Finds and describes the versions of rows.
-struct VersionReader {
-  private let engine: SQLEngine
-  private let relation: Relation
-  private let heap: Heap
-  private let text: TableText
-  private let scribe: SQLSession
-  private let keyColumns: [Int]
-
-  init(_ engine: SQLEngine, _ relation: Relation) throws(EngineError) {
-    guard let heap = engine.database.heaps[relation.heap] else {
-      throw EngineError("view", .reference, "'\(relation.name)' has no rows of its own")
-    }
-    self.engine = engine
-    self.relation = relation
-    self.heap = heap
-    scribe = SQLSession(name: "view", number: 0, engine: engine)
-    text = TableText(relation.heap, engine.database, scribe)
-    let primary = relation.constraints.lazy.compactMap { constraint -> [Int]? in
-      if case .primaryKey = constraint.kind { constraint.columns } else { nil }
-    }.first
-    keyColumns = primary ?? relation.liveColumns.prefix(1).map(\.index)
-  }
-
-  /// Versions whose key has some text, oldest first.
-  func versions(withKey key: [String]) -> [Int] {
-    guard key.count <= keyColumns.count else { return [] }
-    return (0..<heap.versionCount).filter { index in
-      guard !heap.version(index).isRemoved else { return false }
-      return zip(keyColumns, key).allSatisfy { column, wanted in
-        text.whole(heap.value(index, column), attribute: column) == wanted
-      }
-    }
-  }
-
-  /// What a query asks that wants the rows with the key of a version.
-  /// - Parameter partCount: how many parts of the key matter.
-  func condition(for index: Int, partCount: Int) -> String {
-    keyColumns.prefix(partCount).map { attribute in
-      let column = relation.columns[attribute]
-      let name = Deparser.quoted(column.name)
-      let value = heap.value(index, attribute)
-      if value.isNull { return "\(name) IS NULL" }
-      // JSON has no equality.
-      let isComparable = column.type.id != .json
-      return (isComparable ? name : "\(name)::text") + " = "
-        + Deparser.literal(text.whole(value, attribute: attribute))
-    }.joined(separator: " AND ")
-  }
-
-  func isRemovable(_ index: Int) -> Bool { engine.isRemovable(heap.version(index)) }
-
-  func describe(_ index: Int, number: Int) -> VersionsSnapshot.Version {
-    let version = heap.version(index)
-    return VersionsSnapshot.Version(
-      number: number, xmin: engine.database.transactions.top(of: version.xmin),
-      xmax: engine.database.transactions.top(of: version.xmax), xminMark: mark(version.xmin),
-      xmaxMark: version.xmax == 0 ? "" : mark(version.xmax), ctid: ctid(index),
-      text: text.text(of: heap.row(index)), isRemovable: isRemovable(index))
-  }
-
-  private func ctid(_ index: Int) -> String {
-    String(decoding: TupleID.printed(TupleID.value(ofVersion: index)), as: UTF8.self)
-  }
-
-  private func mark(_ id: TransactionID) -> String {
-    switch engine.database.transactions.status(of: id) {
-    case .committed: ""
-    case .running: "?"
-    case .aborted: "✗"
-    }
-  }
-
-  /// - Parameter session: nil for one that would begin now.
-  func viewer(_ session: SQLSession?, _ versions: [Int]) -> VersionsSnapshot.Viewer {
-    let seen = versions.enumerated().filter { sees(session, heap.version($1)) }
-    let transaction = session?.transaction
-    return VersionsSnapshot.Viewer(
-      session: session?.name ?? "", transaction: transaction?.id,
-      isolation: (transaction?.isolation ?? .readCommitted).rawValue, sees: seen.map { $0.0 + 1 },
-      ctids: seen.map { ctid($0.1) },
-      answers: session?.run == nil && transaction?.isFailed != true
-        && transaction?.isolation != .serializable)
-  }
-
-  /// Whether a session's next statement would see a version.
-  private func sees(_ session: SQLSession?, _ version: RowVersion) -> Bool {
-    let manager = engine.database.transactions
-    let view = session?.transaction?.readView ?? session?.run?.readView ?? manager.readView()
-    return Visibility(
-      manager: manager, view: view, own: session?.transaction?.id ?? 0,
-      command: (session?.transaction?.commandID ?? 0) + 1
-    ).sees(version)
   }
 }

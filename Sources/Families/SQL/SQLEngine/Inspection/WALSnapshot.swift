@@ -9,6 +9,7 @@ struct WALSnapshot: Snapshot {
 
   struct Record: Equatable, Sendable {
     var lsn: UInt64
+    var sizeBytes: Int
     var text: RecordWords
     /// Of a COMMIT, as far back as it is known.
     var promise: Durability?
@@ -23,6 +24,7 @@ struct WALSnapshot: Snapshot {
   /// Of the open sessions, each once.
   var durabilities: [Durability]
   var records: [Record]
+  var olderRecordCount: Int
   /// Transactions that have written and not ended: what a crash would undo.
   var openTransactions: [TransactionID]
   /// COMMIT records since the last checkpoint, and those of them that are not durable.
@@ -40,20 +42,27 @@ struct WALSnapshot: Snapshot {
       ], segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),
       columns: [
-        .init("LSN", alignsRight: true), .init("txn", alignsRight: true), .init("operation"),
-        .init("table (key)"), .init("before → after"),
+        .lsn, .recordLength,
+        .init("txn", alignsRight: true, meaning: "the transaction that wrote the record"),
+        .init("record"),
       ],
       records: records.map { record in
-        let text = record.text
+        let transaction = record.text.transaction.isEmpty ? "" : "T\(record.text.transaction)"
         return (
-          [
-            Self.text(record.lsn), text.transaction, text.operation,
-            record.promise.map { $0 == .fsync ? "" : "durability \($0.rawValue)" } ?? text.place,
-            text.change,
-          ],
+          [Self.text(record.lsn), "\(record.sizeBytes)", transaction, Self.words(record)],
           record.isDurable
         )
-      }, claim: claim)
+      }, olderRecordCount: olderRecordCount, claim: claim)
+  }
+
+  /// `UPDATE stock (A1) qty 9 → 8`.
+  private static func words(_ record: Record) -> String {
+    let text = record.text
+    guard text.operation != "COMMIT" else {
+      guard let promise = record.promise, promise != .fsync else { return text.operation }
+      return "COMMIT (durability \(promise.rawValue))"
+    }
+    return [text.operation, text.place, text.change].filter { !$0.isEmpty }.joined(separator: " ")
   }
 
   var claim: Claim? {
@@ -64,14 +73,14 @@ struct WALSnapshot: Snapshot {
     if lostCommitCount > 0 {
       parts.append(
         lostCommitCount == 1
-          ? "1 commit that was answered is lost"
-          : "\(lostCommitCount) commits that were answered are lost")
+          ? "1 acknowledged commit is lost"
+          : "\(lostCommitCount) acknowledged commits are lost")
     }
     if openTransactions.count > Self.namesShownMax {
-      parts.append("what \(openTransactions.count) open transactions did is undone")
+      parts.append("\(openTransactions.count) open transactions are rolled back")
     } else if !openTransactions.isEmpty {
       let names = openTransactions.map { "T\($0)" }.joined(separator: ", ")
-      parts.append("what \(names) did is undone")
+      parts.append("\(names) \(agreeing(openTransactions.count, "is", "are")) rolled back")
     }
     if parts.isEmpty { parts = ["nothing is lost"] }
     return Claim(
@@ -107,10 +116,12 @@ extension WALSnapshot {
     records = log.newestPayloads(Self.recordsShownMax).compactMap { written, payload in
       guard let record = try? LogRecord(payload) else { return nil }
       return Record(
-        lsn: written.lsn, text: RecordWords(record, database, session),
+        lsn: written.lsn, sizeBytes: written.sizeBytes,
+        text: RecordWords(record, database, session),
         promise: database.log.promises.first { $0.lsn == written.lsn }?.durability,
         isDurable: written.lsn < log.durableLSN)
     }
+    olderRecordCount = log.segmentRecordCount - records.count
     let prepared = engine.prepared.compactMap(\.holder.transaction?.id)
     openTransactions = database.log.writing.subtracting(prepared).sorted()
     commitCount = database.log.commitCount

@@ -9,6 +9,7 @@ struct HeapLog {
   }
 
   func insert(_ row: [SQLValue], at index: Int, of heap: Heap, by part: TransactionID) {
+    log.lastChange = (heap.id, index)
     log.insert(heap: heap.id, index: index, row: row, by: writer(part))
   }
 
@@ -16,6 +17,7 @@ struct HeapLog {
     _ columns: [ColumnVector], rows: Range<Int>, at first: Int, of heap: Heap,
     by part: TransactionID
   ) {
+    log.lastChange = (heap.id, first + max(rows.count, 1) - 1)
     log.insert(heap: heap.id, first: first, columns: columns, rows: rows, by: writer(part))
   }
 
@@ -23,12 +25,14 @@ struct HeapLog {
     _ old: Int, _ before: [SQLValue], to new: Int, _ after: [SQLValue], of heap: Heap,
     by part: TransactionID
   ) {
+    log.lastChange = (heap.id, new)
     log.update(
       heap: heap.id, old: old, new: new, before: before, after: after, by: writer(part))
   }
 
   /// A version is deleted.
   func end(_ index: Int, of heap: Heap, by part: TransactionID) {
+    log.lastChange = (heap.id, index)
     log.delete(heap: heap.id, index: index, row: heap.row(index), by: writer(part))
   }
 

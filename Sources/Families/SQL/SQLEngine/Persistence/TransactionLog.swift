@@ -28,6 +28,8 @@ final class TransactionLog {
   var failure: EngineError?
   /// Transactions that have records in the log and have not ended.
   var writing: Set<TransactionID> = []
+  /// The row version that was written or deleted last. Views without arguments follow it.
+  var lastChange: (heap: ObjectID, version: Int) = (0, 0)
   private var lastWriting = TransactionManager.none
   /// Where the records begin behind which there are none but ``lastWriting``'s.
   private var stretchStart: WriteAheadLog.LSN = 0

@@ -41,6 +41,8 @@ final class BTreeIndex {
   var usage = UsageCounts()
   /// For `\view sql.btree`.
   var lastTouch: Touch?
+  /// For `\view sql.split`.
+  private(set) var lastSplit: PageSplit?
   /// Where the last search has ended: UPDATE puts the new version beside the one that it found.
   var lastLeaf: Node?
   /// The place in ``lastLeaf`` behind the entries that were found.
@@ -127,7 +129,12 @@ final class BTreeIndex {
         return nil
       }
       splitCount += 1
-      return Self.split(node, for: key, at: place, isAtEnd: isRightmost && place == Self.fanOut)
+      let full = PageSplit.Page(node)
+      let right = Self.split(
+        node, for: key, at: place, isAtEnd: isRightmost && place == Self.fanOut)
+      lastSplit = PageSplit(version: key.version)
+      noteSplit(of: full, into: node, right)
+      return right
     }
     // Equal entries don't exist, so what equals a separator is below its right child.
     let child = place < node.entries.count && node.entries[place] == key ? place + 1 : place
@@ -135,16 +142,26 @@ final class BTreeIndex {
     guard
       let right = insert(key, into: node.children[child], isRightmost: isRightmost && isLast)
     else { return nil }
+    lastSplit?.noteParent(node, ofChild: child)
     node.entries.insert(Self.first(of: right), at: child)
     node.children.insert(right, at: child + 1)
     guard node.children.count > Self.fanOut else { return nil }
     splitCount += 1
+    let full = PageSplit.Page(node)
     let middle = isRightmost && isLast ? Self.fanOut - 1 : Self.fanOut / 2
     let neighbour = Node(
       Array(node.entries[(middle + 1)...]), Array(node.children[(middle + 1)...]))
     node.entries.removeSubrange(middle...)
     node.children.removeSubrange((middle + 1)...)
+    noteSplit(of: full, into: node, neighbour)
     return neighbour
+  }
+
+  private func noteSplit(of full: PageSplit.Page, into left: Node, _ right: Node) {
+    lastSplit?.levels.append(
+      PageSplit.Level(
+        full: full, left: .init(left), right: .init(right), separator: Self.first(of: right).version
+      ))
   }
 
   /// Splits a full leaf before the key is put in: with one entry more it would take twice the room.
@@ -246,12 +263,12 @@ final class BTreeIndex {
     root = Node([])
     height = 1
     entryCount = 0
-    (lastTouch, lastLeaf) = (nil, nil)
+    (lastTouch, lastLeaf, lastSplit) = (nil, nil, nil)
   }
 
   /// Replaces what is in the tree by entries in ascending order, at once.
   func build(sorted: [TreeKey]) {
-    (entryCount, lastLeaf) = (sorted.count, nil)
+    (entryCount, lastLeaf, lastSplit) = (sorted.count, nil, nil)
     // Nine tenths full, so that the first insertions do not split every node.
     let fill = Self.fanOut * 9 / 10
     var level = stride(from: 0, to: sorted.count, by: fill).map { start in

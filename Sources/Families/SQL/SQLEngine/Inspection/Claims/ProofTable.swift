@@ -13,6 +13,9 @@ struct ProofTable: Equatable, Sendable {
   /// The same for VACUUM.
   var vacuumWaitsFor: [String]
 
+  /// The name as a user would type it.
+  var typedName: String { name.hasPrefix("public.") ? String(name.dropFirst(7)) : name }
+
   init(_ relation: Relation, _ engine: SQLEngine) {
     let schema = engine.database.catalog.schemaName(relation.schema)
     name = Deparser.quoted(schema) + "." + Deparser.quoted(relation.name)
@@ -44,7 +47,7 @@ struct ProofTable: Equatable, Sendable {
     }
     guard !lockedBy.isEmpty else { return nil }
     return Claim(
-      "whoever reads \(shortName) now waits for \(lockedBy.joined(separator: " and "))",
+      "a query that reads \(shortName) now waits for \(lockedBy.joined(separator: " and "))",
       shownBy: [.run("SELECT count(*) FROM \(name)", due: "waits")])
   }
 }

@@ -131,7 +131,9 @@ struct PlanReasons {
     guard let relation = relation(of: node), relation.heap != 0 else { return [] }
     let all = PlanText.whole(tableRows(relation))
     let conditions = node.detail.filter
+    let early = earlyStop(of: node, relation)
     guard !conditions.isEmpty else {
+      if let early { return [early] }
       let rows = all == "1" ? "the only row is" : "all \(all) are"
       return ["every row is wanted, so \(rows) read, page by page"]
     }
@@ -158,9 +160,24 @@ struct PlanReasons {
           + "for a cost of \(PlanText.cost(price.total)); reading all in a row costs "
           + PlanText.cost(node.facts.cost))
     }
-    guard sentences.isEmpty else { return sentences }
+    guard sentences.isEmpty else { return sentences + (early.map { [$0] } ?? []) }
+    if let early { return [early, "no index is used: " + hindrance(conditions, relation)] }
     let rows = all == "1" ? "the only row is" : "all \(all) rows are"
     return ["\(rows) read: " + hindrance(conditions, relation)]
+  }
+
+  /// Describes a scan that did not reach the end of its table, as under a LIMIT or an EXISTS; nil
+  /// for one that did.
+  private func earlyStop(of node: PlanNode, _ relation: Relation) -> String? {
+    guard let reading = last.meter?.reading(of: node) else { return nil }
+    guard reading.loops > 0 else { return "the scan never ran, because no row was needed from it" }
+    let mayStop = last.tree(session).all.contains {
+      $0.mayStopEarly && $0.name == node.detail.name && $0.relation == relation.name
+    }
+    let (read, stored) = (reading.work.versions / reading.loops, Int(tableRows(relation)))
+    guard mayStop, read < stored else { return nil }
+    return "the scan stopped early, after \(read) of \(counted(stored, "row version")), because "
+      + "no more rows were needed"
   }
 
   /// Why no index serves.

@@ -1,0 +1,21 @@
+import EngineAPI
+
+/// What a view that follows the table written last shows while there is no table, or no index.
+struct NoTableSnapshot: Snapshot {
+  var view: String
+  /// The table that has no index; nil if there is no table.
+  var table: String?
+
+  func figure() -> Figure {
+    let create = "CREATE TABLE stock (sku text PRIMARY KEY, qty int);"
+    let words =
+      table.map { "Table \($0) has no B+tree index. Add one with CREATE INDEX." }
+      ?? "There are no tables yet. Try \(create)"
+    let key: Figure.Key =
+      table == nil
+      ? .init("c", "create table", create, isDraft: true)
+      : .init("c", "create index", "CREATE INDEX ON ", isDraft: true)
+    return .panel(
+      Figure.Panel(title: view, subject: "sql", body: .text(words), claim: nil, keys: [key]))
+  }
+}

@@ -1,0 +1,170 @@
+import EngineAPI
+import SQLSyntax
+
+/// Finds and describes the versions of rows.
+struct VersionReader {
+  /// The newest heap slots that are searched for recent rows.
+  private static let slotsSearchedMax = 512
+  /// The newest versions of one row that are examined, and those that are listed even if no
+  /// session sees them.
+  private static let chainLengthMax = 64
+  private static let chainShownMax = 4
+
+  private let engine: SQLEngine
+  private let relation: Relation
+  private let heap: Heap
+  private let text: TableText
+  private let scribe: SQLSession
+  private let keyColumns: [Int]
+
+  init(_ engine: SQLEngine, _ relation: Relation) throws(EngineError) {
+    guard let heap = engine.database.heaps[relation.heap] else {
+      throw EngineError("view", .reference, "'\(relation.name)' has no rows of its own")
+    }
+    self.engine = engine
+    self.relation = relation
+    self.heap = heap
+    scribe = SQLSession(name: "view", number: 0, engine: engine)
+    text = TableText(relation.heap, engine.database, scribe)
+    let primary = relation.constraints.lazy.compactMap { constraint -> [Int]? in
+      if case .primaryKey = constraint.kind { constraint.columns } else { nil }
+    }.first
+    keyColumns = primary ?? relation.liveColumns.prefix(1).map(\.index)
+  }
+
+  /// Versions whose key has some text, oldest first.
+  func versions(withKey key: [String]) -> [Int] {
+    guard key.count <= keyColumns.count else { return [] }
+    return (0..<heap.versionCount).filter { index in
+      guard !heap.version(index).isRemoved else { return false }
+      return zip(keyColumns, key).allSatisfy { column, wanted in
+        text.whole(heap.value(index, column), attribute: column) == wanted
+      }
+    }
+  }
+
+  /// The versions of the rows that were written last, row by row.
+  /// - Complexity: O(`countMax` · log n).
+  func recentVersions(countMax: Int) -> (versions: [Int], isPartial: Bool) {
+    let start = max(0, heap.versionCount - Self.slotsSearchedMax)
+    var candidates = (start..<heap.versionCount).reversed().filter(exists)
+    let storedCount = candidates.count
+    let last = engine.database.log.lastChange
+    if last.heap == heap.id, exists(last.version) { candidates.insert(last.version, at: 0) }
+    let sessions: [SQLSession?] = [nil] + engine.sessions.filter { $0.transaction != nil }
+    var (rows, examined, room) = ([[Int]](), Set<Int>(), countMax)
+    for candidate in candidates where room > 0 && !examined.contains(candidate) {
+      let chain = chain(of: candidate, among: candidates).filter { !examined.contains($0) }
+      examined.formUnion(chain)
+      let shown = chain.filter { index in
+        chain.suffix(Self.chainShownMax).contains(index)
+          || sessions.contains { sees($0, heap.version(index)) }
+      }
+      guard shown.count <= room || rows.isEmpty else { break }
+      rows.append(shown.suffix(room))
+      room -= shown.count
+    }
+    let versions = rows.sorted { $0.lexicographicallyPrecedes($1) }.flatMap { $0 }
+    return (versions, start > 0 || versions.count < storedCount)
+  }
+
+  private func exists(_ index: Int) -> Bool {
+    index >= 0 && index < heap.versionCount && !heap.version(index).isRemoved
+  }
+
+  /// The newest versions of a version's row, oldest first. The primary key's index has an entry for
+  /// each; without one, the links between the candidates are followed.
+  private func chain(of index: Int, among candidates: [Int]) -> [Int] {
+    var found = [index]
+    if let definition = relation.primaryKeyIndex.flatMap(engine.database.catalog.index),
+      let tree = engine.database.indexes[definition.storage]
+    {
+      let key = keyColumns.map { heap.value(index, $0) }
+      let touched = tree.lastTouch
+      defer { tree.lastTouch = touched }
+      var upper: TreeKey? = tree.upperKey(key, isInclusive: true)
+      while let below = upper, found.count < Self.chainLengthMax {
+        upper = tree.collectDescending(
+          below: below, downTo: tree.lowerKey(key, isInclusive: true), limit: Self.chainLengthMax,
+          into: &found)
+      }
+    } else {
+      // Links point forward and the candidates descend, so one pass finds the predecessors.
+      for other in candidates where found.count < Self.chainLengthMax {
+        if other < index, found.contains(heap.version(other).next) { found.append(other) }
+      }
+    }
+    return Set(found).filter(exists).sorted()
+  }
+
+  /// What a query asks that wants the rows with the key of a version.
+  /// - Parameter partCount: how many parts of the key matter.
+  func condition(for index: Int, partCount: Int) -> String {
+    keyColumns.prefix(partCount).map { attribute in
+      let column = relation.columns[attribute]
+      let name = Deparser.quoted(column.name)
+      let value = heap.value(index, attribute)
+      if value.isNull { return "\(name) IS NULL" }
+      // JSON has no equality.
+      let isComparable = column.type.id != .json
+      return (isComparable ? name : "\(name)::text") + " = "
+        + Deparser.literal(text.whole(value, attribute: attribute))
+    }.joined(separator: " AND ")
+  }
+
+  func isRemovable(_ index: Int) -> Bool { engine.isRemovable(heap.version(index)) }
+
+  func describe(_ index: Int, number: Int) -> VersionsSnapshot.Version {
+    let version = heap.version(index)
+    return VersionsSnapshot.Version(
+      number: number, xmin: engine.database.transactions.top(of: version.xmin),
+      xmax: engine.database.transactions.top(of: version.xmax), xminMark: mark(version.xmin),
+      xmaxMark: version.xmax == 0 ? "" : mark(version.xmax), ctid: ctid(index),
+      text: text.text(of: heap.row(index)), isRemovable: isRemovable(index),
+      isDead: version.xmax != 0
+        && engine.database.transactions.status(of: version.xmax) == .committed)
+  }
+
+  func ctid(_ index: Int) -> String {
+    String(decoding: TupleID.printed(TupleID.value(ofVersion: index)), as: UTF8.self)
+  }
+
+  private func mark(_ id: TransactionID) -> String {
+    switch engine.database.transactions.status(of: id) {
+    case .committed: ""
+    case .running: "?"
+    case .aborted: "✗"
+    }
+  }
+
+  /// - Parameter session: nil for one that would begin now.
+  func viewer(_ session: SQLSession?, _ versions: [(number: Int, index: Int)])
+    -> VersionsSnapshot.Viewer
+  {
+    let seen = versions.filter { sees(session, heap.version($0.index)) }
+    let transaction = session?.transaction
+    return VersionsSnapshot.Viewer(
+      session: session?.name ?? "", transaction: transaction?.id,
+      isolation: (transaction?.isolation ?? .readCommitted).rawValue, sees: seen.map(\.number),
+      ctids: seen.map(\.index).sorted().map(ctid),
+      answers: session?.run == nil && transaction?.isFailed != true
+        && transaction?.isolation != .serializable,
+      snapshot: (transaction?.readView ?? session?.run?.readView).map { view in
+        VersionsSnapshot.Bounds(
+          xmin: view.running.first ?? view.end, xmax: view.end,
+          running: view.running.filter {
+            $0 != transaction?.id && engine.database.transactions.top(of: $0) == $0
+          })
+      })
+  }
+
+  /// Whether a session's next statement would see a version.
+  private func sees(_ session: SQLSession?, _ version: RowVersion) -> Bool {
+    let manager = engine.database.transactions
+    let view = session?.transaction?.readView ?? session?.run?.readView ?? manager.readView()
+    return Visibility(
+      manager: manager, view: view, own: session?.transaction?.id ?? 0,
+      command: (session?.transaction?.commandID ?? 0) + 1
+    ).sees(version)
+  }
+}
