@@ -4,25 +4,23 @@ import Rendering
 import Shell
 import Simulation
 
-/// `loupe demo [NAME…]`: plays demonstrations of the cluster lab; without a name lists them.
+/// `loupe demo [NAME [PARAMETER=VALUE…]]…`: runs demos, or lists them if none is named.
 struct DemonstrationPlayer {
   let output: DescriptorOutput
   let errors: DescriptorOutput
   let renderer: Renderer
 
-  /// - Parameter isChecking: something that did not come out as it had to ends with a status.
-  func play(_ names: [String], seed: UInt64, isChecking: Bool) -> ExitStatus {
-    let isAll = names == ["all"]
-    var demonstrations: [Demonstration] = []
+  /// - Parameter isChecking: an unexpected result sets the exit status.
+  func play(_ words: [String], seed: UInt64, isChecking: Bool) -> ExitStatus {
+    let isAll = words == ["all"]
+    let demonstrations: [Demonstration]
     do throws(EngineError) {
-      for name in isAll ? Demonstration.all.map(\.name) : names {
-        demonstrations.append(try Demonstration.named(name, among: Demonstration.all))
-      }
+      demonstrations = isAll ? Demonstration.all : try Self.demonstrations(in: words)
     } catch {
       show(error)
       return .usage
     }
-    if names.isEmpty { list() }
+    if words.isEmpty { list() }
     var status = ExitStatus.ok
     for demonstration in demonstrations where !Signals.interrupt.isSet {
       let report: DemonstrationReport
@@ -37,6 +35,23 @@ struct DemonstrationPlayer {
       if isChecking, !report.isAsExpected { status = .checkFailed }
     }
     return Signals.interrupt.isSet ? .interrupted : status
+  }
+
+  /// Each name, configured with the parameters that follow it.
+  private static func demonstrations(in words: [String]) throws(EngineError) -> [Demonstration] {
+    var (rest, found) = (words[...], [Demonstration]())
+    while let name = rest.popFirst() {
+      let parameters = Array(rest.prefix { $0.contains("=") })
+      guard !name.contains("="), name != "all" || parameters.isEmpty else {
+        throw EngineError(
+          "usage", .usage, "a parameter must follow the name of one demo",
+          hint: "For example: loupe demo raft nodes=7")
+      }
+      rest = rest.dropFirst(parameters.count)
+      let demonstration = try Demonstration.named(name, among: Demonstration.all)
+      found.append(try demonstration.configured(with: parameters))
+    }
+    return found
   }
 
   /// - Throws: if the demo opened a family that this build omits. A demo handles engine errors

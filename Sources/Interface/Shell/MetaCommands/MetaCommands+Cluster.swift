@@ -72,27 +72,28 @@ extension MetaCommand {
 
   private static let demonstrationCommands: [MetaCommand] = [
     MetaCommand(
-      name: "demo", group: .cluster, syntax: "[NAME] [SEED]",
+      name: "demo", group: .cluster, syntax: "[NAME] [SEED] [PARAMETER=VALUE …]",
       summary: "run a distributed-systems demo",
       details: [
         "With no argument, lists the demos.",
         "A demo simulates a small cluster and runs the same clients and faults under several "
           + "configurations. Checkers then verify the results. Each table row shows the measured "
           + "and the expected outcome; some properties are expected to fail.",
+        "Each demo prints its parameters. Change them as in `nodes=7`, `loss=10%` or "
+          + "`timeout=300ms`, and the expected results change with them. Each figure names its "
+          + "source: a protocol simulation, a real engine or a model.",
+        "On the screen (`\\panes`), a demo plays step by step with the time keys.",
         "The same SEED gives the same output. A demo does not affect your data.",
       ],
       examples: [
         .init("\\demo quorum", "stale reads for different R and W"),
         .init("\\demo cap 7", "a network partition, with seed 7"),
+        .init("\\demo cap nodes=7", "the same partition in a larger cluster"),
       ],
       argument: .words(Demonstration.all.map(\.name))
     ) { (call) throws(EngineError) in
-      try call.expect(0...2)
       guard let name = call.arguments.first else { return demonstrationList(call) }
-      guard let seed = call.arguments.count < 2 ? 1 : UInt64(call.arguments[1]) else {
-        throw call.wrongUsage()
-      }
-      return try play(try Demonstration.named(name, among: Demonstration.all), seed: seed, call)
+      return try playDemonstration(name, Array(call.arguments.dropFirst()), call)
     },
     MetaCommand(
       name: "shake", group: .cluster, syntax: "[COUNT] [FAMILY [SETTING …] | PROTOCOL [DEFECT]]",

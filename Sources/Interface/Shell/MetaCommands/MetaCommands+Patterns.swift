@@ -15,21 +15,22 @@ extension MetaCommand {
   /// A demonstration with a name of its own at the prompt.
   private static func demonstrationCommand(_ name: String, _ summary: String) -> MetaCommand {
     MetaCommand(
-      name: name, group: .cluster, syntax: "[SEED]", summary: summary,
+      name: name, group: .cluster, syntax: "[SEED] [PARAMETER=VALUE …]", summary: summary,
       details: ["The same as `\\demo \(name)`."]
     ) { (call) throws(EngineError) in
-      try call.expect(0...1)
-      guard let seed = call.arguments.isEmpty ? 1 : UInt64(call.arguments[0]) else {
-        throw call.wrongUsage()
-      }
-      return try play(try Demonstration.named(name, among: Demonstration.all), seed: seed, call)
+      try playDemonstration(name, call.arguments, call)
     }
   }
 
   /// Plays a demonstration until Ctrl-C.
-  static func play(_ demonstration: Demonstration, seed: UInt64, _ call: MetaCall)
+  /// - Parameter words: the parameters, and at most one seed.
+  static func playDemonstration(_ name: String, _ words: [String], _ call: MetaCall)
     throws(EngineError) -> Outcome
   {
+    let seeds = words.filter { !$0.contains("=") }
+    guard seeds.count <= 1, let seed = UInt64(seeds.first ?? "1") else { throw call.wrongUsage() }
+    let demonstration = try Demonstration.named(name, among: Demonstration.all)
+      .configured(with: words.filter { $0.contains("=") })
     let report = try Simulating.run(until: call.workbench.interrupt) {
       demonstration.play(seed: seed, families: call.workbench.families)
     }

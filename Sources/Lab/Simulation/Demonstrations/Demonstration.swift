@@ -1,22 +1,34 @@
 import EngineAPI
 
-/// Something that distributed systems do, shown by letting it happen.
+/// An experiment that reproduces a classic result of distributed systems.
 ///
-/// The same clients and the same faults meet several settings; the verdicts are those of checkers,
-/// and every figure is measured.
+/// It runs the same clients and faults under several configurations, and compares what it measures
+/// with what theory predicts for its parameters.
 public struct Demonstration: Sendable {
-  /// What a run is given.
+  /// The input of one run.
   public struct Settings: Sendable {
     public var seed: UInt64
-    /// Fewer repetitions, and wider tolerances: for tests, whose builds are slow.
+    /// Fewer repetitions and wider tolerances, for slow debug builds.
     public var isQuick: Bool
-    /// That of ``Demonstration/family``, where there is one.
+    /// The family that ``Demonstration/family`` names.
     var family: Family?
-    /// All that can be had.
+    /// All available families.
     public var families: [Family]
+    /// The parameters that the user gave, by name.
+    var values: [String: Int] = [:]
 
     public init(seed: UInt64, isQuick: Bool, families: [Family]) {
       (self.seed, self.isQuick, self.families) = (seed, isQuick, families)
+    }
+
+    /// A parameter's value. A duration is in ticks, and a percentage from 0 to 100.
+    public subscript(parameter: Parameter) -> Int {
+      values[parameter.name] ?? parameter.defaultValue
+    }
+
+    /// Whether these parameters have their default values.
+    public func hasDefaults(_ parameters: Parameter...) -> Bool {
+      parameters.allSatisfy { self[$0] == $0.defaultValue }
     }
 
     /// - Returns: how often to repeat something.
@@ -29,21 +41,37 @@ public struct Demonstration: Sendable {
   public let name: String
   /// One line.
   public let summary: String
-  /// The family whose databases it needs; nil for those that simulate all they need.
+  public let parameters: [Parameter]
+  /// The family whose engine it needs; nil if it simulates everything.
   let family: String?
+  let source: Source
+  private(set) var conflict: @Sendable (Settings) -> String? = { _ in nil }
   let run: @Sendable (Settings) -> DemonstrationReport
+  /// The parameters that the user gave, by name.
+  var values: [String: Int] = [:]
 
   /// It shows nothing without a database.
   public var needsDatabase: Bool { family != nil }
 
+  /// - Parameter source: of every figure and verdict that does not name its own.
   public init(
-    name: String, summary: String, family: String? = nil,
+    name: String, summary: String, family: String? = nil, source: Source = .simulation,
+    parameters: [Parameter] = [],
     run: @escaping @Sendable (Settings) -> DemonstrationReport
   ) {
     (self.name, self.summary, self.family, self.run) = (name, summary, family, run)
+    (self.source, self.parameters) = (source, parameters)
   }
 
-  /// Those of clusters, from those to begin with on.
+  /// The demo with a check of how its parameters combine.
+  /// - Parameter conflict: an error message if they contradict each other.
+  public func refusing(_ conflict: @escaping @Sendable (Settings) -> String?) -> Demonstration {
+    var copy = self
+    copy.conflict = conflict
+    return copy
+  }
+
+  /// The demos about clusters, starting with the most basic.
   public static let ofClusters: [Demonstration] = [
     partitionDemonstration, raftDemonstration, paxosDemonstration, gossipDemonstration,
     membershipDemonstration, quorumDemonstration, replicationDemonstration, mergingDemonstration,
@@ -53,7 +81,7 @@ public struct Demonstration: Sendable {
     clockDemonstration,
   ]
 
-  /// The one of a name.
+  /// Finds a demo by name.
   /// - Throws: `reference`, with the nearest name.
   public static func named(_ name: String, among known: [Demonstration]) throws(EngineError)
     -> Demonstration
@@ -71,56 +99,16 @@ public struct Demonstration: Sendable {
   /// Runs it.
   /// - Parameters:
   ///   - isQuick: repeats less, and allows wider margins.
-  ///   - families: what databases can be had, for those that need one.
+  ///   - families: the available families, for a demo that needs an engine.
   public func play(seed: UInt64, isQuick: Bool = false, families: [Family] = [])
     -> DemonstrationReport
   {
     var settings = Settings(seed: seed, isQuick: isQuick, families: families)
-    settings.family = families.first { $0.name == family }
+    (settings.family, settings.values) = (families.first { $0.name == family }, values)
     var report = run(settings)
-    (report.name, report.seed) = (name, seed)
+    (report.name, report.seed, report.source) = (name, seed, source)
+    report.parameters = parameters.map { $0.assignment(settings[$0]) }
     return report
-  }
-}
-
-/// What a demonstration has shown.
-public struct DemonstrationReport: Snapshot {
-  var name = ""
-  var seed: UInt64 = 0
-  /// What is done, for somebody who does not know.
-  var introduction: String
-  var figures: [Figure]
-  var verdicts: [Verdict]
-  /// What one can say of it afterwards, made from the figures.
-  var conclusion: String
-
-  public init(
-    _ introduction: String, figures: [Figure], verdicts: [Verdict], conclusion: String
-  ) {
-    (self.introduction, self.figures) = (introduction, figures)
-    (self.verdicts, self.conclusion) = (verdicts, conclusion)
-  }
-
-  /// Whether everything came out as it had to, failures too.
-  public var isAsExpected: Bool { verdicts.allSatisfy(\.isAsExpected) }
-
-  public var claim: Claim? { Claim(conclusion, .observation) }
-
-  public func figure() -> Figure {
-    let rows = verdicts.map { verdict in
-      FigureTable.Row(
-        [
-          verdict.isAsExpected ? "✓" : "✗", verdict.property, verdict.measured, verdict.expected,
-        ],
-        role: verdict.isAsExpected ? .good : .bad)
-    }
-    let table = FigureTable(
-      [.init(""), .init("property"), .init("measured"), .init("expected")], rows: rows)
-    return .panel(
-      Figure.Panel(
-        title: "demo", subject: name, facts: ["seed \(seed)"],
-        body: .stack([.text(introduction), .text("")] + figures + [.text(""), .table(table)]),
-        claim: claim))
   }
 }
 

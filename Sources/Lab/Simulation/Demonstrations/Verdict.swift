@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// What a checker found, next to what had to come out.
+/// The result of one check, next to the expected result. A demo can expect a violation.
 ///
-/// A demonstration shows what goes wrong as well as what holds: a property that had to fail and did
-/// is as it should be.
+/// A verdict must be able to fail: it compares a measurement with an independent prediction.
 public struct Verdict: Equatable, Sendable {
   var property: String
-  /// `PASS`, `FAIL`, or a figure.
+  /// `PASS`, `FAIL`, or a number. JSON has these words, and ``cells`` has those for people.
   var measured: String
   var expected: String
   var isAsExpected: Bool
+  /// Nil if it is the demo's own.
+  var source: Demonstration.Source?
 
   /// A property that holds or does not.
   public init(_ property: String, holds: Bool, expected: Bool = true) {
@@ -18,7 +19,7 @@ public struct Verdict: Equatable, Sendable {
     isAsExpected = holds == expected
   }
 
-  /// A figure that has to be near another one.
+  /// A number that must be near the predicted one.
   public init(
     _ property: String, _ measured: Double, expected: Double, within tolerance: Double,
     decimals: Int = 2, unit: String = ""
@@ -38,10 +39,35 @@ public struct Verdict: Equatable, Sendable {
     isAsExpected = measured == expected
   }
 
-  /// A figure for which a rule stands in words: `> 95 %`.
+  /// A measurement with a rule in words: `> 95 %`.
   public init(_ property: String, _ measured: String, rule: String, isAsExpected: Bool) {
     (self.property, self.measured, expected) = (property, measured, rule)
     self.isAsExpected = isAsExpected
+  }
+
+  /// The verdict with a source that differs from the demo's.
+  public func from(_ source: Demonstration.Source) -> Verdict {
+    var copy = self
+    copy.source = source
+    return copy
+  }
+
+  /// Nil if theory predicts nothing for the given parameters.
+  public func only(if isPredicted: Bool) -> Verdict? { isPredicted ? self : nil }
+
+  /// The mark, the property, the result and the expected result.
+  var cells: [FigureText] {
+    let (pass, fail) = (Self.word(true), Self.word(false))
+    let (result, expectation): (FigureText, String) =
+      switch (measured, expected) {
+      case (pass, pass): (FigureText("held", .good), "holds")
+      case (fail, fail): (FigureText("violated, as expected", .warning), "violated")
+      case (fail, pass): (FigureText("VIOLATED", .bad), "holds")
+      case (pass, fail): (FigureText("no violation found", .bad), "violated")
+      default: (FigureText(measured, isAsExpected ? .good : .bad), expected)
+      }
+    let mark = isAsExpected ? FigureText("✓", .good) : FigureText("✗", .bad)
+    return [mark, FigureText(property), result, FigureText(expectation, .dim)]
   }
 
   private static func word(_ holds: Bool) -> String { holds ? "PASS" : "FAIL" }

@@ -141,7 +141,13 @@ struct ReplayReport: Snapshot {
 
   var claim: Claim? {
     Claim(
-      result.broken ?? "it holds what \(schedule.subject) promises", .observation)
+      result.broken ?? "the checkers found no violation in this schedule", .observation)
+  }
+
+  var playback: Playback? {
+    var frames: [Playback.Frame] = []
+    _ = schedule.run { frames = $0.frames(limit: 80, window: Ticks.second) }
+    return Playback(replaying: "\(schedule.subject)", frames, result: figure())
   }
 
   func figure() -> Figure {
@@ -161,5 +167,16 @@ struct ReplayReport: Snapshot {
               [.init("at", alignsRight: true), .init("fault")],
               rows: schedule.steps.map { .init([Ticks.text($0.time), "\($0.fault)"]) })),
         ]), claim: claim))
+  }
+}
+
+extension Playback {
+  /// The frames of a replayed schedule, and then its result.
+  package init(replaying subject: String, _ frames: [Frame], result: Figure) {
+    let steps = frames.map { frame in
+      let panel = Figure.Panel(title: "replay", subject: subject, body: frame.figure, claim: nil)
+      return Frame(frame.caption, .panel(panel), isFault: frame.isFault)
+    }
+    self.init("replay \(subject)", frames: steps + [Frame("The checkers' result.", result)])
   }
 }

@@ -37,7 +37,9 @@ enum RaftSimulation {
     }
   }
 
-  static func run(_ schedule: Schedule) -> SimulationResult {
+  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
+    -> SimulationResult
+  {
     var options = options(for: schedule.subject)
     vary(&options, schedule.seed)
     let isReplicated = schedule.subject.replication == .raft
@@ -65,6 +67,8 @@ enum RaftSimulation {
     var trial = SimulationRun(world, workload, schedule.steps)
     trial.lastCall = schedule.duration
     trial.start(clientsAfter: 200 * Ticks.millisecond)
+    if receive != nil { trial.record("\(schedule.subject)") { $0.roleDescription } }
+    defer { if let recording = trial.recording { receive?(recording) } }
 
     var invariants = RaftInvariants(nodeCount: schedule.nodeCount)
     var (lastTerm, changeCount, hasSnapshot, wasJoint) = (0, 0, false, false)

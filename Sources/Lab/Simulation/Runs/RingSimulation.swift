@@ -27,7 +27,9 @@ enum RingSimulation {
     return options
   }
 
-  static func run(_ schedule: Schedule) -> SimulationResult {
+  static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
+    -> SimulationResult
+  {
     let options = options(for: schedule.subject)
     let count = schedule.nodeCount
     let nodes = (0..<count).map { RingNode(id: $0, nodeCount: count, options: options) }
@@ -43,6 +45,8 @@ enum RingSimulation {
     var trial = SimulationRun(world, workload, schedule.steps)
     trial.lastCall = schedule.duration
     trial.start()
+    if receive != nil { trial.record("\(schedule.subject)") { $0.storeDescription } }
+    defer { if let recording = trial.recording { receive?(recording) } }
     _ = trial.run(until: schedule.duration)
     _ = trial.settle(for: settlingTime)
     let end = trial.world

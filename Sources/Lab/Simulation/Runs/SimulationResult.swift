@@ -11,10 +11,11 @@ struct SimulationResult: Equatable, Sendable {
 
 extension Schedule {
   /// Plays it.
-  func run() -> SimulationResult {
+  /// - Parameter receive: if given, the run is recorded for it.
+  func run(recording receive: ((Recording) -> Void)? = nil) -> SimulationResult {
     switch subject.replication {
-    case .quorum: RingSimulation.run(self)
-    default: RaftSimulation.run(self)
+    case .quorum: RingSimulation.run(self, recording: receive)
+    default: RaftSimulation.run(self, recording: receive)
     }
   }
 

@@ -27,6 +27,9 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   private var lastValue = 0
   /// Clients ask nothing after this.
   var lastCall = Tick.max
+  private var recorder: Recorder<Node>?
+  /// The client of each recorded operation, by the operation's index.
+  private var recordedClients: [Int: Int] = [:]
 
   /// - Parameter world: not started yet.
   init(_ world: World<Node>, _ workload: Workload, _ steps: [Schedule.Step] = []) {
@@ -45,6 +48,28 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
       world.wake(
         at: world.now + delay + workload.pause.draw(&world.random.clients), with: client)
     }
+  }
+
+  /// Records the rest of the run for a playback.
+  mutating func record(_ title: String, describe: @escaping @Sendable (Node) -> FigureText) {
+    recorder = Recorder(title, &world, describe: describe)
+  }
+
+  /// Nil unless ``record(_:describe:)`` was called.
+  var recording: Recording? {
+    var recording = recorder?.recording
+    recording?.operations = recordedClients.sorted { $0.key < $1.key }.map { index, client in
+      let operation = history.operations[index]
+      var recorded = Recording.Operation(
+        client: "c\(client + 1)", request: operation.command.requestText, start: operation.callTime)
+      if let answer = operation.answer, let end = operation.endTime {
+        recorded.finish(with: answer, at: end)
+      } else if operation.callTime + workload.patience <= world.now {
+        (recorded.end, recorded.response) = (operation.callTime + workload.patience, "timed out")
+      }
+      return recorded
+    }
+    return recording
   }
 
   /// Has a node begin what it is there for, as no client does: nobody waits for an answer.
@@ -67,6 +92,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
       case .wake(let number):
         if let broken = wake(number, inspect) { return broken }
       case .step(let node):
+        recorder?.observe(&world, node: node)
         if let broken = inspect(world, node) { return broken }
       }
       if !world.replies.isEmpty { takeReplies() }
@@ -84,6 +110,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
       world.apply(.start(node))
       if let broken = inspect(world, node) { return broken }
     }
+    recorder?.observe(&world)
     return run(until: world.now + duration, inspect)
   }
 
@@ -96,6 +123,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     } else {
       let fault = steps[number - 2 * clients.count].fault
       world.apply(fault)
+      recorder?.observe(&world)
       if case .start(let node) = fault { return inspect(world, node) }
     }
     return nil
@@ -110,6 +138,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     let node = place(of: client, for: command)
     let operation = history.begin(command, by: clients[client].process, at: node, world.now)
     clients[client].operation = operation
+    if recorder != nil { recordedClients[operation] = client }
     operations[world.ask(node, for: command)] = client
     world.wake(at: world.now + workload.patience, with: clients.count + client)
   }

@@ -12,8 +12,12 @@ struct RingTrial {
   private(set) var eventCount = 0
   /// A witness for each violated guarantee.
   private(set) var violations: [Guarantee: String] = [:]
+  /// The faults, requests and healing, if the run was recorded.
+  private(set) var recording: Recording?
 
-  init(_ schedule: RingSchedule, on target: ShakeTarget) throws(EngineError) {
+  init(_ schedule: RingSchedule, on target: ShakeTarget, isRecorded: Bool = false)
+    throws(EngineError)
+  {
     let engine = try target.openCluster(seed: schedule.seed)
     defer { withExtendedLifetime(engine) {} }
     let (cluster, conditional) = (engine.cluster, target.workload.conditional)
@@ -23,8 +27,10 @@ struct RingTrial {
     for member in cluster.members { try member.sync() }
     let clients = RingClients(cluster, target.workload)
     let requests = schedule.requests(hasConditionals: conditional != nil)
-    try Self.play(schedule.steps, requests, cluster, clients)
-    try Self.heal(cluster)
+    let recorder = isRecorded ? RingRecorder("\(target.subject)", cluster) : nil
+    try Self.play(schedule.steps, requests, cluster, clients, recorder)
+    try Self.heal(cluster, recorder)
+    recording = recorder?.finish(with: clients.history)
     totals.unansweredCount = clients.openCount
     totals.divergentCount = try Self.divergentCount(in: cluster)
     try Self.repair(cluster)
@@ -44,7 +50,7 @@ struct RingTrial {
 
   private static func play(
     _ steps: [Schedule.Step], _ requests: [RingSchedule.Request], _ cluster: RingCluster,
-    _ clients: RingClients
+    _ clients: RingClients, _ recorder: RingRecorder?
   ) throws(EngineError) {
     let (start, network) = (cluster.network.now, cluster.network)
     var steps = steps[...]
@@ -52,22 +58,25 @@ struct RingTrial {
       while let step = steps.first, step.time <= time {
         network.run(until: start + step.time)
         try cluster.apply(steps.removeFirst().fault)
+        recorder?.observe()
       }
     }
     for request in requests.sorted(by: { $0.time < $1.time }) {
       try applyFaults(until: request.time)
       network.run(until: start + request.time)
       try clients.send(request.kind, key: request.key, preferring: request.coordinator)
+      recorder?.observe()
     }
     try applyFaults(until: .max)
   }
 
   /// Ends all faults. Then it waits for requests to time out, and for gossip and hints.
-  private static func heal(_ cluster: RingCluster) throws(EngineError) {
+  private static func heal(_ cluster: RingCluster, _ recorder: RingRecorder?) throws(EngineError) {
     let (network, members) = (cluster.network, cluster.members)
     network.run(until: network.now + 100 * Ticks.millisecond)
     try cluster.apply(.heal)
     for member in members { try cluster.apply(.start(member.id)) }
+    recorder?.observe()
     network.run(until: network.now + RingCluster.readTimeout + RingCluster.writeTimeout)
     network.run(until: network.now + waitMax) {
       members.allSatisfy { member in

@@ -65,7 +65,11 @@ package enum Shake {
       return try Nemesis.replay(text)
     }
     var report = try emptyReport(on: target, hasSkew: schedule.hasSkew, isReplay: true)
-    report.add(try trial(schedule, on: target, budget.interrupt), seed: schedule.seed)
+    let trial = try trial(schedule, on: target, budget.interrupt, isRecorded: true)
+    report.add(trial, seed: schedule.seed)
+    report.frames = trial.recording.map { recording in
+      DeferredFrames { recording.frames(limit: 80, window: schedule.duration / 4) }
+    }
     return report
   }
 
@@ -85,10 +89,13 @@ package enum Shake {
   }
 
   private static func trial(
-    _ schedule: RingSchedule, on target: ShakeTarget, _ interrupt: InterruptFlag
+    _ schedule: RingSchedule, on target: ShakeTarget, _ interrupt: InterruptFlag,
+    isRecorded: Bool = false
   ) throws(EngineError) -> RingTrial {
     guard !interrupt.isSet else { throw .interrupted() }
-    let result = Result { () throws(EngineError) in try RingTrial(schedule, on: target) }
+    let result = Result { () throws(EngineError) in
+      try RingTrial(schedule, on: target, isRecorded: isRecorded)
+    }
     guard !interrupt.isSet else { throw .interrupted() }
     return try result.mapError {
       var error = $0

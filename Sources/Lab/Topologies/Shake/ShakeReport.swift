@@ -35,7 +35,7 @@ struct ShakeCheck: Equatable, Sendable {
       case (false, true): ("held", .good)
       case (false, false): ("no violation found", .plain)
       case (true, true): ("VIOLATED", .bad)
-      case (true, false): ("violated, as expected", .plain)
+      case (true, false): ("violated, as expected", .warning)
       }
     return .init(
       [property.title, isGuaranteed ? "yes" : "no", result, count > 0 ? "\(count)" : ""], role: role
@@ -61,6 +61,12 @@ struct ShakeReport: Snapshot {
   /// A minimized schedule for the first of ``breaks``, and its violation.
   var shortest: RingSchedule?
   var witness: String?
+  /// The run of a replayed schedule.
+  var frames: DeferredFrames?
+
+  var playback: Playback? {
+    frames.map { Playback(replaying: "\(subject)", $0.compute(), result: figure()) }
+  }
 
   mutating func add(_ trial: RingTrial, seed: UInt64) {
     runCount += 1

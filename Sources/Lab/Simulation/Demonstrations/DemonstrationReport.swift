@@ -1,0 +1,128 @@
+import EngineAPI
+
+/// The results of a demo.
+public struct DemonstrationReport: Snapshot {
+  var name = ""
+  var seed: UInt64 = 0
+  /// The experiment, in a sentence or two.
+  var introduction: String
+  var figures: [Figure]
+  var verdicts: [Verdict]
+  /// What the results show. It is computed from them.
+  var conclusion: String
+  /// Every parameter with its value, as it is typed: `nodes=5`.
+  var parameters: [String] = []
+  /// The source of the frames, and of each figure and verdict that names no other.
+  var source = Demonstration.Source.simulation
+  /// One for each figure; nil for ``source``.
+  private var figureSources: [Demonstration.Source?]
+  private let frames: DeferredFrames
+
+  /// - Parameters:
+  ///   - verdicts: those that are nil are left out. See ``Verdict/only(if:)``.
+  ///   - frames: the mechanism, step by step. They are computed only if the demo is played on the
+  ///     screen. Without them, the playback reveals the figures one row at a time.
+  public init(
+    _ introduction: String, figures: [Figure], verdicts: [Verdict?], conclusion: String,
+    frames: @autoclosure @escaping @Sendable () -> [Playback.Frame] = []
+  ) {
+    (self.introduction, self.figures) = (introduction, figures)
+    (self.verdicts, self.conclusion) = (verdicts.compactMap { $0 }, conclusion)
+    figureSources = figures.map { _ in nil }
+    self.frames = DeferredFrames(frames)
+  }
+
+  /// The report with one more figure, whose source differs from the demo's.
+  public func adding(_ figure: Figure, from source: Demonstration.Source) -> DemonstrationReport {
+    var copy = self
+    copy.figures.append(figure)
+    copy.figureSources.append(source)
+    return copy
+  }
+
+  /// Whether every check had its expected result, which may be a violation.
+  public var isAsExpected: Bool { verdicts.allSatisfy(\.isAsExpected) }
+
+  public var claim: Claim? { Claim(conclusion, .observation) }
+
+  public func figure() -> Figure {
+    var parts = heading
+    for (figure, source) in zip(figures, figureSources) {
+      parts += [figure, (source ?? self.source).note, .text("")]
+    }
+    return panel(parts + checks, claim: claim)
+  }
+
+  public var playback: Playback? {
+    var all = [Playback.Frame("The setup of the experiment.", panel(heading))]
+    let steps = frames.compute()
+    all += steps.map { frame in
+      Playback.Frame(frame.caption, panel([frame.figure, source.note]), isFault: frame.isFault)
+    }
+    for (figure, source) in zip(figures, figureSources) {
+      let stages = steps.isEmpty ? figure.revealedByRow : [("The measured results.", figure)]
+      all += stages.map { Playback.Frame($0, panel(heading + [$1, (source ?? self.source).note])) }
+    }
+    let summary = "\(verdicts.count(where: \.isAsExpected)) of \(verdicts.count) checks"
+    all.append(Playback.Frame("\(summary) had the expected result.", figure()))
+    return Playback("demo \(name)", frames: all)
+  }
+
+  private var heading: [Figure] {
+    let note = FigureNote("parameters", FigureText(parameters.joined(separator: " "), .accent))
+    return [.text(introduction)] + (parameters.isEmpty ? [] : [.notes([note])]) + [.text("")]
+  }
+
+  /// The table of verdicts. It has a column for the source if they do not share one.
+  private var checks: [Figure] {
+    let sources = verdicts.map { $0.source ?? source }
+    guard let first = sources.first else { return [] }
+    let isMixed = sources.contains { $0 != first }
+    let titles = ["", "check", "result", "expected"] + (isMixed ? ["source"] : [])
+    let rows = zip(verdicts, sources).map { verdict, source in
+      FigureTable.Row(styled: verdict.cells + (isMixed ? [FigureText(source.title, .dim)] : []))
+    }
+    let table = Figure.table(FigureTable(titles.map { .init($0) }, rows: rows))
+    return isMixed ? [table] : [table, first.note]
+  }
+
+  private func panel(_ parts: [Figure], claim: Claim? = nil) -> Figure {
+    let command = (["\\demo", name, "\(seed)"] + parameters).joined(separator: " ")
+    return .panel(
+      Figure.Panel(
+        title: "demo", subject: name, facts: ["seed \(seed)"], body: .stack(parts), claim: claim,
+        keys: [Figure.Key("e", "edit parameters", command, isDraft: true)]))
+  }
+}
+
+extension DemonstrationReport: CustomReflectable {
+  /// The members of its JSON form, which has no frames.
+  public var customMirror: Mirror {
+    let members: KeyValuePairs<String, Any> = [
+      "name": name, "seed": seed, "introduction": introduction, "figures": figures,
+      "verdicts": verdicts, "conclusion": conclusion, "parameters": parameters, "source": source,
+      "figureSources": figureSources.map { $0 ?? source },
+    ]
+    return Mirror(self, children: members, displayStyle: .struct)
+  }
+}
+
+extension Figure {
+  /// The figure after each of its rows has been added, with a caption.
+  fileprivate var revealedByRow: [(String, Figure)] {
+    switch self {
+    case .table(let table):
+      table.rows.indices.map { index in
+        var part = table
+        part.rows = Array(table.rows[...index])
+        let cells = zip(table.headings, table.rows[index].cells).dropFirst()
+        let values = cells.filter { !$1.isEmpty }.map { "\($0.title) \($1)" }
+        let name = table.rows[index].cells.first ?? ""
+        return ("\(name): \(values.joined(separator: ", "))", .table(part))
+      }
+    case .bars(let bars):
+      bars.indices.map { ("\(bars[$0].label): \(bars[$0].text)", .bars(Array(bars[...$0]))) }
+    default: [("The measured results.", self)]
+    }
+  }
+}

@@ -1,0 +1,16 @@
+import EngineAPI
+
+/// Frames that are computed only when they are played. They follow from the other properties of
+/// the snapshot that holds them, so they do not affect its equality.
+package struct DeferredFrames: Equatable, Sendable {
+  package let compute: @Sendable () -> [Playback.Frame]
+
+  package init(_ compute: @escaping @Sendable () -> [Playback.Frame]) { self.compute = compute }
+
+  package static func == (_: DeferredFrames, _: DeferredFrames) -> Bool { true }
+}
+
+extension DeferredFrames: CustomReflectable {
+  /// Null in JSON.
+  package var customMirror: Mirror { Mirror(self, children: [:], displayStyle: .optional) }
+}

@@ -1,0 +1,215 @@
+import EngineAPI
+
+extension Recording {
+  /// Something that a frame can be about.
+  private struct Moment {
+    /// A lower rank is kept first if there are too many moments.
+    enum Rank: Int, CaseIterable {
+      case fault, state, client, message
+    }
+
+    var time: Tick
+    var rank: Rank
+    var caption: String
+  }
+
+  private struct Message {
+    var line: Trace.Line
+    var sent: Tick
+    var route: FigureText
+    var isLost: Bool
+  }
+
+  private static let messageRowCount = 6
+  private static let nodeRowCount = 9
+  private static let clientLaneCount = 6
+
+  /// One frame for each fault, and for as many state changes, responses and messages as fit.
+  /// - Parameter window: the time that the lanes span; nil for the whole run.
+  package func frames(limit: Int = 40, window: Tick? = nil) -> [Playback.Frame] {
+    let (moments, messages) = (moments(limit: limit), messages)
+    guard let start = changes.first?.time, let end = moments.last?.time else { return [] }
+    let length = max(1, min(window ?? .max, end - start))
+    return moments.map { moment in
+      let now = moment.time
+      let left = max(start, now - length)
+      let header: FigureText = "\(title, .accent)  \("t=" + Ticks.text(now), .dim)"
+      let parts: [Figure] = [
+        .notes([FigureNote("", header)]), nodeTable(at: now), .text(""),
+        .lanes(lanes(in: left...left + length, at: now)),
+      ]
+      return Playback.Frame(
+        "\(Ticks.text(now)): \(moment.caption)",
+        .stack(parts + Self.table(of: messages, at: now)), isFault: moment.rank == .fault)
+    }
+  }
+
+  // MARK: - Choosing moments
+
+  private func moments(limit: Int) -> [Moment] {
+    let all = allMoments
+    var kept: [Tick: Moment] = [:]
+    for rank in Moment.Rank.allCases {
+      var byTime: [Tick: Moment] = [:]
+      for moment in all where moment.rank == rank && kept[moment.time] == nil {
+        if byTime[moment.time] == nil {
+          byTime[moment.time] = moment
+        } else if rank == .fault {
+          byTime[moment.time]?.caption += "; " + moment.caption
+        }
+      }
+      let candidates = byTime.values.sorted { $0.time < $1.time }
+      let room = rank == .fault ? 5 * limit : max(0, limit - kept.count)
+      let count = min(room, candidates.count)
+      for index in 0..<count {
+        // Evenly spaced, and always including the last.
+        let moment = candidates[(index + 1) * candidates.count / count - 1]
+        kept[moment.time] = moment
+      }
+    }
+    return kept.values.sorted { $0.time < $1.time }
+  }
+
+  private var allMoments: [Moment] {
+    var moments = lines.map { line in
+      line.kind == .fault
+        ? Moment(time: line.time, rank: .fault, caption: line.words)
+        : Moment(time: line.time, rank: .message, caption: "\(line.place) \(line.words)")
+    }
+    for change in changes.dropFirst(nodeCount) {
+      let caption = "\(Self.name(change.node)): \(change.state.text.plain)"
+      moments.append(Moment(time: change.time, rank: .state, caption: caption))
+    }
+    for operation in operations {
+      let request = "\(operation.client): \(operation.request)"
+      moments.append(Moment(time: operation.start, rank: .message, caption: request))
+      guard let end = operation.end else { continue }
+      moments.append(
+        Moment(time: end, rank: .client, caption: "\(request) → \(operation.response)"))
+    }
+    return moments
+  }
+
+  // MARK: - Nodes
+
+  private static func name(_ node: Int) -> String { "n\(node + 1)" }
+
+  private static func label(_ node: Int) -> FigureText {
+    FigureText(name(node), .actor(name(node)))
+  }
+
+  /// In a large cluster, the first nodes and the last.
+  private var shownNodes: [Int] {
+    nodeCount <= Self.nodeRowCount
+      ? Array(0..<nodeCount) : Array(0..<Self.nodeRowCount - 1) + [nodeCount - 1]
+  }
+
+  private func nodeTable(at now: Tick) -> Figure {
+    let rows = shownNodes.compactMap { node -> FigureTable.Row? in
+      guard let state = changes.last(where: { $0.node == node && $0.time <= now })?.state
+      else { return nil }
+      let cut = state.unreachable.map(Self.name).joined(separator: " ")
+      let status =
+        switch state.status {
+        case .down: FigureText("○ down", .bad)
+        case .paused: FigureText("● paused", .warning)
+        case .up where cut.isEmpty: FigureText("● up", .good)
+        case .up: FigureText("● cannot reach \(cut)", .warning)
+        }
+      let text = state.status == .down ? FigureText(state.text.plain, .dim) : state.text
+      return FigureTable.Row(styled: [Self.label(node), status, text])
+    }
+    return .table(
+      FigureTable(
+        [.init("node"), .init("status"), .init("state")], rows: rows,
+        omittedCount: nodeCount - rows.count, omittedWhat: "nodes"))
+  }
+
+  // MARK: - Lanes
+
+  private func lanes(in window: ClosedRange<Tick>, at now: Tick) -> [Lane] {
+    func position(_ time: Tick) -> Double {
+      max(0, Double(time - window.lowerBound) / Double(window.upperBound - window.lowerBound))
+    }
+    var lanes = shownNodes.map { node in
+      Lane(Self.name(node), marks: marks(of: node, in: window.lowerBound...now, position))
+    }
+    for client in Set(operations.map(\.client)).sorted().prefix(Self.clientLaneCount) {
+      let visible = operations.filter {
+        $0.client == client && $0.start <= now && ($0.end ?? $0.start) >= window.lowerBound
+      }
+      let marks = visible.map { operation in
+        let end = min(now, operation.end ?? now)
+        let isOpen = operation.end.map { $0 > now } ?? true
+        return Lane.Mark(
+          from: position(operation.start), to: position(end),
+          label: visible.count > 4 ? "" : operation.request,
+          role: isOpen ? .warning : operation.hasSucceeded ? .good : .bad,
+          shape: isOpen || operation.hasSucceeded ? .interval : .lost)
+      }
+      lanes.append(Lane(client, marks: marks))
+    }
+    let axis = [
+      Lane.Mark(from: 0, to: 0, label: Ticks.text(window.lowerBound), role: .dim, shape: .label),
+      Lane.Mark(from: position(now), to: position(now), label: "", role: .accent, shape: .pointer),
+    ]
+    return lanes + [Lane("", marks: axis, background: .blank)]
+  }
+
+  /// A shaded stretch while the node is down, paused or cut off, and a point for each state change.
+  private func marks(of node: Int, in time: ClosedRange<Tick>, _ position: (Tick) -> Double)
+    -> [Lane.Mark]
+  {
+    let own = changes.filter { $0.node == node && $0.time <= time.upperBound }
+    return own.indices.compactMap { index in
+      let (start, state) = (own[index].time, own[index].state)
+      let end = index + 1 < own.count ? own[index + 1].time : time.upperBound
+      guard end >= time.lowerBound else { return nil }
+      guard state.status == .up, state.unreachable.isEmpty else {
+        return Lane.Mark(
+          from: position(start), to: position(end), label: "",
+          role: state.status == .down ? .bad : .warning,
+          shape: state.status == .down ? .solid : .shaded)
+      }
+      guard index > 0, start >= time.lowerBound else { return nil }
+      return Lane.Mark(
+        from: position(start), to: position(start), label: "", role: .actor(Self.name(node)))
+    }
+  }
+
+  // MARK: - Messages
+
+  private var messages: [Message] {
+    lines.compactMap { line -> Message? in
+      switch line.kind {
+      case .arrival(let from, let to, let sent), .loss(let from, let to, let sent):
+        Message(
+          line: line, sent: sent, route: "\(Self.label(from)) → \(Self.label(to))",
+          isLost: line.kind == .loss(from: from, to: to, sent: sent))
+      default: nil
+      }
+    }.sorted { $0.sent < $1.sent }
+  }
+
+  private static func table(of messages: [Message], at now: Tick) -> [Figure] {
+    let end = messages.firstIndex { $0.sent > now } ?? messages.count
+    let rows = messages[..<end].suffix(messageRowCount).map { message in
+      let progress = Double(now - message.sent) / Double(max(1, message.line.time - message.sent))
+      let state: FigureText =
+        message.line.time > now
+        ? "\(FigureText.bar(progress, columns: 5, .warning)) in flight"
+        : message.isLost ? FigureText("✗ lost", .bad) : FigureText("delivered", .dim)
+      let suffix = ", lost"
+      let words = message.line.words
+      let text = words.hasSuffix(suffix) ? String(words.dropLast(suffix.count)) : words
+      return FigureTable.Row(styled: [
+        message.route, FigureText(text), state, FigureText(Ticks.text(message.sent), .dim),
+      ])
+    }
+    let headings: [FigureTable.Heading] = [
+      .init("route"), .init("latest messages"), .init("state"),
+      .init("sent", alignsRight: true, isOptional: true),
+    ]
+    return rows.isEmpty ? [] : [.table(FigureTable(headings, rows: rows))]
+  }
+}

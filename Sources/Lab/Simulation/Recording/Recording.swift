@@ -1,0 +1,75 @@
+import EngineAPI
+
+/// The node states, messages, faults and client operations of one simulated run, from which
+/// ``frames(limit:window:)`` draws a playback.
+package struct Recording: Equatable, Sendable {
+  /// A node at one moment.
+  package struct NodeState: Equatable, Sendable {
+    package enum Status: Sendable {
+      case up, paused, down
+    }
+
+    package var status: Status
+    /// The nodes that its messages cannot reach.
+    package var unreachable: [Int]
+    /// Its state in the protocol: `leader, term 2`.
+    package var text: FigureText
+
+    package init(_ status: Status, unreachable: [Int], text: FigureText) {
+      (self.status, self.unreachable, self.text) = (status, unreachable, text)
+    }
+  }
+
+  /// A client's request and its response.
+  package struct Operation: Equatable, Sendable {
+    /// The name of its lane.
+    package var client: String
+    /// `write k1=5`.
+    package var request: String
+    package var start: Tick
+    /// Nil if no response came.
+    package var end: Tick?
+    package var response: String
+    package var hasSucceeded: Bool
+
+    package init(
+      client: String, request: String, start: Tick, end: Tick? = nil, response: String = "",
+      hasSucceeded: Bool = false
+    ) {
+      (self.client, self.request, self.start, self.end) = (client, request, start, end)
+      (self.response, self.hasSucceeded) = (response, hasSucceeded)
+    }
+  }
+
+  struct Change: Equatable, Sendable {
+    var time: Tick
+    var node: Int
+    var state: NodeState
+  }
+
+  /// A run can last an hour. Messages beyond this number are not kept; faults always are.
+  private static let lineCountMax = 50_000
+
+  /// The configuration that ran. Each frame shows it.
+  let title: String
+  /// In order of time. Each node's first entry is its initial state.
+  private(set) var changes: [Change] = []
+  private(set) var lines: [Trace.Line] = []
+  private var latest: [Int: NodeState] = [:]
+  package var operations: [Operation] = []
+
+  package init(_ title: String) { self.title = title }
+
+  var nodeCount: Int { latest.count }
+
+  /// Records a node's state, if it has changed.
+  package mutating func record(_ state: NodeState, of node: Int, at time: Tick) {
+    guard latest.updateValue(state, forKey: node) != state else { return }
+    changes.append(Change(time: time, node: node, state: state))
+  }
+
+  /// Records messages, faults and remarks.
+  package mutating func record(_ new: [Trace.Line]) {
+    lines += lines.count < Self.lineCountMax ? new : new.filter { $0.kind == .fault }
+  }
+}
