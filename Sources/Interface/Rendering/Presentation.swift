@@ -69,7 +69,7 @@ public struct Presentation: Sendable {
 
   /// Figures use the whole window. In pipes and lessons they have a fixed width, which leaves room
   /// to quote and mark them in 80 columns.
-  var figureWidth: Int { fitsWindow ? width : min(width, 78) }
+  public var figureWidth: Int { fitsWindow ? width : min(width, 78) }
 
   /// However low the window is, so many lines are shown.
   private static let linesShownMin = 10

@@ -24,6 +24,9 @@ private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   shell.example = "SET greeting hello"
   shell.clientPrograms = ["redis-cli**", "valkey-cli**"]
+  for policy in ["always", "everysec", "no"] {
+    shell.namedSettings["appendfsync \(policy)"] = "CONFIG SET appendfsync \(policy)"
+  }
   shell.equivalents = [
     .listTables: "KEYS *", .listDatabases: "INFO keyspace", .showSchema: "KEYS *",
     .describeTable: "TYPE *", .showColumns: "TYPE *", .useDatabase: "SELECT 1",

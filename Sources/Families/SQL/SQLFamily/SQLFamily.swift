@@ -29,6 +29,12 @@ private let shellSupport: ShellSupport = {
   shell.ownsSharedKeywords = true
   shell.checksEncoding = true
   shell.connectsToDatabases = true
+  for level in ["read uncommitted", "read committed", "repeatable read", "serializable"] {
+    shell.namedSettings[level] = "SET default_transaction_isolation = '\(level)'"
+  }
+  for value in ["on", "off"] {
+    shell.namedSettings["synchronous_commit \(value)"] = "SET synchronous_commit = \(value)"
+  }
   shell.equivalents = [
     .listTables: "\\dt", .listDatabases: "\\l", .showSchema: "\\d", .describeTable: "\\d *",
     .showColumns: "\\d *", .listIndexes: "\\di", .listUsers: "\\du",

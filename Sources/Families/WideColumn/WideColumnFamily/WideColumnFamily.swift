@@ -25,6 +25,13 @@ private let shellSupport: ShellSupport = {
   shell.clientPrograms = ["cqlsh**"]
   shell.typicalStatements = ["create keyspace **"]
   shell.hasFullGrammar = true
+  for level in ["one", "two", "three", "quorum", "all", "local_one", "local_quorum"] {
+    shell.namedSettings[level] = "CONSISTENCY \(level.uppercased())"
+  }
+  for strategy in ["SizeTiered", "Leveled", "TimeWindow"] {
+    shell.namedSettings["\(strategy.lowercased()) *"] =
+      "ALTER TABLE * WITH compaction = {'class': '\(strategy)CompactionStrategy'}"
+  }
   shell.equivalents = [
     .listTables: "DESCRIBE TABLES;", .listDatabases: "DESCRIBE KEYSPACES;",
     .showSchema: "DESCRIBE SCHEMA;", .showColumns: "DESCRIBE TABLE *;",

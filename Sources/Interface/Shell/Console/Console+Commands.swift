@@ -11,6 +11,7 @@ extension Console {
     do throws(EngineError) {
       let call = try MetaCall(
         parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
+      if restriction == nil, try comparison?.run(call, at: place) == true { return .ok }
       let isRecording = call.command.name != "record"
       if isRecording { recording = recorder }
       recording?.record(command: line, call, of: self)
@@ -71,7 +72,7 @@ extension Console {
     play(try openScript(path), named: path)
   }
 
-  private func openScript(_ path: String) throws(EngineError) -> any InputSource {
+  func openScript(_ path: String) throws(EngineError) -> any InputSource {
     guard !path.hasSuffix(".lesson.md") else {
       throw .usage("'\(path)' is a lesson", hint: "\\learn \(path) plays it")
     }
@@ -80,7 +81,7 @@ extension Console {
     return MemoryInput(try files.contents(of: path, workbench.budget))
   }
 
-  private func play(_ source: any InputSource, named path: String) -> ExitStatus {
+  func play(_ source: any InputSource, named path: String) -> ExitStatus {
     runDepth += 1
     scriptPaths.append(path)
     let depth = conditions.depth

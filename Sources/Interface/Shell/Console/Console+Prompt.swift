@@ -14,6 +14,7 @@ extension Console {
   ///
   /// A family that has not been used has no marks, and is opened only if it has a saved cluster.
   public var prompt: String {
+    if let comparison { return comparison.prompt }
     guard let family = workbench.currentFamily else { return "> " }
     var text = family.name
     // The first statement reports an error.
@@ -41,6 +42,7 @@ extension Console {
 
   /// Ctrl-C at the prompt: gives up the wait of the current session.
   public func cancelCurrentWait() {
+    if let comparison { return comparison.cancelWaits() }
     guard let conversation = workbench.currentSessionIfOpen, conversation.isWaiting else {
       return
     }

@@ -53,6 +53,11 @@ extension Console {
   private func answer(_ statement: Span<UInt8>, in conversation: HostedSession)
     throws(EngineError) -> Outcome
   {
+    guard comparison == nil else {
+      throw .usage(
+        "a comparison has several results, so none can be stored or written to a file",
+        hint: "\\compare off ends the comparison.")
+    }
     let text =
       variables.substituting(statement) ?? statement.withUnsafeBufferPointer { Array($0) }
     recorder?.record(text.span, in: conversation, of: self)

@@ -100,6 +100,10 @@ public final class Console {
   var quietRun: QuietRun?
   /// Set while `\compare` plays a file.
   var comparedRun: ComparedRun? { didSet { noteExtras() } }
+  /// Set while `\compare` sends the input to copies under different settings.
+  var comparison: Comparison? { didSet { noteExtras() } }
+  /// Opens the full-screen workbench; nil without a terminal.
+  public var openScreen: (() -> Void)?
   var failureOfFile = FileFailure()
   private var settlingFailure: EngineError?
 
@@ -182,7 +186,7 @@ public final class Console {
   private func noteExtras() {
     hasExtras =
       !variables.isEmpty || showsTiming || watch.isOn || recorder != nil || statementLog != nil
-      || redirection != nil || comparedRun != nil
+      || redirection != nil || comparedRun != nil || comparison != nil
   }
 
   private func runWithExtras(
@@ -218,6 +222,7 @@ public final class Console {
   private func runExactly(
     _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
   ) -> ExitStatus? {
+    if let comparison { return comparison.run(text(statement), at: place) }
     guard comparedRun?.begin(text(statement), in: conversation, at: place) != false else {
       return nil
     }

@@ -1,106 +1,109 @@
 import EngineAPI
+import Rendering
+import Workbench
 
 extension MetaCommand {
   static let compareCommand = MetaCommand(
     name: "compare", group: .cluster,
-    syntax: "\"SETTING\" vs \"SETTING\" FILE | here vs there FILE",
-    summary: "compare a script's results under two settings, or with a real server",
+    syntax: "[\"SETTING\" vs \"SETTING\" … [FILE] | off | here vs there FILE]",
+    summary: "run the same statements under several settings, side by side",
     details: [
-      "SETTING is a topology for the current family, in `\\topology` syntax, or a statement that "
-        + "changes a setting. Each line of FILE is one step: a statement, a fault or a time step.",
-      "For topologies, the output also reports how many statements got a response, and whether a "
-        + "single engine would have returned the same results. Because steps do not overlap, this "
-        + "is a check for linearizability.",
-      "Both settings run on copies, so your data does not change.",
+      "Each setting gets a copy of your data, which stays unchanged. Without FILE, every "
+        + "statement, fault and session switch goes to all sides until `\\compare off`. "
+        + "`≠` marks results that differ. `\\compare` with no argument shows the verdicts.",
+      "SETTING is a topology in `\\topology` syntax, a statement, `default`, or a name: an "
+        + "isolation level or `synchronous_commit off` (sql), `appendfsync always` (kv), a "
+        + "consistency level in capitals or `leveled TABLE` (cql). Semicolons combine settings.",
+      "A checker searches for a serial order of each side's statements and transactions that "
+        + "respects real time and gives the recorded results. It ignores values that depend on "
+        + "the clock or on randomness. A violation is shown with its witness; if the checker "
+        + "cannot decide, it says `not checked` and why.",
       "`here vs there` runs the script on the current family's built-in engine and on the "
         + "connected server, and modifies both. If the results differ, it shows the first "
         + "difference and fails.",
     ],
     examples: [
+      .init("\\compare \"read committed\" vs serializable", "compares two isolation levels"),
       .init(
-        "\\compare \"replicas async\" vs \"raft\" failover.sql",
-        "shows which rows survive a failover"),
-      .init(
-        "\\compare \"BEGIN\" vs \"BEGIN ISOLATION LEVEL SERIALIZABLE\" skew.sql",
-        "compares two isolation levels"),
+        "\\compare \"replicas async\" vs raft failover.sql", "shows which rows survive a failover"),
       .init("\\compare here vs there schema.sql", "compares the results with PostgreSQL's"),
     ],
     argument: .file
-  ) { (call) throws(EngineError) in
-    try call.expect(4...4)
-    guard call.arguments[1] == "vs" else { throw call.wrongUsage() }
-    if Set([call.arguments[0], call.arguments[2]]) == ["here", "there"] {
-      let comparison = try ServerComparison(playing: call.arguments[3], at: try call.needConsole())
-      if !comparison.differences.isEmpty { call.console?.failureOfFile.status = .statementFailed }
-      return .view(name: "compare", comparison)
-    }
-    let bytes = try call.files.open(call.arguments[3]).readAll()
-    let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map(String.init)
-      .filter { !$0.allSatisfy(\.isWhitespace) }
-    let console = try call.needConsole()
-    let settings = [call.arguments[0], call.arguments[2]]
-    var sides: [ComparedSide] = []
-    for setting in settings {
-      sides.append(try ComparedSide(running: lines, under: setting, of: console))
-    }
-    return .view(
-      name: "compare",
-      ComparisonSnapshot(
-        settings: settings,
-        steps: lines.indices.map { place in
-          .init(line: lines[place], answers: sides.map { $0.answers[place].text })
-        }, verdicts: sides.contains { $0.isCluster } ? sides.map(\.verdict) : []))
-  }
+  ) { (call) throws(EngineError) in try CompareCommand.run(call) }
 }
 
-/// The same lines under two settings.
-struct ComparisonSnapshot: Snapshot {
-  struct Step: Equatable, Sendable {
-    var line: String
-    var answers: [String]
+/// `\compare`.
+private enum CompareCommand {
+  private static let sideCountMax = 4
 
-    var isDifferent: Bool { answers.contains { $0 != answers[0] } }
-  }
-
-  var settings: [String]
-  var steps: [Step]
-  /// Of each side; empty where there is no cluster.
-  var verdicts: [ComparisonVerdict]
-
-  var claim: Claim? {
-    guard let first = steps.first(where: \.isDifferent) else {
-      return Claim("both settings answer the same", .observation)
+  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let (console, words) = (try call.needConsole(), call.arguments)
+    if words.isEmpty || words == ["off"] {
+      guard let comparison = console.comparison else {
+        throw .usage(
+          "no comparison is open", hint: "\\compare \"SETTING\" vs \"SETTING\" starts one.")
+      }
+      comparison.prepareSides()
+      defer { if !words.isEmpty, comparison.collected == nil { comparison.close() } }
+      return comparison.collected == nil ? .view(name: "compare", comparison.snapshot) : nil
     }
-    let count = steps.count(where: \.isDifferent)
-    return Claim(
-      "\(count) of \(counted(steps.count, "step")) \(agreeing(count, "comes", "come")) "
-        + "out differently, first `\(first.line)`", .observation)
-  }
-
-  func figure() -> Figure {
-    let rows = steps.enumerated().map { number, step in
-      FigureTable.Row(
-        ["\(number + 1)", step.line] + step.answers + [step.isDifferent ? "≠" : ""],
-        role: step.isDifferent ? .warning : .plain)
+    let path = words.count.isMultiple(of: 2) ? words.last : nil
+    let list = path == nil ? words : words.dropLast()
+    guard list.count >= 3, path != "vs",
+      list.indices.allSatisfy({ $0.isMultiple(of: 2) != (list[$0] == "vs") })
+    else { throw call.wrongUsage() }
+    let settings = list.filter { $0 != "vs" }
+    guard console.comparison == nil else {
+      throw .usage("a comparison is already open", hint: "\\compare off ends it.")
     }
-    let table = FigureTable(
-      [.init(""), .init("step")] + settings.map { .init($0) } + [.init("")],
-      rows: rows + verdictRows)
-    return .panel(
-      Figure.Panel(
-        title: "compare", subject: "the same lines, two settings", body: .table(table),
-        claim: claim))
+    guard settings.count <= sideCountMax else {
+      throw .usage("\\compare takes at most \(sideCountMax) settings")
+    }
+    if settings.sorted() == ["here", "there"] {
+      guard let path else { throw call.wrongUsage() }
+      let comparison = try ServerComparison(playing: path, at: console)
+      if !comparison.differences.isEmpty { console.failureOfFile.status = .statementFailed }
+      return .view(name: "compare", comparison)
+    }
+    if let path { return try play(path, under: settings, at: console) }
+    guard console.recorder == nil else {
+      throw .usage(
+        "a comparison without a file cannot be recorded", hint: "Run \\record off first.")
+    }
+    let comparison = try Comparison(settings, at: console)
+    console.comparison = comparison
+    if console.runDepth == 0 { console.openScreen?() }
+    if ![.json, .jsonl].contains(console.presentation.format) {
+      console.renderer.render(comparison.snapshot.header, to: console.target)
+    }
+    return nil
   }
 
-  private var verdictRows: [FigureTable.Row] {
-    if verdicts.isEmpty { return [] }
-    return [
-      .init(
-        ["", "answered"] + verdicts.map { "\($0.answeredCount) of \($0.count)" } + [""],
-        role: .accent),
-      .init(
-        ["", "linearizable"] + verdicts.map(\.words) + [""],
-        role: verdicts.contains { $0.wrongStep != nil } ? .bad : .good),
-    ]
+  private static func play(_ path: String, under settings: [String], at console: Console)
+    throws(EngineError) -> Outcome
+  {
+    let workbench = console.workbench
+    let head = try console.openScript(path).readAll()
+    let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    let (keepsGoing, recorder) = (console.keepsGoing, console.recorder.take())
+    defer {
+      (console.keepsGoing, console.recorder) = (keepsGoing, recorder)
+      workbench.switchTo(family: family, session: session)
+    }
+    if console.picksFamilyByExtension,
+      let implied = ScriptFamily(workbench).index(for: path, head: { head[...] })
+    {
+      workbench.switchTo(family: implied)
+    }
+    let comparison = try Comparison(settings, at: console)
+    comparison.collected = comparison.snapshot
+    (console.comparison, console.keepsGoing) = (comparison, true)
+    let status = console.play(MemoryInput(head), named: path)
+    if status != .ok { console.failureOfFile.status = status }
+    var snapshot = comparison.collected ?? comparison.snapshot
+    snapshot.verdicts = comparison.snapshot.verdicts
+    comparison.close()
+    if console.runDepth == 0 { console.openScreen?() }
+    return .view(name: "compare", snapshot)
   }
 }

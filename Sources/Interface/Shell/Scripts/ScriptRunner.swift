@@ -65,6 +65,7 @@ public struct ScriptRunner {
       lineNumber += 1
       return true
     }
+    console.comparison?.endLine()
     let byte = reader.buffer[first]
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
     guard console.conditions.isActive else {
@@ -188,11 +189,15 @@ public struct ScriptRunner {
     let session = try sessionName(of: route)
     if isBlank(route.bodyStart..<lineEnd) {
       workbench.switchTo(family: route.familyIndex, session: session)
+      console.comparison?.switchTo(family: route.familyIndex, session: session)
       reader.consume(to: lineEnd)
       lineNumber += 1
       return nil
     }
-    let conversation = try workbench.hostedSession(family: route.familyIndex, session: session)
+    console.comparison?.route = (route.familyIndex, session)
+    let conversation = try workbench.hostedSession(
+      family: route.familyIndex,
+      session: console.comparison == nil ? session : Workbench.mainSession)
     reader.consume(to: route.bodyStart)
     return conversation
   }
@@ -201,7 +206,7 @@ public struct ScriptRunner {
     guard let node = route.node else { return route.session.map(text) ?? Workbench.mainSession }
     let workbench = console.workbench
     try workbench.openSavedCluster(route.familyIndex)
-    guard workbench.isReplicated(route.familyIndex) else {
+    guard workbench.isReplicated(route.familyIndex) || console.comparison != nil else {
       throw .noCluster(workbench.familyNames[route.familyIndex])
     }
     return (route.session.map(text) ?? "") + "@" + text(node)
@@ -213,6 +218,10 @@ public struct ScriptRunner {
     -> Bool
   {
     let (workbench, session) = (console.workbench, try sessionName(of: route))
+    if let comparison = console.comparison {
+      comparison.route = (route.familyIndex, session)
+      return runCommand(route.bodyStart..<lineEnd)
+    }
     if let node = route.node {
       try workbench.expectNode(text(node), of: route.familyIndex)
     } else if route.session != nil {

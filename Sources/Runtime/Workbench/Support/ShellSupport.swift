@@ -19,6 +19,9 @@ package struct ShellSupport: Sendable {
   package var checksEncoding = false
   /// The family runs `\connect DATABASE` as a statement.
   package var connectsToDatabases = false
+  /// Statements that `\compare` accepts by a short name in lower case. A name that ends in ` *`
+  /// takes one argument, which replaces the `*` in its statement.
+  package var namedSettings: [String: String] = [:]
 
   package init() {}
 }

@@ -1,0 +1,75 @@
+import EngineAPI
+import EngineHost
+
+/// One statement or command in the history of a side.
+struct RecordedOperation {
+  enum Kind: Equatable {
+    case statement
+    /// A command that changes data or sessions, with the line that does so on the reference.
+    case command(String)
+    /// A fault or other command that a correct system hides from its clients.
+    case event
+  }
+
+  /// How an operation ended.
+  struct Completion {
+    var time: Int
+    var step: Int
+    var value: RecordedValue
+    var failure: EngineError?
+    /// The session is in an explicit transaction afterward.
+    var isInTransaction: Bool
+    /// How much cluster time has passed since the previous completion.
+    var clusterMilliseconds: Int64 = 0
+  }
+
+  var kind: Kind
+  var text: String
+  var family: Int
+  var session: String
+  /// Counts the starts and completions of a history, so it also identifies the operation.
+  var time: Int
+  /// The number that the user sees; 0 for a side's setting.
+  var step: Int
+  /// The newest step in the side's undo history afterward.
+  var undoStep: UInt64 = 0
+  var wasInTransaction = false
+  /// nil while the statement is blocked.
+  var completion: Completion?
+
+  /// The statement on one line.
+  var line: String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
+
+  /// Its words in lower case, without punctuation.
+  var words: [Substring] { text.lowercased().split { !$0.isLetter } }
+
+  /// It failed because of a fault or a conflict, so it may or may not have taken effect.
+  var isIndeterminate: Bool {
+    [.conflict, .device, .interrupted].contains(completion?.failure?.category)
+  }
+
+  /// The side did not run it, and the error says nothing about the data.
+  var wasRejected: Bool {
+    [.syntax, .usage, .unsupported, .limit].contains(completion?.failure?.category)
+  }
+
+  /// The result in a few words.
+  var summary: String {
+    guard let completion else { return "blocked" }
+    if let failure = completion.failure { return "error \(failure.code)" }
+    if case .multiset(let rows) = completion.value, rows.count != 1 {
+      return counted(rows.count, "row")
+    }
+    let scalars = completion.value.scalars
+    if scalars.isEmpty { return completion.value == .sequence([]) ? "empty" : "nil" }
+    return Excerpt.line(of: Array(scalars.joined(separator: " ").utf8)[...], lengthMax: 60)
+  }
+}
+
+extension HostedSession {
+  /// Whether the prompt shows an open or failed transaction.
+  var isInTransaction: Bool {
+    let mark = session.prompting?.promptMark ?? ""
+    return mark.hasSuffix("(TX)") || mark.hasSuffix("(!)")
+  }
+}

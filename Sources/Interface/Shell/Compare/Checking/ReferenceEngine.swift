@@ -1,0 +1,119 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Topologies
+import Workbench
+
+/// A fault-free copy of the starting state that runs one transaction at a time. It is the
+/// sequential specification against which a history is checked.
+///
+/// Variant 0 has the original seed and a stopped clock. Every other variant has its own seed, a
+/// clock that runs ahead of the side's, and gaps in its sequences. A value that differs between
+/// variants is generated, and says nothing about consistency.
+final class ReferenceEngine {
+  private static let statementMilliseconds: Int64 = 1001
+  /// Changes every field of a date. It stands for a clock fault of any size.
+  private static let skewMilliseconds: Int64 = 400 * 86_400_000 + 3_661_001
+  private static let spareSession = "reference.spare"
+
+  private let console: Console
+  private let variant: Int
+  private var reseededFamilies: Set<Int> = []
+  private var isSkewed = false
+
+  private var workbench: Workbench { console.workbench }
+
+  init(from origin: Console, variant: Int) throws(EngineError) {
+    console = try origin.copied(output: TextBuffer(), errors: TextBuffer())
+    self.variant = variant
+  }
+
+  /// Increases when data changes.
+  var changeCount: Int { workbench.openHosts.reduce(0) { $0 + ($1.engine.changeCount ?? 0) } }
+
+  /// - Returns: each operation's result; nil for one that was not run.
+  func run(_ transaction: RecordedTransaction) throws(EngineError) -> [RecordedValue?] {
+    let (family, session) = (transaction.last.family, Self.session(of: transaction.last))
+    if case .command(let line) = transaction.last.kind {
+      run(line, family: family, session: session)
+      return [nil]
+    }
+    if variant > 0, reseededFamilies.insert(family).inserted {
+      try workbench.host(family).engine.reseed(StableHash.hash(UInt64(variant)))
+    }
+    if variant > 0, transaction.isExplicit {
+      // A rollback does not return the sequence values and IDs that the transaction took.
+      _ = try run(transaction.operations.dropLast(), in: Self.spareSession)
+      try rollBack(Self.spareSession, of: family)
+    }
+    guard transaction.status != .aborted else { return transaction.operations.map { _ in nil } }
+    let values = try run(transaction.operations[...], in: session, endingWith: transaction.last)
+    try rollBack(session, of: family)
+    return values.map { $0?.value }
+  }
+
+  /// Whether two transactions write the same item: the second then blocks or fails while the
+  /// first is still open.
+  func hasWriteConflict(_ first: RecordedTransaction, _ second: RecordedTransaction)
+    throws(EngineError) -> Bool
+  {
+    _ = try run(first.operations.dropLast(), in: Self.session(of: first.last))
+    return try run(second.operations[...], in: Self.session(of: second.last))
+      .contains { $0?.isBlocked == true || $0?.failure?.category == .conflict }
+  }
+
+  private func run(_ line: String, family: Int, session: String) {
+    if line == RecordedOperation.clockFault {
+      if variant > 0, !isSkewed { workbench.clock.advance(byMilliseconds: Self.skewMilliseconds) }
+      isSkewed = true
+      return
+    }
+    workbench.switchTo(family: family, session: session)
+    _ = console.runText(line)
+  }
+
+  private func run(
+    _ operations: ArraySlice<RecordedOperation>, in session: String,
+    endingWith last: RecordedOperation? = nil
+  ) throws(EngineError) -> [RecordedResult?] {
+    var results: [RecordedResult?] = []
+    for operation in operations {
+      guard !operation.wasRejected, !operation.isIndeterminate || operation.time == last?.time
+      else {
+        results.append(nil)
+        continue
+      }
+      let hosted = try workbench.hostedSession(family: operation.family, session: session)
+      // The side ran the statement at some point within the cluster time that it took.
+      let elapsed = variant > 0 ? operation.completion?.clusterMilliseconds ?? 0 : 0
+      workbench.clock.advance(byMilliseconds: elapsed + Int64(variant) * Self.statementMilliseconds)
+      let bytes = Array(operation.text.utf8)
+      let result = RecordedResult { () throws(EngineError) in
+        try workbench.execute(bytes.span, in: hosted, console.files)
+      }
+      workbench.clock.advance(byMilliseconds: elapsed)
+      if workbench.interrupt.isSet { throw .interrupted() }
+      if hosted.isWaiting { workbench.cancelWait(of: hosted) }
+      _ = workbench.takeEvents()
+      results.append(result)
+    }
+    return results
+  }
+
+  private func rollBack(_ session: String, of family: Int) throws(EngineError) {
+    guard let hosted = try workbench.host(family).existingSession(named: session),
+      hosted.isInTransaction
+    else { return }
+    workbench.closeHostedSession(hosted)
+  }
+
+  /// A client has the same settings at every node.
+  private static func session(of operation: RecordedOperation) -> String {
+    ClusterCommand.client(of: operation.session)
+  }
+}
+
+extension RecordedOperation {
+  /// The command line that is recorded for a fault of a node's clock.
+  static let clockFault = "\\skew"
+}

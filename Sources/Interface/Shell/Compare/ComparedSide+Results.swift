@@ -1,0 +1,61 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Workbench
+
+extension ComparedSide {
+  /// Wide enough that the renderer shortens nothing.
+  private static let unlimitedWidth = 1 << 20
+
+  /// A result as a person reads it. A table that is wider than the column is shown one field per
+  /// line, and the column wraps what is still too long.
+  func lines(of result: RecordedResult, width: Int, like main: Presentation) -> [String] {
+    func lines(_ format: OutputFormat) -> [String] {
+      let buffer = TextBuffer()
+      let presentation = Presentation(
+        format: format, isTerminal: true, width: Self.unlimitedWidth, usesASCII: main.usesASCII)
+      let renderer = Renderer(presentation, interrupt: workbench.interrupt)
+      if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }
+      if let outcome = result.makeOutcome?() { try? renderer.render(outcome, to: buffer) }
+      return buffer.text.split(separator: "\n").map(String.init)
+    }
+    let table = lines([.box, .vertical].contains(main.format) ? main.format : .aligned)
+    guard case .rows? = result.makeOutcome?(),
+      table.contains(where: { TextWidth.columns(of: $0) > width })
+    else { return table }
+    return lines(.vertical)
+  }
+
+  /// Records the blocked statements that have finished.
+  /// - Returns: their results and the messages that have arrived, each after its session's name.
+  func takeEvents(step: Int, width: Int, like main: Presentation) -> [String] {
+    workbench.takeEvents().flatMap { event -> [String] in
+      let (session, result): (HostedSession, RecordedResult)
+      switch event {
+      case .finished(let finished, let outcome):
+        (session, result) = (
+          finished, RecordedResult { () throws(EngineError) in try outcome.get() }
+        )
+        complete(result, in: session, step: step)
+      case .pushed(let receiver, .reply(let reply)):
+        (session, result) = (receiver, RecordedResult { .reply(reply) })
+      case .pushed(let receiver, .record(let record)):
+        (session, result) = (receiver, RecordedResult { .records([record]) })
+      case .dropped(let receiver, let count):
+        (session, result) = (
+          receiver, RecordedResult { .said("\(counted(count, "message")) dropped") }
+        )
+      }
+      return lines(of: result, width: width, like: main).map { "\(session.label)> \($0)" }
+    }
+  }
+
+  /// The family's first default pane, for a frame of a playback.
+  var state: Figure {
+    guard let engine = workbench.currentEngine,
+      let topic = engine.topics.first(where: { $0.pane == 1 }),
+      let snapshot = try? engine.snapshot(of: topic.name, arguments: [])
+    else { return .text("") }
+    return snapshot.figure()
+  }
+}

@@ -1,0 +1,109 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Workbench
+
+extension Comparison {
+  /// Where a backslash command runs during a comparison.
+  private enum Destination {
+    /// At the user's console, as usual.
+    case console
+    /// On every side. It only shows something or moves through time, so it is not a step.
+    case sides
+    /// On every side, as a step of the history.
+    case step(RecordedOperation.Kind)
+    case refused
+  }
+
+  /// Runs a command on the sides.
+  /// - Returns: false if the console should run it instead.
+  func run(_ call: MetaCall, at place: Place?) throws(EngineError) -> Bool {
+    let name = call.command.name
+    if name == "session", call.arguments.count == 1, RoutingTable.isName(call.rest) {
+      switchTo(family: address.family, session: call.rest)
+      return true
+    }
+    let line = call.rest.isEmpty ? "\\\(name)" : "\\\(name) \(call.rest)"
+    switch Self.destination(of: call, line) {
+    case .console: return false
+    case .refused:
+      throw .usage(
+        "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
+      )
+    case .sides:
+      // `\undo` would skip a statement that failed on only one side.
+      let isUndo = name == "undo" && call.arguments.isEmpty
+      let typed = call.isLong ? "\\\(name)+ \(call.rest)" : line
+      try run(isUndo ? "\\rewind 1" : typed, as: nil, at: place)
+    case .step(let kind): try run(line, as: kind, at: place)
+    }
+    if name == "close", call.arguments.first ?? address.session == address.session {
+      switchTo(family: address.family, session: Workbench.mainSession)
+    }
+    return true
+  }
+
+  private static func destination(of call: MetaCall, _ line: String) -> Destination {
+    switch call.command.name {
+    case "help", "quit", "families", "compare", "demo", "shake", "replay", "guide", "pane", "panes",
+      "screenshot", "session":
+      return .console
+    case "set" where call.arguments.first == "AUTOCOMMIT": return .refused
+    case "record", "learn", "last", "watch", "fork", "fault": return .refused
+    case "nodes", "sessions", "step": return .sides
+    case "topology" where call.arguments.isEmpty: return .sides
+    case "clock" where call.arguments.isEmpty: return .sides
+    case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused
+    case "import", "copy", "sample", "reset", "clock", "close": return .step(.command(line))
+    // A correct system keeps every acknowledged write, as it does in a clean restart.
+    case "crash", "restart": return .step(.command("\\restart \(call.rest)"))
+    case "skew", "drift": return .step(.command(RecordedOperation.clockFault))
+    default: break
+    }
+    switch call.command.group {
+    case .results, .scripts: return .console
+    case .views, .catalog, .time: return .sides
+    case .faults, .engine: return .step(.event)
+    case .session, .data, .cluster: return .refused
+    }
+  }
+
+  private func run(_ line: String, as kind: RecordedOperation.Kind?, at place: Place?)
+    throws(EngineError)
+  {
+    prepareSides()
+    let results = sides.map { side in
+      RecordedResult { () throws(EngineError) in
+        let call = try MetaCall(
+          parsing: line, workbench: side.workbench, console: side.console, files: console.files)
+        let outcome = try call.run()
+        return side.written.bytes.isEmpty
+          ? outcome ?? .written("", then: nil) : .written(side.written.take(), then: outcome)
+      }
+    }
+    if let failure = results[0].failure, results.allSatisfy({ $0.failure == failure }) {
+      throw failure
+    }
+    let number = kind.map { _ in nextStepNumber }
+    for (side, result) in zip(sides, results) {
+      side.followTravel()
+      guard let kind, let number else { continue }
+      side.record(result.failure == nil ? kind : .event, line, step: number)
+    }
+    let snapshots = results.map { result -> (any Snapshot)? in
+      if case .view(_, let snapshot)? = result.makeOutcome?() { snapshot } else { nil }
+    }
+    if kind == nil, collected == nil, snapshots.allSatisfy({ $0 != nil }) {
+      let views = Figure.columns(snapshots.compactMap { $0?.figure() })
+      return show(step(line, number: nil, results: results), body: views, at: place)
+    }
+    let shown = zip(results, snapshots).map { result, snapshot -> RecordedResult? in
+      guard kind != nil, result.failure == nil else { return result }
+      // A fault is summarized by its view's conclusion, and in a file by its own line.
+      if collected != nil { return nil }
+      return snapshot.map { snapshot in RecordedResult { .said(snapshot.claim?.words ?? "done") } }
+        ?? result
+    }
+    show(step(line, number: number, results: shown), at: place)
+  }
+}
