@@ -32,7 +32,8 @@ struct Program {
     case .later(let name): return refuse("loupe \(name) is not there yet", hint: nil)
     case .histories:
       Signals.install()
-      let status = HistoryChecker(output: output, errors: errors).judge(options.histories)
+      let checker = HistoryChecker(output: output, errors: errors, explains: options.isExplaining)
+      let status = checker.judge(options.histories)
       return (hasLostOutput() ? .cannotOpen : status).rawValue
     case .demo:
       Signals.install()

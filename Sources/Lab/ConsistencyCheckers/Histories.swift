@@ -5,7 +5,8 @@ import Core
 ///     a line of JSON ─┬─► ObjectHistory ──────► Linearizability, SequentialOrder, Tally
 ///                     │     └─► RegisterVersions ─► CausalOrder, SessionGuarantees
 ///                     ├─► TransactionHistory ─► SerialOrder, SnapshotOrder, Anomalies
-///                     └─► BankHistory
+///                     └─► BankHistory, RegisterTransactions
+///     Jepsen's EDN or JSON ─► JepsenHistory ─► the same record as such a line
 ///
 /// A verdict is true, false, or null where the search was given up.
 ///
@@ -13,25 +14,75 @@ import Core
 /// for Linearizability"; K. Kingsbury, P. Alvaro, "Elle: Inferring Isolation Anomalies from
 /// Experimental Observations".
 public enum Histories {
+  /// Up to so many of Jepsen's transactions, the search for an order decides. Above, cycles do.
+  private static let searchedCountMax = 12
+  /// Jepsen starts a new process after each timeout, and the search for a sequential order grows
+  /// exponentially with their number.
+  private static let jepsenConfigurationCountMax = 20_000
+
+  /// One history, ready to be checked.
+  public struct History {
+    fileprivate var record: JSON
+    fileprivate var isFromJepsen = false
+
+    /// Reads a line in Loupe's own format.
+    public init(line: [UInt8]) throws(EngineError) {
+      do throws(JSON.SyntaxError) { record = try JSON(parsing: line) } catch {
+        throw EngineError("history", .usage, "no JSON: \(error.message) at byte \(error.offset)")
+      }
+    }
+
+    /// Reads a whole file of Jepsen's events, in EDN or JSON.
+    /// - Returns: nil if the file is in Loupe's own format.
+    public init?(jepsen bytes: [UInt8], id: String) throws(EngineError) {
+      guard case .object(let members)? = try JepsenHistory(bytes)?.record() else { return nil }
+      (record, isFromJepsen) = (.object(members + [.init("id", .string(id))]), true)
+    }
+  }
+
   /// - Parameter line: a history, as `loupe histories` reads it.
   /// - Returns: its id, and a verdict for each promise.
   public static func judge(_ line: [UInt8]) throws(EngineError) -> [JSON.Member] {
-    let record: JSON
-    do throws(JSON.SyntaxError) { record = try JSON(parsing: line) } catch {
-      throw EngineError("history", .usage, "no JSON: \(error.message) at byte \(error.offset)")
-    }
-    let id = JSON.Member("id", record["id"] ?? .null)
-    if let transactions = record["txns"] {
-      return [id] + verdicts(on: try TransactionHistory(transactions))
-    }
-    if record["model"] == "bank" { return [id] + (try BankHistory(record)).verdicts }
-    return [id] + verdicts(on: try ObjectHistory(record))
+    try judge(try History(line: line))
   }
 
-  private static func verdicts(on history: ObjectHistory) -> [JSON.Member] {
+  /// - Returns: the history's id, its model if that was inferred, and a verdict for each property.
+  public static func judge(_ history: History) throws(EngineError) -> [JSON.Member] {
+    let record = history.record
+    var head = [JSON.Member("id", record["id"] ?? .null)]
+    if history.isFromJepsen { head.append(.init("model", record["model"] ?? .null)) }
+    if let entries = record["txns"] {
+      if record["model"] == "rw-register" {
+        return head + verdicts(on: try RegisterTransactions(entries))
+      }
+      let transactions = try TransactionHistory(entries)
+      let isLong = history.isFromJepsen && transactions.transactions.count > searchedCountMax
+      return head + verdicts(on: transactions, isSearched: !isLong)
+    }
+    if record["model"] == "bank" { return head + (try BankHistory(record)).verdicts }
+    let countMax =
+      history.isFromJepsen ? jepsenConfigurationCountMax : SequentialOrder.configurationCountMax
+    return head + verdicts(on: try ObjectHistory(record), countMax: countMax)
+  }
+
+  /// The operations that show a violation; nil if none was found.
+  public static func witness(in history: History) throws(EngineError) -> Witness? {
+    try Witness(of: history.record)
+  }
+
+  private static func verdicts(on history: RegisterTransactions) -> [JSON.Member] {
+    let isStrict = history.isSerializable(inRealTime: true)
+    let isSerializable = isStrict == true ? true : history.isSerializable(inRealTime: false)
+    return [
+      .init("serializable", json(isSerializable)), .init("strict_serializable", json(isStrict)),
+    ]
+  }
+
+  private static func verdicts(on history: ObjectHistory, countMax: Int) -> [JSON.Member] {
     let isLinearizable = Linearizability.judge(history)
     // Whoever keeps the order of time keeps that of each client.
-    let isSequential = isLinearizable == true ? true : SequentialOrder.judge(history)
+    let isSequential =
+      isLinearizable == true ? true : SequentialOrder.judge(history, countMax: countMax)
     let order = [
       JSON.Member("linearizable", json(isLinearizable)), .init("sequential", json(isSequential)),
     ]
@@ -48,13 +99,25 @@ public enum Histories {
     ]
   }
 
-  private static func verdicts(on history: TransactionHistory) -> [JSON.Member] {
+  private static func verdicts(on history: TransactionHistory, isSearched: Bool) -> [JSON.Member] {
     let anomalies = Anomalies.all(in: history)
+    let hasUnwrittenRead = !isSearched && Anomalies.hasUnwrittenRead(history)
+    func verdict(_ level: IsolationLevel, _ search: @autoclosure () -> Bool?) -> JSON {
+      if isSearched { return json(search()) }
+      if hasUnwrittenRead { return false }
+      return json(anomalies.map { !$0.flatMap(\.broken).contains(where: level.implies) })
+    }
     return [
-      .init("serializable", json(SerialOrder.judge(history, inRealTime: false))),
-      .init("strict_serializable", json(SerialOrder.judge(history, inRealTime: true))),
-      .init("snapshot_isolation", json(SnapshotOrder.judge(history, inRealTime: false))),
-      .init("strong_snapshot_isolation", json(SnapshotOrder.judge(history, inRealTime: true))),
+      .init("serializable", verdict(.serializable, SerialOrder.judge(history, inRealTime: false))),
+      .init(
+        "strict_serializable",
+        verdict(.strictSerializable, SerialOrder.judge(history, inRealTime: true))),
+      .init(
+        "snapshot_isolation",
+        verdict(.snapshotIsolation, SnapshotOrder.judge(history, inRealTime: false))),
+      .init(
+        "strong_snapshot_isolation",
+        verdict(.strongSnapshotIsolation, SnapshotOrder.judge(history, inRealTime: true))),
       .init("G1a", .bool(Anomalies.hasAbortedRead(history))),
       .init("G1b", .bool(Anomalies.hasIntermediateRead(history))),
       .init("anomalies", anomalies.map { .array($0.sorted().map { .string($0.name) }) } ?? .null),

@@ -67,6 +67,8 @@ struct Arguments: Equatable {
   var lessons: [String] = []
   /// What `histories` judges.
   var histories: [String] = []
+  /// `histories` draws witnesses even if its output is not a terminal.
+  var isExplaining = false
   /// What `demo` shows.
   var demonstrations: [String] = []
   /// `demo` ends with a status if something came out otherwise.
@@ -257,6 +259,7 @@ struct Arguments: Equatable {
     case .pace:
       guard value == "human" else { throw Refusal(message: "\(name) is `human`, not '\(value)'") }
       hasHumanPace = true
+    case .explain: isExplaining = true
     case .check: isChecking = true
     case .workload:
       guard let known = MaelstromWorkload(rawValue: value) else {

@@ -26,7 +26,7 @@ enum Usage {
     enum Kind: Sendable {
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
         memory, port, listen, certificate, key, connect, update, report, pace, cast, check,
-        workload, help, version
+        explain, workload, help, version
     }
 
     var names: [String]
@@ -69,6 +69,7 @@ enum Usage {
     Option(["--pace"], value: "human", .pace, "with run: play a lesson so that one can follow"),
     Option(["--cast"], value: "FILE", .cast, "with run: record a lesson as an asciicast"),
     Option(["--check"], .check, "with demo: status 4 if something came out otherwise"),
+    Option(["--explain"], .explain, "with histories: draw the witness of each violation"),
     Option(
       ["--workload"], value: "NAME", .workload, "with maelstrom: echo, lin-kv, kafka, …"),
     Option(["-h", "--help"], .help, "this text"),

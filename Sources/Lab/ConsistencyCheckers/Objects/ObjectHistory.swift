@@ -29,7 +29,7 @@ struct ObjectHistory {
     self.model = model
     guard case .array(let entries)? = record["ops"] else { throw .history("ops is a list") }
     var (clients, keys) = (Numbering(), Numbering())
-    for entry in entries {
+    for (position, entry) in entries.enumerated() {
       guard case .array(let parts) = entry, parts.count == 7, let action = parts[1].stringValue
       else { throw .noOperation }
       let end: Int? = parts[6] == .null ? nil : try HistoryValue(parts[6]).asNumber()
@@ -38,7 +38,7 @@ struct ObjectHistory {
       let operation = Operation(
         client: clients.number(of: parts[0]), key: keys.number(of: parts[2]),
         action: try .init(action, parts[3]), answer: answer,
-        call: try HistoryValue(parts[5]).asNumber(), end: end)
+        call: try HistoryValue(parts[5]).asNumber(), end: end, position: position)
       if !operation.saysNothing { operations.append(operation) }
     }
     operations.sort { $0.call < $1.call }

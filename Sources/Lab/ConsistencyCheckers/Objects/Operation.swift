@@ -22,6 +22,8 @@ struct Operation: Sendable {
   var call: Int
   /// Nil for what never returned: it had its effect at any time later, or never has any.
   var end: Int?
+  /// Its index in the file that it was read from.
+  var position = 0
 
   /// Where it changes nothing now, it never does with this answer.
   var changesNothing: Bool {

@@ -10,7 +10,7 @@ enum SequentialOrder {
     var states: [Int32]
   }
 
-  static func judge(_ history: ObjectHistory) -> Bool? {
+  static func judge(_ history: ObjectHistory, countMax: Int = configurationCountMax) -> Bool? {
     let operations = history.operations
     let clientCount = (operations.map(\.client).max() ?? -1) + 1
     var clients = [[Int]](repeating: [], count: clientCount)
@@ -25,7 +25,7 @@ enum SequentialOrder {
     var seen: Set<Configuration> = [start]
     while let now = waiting.popLast() {
       if zip(now.places, due).allSatisfy({ $0 >= $1 }) { return true }
-      if seen.count > configurationCountMax { return nil }
+      if seen.count > countMax { return nil }
       var found: [Configuration] = []
       for (client, mine) in clients.enumerated() where now.places[client] < mine.count {
         let number = mine[now.places[client]]

@@ -40,6 +40,19 @@ enum Anomalies {
     }
   }
 
+  /// A transaction read an element that no transaction appended.
+  static func hasUnwrittenRead(_ history: TransactionHistory) -> Bool {
+    var appended: Set<Append> = []
+    for case .append(let key, let element) in history.transactions.flatMap(\.steps) {
+      appended.insert(Append(key: key, element: element))
+    }
+    return hasRead(history) { key, list, _ in
+      history.lists.elements(of: list).contains {
+        !appended.contains(Append(key: key, element: $0))
+      }
+    }
+  }
+
   /// All that can be found.
   /// - Returns: nil if the search for cycles was given up.
   static func all(in history: TransactionHistory) -> Set<Anomaly>? {
@@ -68,7 +81,7 @@ enum Anomalies {
   }
 
   /// A transaction read something else than what it had read and appended itself.
-  private static func isAtOddsWithItself(
+  static func isAtOddsWithItself(
     _ transaction: TransactionHistory.Transaction, _ lists: ListTable
   ) -> Bool {
     guard transaction.outcome == .committed else { return false }
