@@ -63,7 +63,7 @@ import Testing
     #expect(slots == [11058, 2515, 2515, 12739])
   }
 
-  @Test func `machines mend shards before they found new ones`() {
+  @Test func `new machines replace missing replicas before they form a shard`() {
     forAll(seeds: 0..<200) { random in
       var plan = FleetPlan(
         shardCount: 1 + random.below(4), missingCount: random.below(3),
@@ -71,7 +71,7 @@ import Testing
       for _ in 0..<20 {
         let before = plan
         let count = random.below(6)
-        if random.below(3) == 0 { _ = plan.fail() } else { plan.add(count) }
+        plan.add(count)
         let isFounding = plan.shardCount > before.shardCount
         if isFounding, plan.missingCount > 0 || plan.idleCount < plan.idleCountNeeded {
           return "\(before) made a shard of \(count) machines, and is \(plan)"

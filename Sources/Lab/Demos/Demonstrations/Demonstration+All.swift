@@ -9,5 +9,5 @@ extension Demonstration {
   ]
 
   /// Every demonstration that there is.
-  public static let all = ofClusters + ofPatterns
+  public static let all = ofClusters + [shardKeyDemonstration, indexDemonstration] + ofPatterns
 }

@@ -76,8 +76,8 @@ public struct Demonstration: Sendable {
     partitionDemonstration, raftDemonstration, paxosDemonstration, gossipDemonstration,
     membershipDemonstration, quorumDemonstration, replicationDemonstration, mergingDemonstration,
     ringDemonstration, repairDemonstration, sessionDemonstration, isolationDemonstration,
-    commitDemonstration, paxosCommitDemonstration, commitWaitDemonstration, shardKeyDemonstration,
-    hotKeyDemonstration, placementDemonstration, moveDemonstration, fleetDemonstration,
+    commitDemonstration, paxosCommitDemonstration, commitWaitDemonstration,
+    hotKeyDemonstration, moveDemonstration, fleetDemonstration,
     clockDemonstration,
   ]
 

@@ -1,148 +1,160 @@
 import EngineAPI
 
+private let copies = Demonstration.Parameter.count("copies", 3, in: 2...5, "replication factor")
+private let spares = Demonstration.Parameter.count("spares", 1, in: 0...3, "idle machines")
+private let heartbeat = Demonstration.Parameter.duration(
+  "heartbeat", milliseconds: 100, in: 20...1000, "heartbeat interval")
+private let timeout = Demonstration.Parameter.duration(
+  "timeout", milliseconds: 500, in: 20...5000, "silence after which a node is presumed dead")
+private let loss = Demonstration.Parameter.percent("loss", 0, in: 0...50, "message loss")
+private let data = Demonstration.Parameter.count(
+  "data", 200, in: 10...2000, "megabytes that a spare must copy, at 100 MB/s")
+
 extension Demonstration {
   static let fleetDemonstration = Demonstration(
     name: "orchestrator",
-    summary: "a machine dies: who takes its place, how soon, and how many spare"
-  ) { FleetExperiment($0).report() }
+    summary: "automatic failover: heartbeats, promotion, fencing and re-replication",
+    parameters: [copies, spares, heartbeat, timeout, loss, data]
+  ) { FleetExperiment(settings: $0).report() }
+  .refusing { $0[timeout] > $0[heartbeat] ? nil : "timeout must be longer than heartbeat" }
 }
 
-/// A leader that dies again and again, with successors that have more or less of its data; and
-/// fleets with spare machines.
-private struct FleetExperiment {
-  private struct Successor {
-    var name: String
-    var missingSizeBytes: Int
-    var startingTime: Tick = 0
+/// Runs a replicated shard and its orchestrator through several failures.
+struct FleetExperiment: Sendable {
+  private enum Scenario: String, CaseIterable {
+    case healthy = "no failure"
+    case crash = "primary crashes"
+    case doubleCrash = "primary and orchestrator crash"
+    case asynchronous = "crash, asynchronous replication"
+    case partition = "partition"
+    case unfenced = "partition, no fencing"
+
+    var failure: FleetSimulation.Failure {
+      switch self {
+      case .healthy: .none
+      case .crash, .asynchronous: .primaryCrash
+      case .doubleCrash: .primaryAndOrchestratorCrash
+      case .partition, .unfenced: .partition
+      }
+    }
   }
-
-  /// Data of a shard, and what is written in two seconds.
-  private static let (wholeSizeBytes, tailSizeBytes) = (2000 << 20, 20 << 20)
-  private static let latency = 5 * Ticks.millisecond
-
-  private static let successors = [
-    Successor(name: "a replica: it has every write", missingSizeBytes: 0),
-    Successor(name: "a hot copy, 2 s behind", missingSizeBytes: tailSizeBytes),
-    Successor(name: "a server without data", missingSizeBytes: 0, startingTime: 2 * Ticks.second),
-    Successor(name: "an idle machine", missingSizeBytes: wholeSizeBytes),
-  ]
 
   let settings: Demonstration.Settings
+  /// Changes every run. Tests use it to break the mechanism.
+  var adjust: @Sendable (inout FleetOptions) -> Void = { _ in }
 
-  init(_ settings: Demonstration.Settings) { self.settings = settings }
-
-  /// How long nobody serves, on average.
-  /// - Parameter killsOrchestrator: at the same moment.
-  private func failover(_ successor: Successor, killsOrchestrator: Bool = false, count: Int) -> Tick
-  {
-    var random = settings.random(for: "crashes")
-    var sum = 0
-    for _ in 0..<count {
-      var world = World(
-        (0..<4).map {
-          FleetNode(
-            id: $0, missingSizeBytes: successor.missingSizeBytes,
-            startingTime: successor.startingTime)
-        }, latency: .constant(Self.latency), seed: random.next())
-      world.start()
-      let crash = Ticks.second + random.below(FleetNode.heartbeatInterval)
-      world.run(until: crash)
-      world.stop(FleetNode.firstLeader)
-      if killsOrchestrator { world.stop(FleetNode.orchestrator) }
-      while !world.members[FleetNode.successor].node.isServing,
-        world.next(until: crash + 60 * Ticks.second) != nil
-      {}
-      sum += world.now - crash
-    }
-    return sum / count
+  private func run(_ scenario: Scenario, isRecorded: Bool = false) -> FleetSimulation {
+    var options = FleetOptions(
+      replicationFactor: settings[copies], spareCount: settings[spares],
+      heartbeatInterval: settings[heartbeat], timeout: settings[timeout],
+      lossPercent: Double(settings[loss]), dataMegabytes: settings[data],
+      replicationLag: scenario == .asynchronous ? 200 * Ticks.millisecond : nil,
+      usesFencing: scenario != .unfenced)
+    adjust(&options)
+    return FleetSimulation(options, scenario.failure, seed: settings.seed, isRecorded: isRecorded)
   }
 
-  /// What becomes of machines that arrive one by one.
-  private func arrivals() -> (rows: [FigureTable.Row], isEveryShardWhole: Bool) {
-    var plan = FleetPlan(shardCount: 3, missingCount: 1, normallyDownCount: 1)
-    var (rows, isWhole) = ([FigureTable.Row](), true)
-    for arrived in [1, 2, 2, 1, 3] {
-      let before = plan
-      plan.add(arrived)
-      let isFounding = plan.shardCount > before.shardCount
-      // Who founds a shard must have left nobody without what it needs.
-      if isFounding, plan.missingCount > 0 || plan.idleCount < plan.idleCountNeeded {
-        isWhole = false
+  private func frames() -> [Playback.Frame] {
+    [Scenario.crash, .doubleCrash, .unfenced].flatMap { scenario in
+      let steps = run(scenario, isRecorded: true).steps
+      return steps.filter { scenario == .crash || !$0.isProgress }.map { step in
+        var frame = step.frame
+        frame.figure = .stack([.text("Scenario: \(scenario.rawValue)"), .text(""), frame.figure])
+        return frame
       }
-      rows.append(
-        .init([
-          "\(arrived)", "\(plan.missingCount)", "\(plan.idleCount)", "\(plan.shardCount)",
-          "\(plan.lentCount)",
-        ]))
     }
-    return (rows, isWhole)
-  }
-
-  /// A disk that fills by 2 % a week, measured with noise for ten weeks: when it is 70 % full.
-  private func weeksLeft() -> Double {
-    var random = settings.random(for: "disk")
-    let measured = (0..<10).map { 30 + 2 * Double($0) + random.unit() - 0.5 }
-    return CapacityTrend(measured).time(until: 70) ?? 0
   }
 
   func report() -> DemonstrationReport {
-    let count = settings.count(100, quick: 40)
-    let times = Self.successors.map { Ticks.inMilliseconds(failover($0, count: count)) }
-    let (rows, isWhole) = arrivals()
-    return DemonstrationReport(
-      "An orchestrator hears of each machine every 100 ms, and holds one for dead after 500 ms of "
-        + "silence. Machines that arrive mend shards first, then 1.5 times as many as are normally "
-        + "down stay idle, then three make a new shard.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("arrive", alignsRight: true), .init("still missing", alignsRight: true),
-              .init("idle", alignsRight: true), .init("shards", alignsRight: true),
-              .init("lent as replicas", alignsRight: true),
-            ], rows: rows))
-      ],
-      verdicts: failovers(times, count: count) + [
-        Verdict("no new shard while one lacks a replica", holds: isWhole)
-      ] + spares() + [
-        Verdict(
-          "a disk that grows 2 % a week is 70 % full in week", weeksLeft(), expected: 20,
-          within: 1.5, decimals: 1)
-      ],
-      conclusion: "a replica takes over in \(Int(times[0])) ms, an idle machine after "
-        + "\(Int(times[3] / 1000)) s, when it has all data: idle machines mend, replicas serve")
-  }
-
-  private func failovers(_ times: [Double], count: Int) -> [Verdict] {
-    let both = Ticks.inMilliseconds(
-      failover(Self.successors[0], killsOrchestrator: true, count: count))
-    // Silence counts from the last heartbeat, and that was half an interval ago.
-    let detection = Ticks.inMilliseconds(
-      FleetNode.silenceMax - FleetNode.heartbeatInterval / 2 + 2 * Self.latency)
-    return zip(Self.successors, times).map { successor, time in
-      let added =
-        Ticks.inMilliseconds(successor.startingTime)
-        + 1000 * Double(successor.missingSizeBytes) / Double(FleetNode.bandwidth)
-      return Verdict(
-        "\(successor.name): nobody serves, ms", time, expected: detection + added,
-        within: settings.isQuick ? 20 : 8, decimals: 0)
-    } + [
+    let (healthy, crash) = (run(.healthy), run(.crash, isRecorded: true))
+    let (doubleCrash, lagging) = (run(.doubleCrash), run(.asynchronous))
+    let (partition, unfenced) = (run(.partition), run(.unfenced))
+    let runs = [healthy, crash, doubleCrash, lagging, partition, unfenced]
+    // Detection takes the timeout and one turn of the loop; then a client must send a write.
+    let bound = settings[timeout] + settings[heartbeat] + 2 * FleetClient.writeInterval
+    let isStable = settings[loss] == 0 && settings[timeout] >= 2 * settings[heartbeat]
+    func resumption(_ name: String, _ run: FleetSimulation) -> Verdict? {
       Verdict(
-        "the orchestrator dies, too: its hot copy, ms", "\(Int(both))", rule: "below 1000",
-        isAsExpected: both < 1000)
-    ]
+        "\(name): write outage", Ticks.text(run.outage), rule: "< \(Ticks.text(bound))",
+        isAsExpected: run.outage < bound
+      ).only(if: isStable)
+    }
+    return DemonstrationReport(
+      "An orchestrator watches the heartbeats of a shard's machines. It promotes a replica when "
+        + "the primary is silent, and then copies the data to a spare. Replicas reject writes "
+        + "from an older epoch (fencing). The first table follows a crash of the primary.",
+      figures: [timeline(of: crash), table(runs)],
+      verdicts: [
+        Verdict("no failure: no reconfiguration", holds: healthy.configuration.epoch == 1),
+        resumption("crash", crash), resumption("orchestrator down too", doubleCrash),
+        Verdict(
+          "crash: complete copies at the end", crash.completeCopyCount,
+          expected: settings[copies]
+        ).only(if: isStable),
+        Verdict("crash: no write is lost", holds: crash.lostCount + doubleCrash.lostCount == 0),
+        Verdict("asynchronous: no write is lost", holds: lagging.lostCount == 0, expected: false)
+          .only(if: isStable),
+        Verdict("partition: no write is lost", holds: partition.lostCount == 0),
+        Verdict("no fencing: no write is lost", holds: unfenced.lostCount == 0, expected: false)
+          .only(if: isStable),
+      ],
+      conclusion: conclusion(crash, unfenced: unfenced), frames: frames()
+    ).adding(Self.arrivals, from: .model)
   }
 
-  /// How often a machine that fails finds a spare one.
-  private func spares() -> [Verdict] {
-    var random = settings.random(for: "years")
-    let failures = settings.count(100_000, quick: 10_000)
-    return [(2.0, 3), (20, 30)].map { down, spare in
-      let years = FleetYears(normallyDownCount: down, spareCount: spare)
-      return Verdict(
-        "\(Int(down)) normally down, \(spare) idle: replaced at once",
-        years.run(failureCount: failures, &random).replaced, expected: years.expectedShare,
-        within: settings.isQuick ? 0.03 : 0.01, decimals: 3)
+  private func conclusion(_ crash: FleetSimulation, unfenced: FleetSimulation) -> String {
+    let repair = crash.repairTime.map {
+      "a spare restored the replication factor after \(Ticks.text($0 - crash.failureTime))"
     }
+    return "the crash stopped writes for \(Ticks.text(crash.outage)), and "
+      + (repair ?? "the replication factor was not restored") + "; without fencing, a partition "
+      + "lost \(counted(unfenced.lostCount, "acknowledged write"))"
+  }
+
+  private func timeline(of run: FleetSimulation) -> Figure {
+    let events = run.steps.dropFirst().dropLast().filter { !$0.isProgress }
+    let rows = events.prefix(8).map {
+      FigureTable.Row(
+        [Ticks.text($0.time), $0.frame.caption], role: $0.frame.isFault ? .bad : .plain)
+    }
+    return .table(
+      FigureTable(
+        [.init("time", alignsRight: true), .init("event")], rows: rows,
+        omittedCount: events.count - rows.count, omittedWhat: "later events"))
+  }
+
+  private func table(_ runs: [FleetSimulation]) -> Figure {
+    let rows = zip(Scenario.allCases, runs).map { scenario, run in
+      FigureTable.Row(styled: [
+        FigureText(scenario.rawValue),
+        FigureText(Ticks.text(run.outage)),
+        FigureText(run.repairTime.map { Ticks.text($0 - run.failureTime) } ?? "-"),
+        "\(run.acknowledgments.count)",
+        FigureText("\(run.lostCount)", run.lostCount == 0 ? .good : .bad),
+      ])
+    }
+    let headings = [
+      ("longest gap", "the longest time without an acknowledged write"),
+      ("repaired", "the time until the shard was back at its replication factor"),
+      ("writes", "acknowledged writes"), ("lost", "acknowledged writes that the primary lacks"),
+    ].map { FigureTable.Heading($0, alignsRight: true, meaning: $1) }
+    return .table(FigureTable([.init("scenario")] + headings, rows: rows))
+  }
+
+  /// How ``FleetPlan`` assigns new machines to three shards, of which one lacks a replica.
+  private static var arrivals: Figure {
+    var plan = FleetPlan(shardCount: 3, missingCount: 1, normallyDownCount: 1)
+    let rows = [0, 1, 2, 2, 1].map { count in
+      plan.add(count)
+      let counts = [plan.missingCount, plan.idleCount, plan.lentCount, plan.shardCount]
+      return FigureTable.Row([count == 0 ? "at first" : "+\(count)"] + counts.map { "\($0)" })
+    }
+    let headings = ["new machines", "missing replicas", "spares", "extra replicas", "shards"]
+    return .stack([
+      .text(
+        "A policy for new machines: replace missing replicas, keep 1.5 times as many spares as "
+          + "are normally down (here, 1), and make a new shard from every three that remain."),
+      .table(FigureTable(headings.map { .init($0, alignsRight: true) }, rows: rows)),
+    ])
   }
 }

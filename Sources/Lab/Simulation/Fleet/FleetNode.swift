@@ -1,98 +1,82 @@
 import EngineAPI
 
-/// An orchestrator, its hot copy, and the machines that they watch over.
+/// One process of a replicated shard whose failover is managed by an orchestrator.
 ///
-///     machine ── alive ──► orchestrator ── what it knows ──► hot copy
-///        ╳ silent for half a second
-///     successor ◄── lead ── orchestrator     it leads once it has what it lacks
+///     machines ── heartbeat ──► orchestrator, standby ── compare-and-set ──► store
+///        ▲  ▲                                                                  │
+///        │  └───────────────── configuration, with its epoch ──────────────────┤
+///        └── write ── clients ◄────────────────────────────────────────────────┘
 ///
-/// **Source:** the words are those of "orchestrator" in system design: a replica has every write, a
-/// hot copy all but the newest, an idle machine nothing.
+/// The store stands for a consensus service such as etcd or ZooKeeper, and never fails here.
+///
+/// Invariants, with synchronous replication and fencing:
+/// 1. There is one configuration per epoch, even if both orchestrators are active.
+/// 2. Every member of the current configuration has every acknowledged write.
+///
+/// **Source:** W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems",
+/// 2008. Here an external orchestrator detects failures, and there are no leases because clients
+/// only write.
 struct FleetNode: NodeLogic {
-  typealias Changes = Effects<Message, Never>
+  typealias Changes = Effects<FleetMessage, Never>
 
-  enum Message: Equatable, Sendable {
-    case alive
-    /// Who leads, as the orchestrator knows it: for its hot copy.
-    case knows(leader: Int)
-    case lead
-  }
-
-  static let (orchestrator, hotCopy, firstLeader, successor) = (0, 1, 2, 3)
-  static let heartbeatInterval = 100 * Ticks.millisecond
-  static let silenceMax = 500 * Ticks.millisecond
-  /// What a link carries, in bytes a second.
-  static let bandwidth = 100 << 20
-
-  let id: Int
-  /// What a successor has to get before it can lead.
-  let missingSizeBytes: Int
-  /// What it takes to begin without any data.
-  let startingTime: Tick
-  private(set) var leader = FleetNode.firstLeader
-  /// Since when it leads machines, or is led.
-  private(set) var isActive = false
-  private(set) var isServing = false
-  /// Nothing was heard of the leader for too long.
-  private var isLeaderSilent = false
-
-  init(id: Int, missingSizeBytes: Int, startingTime: Tick = 0) {
-    (self.id, self.missingSizeBytes, self.startingTime) = (id, missingSizeBytes, startingTime)
-  }
+  var process: any FleetProcess
 
   mutating func start(from records: [Never], _ effects: inout Changes) {
-    isActive = id == Self.orchestrator
-    isServing = id == Self.firstLeader
-    effects.setTimer(0, after: effects.random.below(Self.heartbeatInterval))
-    if id <= Self.hotCopy { effects.setTimer(1, after: Self.silenceMax) }
+    effects.setTimer(0, after: effects.random.below(process.period))
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
-    switch timer {
-    case 0:
-      effects.setTimer(0, after: Self.heartbeatInterval)
-      if id == Self.orchestrator { effects.send(.knows(leader: leader), to: Self.hotCopy) }
-      if id == Self.firstLeader {
-        for node in [Self.orchestrator, Self.hotCopy] { effects.send(.alive, to: node) }
-      }
-    case 1 where id == Self.hotCopy && !isActive:
-      // Nothing was heard of the orchestrator: its copy goes on in its place.
-      isActive = true
-      replaceLeader(&effects)
-    case 1, 2:
-      isLeaderSilent = true
-      replaceLeader(&effects)
-    default: isServing = true
-    }
+    effects.setTimer(0, after: process.period)
+    process.tick(&effects)
   }
 
-  private mutating func replaceLeader(_ effects: inout Changes) {
-    guard isActive, isLeaderSilent, leader == Self.firstLeader else { return }
-    leader = Self.successor
-    effects.send(.lead, to: Self.successor)
+  mutating func receive(_ message: FleetMessage, from sender: Int, _ effects: inout Changes) {
+    process.receive(message, from: sender, &effects)
   }
 
   mutating func take(_ request: ClientRequest, _ effects: inout Changes) {}
 
-  mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
+  static func words(for message: FleetMessage) -> String {
     switch message {
-    case .alive:
-      isLeaderSilent = false
-      effects.setTimer(id == Self.orchestrator ? 1 : 2, after: Self.silenceMax)
-    case .knows(let leader):
-      self.leader = leader
-      effects.setTimer(1, after: Self.silenceMax)
-    case .lead:
-      let copying = Double(missingSizeBytes) / Double(Self.bandwidth) * Double(Ticks.second)
-      effects.setTimer(3, after: startingTime + Int(copying))
+    case .heartbeat: "heartbeat"
+    case .propose: "compare-and-set"
+    case .configuration: "configuration"
+    case .write: "write"
+    case .append: "append"
+    case .chunk: "snapshot chunk"
+    case .written, .appended, .chunkStored: "acknowledgment"
     }
   }
+}
 
-  static func words(for message: Message) -> String {
-    switch message {
-    case .alive: "I am here"
-    case .knows(let leader): "n\(leader + 1) leads"
-    case .lead: "lead from now on"
-    }
-  }
+/// The behavior of a ``FleetNode``. Periodic work repeats whatever a lost message left undone.
+protocol FleetProcess: Sendable {
+  var period: Tick { get }
+  mutating func tick(_ effects: inout FleetNode.Changes)
+  mutating func receive(
+    _ message: FleetMessage, from sender: Int, _ effects: inout FleetNode.Changes)
+}
+
+enum FleetMessage: Equatable, Sendable {
+  /// A primary uses it to report that the joining machine has caught up.
+  case heartbeat(epoch: Int, hasJoinerCaughtUp: Bool)
+  case propose(FleetConfiguration)
+  case configuration(FleetConfiguration)
+  case write(Int)
+  case written(Int)
+  case append(epoch: Int, start: Int, [Int])
+  case appended(epoch: Int, count: Int)
+  case chunk(Int)
+  case chunkStored(Int)
+}
+
+/// The machines that hold the shard. Every change increments the epoch.
+struct FleetConfiguration: Equatable, Sendable {
+  var epoch = 1
+  var primary = 0
+  var replicas: [Int]
+  /// A spare that is receiving a copy of the data. It cannot be promoted yet.
+  var joiner: Int?
+
+  var members: [Int] { [primary] + replicas }
 }
