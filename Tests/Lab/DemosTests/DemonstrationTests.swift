@@ -27,6 +27,27 @@ import WideColumnFamily
     #expect(report.isAsExpected, "\(report)")
   }
 
+  @Test(arguments: [
+    "cache clients=1", "delivery loss=0 ack_loss=50", "outbox crashes=0 races=0",
+    "shadow nicknames=0", "pool rate=20 time=50ms",
+  ])
+  func `expectations follow from the parameters`(line: String) throws {
+    let words = line.split(separator: " ").map(String.init)
+    let report = try Demonstration.named(words[0], among: Demonstration.all)
+      .configured(with: Array(words.dropFirst()))
+      .play(seed: 2, isQuick: true, families: Self.families)
+    #expect(report.isAsExpected, "\(report)")
+  }
+
+  @Test(arguments: CacheStrategy.allCases)
+  func `a cache counts each read once`(strategy: CacheStrategy) throws {
+    let databases = MemoryDatabases(families: Self.families, seed: 1)
+    var run = try CacheRun(strategy, databases, SeededRandom(seed: 1))
+    let outcome = try run.play(100, clientCount: 4, writePercent: 0)
+    #expect(outcome.readCount == 104)
+    #expect(outcome.hitCount + outcome.storeReadCount == 104)
+  }
+
   @Test func `an interrupt stops a demonstration at its next statement`() throws {
     let interrupt = InterruptFlag()
     var answeredCount = 0

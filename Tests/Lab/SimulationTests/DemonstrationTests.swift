@@ -1,3 +1,4 @@
+import EngineAPI
 import SQLFamily
 import TestKit
 import Testing
@@ -5,14 +6,76 @@ import Testing
 @testable import Simulation
 
 @Suite struct DemonstrationTests {
-  @Test(arguments: Demonstration.ofClusters.map(\.name))
-  func `a demonstration shows what it says`(name: String) throws {
-    let report = try Demonstration.named(name, among: Demonstration.ofClusters).play(
-      seed: 1, isQuick: true, families: [sqlFamily])
+  private func configured(_ line: String) throws(EngineError) -> Demonstration {
+    let words = line.split(separator: " ").map(String.init)
+    return try Demonstration.named(words[0], among: Demonstration.ofClusters)
+      .configured(with: Array(words.dropFirst()))
+  }
+
+  private func check(_ line: String, seed: UInt64) throws -> DemonstrationReport {
+    let report = try configured(line).play(seed: seed, isQuick: true, families: [sqlFamily])
     for verdict in report.verdicts where !verdict.isAsExpected {
       Issue.record(
         Comment(
           rawValue: "\(verdict.property): \(verdict.measured), expected \(verdict.expected)"))
     }
+    return report
+  }
+
+  @Test(arguments: Demonstration.ofClusters.map(\.name))
+  func `a demo has its expected results, and its playback ends with them`(name: String) throws {
+    let report = try check(name, seed: 1)
+    let frames = try #require(report.playback).frames
+    #expect(frames.count > 3)
+    #expect(frames.last?.figure == report.figure())
+  }
+
+  @Test(arguments: [
+    "cap nodes=3 r=2 w=2", "raft nodes=3 timeout=300ms", "quorum n=2 r=2", "2pc nodes=3",
+    "multimaster nodes=2 skew=0", "clocks skew=1ms", "migrate latency=2ms",
+    "membership nodes=8 loss=0",
+  ])
+  func `expectations follow from the parameters`(line: String) throws {
+    #expect(try check(line, seed: 2).parameters.count > 1)
+  }
+
+  @Test func `a false positive of SWIM is not an unexpected result`() throws {
+    _ = try check("membership", seed: 3)
+  }
+
+  @Test(arguments: [
+    ("raft nodes=2", "nodes must be a whole number from 3 to 9, not '2'"),
+    ("raft timeout=200", "timeout must be a duration from 100ms to 1s, not '200'"),
+    ("gossip loss=", "loss must be a whole percentage from 0% to 50%, not ''"),
+    ("raft nodes=3 NODES=5", "nodes is given twice"),
+    ("raft w=2", "demo raft has no parameter 'w'"),
+    ("quorum r=4", "r and w must not exceed n"),
+  ])
+  func `a bad parameter is refused`(line: String, message: String) {
+    let error = #expect(throws: EngineError.self) { try configured(line) }
+    #expect(error?.message == message)
+  }
+
+  @Test func `an expected violation is worded for people, and keeps its JSON`() {
+    let verdict = Verdict("linearizable", holds: false, expected: false)
+    #expect(verdict.cells.map(\.plain).prefix(3) == ["✓", "linearizable", "violated, as expected"])
+    #expect(JSON(reflecting: verdict)["measured"]?.stringValue == "FAIL")
+  }
+
+  @Test func `the Raft demo plays a crash and then an election`() throws {
+    let frames = try #require(try check("raft nodes=3", seed: 1).playback).frames
+    let crash = try #require(frames.firstIndex { $0.isFault })
+    let candidate = try #require(frames.firstIndex { $0.caption.contains("candidate, term") })
+    #expect(crash < candidate)
+    #expect(frames[candidate...].contains { $0.caption.contains("leader, term") })
+  }
+
+  @Test(arguments: ["raft", "quorum"])
+  func `a replay plays every fault, and recording does not change the run`(name: String) throws {
+    let text = "\(Schedule.heading)\nprotocol \(name)\nduration 1s\nat 300ms stop n2\nat 600ms heal"
+    let schedule = try Schedule(parsing: text)
+    #expect(schedule.run { _ in } == schedule.run())
+    let faults = try #require(try Nemesis.replay(text).playback).frames.filter(\.isFault)
+    #expect(faults.prefix(2).map(\.caption) == ["300 ms: stop n2", "600 ms: heal"])
   }
 }

@@ -2,10 +2,14 @@ import ChangeCapture
 import EngineAPI
 import Simulation
 
+private let clients = Demonstration.Parameter.count("clients", 8, in: 1...32, "concurrent clients")
+private let writes = Demonstration.Parameter.percent(
+  "writes", 20, in: 0...80, "requests that are writes")
+
 extension Demonstration {
   static let cacheDemonstration = Demonstration(
-    name: "cache", summary: "a cache before a database: what it saves, and when it is wrong",
-    family: "sql"
+    name: "cache", summary: "caching strategies: hit rate, stale reads and lost writes",
+    family: "sql", source: .engine, parameters: [clients, writes]
   ) { CacheExperiment($0).report() }
 }
 
@@ -20,11 +24,13 @@ private struct CacheExperiment {
 
   private func play(_ strategy: CacheStrategy) throws(EngineError) -> CacheRun.Outcome {
     var run = try CacheRun(strategy, databases(), settings.random(for: "clients"))
-    return try run.play(settings.count(4000, quick: 500))
+    return try run.play(
+      settings.count(4000, quick: 500), clientCount: settings[clients],
+      writePercent: settings[writes])
   }
 
   /// Fifty clients want a price that has just expired.
-  /// - Returns: how many of them ask the table.
+  /// - Returns: how many of them query the table.
   private func stampede(hasLock: Bool) throws(EngineError) -> Int {
     let databases = databases()
     var askingCount = 0
@@ -39,7 +45,7 @@ private struct CacheExperiment {
     return askingCount
   }
 
-  /// A thousand questions within a minute for something that does not exist.
+  /// A thousand requests within a minute for a key that does not exist.
   /// - Returns: how many reach the table.
   private func absence(isKept: Bool) throws(EngineError) -> Int {
     let databases = databases()
@@ -62,54 +68,58 @@ private struct CacheExperiment {
     var outcomes: [CacheStrategy: CacheRun.Outcome] = [:]
     for strategy in CacheStrategy.allCases { outcomes[strategy] = try play(strategy) }
     func outcome(_ strategy: CacheStrategy) -> CacheRun.Outcome { outcomes[strategy] ?? .init() }
-    let rows = CacheStrategy.allCases.map { strategy in
+    let rows = CacheStrategy.allCases.map { strategy -> [FigureText] in
       let found = outcome(strategy)
-      return FigureTable.Row([
-        strategy.rawValue, "\(found.hitCount * 100 / max(1, found.readCount)) %",
-        "\(found.storeReadCount)", "\(found.staleCount)", "\(found.wrongCount)",
-        "\(found.lostCount)",
-      ])
+      return [
+        "\(strategy.rawValue)", "\(found.hitCount * 100 / max(1, found.readCount)) %",
+        "\(found.storeReadCount)", .problems(found.staleCount), .problems(found.wrongCount),
+        .problems(found.lostCount),
+      ]
     }
     let (aside, behind) = (outcome(.aside), outcome(.writeBehind))
     let locked = outcome(.readThrough).staleCount + outcome(.writeThrough).staleCount
-    let titles = ["hits", "table asked", "stale reads", "wrong at the end", "lost"]
+    let titles = ["strategy", "hits", "table reads", "stale reads", "stale at end", "lost writes"]
     let limits = try CacheLimits(settings)
+    let (stampedeCount, absentCount) = (try stampede(hasLock: true), try absence(isKept: true))
+    let defenses: [[FigureText]] = [
+      ["stampede of 50 clients; a lock", "\(try stampede(hasLock: false))", "\(stampedeCount)"],
+      ["1,000 misses; negative caching", "\(try absence(isKept: false))", "\(absentCount)"],
+    ]
+    // The race needs a reader and a writer, and is likely only under contention.
+    let canRace = settings[clients] > 1 && settings[writes] > 0
+    let isContended = settings[clients] >= 8 && (20...50).contains(settings[writes])
+    let verdicts: [Verdict?] = [
+      Verdict(
+        "cache-aside: no stale read", holds: aside.staleCount + aside.wrongCount == 0,
+        expected: !canRace
+      ).only(if: !canRace || isContended),
+      Verdict("read- and write-through: no stale read", holds: locked == 0),
+      Verdict(
+        "write-behind: loses the unflushed keys", behind.lostCount, expected: behind.unwrittenCount),
+      Verdict("write-through: lost keys", outcome(.writeThrough).lostCount, expected: 0),
+      Verdict("stampede with a lock: table reads", stampedeCount, expected: 1),
+      Verdict("misses cached for 10 of 60 s: table reads", absentCount, expected: 6),
+    ]
     return DemonstrationReport(
-      "Eight clients read prices and change them: sql has them, kv is the cache. In the end the "
-        + "power fails.",
+      "\(counted(settings[clients], "client reads and updates", "clients read and update")) "
+        + "prices in sql, with kv as the cache. At the end, the power fails.",
       figures: [
-        .table(
-          FigureTable(
-            [.init("")] + titles.map { .init($0, alignsRight: true) }, rows: rows)), limits.figure,
+        .results(titles, rows),
+        .results(["table reads: problem; defense", "without", "with"], defenses), limits.figure,
       ],
-      verdicts: [
-        Verdict(
-          "cache-aside: no read is too old",
-          holds: aside.staleCount + aside.wrongCount == 0, expected: false),
-        Verdict("with a lock for readers and writers", holds: locked == 0),
-        Verdict(
-          "write-behind: keys lost, of those not written yet", behind.lostCount,
-          expected: behind.unwrittenCount),
-        Verdict("write-through: keys lost", outcome(.writeThrough).lostCount, expected: 0),
-        Verdict(
-          "50 want an expired key: the table is asked", try stampede(hasLock: false), expected: 50),
-        Verdict("the same, one loads it", try stampede(hasLock: true), expected: 1),
-        Verdict("1,000 ask for what is not there", try absence(isKept: false), expected: 1000),
-        Verdict(
-          "the same, \"absent\" kept for 10 of 60 seconds", try absence(isKept: true), expected: 6),
-      ] + limits.verdicts,
-      conclusion: "a cache saves \(aside.hitCount) of \(aside.readCount) reads; where a write "
-        + "deletes the entry, \(counted(aside.staleCount, "read was", "reads were")) too "
-        + "old, and with one lock for both "
-        + "\(locked)")
+      verdicts: verdicts + limits.verdicts,
+      conclusion:
+        "cache-aside served \(aside.hitCount) of \(aside.readCount) reads from the cache, "
+        + "and \(counted(aside.staleCount, "read was", "reads were")) stale; with a lock for fills "
+        + "and writes, \(counted(locked, "read was", "reads were")) stale")
   }
 }
 
 extension DemonstrationReport {
-  /// A database refused what had to work.
+  /// The report of a demo in which a statement failed unexpectedly.
   static func failed(_ error: EngineError) -> DemonstrationReport {
     DemonstrationReport(
-      "", figures: [], verdicts: [Verdict("the databases do as they are told", holds: false)],
+      "", figures: [], verdicts: [Verdict("every statement succeeds", holds: false)],
       conclusion: error.message)
   }
 }

@@ -16,7 +16,7 @@ enum CacheLimit: Hashable {
 
   var name: String {
     switch self {
-    case .time(let seconds): "\(seconds) s to live"
+    case .time(let seconds): "TTL \(seconds) s"
     case .room(let policy): policy
     }
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Caches whose entries leave by themselves: what each limit costs in hits, and in wrong prices.
+/// The hit rate and stale reads of caches that rely on expiry or eviction.
 struct CacheLimits {
   private let settings: Demonstration.Settings
   private var runs: [(limit: CacheLimit, found: CacheLimitRun.Outcome)] = []
@@ -22,12 +22,11 @@ struct CacheLimits {
         "\(found.expiredCount)", "\(found.evictedCount)", "\(found.refusedCount)",
       ])
     }
-    let titles = ["hits", "stale reads", "expired", "evicted", "no room"]
+    let titles = ["hits", "stale reads", "expired", "evicted", "rejected"]
     return .stack([
-      .text(""),
       .text(
-        "Nobody deletes entries here: they expire, or make room for others where a quarter of "
-          + "them fits."), .text(""),
+        "Without invalidation, entries expire (TTL), or are evicted from a cache that holds a "
+          + "quarter of the keys."),
       .table(
         FigureTable([.init("")] + titles.map { .init($0, alignsRight: true) }, rows: rows)),
     ])
@@ -41,7 +40,7 @@ struct CacheLimits {
         - run.found.evictedCount
     }
     var verdicts = [
-      Verdict("entries neither there, expired nor evicted", unaccountedCount, expected: 0)
+      Verdict("entries not cached, expired or evicted", unaccountedCount, expected: 0)
     ]
     for (limit, found) in runs {
       switch limit {
@@ -49,17 +48,18 @@ struct CacheLimits {
         let share = CacheLimitRun.hitShare(secondsToLive: seconds)
         verdicts += [
           Verdict(
-            "\(limit.name): hits, n/(n+1) of n questions", found.hitShare, expected: share,
+            "\(limit.name): hit rate, n/(n+1)", found.hitShare, expected: share,
             within: tolerance),
           Verdict(
-            "\(limit.name): no price is wrong for longer",
+            "\(limit.name): staleness is within the TTL",
             holds: found.staleMillisecondsMax <= Int64(seconds) * 1000),
         ]
       case .room("allkeys-lru"):
         let share = CacheLimitRun.hitShare(entryCount: found.entryCount)
         verdicts.append(
           Verdict(
-            "allkeys-lru: hits, by Che's rule", found.hitShare, expected: share, within: tolerance))
+            "allkeys-lru: hit rate, Che's approximation", found.hitShare, expected: share,
+            within: tolerance))
       case .room: break
       }
     }

@@ -30,7 +30,6 @@ struct CacheRun {
   }
 
   private static let keyCount = 20
-  private static let clientCount = 8
 
   let strategy: CacheStrategy
   let databases: MemoryDatabases
@@ -52,15 +51,17 @@ struct CacheRun {
       "INSERT INTO products SELECT n, 0 FROM generate_series(0, \(Self.keyCount - 1)) n", in: "sql")
   }
 
-  mutating func play(_ operationCount: Int) throws(EngineError) -> Outcome {
-    var clients = (0..<Self.clientCount).map { _ in begin() }
+  mutating func play(_ operationCount: Int, clientCount: Int, writePercent: Int)
+    throws(EngineError) -> Outcome
+  {
+    var clients = (0..<clientCount).map { _ in begin(writePercent) }
     var left = operationCount
     var turn = 0
     while left > 0 || clients.contains(where: { $0.place < $0.steps.count }) {
       let index = random.below(clients.count)
       if clients[index].place == clients[index].steps.count {
         if left == 0 { continue }
-        clients[index] = begin()
+        clients[index] = begin(writePercent)
         left -= 1
       }
       try advance(&clients[index])
@@ -73,10 +74,10 @@ struct CacheRun {
   }
 
   /// Keys are not asked for alike: half of the time it is one of three.
-  private mutating func begin() -> Client {
+  private mutating func begin(_ writePercent: Int) -> Client {
     var client = Client()
     client.key = random.chance(1, in: 2) ? random.below(3) : random.below(Self.keyCount)
-    client.isWrite = random.chance(1, in: 5)
+    client.isWrite = random.below(100) < writePercent
     client.steps = strategy.steps(isWrite: client.isWrite)
     client.floor = answered[client.key]
     if client.isWrite {
@@ -102,8 +103,8 @@ struct CacheRun {
       client.value = found
       outcome.hitCount += 1
       finish(&client)
-      // The lock is given back.
-      if step == .pollPending { client.place = client.steps.count - 1 }
+      // A hit ends the read, except for releasing the lock if the client has taken it.
+      client.place = client.steps.count - (step == .pollPending ? 1 : 0)
     case .lock:
       let answer = try databases.run("SET lock:\(key) 1 NX", in: "kv")
       // Somebody else has it: the same step again.

@@ -4,12 +4,12 @@ import Simulation
 
 extension Demonstration {
   static let captureDemonstration = Demonstration(
-    name: "capture", summary: "who tells of a table's changes: a trigger, or the log",
-    family: "sql"
+    name: "capture", summary: "change data capture (CDC): triggers against reading the WAL",
+    family: "sql", source: .engine
   ) { CaptureExperiment($0).report() }
 }
 
-/// The same prices change three times over: nobody listens, a trigger notes it, the log is read.
+/// Runs the same updates without capture, with a trigger, and with log-based capture.
 private struct CaptureExperiment {
   private static let productCount = 50
 
@@ -100,34 +100,34 @@ private struct CaptureExperiment {
   private func measured() throws(EngineError) -> DemonstrationReport {
     let (none, trigger, log) = (try play(nil), try play(.trigger), try play(.log))
     func bytes(_ value: Double) -> String { "\(Int(value.rounded()))" }
-    let rows = [("nobody listens", none), ("a trigger", trigger), ("the log", log)].map {
+    let rows = [("no capture", none), ("trigger", trigger), ("WAL", log)].map {
       name, found in
       FigureTable.Row(
         [name, bytes(found.writtenBytes)]
           + (found.order.isEmpty
             ? ["-", "-"] : [bytes(found.passedBytes), bytes(found.waitingBytes)]))
     }
-    let titles = ["who writes", "who passes on", "while it waits"]
+    let titles = ["WAL of the writer", "WAL of the relay", "backlog on disk"]
     let commits = ["by Ben", "by Ada"]
     return DemonstrationReport(
-      "Prices change in sql, and kv hears of it. Bytes of the log for each change; and, if nobody "
-        + "passes it on, on the disk behind a checkpoint.",
+      "Prices change in sql, and a relay sends the changes to kv. The table shows bytes per "
+        + "change. The backlog is what a checkpoint must keep while the relay is stopped.",
       figures: [
         .table(
           FigureTable([.init("")] + titles.map { .init($0, alignsRight: true) }, rows: rows))
       ],
       verdicts: [
-        Verdict("the log tells in the order of commits", holds: log.order == commits),
+        Verdict("WAL: changes arrive in commit order", holds: log.order == commits),
         Verdict(
-          "a trigger tells in the order of commits", holds: trigger.order == commits,
+          "trigger: changes arrive in commit order", holds: trigger.order == commits,
           expected: false),
         Verdict(
-          "after a checkpoint and a power cut: prices that differ",
+          "stale prices after a checkpoint and crash",
           trigger.differentCount + log.differentCount, expected: 0),
       ],
-      conclusion: "with a trigger each writer writes \(factor(trigger, none)) times as much, and "
-        + "with the log \(factor(log, none)) times; in return it is kept until somebody has read it"
-    )
+      conclusion: "a trigger makes each update write \(factor(trigger, none)) times as much WAL, "
+        + "and log-based capture \(factor(log, none)) times; but the WAL is then kept until the "
+        + "relay has read it")
   }
 
   private func factor(_ found: Outcome, _ none: Outcome) -> String {

@@ -2,56 +2,88 @@ import ChangeCapture
 import EngineAPI
 import Simulation
 
+private let loss = Demonstration.Parameter.percent("loss", 10, in: 0...50, "requests that are lost")
+private let ackLoss = Demonstration.Parameter.percent(
+  "ack_loss", 20, in: 0...50, "acknowledgments that are lost")
+
 extension Demonstration {
   static let deliveryDemonstration = Demonstration(
-    name: "delivery", summary: "at most once, at least once, and once in effect", family: "kv"
+    name: "delivery", summary: "delivery guarantees: at most once, at least once and idempotency",
+    family: "kv", source: .engine, parameters: [loss, ackLoss]
   ) { DeliveryExperiment($0).report() }
 }
 
-/// Payments are sent over a network that loses one message in ten, and one answer in five.
+/// Sends payments to a receiver that keeps its ledger in kv. Random draws decide which requests and
+/// acknowledgments are lost.
 private struct DeliveryExperiment {
-  private static let (lossShare, answerLossShare) = (0.1, 0.2)
+  private static let loggedCount = 8
+
+  private enum Guarantee: String, CaseIterable {
+    case atMostOnce = "at most once"
+    case atLeastOnce = "at least once"
+    case idempotent = "idempotency keys"
+  }
 
   private struct Outcome {
+    var log: StepLog
     var sendCount = 0
-    /// How often a payment arrived.
-    var deliveryCount = 0
-    /// What the account has in the end, where each payment is of 1.
-    var balance = 0
+    /// Both are read from the ledger at the end.
+    var lostCount = 0
+    var duplicateCount = 0
   }
 
   let settings: Demonstration.Settings
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  /// - Parameters:
-  ///   - isRepeated: sends until an answer comes.
-  ///   - hasNumbers: the receiver remembers which payments it has had.
-  private func play(_ count: Int, isRepeated: Bool, hasNumbers: Bool) throws(EngineError)
-    -> Outcome
-  {
+  private func play(_ guarantee: Guarantee, count: Int) throws(EngineError) -> Outcome {
     var random = settings.random(for: "network")
     let databases = MemoryDatabases(families: settings.families, seed: settings.seed)
-    var outcome = Outcome()
-    for payment in 0..<count {
-      var isAnswered = false
+    var outcome = Outcome(
+      log: StepLog(
+        guarantee.rawValue, headings: ["payment", "request", "acknowledgment", "balance"])
+    )
+    var balance = 0
+    for payment in 1...count {
+      var isAcknowledged = false
       repeat {
         outcome.sendCount += 1
-        if random.chance(1, in: 10) { continue }
-        outcome.deliveryCount += 1
-        var isNew = true
-        if hasNumbers {
-          let answer = try databases.run("SET payment:\(payment) 1 NX", in: "kv")
-          if case .reply(.null) = answer { isNew = false }
+        var request = FigureText("✗ lost", .bad)
+        let hasArrived = random.below(100) >= settings[loss]
+        if hasArrived {
+          let isApplied = try receive(payment, guarantee, databases, &balance)
+          request = isApplied ? FigureText("applied", .good) : FigureText("duplicate, skipped")
+          isAcknowledged = random.below(100) >= settings[ackLoss]
         }
-        if isNew { _ = try databases.run("INCR balance", in: "kv") }
-        isAnswered = !random.chance(1, in: 5)
-      } while isRepeated && !isAnswered
+        guard payment <= Self.loggedCount else { continue }
+        let response: FigureText =
+          isAcknowledged ? "received" : hasArrived ? "\("✗ lost", .bad)" : ""
+        outcome.log.add(
+          "payment \(payment): \(request.plain)", ["\(payment)", request, response, "\(balance)"],
+          isFault: !isAcknowledged)
+      } while guarantee != .atMostOnce && !isAcknowledged
     }
-    if case .reply(.bulk(let digits)) = try databases.run("GET balance", in: "kv") {
-      outcome.balance = Int(String(decoding: digits, as: UTF8.self)) ?? 0
-    }
+    let appliedCount = try integer("SCARD applied", databases)
+    (outcome.lostCount, outcome.duplicateCount) = (count - appliedCount, balance - appliedCount)
     return outcome
+  }
+
+  /// - Returns: whether the payment was added to the balance.
+  private func receive(
+    _ payment: Int, _ guarantee: Guarantee, _ databases: MemoryDatabases, _ balance: inout Int
+  ) throws(EngineError) -> Bool {
+    let isNew = try integer("SADD applied \(payment)", databases) == 1
+    guard isNew || guarantee != .idempotent else { return false }
+    balance = try integer("INCR balance", databases)
+    return true
+  }
+
+  private func integer(_ statement: String, _ databases: MemoryDatabases) throws(EngineError) -> Int
+  {
+    guard case .reply(.integer(let value)) = try databases.run(statement, in: "kv") else {
+      return 0
+    }
+    return Int(value)
   }
 
   func report() -> DemonstrationReport {
@@ -59,41 +91,35 @@ private struct DeliveryExperiment {
   }
 
   private func measured() throws(EngineError) -> DemonstrationReport {
-    let count = settings.count(20_000, quick: 3000)
-    let once = try play(count, isRepeated: false, hasNumbers: false)
-    let repeated = try play(count, isRepeated: true, hasNumbers: false)
-    let numbered = try play(count, isRepeated: true, hasNumbers: true)
-    let rows = zip(
-      ["sent once", "sent until answered", "the same, with numbers"], [once, repeated, numbered]
-    ).map { name, found in
-      FigureTable.Row([
-        name, "\(found.sendCount)", "\(found.deliveryCount)", "\(found.balance)",
-        "\(found.balance - count)",
-      ])
+    let count = settings.count(20_000, quick: 2000)
+    let (once, retried, keyed) = (
+      try play(.atMostOnce, count: count), try play(.atLeastOnce, count: count),
+      try play(.idempotent, count: count)
+    )
+    let rows = zip(Guarantee.allCases, [once, retried, keyed]).map { name, run -> [FigureText] in
+      [
+        "\(name.rawValue)", "\(run.sendCount)", .problems(run.lostCount),
+        .problems(run.duplicateCount),
+      ]
     }
-    let (loss, answerLoss) = (Self.lossShare, Self.answerLossShare)
-    let total = Double(count)
-    let tolerance = settings.isQuick ? 0.04 : 0.015
-    let names = ["messages", "arrived", "in the account", "wrong by"]
     return DemonstrationReport(
-      "\(count) payments of 1 each. One message in ten is lost, and one answer in five.",
-      figures: [
-        .table(
-          FigureTable([.init("")] + names.map { .init($0, alignsRight: true) }, rows: rows))
-      ],
+      "A client sends \(count) payments to a ledger in kv. A random model of the network loses "
+        + "\(settings[loss]) % of the requests and \(settings[ackLoss]) % of the acknowledgments.",
+      figures: [.results(["delivery", "requests sent", "lost", "duplicates"], rows)],
       verdicts: [
         Verdict(
-          "sent once: share that is lost", 1 - Double(once.balance) / total, expected: loss,
-          within: tolerance, decimals: 3),
+          "at most once: no lost payment", holds: once.lostCount == 0, expected: settings[loss] == 0
+        ),
         Verdict(
-          "until answered: arrivals a payment, 1/(1-0.2)", Double(repeated.deliveryCount) / total,
-          expected: 1 / (1 - answerLoss), within: tolerance, decimals: 3),
+          "at least once: no duplicate", holds: retried.duplicateCount == 0,
+          expected: settings[ackLoss] == 0),
         Verdict(
-          "until answered: messages a payment, 1/(0.9·0.8)", Double(repeated.sendCount) / total,
-          expected: 1 / ((1 - loss) * (1 - answerLoss)), within: tolerance, decimals: 3),
-        Verdict("with numbers: payments in the account", numbered.balance, expected: count),
+          "idempotency keys: exactly once", holds: keyed.lostCount == 0 && keyed.duplicateCount == 0
+        ),
       ],
-      conclusion: "who sends once loses \(count - once.balance) payments, who repeats books "
-        + "\(repeated.balance - count) twice; numbers that the receiver remembers mend it")
+      conclusion: "at-most-once delivery loses \(counted(once.lostCount, "payment")) and "
+        + "at-least-once duplicates \(retried.duplicateCount); retries with idempotency keys lose "
+        + "\(keyed.lostCount) and duplicate \(keyed.duplicateCount)",
+      frames: [once, retried, keyed].flatMap(\.log.frames))
   }
 }

@@ -2,14 +2,19 @@ import ChangeCapture
 import EngineAPI
 import Simulation
 
+private let crashes = Demonstration.Parameter.percent(
+  "crashes", 10, in: 0...50, "dual writes that crash between the two databases")
+private let races = Demonstration.Parameter.percent(
+  "races", 10, in: 0...50, "dual writes that race with another client")
+
 extension Demonstration {
   static let outboxDemonstration = Demonstration(
-    name: "outbox", summary: "two databases hear of a change: both written, or one by the other",
-    family: "sql"
+    name: "outbox", summary: "dual writes against change data capture (CDC), under faults",
+    family: "sql", source: .engine, parameters: [crashes, races]
   ) { OutboxExperiment($0).report() }
 }
 
-/// Prices change in sql, and kv is to have them, too.
+/// Prices change in sql, and kv must receive the changes.
 struct OutboxExperiment {
   /// What became of the changes.
   struct Outcome {
@@ -34,8 +39,8 @@ struct OutboxExperiment {
     return databases
   }
 
-  /// The program writes to both. One in ten times it dies in between, and one in ten times another
-  /// one changes the same price: the first to write to sql is the last to write to kv.
+  /// The application writes to both. It may crash in between, or race with another client so that
+  /// the first to write to sql is the last to write to kv.
   func writeTwice(seed: UInt64) throws(EngineError) -> Outcome {
     var random = SeededRandom(seed: seed)
     let databases = try prepared(seed)
@@ -47,11 +52,11 @@ struct OutboxExperiment {
       _ = try databases.run("HSET products:\(id) price \(price)", in: "kv")
     }
     for id in 1...Self.productCount {
-      switch random.below(10) {
-      case 0:
+      switch random.below(100) {
+      case ..<settings[crashes]:
         try store(id, id)
         outcome.mishapCount += 1
-      case 1:
+      case ..<(settings[crashes] + settings[races]):
         try store(id, id)
         try store(id + 1, id)
         try tell(id + 1, id)
@@ -66,7 +71,7 @@ struct OutboxExperiment {
     return outcome
   }
 
-  /// The program writes to sql alone, and a flow tells kv. The power fails now and then.
+  /// The application writes only to sql, and a flow updates kv. The power fails now and then.
   func follow(seed: UInt64) throws(EngineError) -> Outcome {
     var random = SeededRandom(seed: seed)
     let databases = try prepared(seed)
@@ -116,34 +121,24 @@ struct OutboxExperiment {
       flow.mishapCount += followed.mishapCount
       flow.repeatedCount += followed.repeatedCount
     }
-    let names = ["mishaps", "keys that differ", "told twice"]
+    let rows: [[FigureText]] = [
+      ["dual writes", "\(twice.mishapCount)", .problems(twice.differentCount), "-"],
+      ["CDC", "\(flow.mishapCount)", .problems(flow.differentCount), "\(flow.repeatedCount)"],
+    ]
+    let faultPercent = settings[crashes] + settings[races]
     return DemonstrationReport(
-      "Prices change in sql, and kv has to know them. Programs die and overtake each other, and "
-        + "the power fails.",
-      figures: [
-        .table(
-          FigureTable(
-            [.init("")] + names.map { .init($0, alignsRight: true) },
-            rows: [
-              .init(["both are written", "\(twice.mishapCount)", "\(twice.differentCount)", "-"]),
-              .init([
-                "sql alone, and a flow", "\(flow.mishapCount)", "\(flow.differentCount)",
-                "\(flow.repeatedCount)",
-              ]),
-            ]))
-      ],
+      "Prices change in sql, and kv must receive them. Dual writes suffer crashes and races, and "
+        + "CDC, which writes only to sql, suffers power failures.",
+      figures: [.results(["method", "faults", "keys that differ", "delivered twice"], rows)],
       verdicts: [
         Verdict(
-          "both written: keys that differ, one a mishap", twice.differentCount,
-          expected: twice.mishapCount),
-        Verdict(
-          "both written: they agree in the end", holds: twice.differentCount == 0, expected: false),
-        Verdict("by a flow: keys that differ", flow.differentCount, expected: 0),
+          "dual writes: sql and kv agree", holds: twice.differentCount == 0,
+          expected: faultPercent == 0
+        ).only(if: faultPercent == 0 || faultPercent >= 10),
+        Verdict("CDC: sql and kv agree", holds: flow.differentCount == 0),
       ],
-      conclusion:
-        "\(counted(twice.differentCount, "key differs", "keys differ")) for good where both "
-        + "are written; where "
-        + "it flows none does, and "
-        + "\(counted(flow.repeatedCount, "change was", "changes were")) told twice")
+      conclusion: "dual writes left \(counted(twice.differentCount, "key")) permanently wrong; "
+        + "CDC left \(flow.differentCount), and delivered "
+        + "\(counted(flow.repeatedCount, "change")) twice")
   }
 }

@@ -1,18 +1,19 @@
 import EngineAPI
 import Simulation
 
+private let rate = Demonstration.Parameter.count("rate", 80, in: 10...200, "requests per second")
+private let time = Demonstration.Parameter.duration(
+  "time", milliseconds: 100, in: 10...200, "mean time that a request holds its connection")
+
 extension Demonstration {
   static let poolDemonstration = Demonstration(
-    name: "pool", summary: "a pool of connections, and how long clients wait for one"
+    name: "pool", summary: "connection pools: how waiting time depends on the pool's size",
+    source: .model, parameters: [rate, time]
   ) { PoolExperiment($0).report() }
 }
 
-/// Eighty requests a second that take a tenth of a second each: eight connections are busy all the
-/// time, if there are no more.
+/// Simulates an M/M/c queue, and compares it with the Erlang C formula.
 private struct PoolExperiment {
-  private static let (requestsPerSecond, secondsPerRequest) = (80.0, 0.1)
-  private static var load: Double { requestsPerSecond * secondsPerRequest }
-
   private struct Outcome {
     var size: Int
     var meanWaitSeconds = 0.0
@@ -26,7 +27,18 @@ private struct PoolExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  /// Whoever comes first is served first.
+  private var secondsPerRequest: Double { Double(settings[time]) / Double(Ticks.second) }
+  /// The mean number of busy connections.
+  private var load: Double { Double(settings[rate] * settings[time]) / Double(Ticks.second) }
+
+  /// Four sizes, from just above the load to twice the load.
+  private var sizes: [Int] {
+    [1.125, 1.25, 1.5, 2].reduce(into: []) { sizes, factor in
+      sizes.append(max((sizes.last ?? 0) + 1, Int((load * factor).rounded(.up))))
+    }
+  }
+
+  /// Requests are served in order of arrival.
   private func play(size: Int) -> Outcome {
     var random = settings.random(for: "requests")
     func duration(_ mean: Double) -> Double {
@@ -36,7 +48,7 @@ private struct PoolExperiment {
     var (now, waits) = (0.0, [Double]())
     var (starts, startedCount, queue) = ([Double](), 0, [Int]())
     for _ in 0..<settings.count(400_000, quick: 60_000) {
-      now += duration(1 / Self.requestsPerSecond)
+      now += duration(1 / Double(settings[rate]))
       // They start in the order in which they came.
       while Double(queue.count) < now {
         let second = Double(queue.count)
@@ -47,7 +59,7 @@ private struct PoolExperiment {
       let start = max(now, free[next])
       waits.append(start - now)
       starts.append(start)
-      free[next] = start + duration(Self.secondsPerRequest)
+      free[next] = start + duration(secondsPerRequest)
     }
     return Outcome(
       size: size, meanWaitSeconds: waits.reduce(0, +) / Double(waits.count),
@@ -61,12 +73,12 @@ private struct PoolExperiment {
     let peak = found.queue.firstIndex(of: longest) ?? 0
     let seconds = max(0, peak - 6)..<min(found.queue.count, peak + 4)
     return .stack([
-      .text(""), .text("The longest queue for \(found.size) connections, second by second:"),
+      .text("The longest queue for \(found.size) connections, second by second:"),
       .bars(
         seconds.map { second in
           Bar(
             "\(second) s", fraction: Double(found.queue[second]) / Double(max(1, longest)),
-            text: "\(found.queue[second]) wait")
+            text: "\(found.queue[second]) waiting")
         }),
     ])
   }
@@ -75,15 +87,15 @@ private struct PoolExperiment {
   private func busyChance(size: Int) -> Double {
     var (term, sum) = (1.0, 1.0)
     for count in 1..<size {
-      term *= Self.load / Double(count)
+      term *= load / Double(count)
       sum += term
     }
-    let last = term * Self.load / (Double(size) - Self.load)
+    let last = term * load / (Double(size) - load)
     return last / (sum + last)
   }
 
   func report() -> DemonstrationReport {
-    let outcomes = [9, 10, 12, 16].map { play(size: $0) }
+    let outcomes = sizes.map { play(size: $0) }
     func milliseconds(_ seconds: Double) -> String { "\(Int((seconds * 1000).rounded())) ms" }
     let rows = outcomes.map { found in
       FigureTable.Row([
@@ -94,28 +106,30 @@ private struct PoolExperiment {
     }
     let verdicts = outcomes.dropFirst().flatMap { found -> [Verdict] in
       let chance = busyChance(size: found.size)
-      let wait = 1000 * chance * Self.secondsPerRequest / (Double(found.size) - Self.load)
+      let wait = 1000 * chance * secondsPerRequest / (Double(found.size) - load)
       return [
         Verdict(
           "\(found.size) connections: share that waits", found.waitingShare, expected: chance,
           within: settings.isQuick ? 0.05 : 0.02),
         Verdict(
-          "\(found.size) connections: mean wait in ms", 1000 * found.meanWaitSeconds,
-          expected: wait, within: max(0.5, wait * (settings.isQuick ? 0.3 : 0.12)), decimals: 1),
+          "\(found.size) connections: mean wait", 1000 * found.meanWaitSeconds,
+          expected: wait, within: max(0.5, wait * (settings.isQuick ? 0.3 : 0.12)), decimals: 1,
+          unit: " ms"),
       ]
     }
     return DemonstrationReport(
-      "80 requests a second take 100 ms each, so 8 connections would always be busy. A client that "
-        + "finds none free waits in a queue.",
+      "\(settings[rate]) requests per second hold a connection for \(milliseconds(secondsPerRequest)) "
+        + "on average, which keeps \(Math.format(load, decimals: 1)) connections busy. A request "
+        + "waits if none is free. The expected values come from the Erlang C formula.",
       figures: [
         .table(
           FigureTable(
-            ["connections", "wait", "on average", "1 in 100 over", "longest queue"].map {
+            ["connections", "must wait", "mean wait", "p99 wait", "longest queue"].map {
               .init($0, alignsRight: true)
             }, rows: rows)), figure(of: outcomes[0]),
       ], verdicts: verdicts,
-      conclusion: "one connection more than needed and clients wait "
-        + "\(milliseconds(outcomes[0].meanWaitSeconds)); four more and it is "
-        + "\(milliseconds(outcomes[2].meanWaitSeconds))")
+      conclusion: "with \(counted(outcomes[0].size, "connection")), requests wait "
+        + "\(milliseconds(outcomes[0].meanWaitSeconds)) on average; with \(outcomes[2].size), they "
+        + "wait \(milliseconds(outcomes[2].meanWaitSeconds))")
   }
 }

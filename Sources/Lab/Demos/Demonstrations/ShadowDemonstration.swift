@@ -2,14 +2,17 @@ import ChangeCapture
 import EngineAPI
 import Simulation
 
+private let nicknames = Demonstration.Parameter.percent(
+  "nicknames", 25, in: 0...100, "users with the field that the first copy omits")
+
 extension Demonstration {
   static let shadowDemonstration = Demonstration(
-    name: "shadow", summary: "moving to another database while people work, and when to switch",
-    family: "sql"
+    name: "shadow", summary: "live database migration: dual writes, backfill and shadow reads",
+    family: "sql", source: .engine, parameters: [nicknames]
   ) { ShadowExperiment($0).report() }
 }
 
-/// Users move from sql to doc. The program that copies them forgets a field that some have.
+/// Migrates users from sql to doc. The first version of the copy omits an optional field.
 private struct ShadowExperiment {
   /// A state of the move, and how many users are not the same in both.
   private struct Phase {
@@ -27,8 +30,8 @@ private struct ShadowExperiment {
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
   /// A user as a document; `nickname` is what the first version forgets.
-  private func copy(_ row: [String?], isMended: Bool) -> String {
-    let nickname = isMended ? row[2].map { ", nickname: \"\($0)\"" } ?? "" : ""
+  private func copy(_ row: [String?], isFixed: Bool) -> String {
+    let nickname = isFixed ? row[2].map { ", nickname: \"\($0)\"" } ?? "" : ""
     return "{_id: \(row[0] ?? ""), name: \"\(row[1] ?? "")\"\(nickname)}"
   }
 
@@ -67,10 +70,10 @@ private struct ShadowExperiment {
       _ = try databases.run(
         "UPDATE users SET nickname = 'new\(id)' WHERE id = \(id)", in: "sql")
     }
-    let shadow = Phase("doc answers, sql follows", try compare(databases), count)
+    let shadow = Phase("cutover: doc is primary", try compare(databases), count)
     let truth = try databases.rows("SELECT id, name, nickname FROM users ORDER BY id", in: "sql")
     _ = try databases.run("DROP TABLE users", in: "sql")
-    return [shadow, Phase("sql is gone", try differentCount(from: truth, databases), count)]
+    return [shadow, Phase("sql is dropped", try differentCount(from: truth, databases), count)]
   }
 
   func report() -> DemonstrationReport {
@@ -85,44 +88,44 @@ private struct ShadowExperiment {
       "CREATE TABLE users (id int PRIMARY KEY, name text, nickname text)", in: "sql")
     var nicknameCount = 0
     /// What the program does with a new user: sql decides, doc is told.
-    func add(_ id: Int, isMended: Bool, isShadowed: Bool) throws(EngineError) {
-      let hasNickname = random.chance(1, in: 4)
+    func add(_ id: Int, isFixed: Bool, isShadowed: Bool) throws(EngineError) {
+      let hasNickname = random.below(100) < settings[nicknames]
       if hasNickname { nicknameCount += 1 }
       let row = ["\(id)", "user\(id)", hasNickname ? "nick\(id)" : nil]
       _ = try databases.run(
         "INSERT INTO users VALUES (\(id), 'user\(id)', \(hasNickname ? "'nick\(id)'" : "NULL"))",
         in: "sql")
       guard isShadowed else { return }
-      _ = try databases.run("db.users.insertOne(\(copy(row, isMended: isMended)))", in: "doc")
+      _ = try databases.run("db.users.insertOne(\(copy(row, isFixed: isFixed)))", in: "doc")
     }
     /// Copies all that was there before.
-    func fill(isMended: Bool) throws(EngineError) {
+    func fill(isFixed: Bool) throws(EngineError) {
       for row in try databases.rows("SELECT id, name, nickname FROM users", in: "sql") {
         _ = try databases.run(
-          "db.users.replaceOne({_id: \(row[0] ?? "")}, \(copy(row, isMended: isMended)), "
+          "db.users.replaceOne({_id: \(row[0] ?? "")}, \(copy(row, isFixed: isFixed)), "
             + "{upsert: true})", in: "doc")
       }
     }
     var phases: [Phase] = []
-    for id in 0..<count / 2 { try add(id, isMended: false, isShadowed: false) }
-    phases.append(Phase("sql alone", try compare(databases), count / 2))
-    for id in count / 2..<count { try add(id, isMended: false, isShadowed: true) }
-    phases.append(Phase("new users go to both", try compare(databases), count))
-    try fill(isMended: false)
-    phases.append(Phase("old ones are copied", try compare(databases), count))
+    for id in 0..<count / 2 { try add(id, isFixed: false, isShadowed: false) }
+    phases.append(Phase("sql only", try compare(databases), count / 2))
+    for id in count / 2..<count { try add(id, isFixed: false, isShadowed: true) }
+    phases.append(Phase("dual writes", try compare(databases), count))
+    try fill(isFixed: false)
+    phases.append(Phase("backfill", try compare(databases), count))
     let due = nicknameCount
-    try fill(isMended: true)
-    phases.append(Phase("the copy is mended", try compare(databases), count))
+    try fill(isFixed: true)
+    phases.append(Phase("backfill with the bug fixed", try compare(databases), count))
     let whole = count + count / 10
-    for id in count..<whole { try add(id, isMended: true, isShadowed: true) }
-    phases.append(Phase("more come to both", try compare(databases), whole))
+    for id in count..<whole { try add(id, isFixed: true, isShadowed: true) }
+    phases.append(Phase("more dual writes", try compare(databases), whole))
     return report(on: phases + (try switchOver(whole, databases)), forgotten: due)
   }
 
   /// - Parameter due: how many users have a nickname that the first copy forgets.
   private func report(on phases: [Phase], forgotten due: Int) -> DemonstrationReport {
     let counts = phases.map(\.differentCount)
-    let next = ["wait", "wait", "wait", "switch", "switch", "switch sql off", "done"]
+    let next = ["wait", "wait", "wait", "cut over", "cut over", "drop sql", "done"]
     let rows = zip(phases, next).map { phase, next in
       FigureTable.Row(
         [
@@ -131,22 +134,23 @@ private struct ShadowExperiment {
         ], role: phase.differentCount == 0 ? .good : .plain)
     }
     return DemonstrationReport(
-      "Users move from sql to doc. Each is read from both, and compared.",
+      "Users migrate from sql to doc. After each phase, shadow reads compare every user in both "
+        + "databases. The first version of the copy omits the nickname.",
       figures: [
         .table(
           FigureTable(
-            [.init("phase"), .init("users that differ", alignsRight: true), .init("so")],
+            [.init("phase"), .init("users that differ", alignsRight: true), .init("next step")],
             rows: rows))
       ],
       verdicts: [
-        Verdict("users without their nickname", counts[2], expected: due),
-        Verdict("it may be switched when all are copied", holds: counts[2] == 0, expected: false),
-        Verdict("it may be switched when the copy is mended", holds: counts[3] == 0),
-        Verdict("and while more come", holds: counts[4] == 0),
-        Verdict("users that are wrong without sql", counts[6], expected: 0),
+        Verdict("mismatches are the users with a nickname", counts[2], expected: due),
+        Verdict("both match after the backfill", holds: counts[2] == 0, expected: due == 0),
+        Verdict("both match after the fix", holds: counts[3] == 0),
+        Verdict("both match during dual writes", holds: counts[4] == 0),
+        Verdict("wrong users after sql is dropped", counts[6], expected: 0),
       ],
       conclusion:
-        "reading from both found \(counted(counts[2], "user")) that would have lost their "
+        "shadow reads found \(counted(counts[2], "user")) that would have lost their "
         + "nickname")
   }
 }

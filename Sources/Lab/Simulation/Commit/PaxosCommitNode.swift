@@ -158,14 +158,14 @@ struct PaxosCommitNode: NodeLogic {
 
   static func words(for message: Message) -> String {
     switch message {
-    case .prepare: "can you commit?"
-    case .vote(let vote, _): vote ? "yes" : "no"
-    case .acceptedVotes: "these are the votes"
-    case .inquiry: "what became of it?"
-    case .phase1a: "who has voted what?"
-    case .phase1b: "so far these"
-    case .phase2a: "let it be so"
-    case .phase2b: "so be it"
+    case .prepare: "prepare"
+    case .vote(let vote, _): vote ? "vote yes" : "vote no"
+    case .acceptedVotes: "accepted votes"
+    case .inquiry: "request for the outcome"
+    case .phase1a: "phase 1a: new ballot"
+    case .phase1b: "phase 1b: accepted votes"
+    case .phase2a: "phase 2a: proposed votes"
+    case .phase2b: "phase 2b: accepted"
     case .decision(let outcome): outcome ? "commit" : "abort"
     }
   }

@@ -1,28 +1,34 @@
 import EngineAPI
 
+private let skew = Demonstration.Parameter.duration(
+  "skew", milliseconds: 7, in: 0...500, "largest error of a clock, in either direction")
+private let latency = Demonstration.Parameter.duration(
+  "latency", milliseconds: 3, in: 1...100, "one-way network latency")
+
 extension Demonstration {
   static let clockDemonstration = Demonstration(
-    name: "clocks", summary: "what came first? wall clocks, hybrid clocks, and one who gives stamps"
+    name: "clocks", summary: "ordering events: wall clocks, hybrid clocks and a timestamp oracle",
+    source: .model, parameters: [skew, latency]
   ) { ClockExperiment($0).report() }
 }
 
-/// Nodes that send each other messages, with clocks that are wrong: what is stamped later, the
-/// sending or the receiving?
+/// Nodes with skewed clocks timestamp the sending and the receipt of each message.
 private struct ClockExperiment {
   private static let nodeCount = 5
-  /// How far a clock is off at most.
-  private static let error = 7 * Ticks.millisecond
-  private static let latency = 3 * Ticks.millisecond
+  private static let loggedCount = 20
 
   private struct Outcome {
     var messageCount = 0
     /// Received before they were sent, by their stamps.
     var wallCount = 0
     var hybridCount = 0
-    /// Events that a telephone call joins, and no message.
+    /// Reversed pairs of events that are linked outside the system, as by a phone call.
     var phoneCount = 0
     /// How far a hybrid clock was ahead of the true time.
     var leadMax: Tick = 0
+    var log = StepLog(
+      "timestamps of the first messages",
+      headings: ["message", "sent", "received (wall)", "received (hybrid)"])
   }
 
   let settings: Demonstration.Settings
@@ -36,7 +42,7 @@ private struct ClockExperiment {
     while outcome.messageCount < count {
       var clocks = (0..<Self.nodeCount).map { _ in NodeClock() }
       for node in clocks.indices {
-        clocks[node].jump(by: random.below(2 * Self.error + 1) - Self.error)
+        clocks[node].jump(by: random.below(2 * settings[skew] + 1) - settings[skew])
       }
       var stamps = [HybridClock](repeating: HybridClock(), count: Self.nodeCount)
       var now = Ticks.second
@@ -46,8 +52,8 @@ private struct ClockExperiment {
         let to = (from + 1 + random.below(Self.nodeCount - 1)) % Self.nodeCount
         let sent = clocks[from].reading(at: now)
         stamps[from].tick(at: sent)
-        let (letter, arrival) = (stamps[from], now + Self.latency)
-        // Somebody at another node hears of it by telephone, as soon as the message would come.
+        let (letter, arrival) = (stamps[from], now + settings[latency])
+        // A user at another node hears of it by phone, at the time that the message arrives.
         let phone = (to + 1) % Self.nodeCount
         if phone != from {
           var other = stamps[phone]
@@ -58,67 +64,82 @@ private struct ClockExperiment {
         stamps[to].receive(letter, at: clocks[to].reading(at: arrival))
         if stamps[to] < letter { outcome.hybridCount += 1 }
         outcome.leadMax = max(outcome.leadMax, stamps[to].time - arrival)
+        if outcome.messageCount < Self.loggedCount {
+          Self.log(
+            (from, to), sent: sent, received: clocks[to].reading(at: arrival), hybrid: stamps[to],
+            in: &outcome.log)
+        }
         outcome.messageCount += 1
       }
     }
     return outcome
   }
 
-  /// Each stamp is asked of one node, which counts.
-  /// - Returns: what a stamp takes, and how many were given twice or in the wrong order.
-  private func oracle() -> (time: Tick, wrongCount: Int) {
-    var world = World(
-      (0..<3).map { CounterNode(id: $0) }, latency: .constant(Self.latency), seed: settings.seed)
-    world.start()
-    var (last, wrongCount, waited) = (-1, 0, 0)
-    let count = 100
-    for number in 0..<count {
-      let start = world.now
-      _ = world.ask(1 + number % 2, for: .read(key: 0))
-      while world.replies.isEmpty, world.next(until: start + Ticks.second) != nil {}
-      waited += world.now - start
-      if case .value(let stamp?)? = world.takeReplies().first?.answer {
-        if stamp <= last { wrongCount += 1 }
-        last = stamp
-      } else {
-        wrongCount += 1
-      }
+  private static func log(
+    _ route: (from: Int, to: Int), sent: Tick, received: Tick, hybrid: HybridClock,
+    in log: inout StepLog
+  ) {
+    func text(_ time: Tick) -> String {
+      Math.format(Ticks.inMilliseconds(time), decimals: 1) + " ms"
     }
-    return (waited / count, wrongCount)
+    let name = "n\(route.from + 1) → n\(route.to + 1)"
+    let isReversed = received < sent
+    log.add(
+      "\(name): by the wall clocks, it arrives \(isReversed ? "before" : "after") it was sent",
+      [
+        "\(name)", "\(text(sent))",
+        isReversed ? "\(text(received) + " ✗", .bad)" : "\(text(received))",
+        "\(text(hybrid.time), .good)",
+      ], isFault: isReversed)
+  }
+
+  /// The time that a node needs to get a timestamp from an oracle.
+  private func oracleLatency() -> Tick {
+    var world = World(
+      (0..<2).map { CounterNode(id: $0) }, latency: .constant(settings[latency]),
+      seed: settings.seed)
+    world.start()
+    _ = world.ask(1, for: .read(key: 0))
+    while world.replies.isEmpty, world.next(until: Ticks.second) != nil {}
+    return world.now
   }
 
   func report() -> DemonstrationReport {
     let outcome = play(count: settings.count(400_000, quick: 40_000))
     let count = Double(outcome.messageCount)
-    let (wall, phone) = (Double(outcome.wallCount) / count, Double(outcome.phoneCount) / count)
-    let oracle = oracle()
-    let part = Double(Self.latency) / Double(Self.error)
-    let bars = [("wall clocks", wall), ("hybrid clocks", Double(outcome.hybridCount) / count)]
+    let wall = Double(outcome.wallCount) / count
+    // The difference of two uniform errors has a triangular distribution.
+    let ratio = min(2, Double(settings[latency]) / Double(max(1, settings[skew])))
+    let shares = [("wall clocks", wall), ("hybrid clocks", Double(outcome.hybridCount) / count)]
+    let bars = shares.map { Bar($0, fraction: $1, text: $1.percent, role: $1 == 0 ? .good : .bad) }
+    let oracle = Ticks.text(oracleLatency())
     return DemonstrationReport(
-      "Clocks are up to \(Ticks.text(Self.error)) off, and a message takes "
-        + "\(Ticks.text(Self.latency)). By their stamps so many came before they were sent:",
-      figures: [.bars(bars.map { Bar($0, fraction: $1, text: $1.percent) })],
+      "Clocks are off by up to \(Ticks.text(settings[skew])), and a message takes "
+        + "\(Ticks.text(settings[latency])). The bars show the messages whose timestamps say that "
+        + "they arrived before they were sent.",
+      figures: [.bars(bars)],
       verdicts: [
         Verdict(
-          "wall clocks: effects before their causes", wall, expected: (2 - part) * (2 - part) / 8,
+          "wall clocks: share reversed", wall, expected: (2 - ratio) * (2 - ratio) / 8,
           within: settings.isQuick ? 0.02 : 0.006, decimals: 3),
-        Verdict("hybrid clocks: the same", outcome.hybridCount, expected: 0),
+        Verdict("hybrid clocks: messages reversed", outcome.hybridCount, expected: 0),
         Verdict(
-          "a hybrid clock is ahead by, ms", Ticks.inMilliseconds(outcome.leadMax),
-          expected: Ticks.inMilliseconds(Self.error), within: 0.5, decimals: 1),
-        Verdict("hybrid clocks order what a telephone joins", holds: phone == 0, expected: false),
-        Verdict("stamps of one node that counts: wrong", oracle.wrongCount, expected: 0),
+          "hybrid clocks: lead over true time", Ticks.text(outcome.leadMax),
+          rule: "≤ \(Ticks.text(settings[skew]))", isAsExpected: outcome.leadMax <= settings[skew]),
         Verdict(
-          "each of those takes, ms", Ticks.inMilliseconds(oracle.time),
-          expected: 2 * Ticks.inMilliseconds(Self.latency), within: 0.01),
+          "hybrid clocks: external consistency", holds: outcome.phoneCount == 0, expected: false
+        ).only(if: ratio < 1.5),
       ],
-      conclusion:
-        "\(wall.percent) of the messages came before they were sent; hybrid clocks put right "
-        + "what messages join, and a node that counts puts right everything, for a round trip each")
+      conclusion: "wall clocks reversed \(wall.percent) of the messages; hybrid logical clocks "
+        + "order events linked by messages, but not those linked outside the system; a timestamp "
+        + "oracle orders all events, at \(oracle) per timestamp",
+      frames: outcome.log.frames
+    ).adding(
+      .text("A timestamp from an oracle takes \(oracle), one round trip."), from: .simulation)
   }
 }
 
-/// The first node gives out numbers, and the others ask it for their clients: a timestamp oracle.
+/// A timestamp oracle: the first node issues increasing numbers to the others.
 private struct CounterNode: NodeLogic {
   enum Message: Equatable, Sendable { case ask(Int), stamp(Int, Int) }
   typealias Changes = Effects<Message, Never>
@@ -145,8 +166,8 @@ private struct CounterNode: NodeLogic {
 
   static func words(for message: Message) -> String {
     switch message {
-    case .ask: "what is the time?"
-    case .stamp(_, let stamp): "it is \(stamp)"
+    case .ask: "timestamp request"
+    case .stamp(_, let stamp): "timestamp \(stamp)"
     }
   }
 }

@@ -1,20 +1,28 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 2, in: 2...5, "number of participants")
+private let downtime = Demonstration.Parameter.duration(
+  "downtime", milliseconds: 2000, in: 1000...30_000, "how long the coordinator is down")
+
 extension Demonstration {
   static let commitDemonstration = Demonstration(
-    name: "2pc", summary: "one transaction on two nodes: all or nothing, and who waits for it"
+    name: "2pc", summary: "two-phase commit: atomicity, and blocking when the coordinator crashes",
+    parameters: [nodes, downtime]
   ) { CommitExperiment($0).report() }
 }
 
-/// Two nodes have a row each, and two more see transactions over both of them through.
+/// Each participant has one row. Two more nodes coordinate transactions over all the rows.
 private struct CommitExperiment {
-  private static let participantCount = 2
   private static let latency = 5 * Ticks.millisecond
-  private static let (first, second) = (2, 3)
 
   let settings: Demonstration.Settings
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
+
+  private var participantCount: Int { settings[nodes] }
+  /// The two coordinators.
+  private var first: Int { participantCount }
+  private var second: Int { participantCount + 1 }
 
   private func world(
     _ termination: CommitNode.TerminationProtocol,
@@ -22,61 +30,58 @@ private struct CommitExperiment {
     seed: UInt64? = nil
   ) -> World<CommitNode> {
     var world = World(
-      (0..<4).map {
-        CommitNode(id: $0, participantCount: Self.participantCount, termination: termination)
+      (0..<participantCount + 2).map {
+        CommitNode(id: $0, participantCount: participantCount, termination: termination)
       },
       latency: latency, seed: seed ?? settings.seed)
     world.start()
     return world
   }
 
-  // Alone.
+  // Without faults.
 
   /// - Parameter refusing: the participant that says no, from 1; 0 for none.
   /// - Returns: messages, and records that had to be on a disk before anything was said.
   private func price(refusing: Int) -> (messageCount: Int, recordCount: Int) {
     var world = world(.blocking)
-    _ = world.ask(Self.first, for: .write(key: 0, value: refusing))
+    _ = world.ask(first, for: .write(key: 0, value: refusing))
     world.run(until: Ticks.second)
     return (world.messageCount, world.members.reduce(0) { $0 + $1.disk.records.count })
   }
 
-  // A coordinator that goes.
+  // A coordinator that crashes.
 
   private struct Absence {
-    static let duration = 2 * Ticks.second
-
     /// How long each participant's row was locked.
-    var lockedFor: [Tick] = [0, 0]
+    var lockedFor: [Tick]
     /// What the client of another transaction was told meanwhile.
     var otherAnswer: Answer?
   }
 
-  /// The coordinator loses power when its decision has reached one participant and not the other,
-  /// and is back after two seconds.
+  /// The coordinator crashes when its decision has reached every participant but n2.
   private func absence(_ termination: CommitNode.TerminationProtocol) -> Absence {
     var world = world(termination)
-    var absence = Absence()
-    let transaction = world.ask(Self.first, for: .write(key: 0, value: 0))
-    var (other, starts) = (-1, [Tick?](repeating: nil, count: Self.participantCount))
+    var absence = Absence(lockedFor: Array(repeating: 0, count: participantCount))
+    let transaction = world.ask(first, for: .write(key: 0, value: 0))
+    var (other, starts) = (-1, [Tick?](repeating: nil, count: participantCount))
     var isDecided = false
-    while let happening = world.next(until: 5 * Ticks.second) {
+    while let happening = world.next(until: settings[downtime] + 3 * Ticks.second) {
       switch happening {
-      case .step(Self.first) where !isDecided:
-        isDecided = world.members[Self.first].node.outcomes[transaction] != nil
+      case .step(first) where !isDecided:
+        isDecided = world.members[first].node.outcomes[transaction] != nil
         guard isDecided else { break }
-        world.apply(.cut(from: Self.first, to: 1))
+        world.apply(.cut(from: first, to: 1))
         world.wake(at: world.now + 2 * Self.latency, with: 0)
-        world.wake(at: world.now + 2 * Self.latency + Absence.duration, with: 1)
+        world.wake(at: world.now + 2 * Self.latency + settings[downtime], with: 1)
       case .wake(0):
-        world.stop(Self.first)
-        other = world.ask(Self.second, for: .write(key: 0, value: 0))
+        world.stop(first)
+        other = world.ask(second, for: .write(key: 0, value: 0))
       case .wake:
         world.apply(.heal)
-        world.start(Self.first)
+        world.start(first)
       default: break
       }
-      for node in 0..<Self.participantCount {
+      for node in 0..<participantCount {
         let isLocked = world.members[node].node.lockHolder?.transaction == transaction
         if isLocked, starts[node] == nil { starts[node] = world.now }
         if !isLocked, let start = starts[node], absence.lockedFor[node] == 0 {
@@ -105,11 +110,11 @@ private struct CommitExperiment {
       for node in world.members.indices {
         world.members[node].disk.latency = .uniform(0, 3 * Ticks.millisecond)
       }
-      for coordinator in [Self.first, Self.second] {
-        let refusing = random.below(4) == 0 ? 1 + random.below(Self.participantCount) : 0
+      for coordinator in [first, second] {
+        let refusing = random.below(4) == 0 ? 1 + random.below(participantCount) : 0
         _ = world.ask(coordinator, for: .write(key: 0, value: refusing))
       }
-      // One node goes down and comes back, one link breaks and is mended.
+      // One node crashes and restarts, and one link fails and heals.
       let node = random.below(world.nodeCount)
       let link = (random.below(world.nodeCount), random.below(world.nodeCount))
       let start = (1 + random.below(120)) * Ticks.millisecond
@@ -141,73 +146,97 @@ private struct CommitExperiment {
       latency: .constant(Self.latency), seed: settings.seed)
     world.start()
     _ = world.ask(0, for: .write(key: 0, value: 1))
-    var (first, last): (Tick?, Tick) = (nil, 0)
+    var (start, last): (Tick?, Tick) = (nil, 0)
     while world.next(until: Ticks.second) != nil {
       guard world.members.contains(where: \.node.isBooked) else {
-        if first != nil, last == 0 { last = world.now }
+        if start != nil, last == 0 { last = world.now }
         continue
       }
-      first = first ?? world.now
+      start = start ?? world.now
     }
     return (
-      world.messageCount, last - (first ?? last), world.members.count(where: \.node.isBooked)
+      world.messageCount, last - (start ?? last), world.members.count(where: \.node.isBooked)
     )
   }
 
-  // All of it.
+  // The report.
 
-  func report() -> DemonstrationReport {
+  private func frames(_ title: String, _ termination: CommitNode.TerminationProtocol)
+    -> [Playback.Frame]
+  {
+    var world = world(termination)
+    var recorder = Recorder(title, &world) { [participantCount] node in
+      let role = node.id < participantCount ? "participant" : "coordinator"
+      if node.lockHolder != nil { return "\(role), \("prepared, row locked", .warning)" }
+      return node.outcomes.isEmpty ? "\(role)" : "\(role), \("committed", .good)"
+    }
+    recorder.ask(first, for: .write(key: 0, value: 0), label: "COMMIT", in: &world)
+    recorder.run(&world, until: Ticks.second) { !$0.members[first].node.outcomes.isEmpty }
+    recorder.apply(.cut(from: first, to: 1), to: &world)
+    recorder.run(&world, until: world.now + 2 * Self.latency)
+    recorder.apply(.stop(first), to: &world)
+    recorder.run(&world, until: world.now + settings[downtime])
+    recorder.apply(.heal, to: &world)
+    recorder.apply(.start(first), to: &world)
+    recorder.run(&world, until: world.now + Ticks.second)
+    return recorder.recording.frames(limit: 25)
+  }
+
+  private func costVerdicts() -> [Verdict] {
     let (commit, abort) = (price(refusing: 0), price(refusing: 2))
-    let (waiting, asking) = (absence(.blocking), absence(.cooperative))
+    let n = participantCount
+    return [
+      Verdict("messages per commit, 4n", commit.messageCount, expected: 4 * n),
+      Verdict("forced log writes, 2n + 1", commit.recordCount, expected: 2 * n + 1),
+      Verdict("messages if one votes no, 4n - 2", abort.messageCount, expected: 4 * n - 2),
+    ]
+  }
+
+  private func safetyVerdicts() -> [Verdict] {
     let count = settings.count(2000, quick: 300)
     let right = brokenCounts(.cooperative, runCount: count)
-    let alone = brokenCounts(.heuristicAbort, runCount: count)
-    let saga = saga()
+    let heuristic = brokenCounts(.heuristicAbort, runCount: count)
     let modelSize = settings.isQuick ? 3 : 5
     let model = CommitModel(participantCount: modelSize).explore()
-    let rows = [("waits for the coordinator", waiting), ("asks the other one", asking)].map {
-      FigureTable.Row([$0] + $1.lockedFor.map { Ticks.text($0) })
+    return [
+      Verdict("atomic in \(count) faulty runs", holds: right.halves == 0),
+      Verdict("every lock is released", holds: right.stuck == 0),
+      Verdict("atomic with heuristic aborts", holds: heuristic.halves == 0, expected: false),
+      Verdict(
+        "states of \(modelSize) participants", model.stateCount,
+        expected: modelSize == 3 ? 288 : 8832
+      ).from(.model),
+      Verdict("atomic in every state", holds: model.isAtomic).from(.model),
+    ]
+  }
+
+  func report() -> DemonstrationReport {
+    let (waiting, asking) = (absence(.blocking), absence(.cooperative))
+    let saga = saga()
+    let names = ["waits for the coordinator", "asks the other participants"]
+    let rows = zip(names, [waiting, asking]).map { name, run in
+      [FigureText(name)] + run.lockedFor.prefix(2).map { FigureText(Ticks.text($0)) }
     }
-    let absence = Double(Absence.duration) / Double(Ticks.second)
-    let blocked = Double(waiting.lockedFor[1]) / Double(Ticks.second)
+    let second = Double(Ticks.second)
+    let others = [
+      Verdict(
+        "n2 blocks for the downtime", Double(waiting.lockedFor[1]) / second,
+        expected: Double(settings[downtime]) / second, within: 0.25, unit: " s"),
+      Verdict(
+        "another transaction can commit", holds: waiting.otherAnswer == .done, expected: false),
+      Verdict("saga: messages, 3 steps, 2 undone", saga.messageCount, expected: 10),
+      Verdict("saga: bookings left behind", saga.leftCount, expected: 0),
+      Verdict("saga: isolation", holds: saga.visibleFor == 0, expected: false),
+    ]
     return DemonstrationReport(
-      "Two nodes have a row each, and a third one sees a transaction over both through. It loses "
-        + "power when only the first of them has heard that it is committed.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("who has said yes and hears nothing"),
-              .init("n1 locked for", alignsRight: true), .init("n2 locked for", alignsRight: true),
-            ], rows: rows))
-      ],
-      verdicts: [
-        Verdict("messages of a commit, 4n", commit.messageCount, expected: 8),
-        Verdict("records that it has to wait for, 2n + 1", commit.recordCount, expected: 5),
-        Verdict("messages if one says no", abort.messageCount, expected: 6),
-        Verdict(
-          "the row is locked until the coordinator is back", blocked, expected: absence,
-          within: 0.25, unit: " s"),
-        Verdict(
-          "another transaction on that row gets through", holds: waiting.otherAnswer == .done,
-          expected: false),
-        Verdict("all or nothing, \(count) runs with restarts", holds: right.halves == 0),
-        Verdict("no row stays locked", holds: right.stuck == 0),
-        Verdict(
-          "all or nothing, if whoever hears nothing aborts", holds: alone.halves == 0,
-          expected: false),
-        Verdict(
-          "states that \(modelSize) participants can come to", model.stateCount,
-          expected: modelSize == 3 ? 288 : 8832),
-        Verdict("all or nothing in each of them", holds: model.isAtomic),
-        Verdict("a saga instead, of 3 steps and 2 back: messages", saga.messageCount, expected: 10),
-        Verdict(
-          "nobody sees what it takes back", holds: saga.visibleFor == 0 && saga.leftCount == 0,
-          expected: false),
-      ],
-      conclusion: "who has said yes has to wait: its row was locked for "
-        + "\(Ticks.text(waiting.lockedFor[1])), and for \(Ticks.text(asking.lockedFor[1])) where "
-        + "it could ask the other one; a saga locks nothing, and others saw its bookings for "
-        + "\(Ticks.text(saga.visibleFor)) before they were taken back")
+      "A transaction updates one row on each of \(participantCount) participants. Its coordinator "
+        + "crashes after it decides to commit, before n2 learns the decision.",
+      figures: [.results(["an in-doubt participant", "n1 locked for", "n2 locked for"], rows)],
+      verdicts: costVerdicts() + safetyVerdicts() + others,
+      conclusion: "a participant that voted yes must wait: its row was locked for "
+        + "\(Ticks.text(waiting.lockedFor[1])), or \(Ticks.text(asking.lockedFor[1])) if it could "
+        + "ask the others; a saga takes no locks, but its bookings were visible for "
+        + "\(Ticks.text(saga.visibleFor)) before they were compensated",
+      frames: frames("n2 " + names[0], .blocking) + frames("n2 " + names[1], .cooperative))
   }
 }

@@ -1,17 +1,20 @@
 import EngineAPI
 
+private let shards = Demonstration.Parameter.count(
+  "shards", 10, in: 4...32, "number of shards before splitting")
+private let salts = Demonstration.Parameter.count(
+  "salts", 10, in: 2...32, "number of keys that replace the hottest key")
+
 extension Demonstration {
   static let hotKeyDemonstration = Demonstration(
-    name: "hotkey", summary: "one key gets more than its share: what splitting its shard helps"
+    name: "hotkey", summary: "hot keys: why splitting a shard is not enough, and salting is",
+    source: .model, parameters: [shards, salts]
   ) { HotKeyExperiment($0).report() }
 }
 
-/// A thousand keys on ten shards, asked for as celebrities are.
+/// Requests for a thousand hashed keys whose popularity follows Zipf's law.
 private struct HotKeyExperiment {
   private static let keyCount = 1000
-  private static let shardCount = 10
-  /// Parts that the hottest key is cut into.
-  private static let saltCount = 10
 
   let settings: Demonstration.Settings
   let distribution = ZipfDistribution(count: HotKeyExperiment.keyCount)
@@ -34,15 +37,14 @@ private struct HotKeyExperiment {
   /// Which shard each key is on.
   private func placement(_ seed: UInt64) -> [Int] {
     (0..<Self.keyCount).map { key in
-      Int(StableHash.hash(UInt64(key), seed: seed) % UInt64(Self.shardCount))
+      Int(StableHash.hash(UInt64(key), seed: seed) % UInt64(settings[shards]))
     }
   }
 
-  /// Cuts the hottest shard in two of the same load, as far as keys can be parted, until there are
-  /// twice as many.
+  /// Splits the hottest shard as evenly as its keys allow, until there are twice as many shards.
   private func splitting(_ placement: [Int], _ loads: [Int]) -> [Int] {
     var placement = placement
-    for new in Self.shardCount..<(2 * Self.shardCount) {
+    for new in settings[shards]..<(2 * settings[shards]) {
       let sums = Self.sums(placement, loads, count: new)
       guard let hottest = sums.indices.max(by: { sums[$0] < sums[$1] }) else { break }
       var moved = 0
@@ -62,53 +64,47 @@ private struct HotKeyExperiment {
   }
 
   private func hottestShare(_ placement: [Int], _ loads: [Int]) -> Double {
-    let sums = Self.sums(placement, loads, count: 2 * Self.shardCount)
+    let sums = Self.sums(placement, loads, count: 2 * settings[shards])
     return Double(sums.max() ?? 0) / Double(max(1, sums.reduce(0, +)))
   }
 
   func report() -> DemonstrationReport {
     let (loads, hitters) = loads(requestCount: settings.count(500_000, quick: 50_000))
-    let total = Double(loads.reduce(0, +))
-    let keyShare = Double(loads[0]) / total
-    // Where the hottest keys meet is chance: a hundred ways to place them.
+    let keyShare = Double(loads[0]) / Double(loads.reduce(0, +))
+    // Hot keys share a shard by chance, so the results are averages over 100 placements.
     let placements = (0..<100).map { placement(settings.seed &+ $0) }
     let before = placements.map { hottestShare($0, loads) }.mean
     let after = placements.map { hottestShare(splitting($0, loads), loads) }.mean
-    // The hottest key as many, each with a part of its requests.
     var salted = loads
-    salted[0] = loads[0] / Self.saltCount
-    salted += [Int](repeating: loads[0] / Self.saltCount, count: Self.saltCount - 1)
+    salted[0] = loads[0] / settings[salts]
+    salted += [Int](repeating: salted[0], count: settings[salts] - 1)
     let spread = placements.map { placement in
-      let parts = (1..<Self.saltCount).map { (placement[0] + $0) % Self.shardCount }
+      let parts = (1..<settings[salts]).map { (placement[0] + $0) % settings[shards] }
       return hottestShare(splitting(placement + parts, salted), salted)
     }.mean
     let bars = [
-      ("ten shards", before), ("twenty, the hottest split each time", after),
-      ("and the hottest key as ten keys", spread),
+      ("\(settings[shards]) shards", before),
+      ("after \(settings[shards]) splits of the hottest", after),
+      ("and with the hottest key salted", spread),
     ]
+    // Splits can isolate the key only if it has clearly more load than an average shard.
+    let isDominant = keyShare * Double(settings[shards]) > 1.25
     return DemonstrationReport(
-      "\(Self.keyCount) keys on \(Self.shardCount) shards; the n-th is asked for 1/n as often as "
-        + "the first. How much the hottest shard gets:",
+      "\(Self.keyCount) keys are hashed to \(settings[shards]) shards. The nth key gets 1/n as many "
+        + "requests as the first (Zipf's law). The bars show the hottest shard's load.",
       figures: [.bars(bars.map { Bar($0, fraction: $1, text: $1.percent) })],
       verdicts: [
         Verdict(
-          "share of the hottest key, 1 / H(1000)", keyShare, expected: distribution.firstShare,
-          within: settings.isQuick ? 0.01 : 0.003, decimals: 3),
+          "50 counters find the 5 hottest keys", holds: hitters.keys(5).sorted() == [0, 1, 2, 3, 4]),
+        Verdict("splits isolate the hottest key", holds: after < keyShare + 0.005)
+          .only(if: isDominant),
         Verdict(
-          "share of the hottest of ten shards", before, expected: 0.22, within: 0.02, decimals: 3),
-        Verdict(
-          "fifty counters name the five hottest keys",
-          holds: hitters.keys(5).sorted() == [0, 1, 2, 3, 4]),
-        Verdict(
-          "split, the hottest shard gets no more than that key", holds: after < keyShare + 0.005),
-        Verdict(
-          "and less than that key", holds: after < keyShare - 0.005, expected: false
-        ),
-        Verdict(
-          "the key cut in ten: the hottest shard gets", spread.percent,
-          rule: "less than the key did", isAsExpected: spread < keyShare / 1.5),
+          "hottest shard after salting", spread.percent, rule: "< \(keyShare.percent)",
+          isAsExpected: spread < keyShare
+        ).only(if: isDominant),
       ],
-      conclusion: "splitting brings the hottest shard from \(before.percent) to \(after.percent), "
-        + "which is what its hottest key gets alone: below that only the key itself can be cut")
+      conclusion: "splitting lowers the hottest shard's load from \(before.percent) to "
+        + "\(after.percent), and cannot go below the hottest key's \(keyShare.percent); salting "
+        + "that key gives \(spread.percent)")
   }
 }

@@ -2,21 +2,20 @@ import EngineAPI
 
 extension Demonstration {
   static let isolationDemonstration = Demonstration(
-    name: "isolation", summary: "ten ways in which transactions get in each other's way, by level",
-    family: "sql"
+    name: "isolation", summary: "isolation levels: which of ten anomalies each level prevents",
+    family: "sql", source: .engine
   ) { settings in
     guard let family = settings.family else {
       return DemonstrationReport(
-        "Transactions of a sql database that take turns, at each level of isolation.", figures: [],
-        verdicts: [Verdict("databases to show it with", 0, expected: 1)],
-        conclusion: "there is no database here: `loupe demo isolation` has one")
+        "Interleaved transactions run at each isolation level.", figures: [],
+        verdicts: [Verdict("available sql engines", 0, expected: 1)],
+        conclusion: "this demo needs the sql engine; run `loupe demo isolation`")
     }
     return IsolationExperiment(family: family, seed: settings.seed).report()
   }
 }
 
-/// Every interleaving at every level; whether its anomaly is there is for the checker of cycles to
-/// say.
+/// Runs every interleaving at every level. The cycle checker decides whether its anomaly occurred.
 private struct IsolationExperiment {
   /// A level, and which anomalies PostgreSQL's prevents, in the order of ``Interleaving/all``.
   private struct Level {
@@ -61,26 +60,27 @@ private struct IsolationExperiment {
     }
     let skewCount = marks.count { Array($0)[8] != "✓" }
     return DemonstrationReport(
-      "Transactions take turns so that one of them could see or do what it should not. ✓ where the "
-        + "level prevents it.",
-      figures: [table(marks)] + (failure.map { [.text("gone wrong: \($0)")] } ?? []),
+      "Each row interleaves transactions to provoke one anomaly. ✓ means that the level prevents "
+        + "it. The expected results are PostgreSQL's.",
+      figures: [table(marks)] + (failure.map { [.text("error: \($0)")] } ?? []),
       verdicts: zip(Self.levels, marks).map { level, marks in
         Verdict(
           "\(level.name) (\(level.shortName))", marks, rule: level.prevented,
           isAsExpected: marks == level.prevented)
       },
-      conclusion: "two doctors who each see the other on call can both go home at \(skewCount) of "
-        + "the \(marks.count) levels")
+      conclusion: "write skew is possible at \(skewCount) of the \(marks.count) isolation levels")
   }
 
   private func table(_ marks: [String]) -> Figure {
     let rows = Interleaving.all.enumerated().map { place, interleaving in
-      FigureTable.Row(
-        [interleaving.name, interleaving.summary] + marks.map { String(Array($0)[place]) })
+      let cells = marks.map { String(Array($0)[place]) }.map {
+        FigureText($0, $0 == "✓" ? .good : .bad)
+      }
+      return FigureTable.Row(styled: ["\(interleaving.name)", "\(interleaving.summary)"] + cells)
     }
     return .table(
       FigureTable(
-        [.init(""), .init("what could happen")] + Self.levels.map { .init($0.shortName) },
+        [.init(""), .init("anomaly")] + Self.levels.map { .init($0.shortName) },
         rows: rows))
   }
 }

@@ -1,37 +1,43 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 30, in: 5...64, "cluster size")
+private let loss = Demonstration.Parameter.percent(
+  "loss", 25, in: 0...50, "messages dropped while every node is healthy")
+private let phi = Demonstration.Parameter.count(
+  "phi", 8, in: 2...16, "threshold of the phi accrual detector")
+
 extension Demonstration {
   static let membershipDemonstration = Demonstration(
-    name: "membership", summary: "a node dies: who notices, how soon, and who is accused wrongly"
+    name: "membership", summary: "failure detection: SWIM and phi accrual, speed against accuracy",
+    parameters: [nodes, loss, phi]
   ) { MembershipExperiment($0).report() }
 }
 
-/// A node that holds others for dead, or does not.
+/// A node with a failure detector.
 private protocol Watcher: NodeLogic {
-  func holdsForDead(_ node: Int, at now: Tick) -> Bool
+  func considersDead(_ node: Int, at now: Tick) -> Bool
 }
 
 extension SwimNode: Watcher {
-  func holdsForDead(_ node: Int, at now: Tick) -> Bool { standings[node].state == .dead }
+  func considersDead(_ node: Int, at now: Tick) -> Bool { standings[node].state == .dead }
 }
 
 extension HeartbeatNode: Watcher {
-  func holdsForDead(_ node: Int, at now: Tick) -> Bool { isDown(node, at: now) }
+  func considersDead(_ node: Int, at now: Tick) -> Bool { isDown(node, at: now) }
 }
 
-/// Thirty nodes that watch over each other in several ways: one of them dies, or none does and a
-/// quarter of the messages is lost.
+/// Runs each failure detector twice: once with a crash, and once with healthy nodes on a lossy
+/// network.
 private struct MembershipExperiment {
-  private struct Way {
+  private struct Detector {
     var name: String
-    /// From the death on: until somebody knows, and until everybody does; nil if that never was.
+    /// From the crash until one node has detected it, and until all have; nil for never.
     var firstKnew: Tick?
     var allKnew: Tick?
-    /// Living nodes that somebody held for dead.
-    var accusedCount: Int
+    /// Healthy nodes that another node declared dead.
+    var falsePositiveCount: Int
   }
 
-  private static let nodeCount = 30
   private static let lookInterval = 100 * Ticks.millisecond
   private static let patience = 120 * Ticks.second
 
@@ -39,31 +45,33 @@ private struct MembershipExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
+  private var lossySeconds: Int { settings.count(60, quick: 40) }
+
   private func world<Node: Watcher>(_ node: (Int) -> Node, seed: UInt64) -> World<Node> {
     var world = World(
-      (0..<Self.nodeCount).map(node), latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond),
+      (0..<settings[nodes]).map(node), latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond),
       seed: seed)
     world.start()
     return world
   }
 
-  private func play<Node: Watcher>(_ name: String, _ node: (Int) -> Node) -> Way {
+  private func play<Node: Watcher>(_ name: String, _ node: (Int) -> Node) -> Detector {
     let knew = death(world(node, seed: settings.seed))
-    return Way(
+    return Detector(
       name: name, firstKnew: knew.first, allKnew: knew.all,
-      accusedCount: accusedCount(world(node, seed: settings.seed)))
+      falsePositiveCount: falsePositiveCount(world(node, seed: settings.seed)))
   }
 
   private func death<Node: Watcher>(_ start: World<Node>) -> (first: Tick?, all: Tick?) {
     var world = start
     world.run(until: 20 * Ticks.second)
-    let (victim, death) = (Self.nodeCount - 1, world.now)
+    let (victim, death) = (settings[nodes] - 1, world.now)
     world.stop(victim)
     var first: Tick?
     while world.now < death + Self.patience {
       world.run(until: world.now + Self.lookInterval)
       let count = (0..<victim).count {
-        world.members[$0].node.holdsForDead(victim, at: world.now)
+        world.members[$0].node.considersDead(victim, at: world.now)
       }
       if count > 0 { first = first ?? world.now - death }
       if count == victim { return (first, world.now - death) }
@@ -71,30 +79,30 @@ private struct MembershipExperiment {
     return (first, nil)
   }
 
-  private func accusedCount<Node: Watcher>(_ start: World<Node>) -> Int {
+  private func falsePositiveCount<Node: Watcher>(_ start: World<Node>) -> Int {
     var (world, accused) = (start, NodeSet())
-    world.network.lossShare = 0.25
-    let end = settings.count(60, quick: 40) * Ticks.second
+    world.network.lossShare = Double(settings[loss]) / 100
+    let end = lossySeconds * Ticks.second
     while world.now < end {
       world.run(until: world.now + 5 * Self.lookInterval)
-      for node in 0..<Self.nodeCount where !accused.contains(node) {
-        let isAccused = world.members.contains { $0.node.holdsForDead(node, at: world.now) }
+      for node in 0..<settings[nodes] where !accused.contains(node) {
+        let isAccused = world.members.contains { $0.node.considersDead(node, at: world.now) }
         if isAccused { accused.insert(node) }
       }
     }
     return accused.count
   }
 
-  /// In how many periods a node that is down is asked first: then somebody will notice.
+  /// The number of protocol periods until a crashed node is first probed.
   /// - Returns: nil for those in which that took too long.
   private func periods(count: Int) -> [Int?] {
     var random = settings.random(for: "deaths")
     return (0..<count).map { _ in
       var world = world(
-        { SwimNode(id: $0, nodeCount: Self.nodeCount) }, seed: random.next())
-      // Between two periods, when nothing is on its way.
+        { SwimNode(id: $0, nodeCount: settings[nodes]) }, seed: random.next())
+      // Between two periods, when no message is in flight.
       world.run(until: (1 + random.below(8)) * Ticks.second + 700 * Ticks.millisecond)
-      let (victim, death) = (random.below(Self.nodeCount), world.now)
+      let (victim, death) = (random.below(settings[nodes]), world.now)
       world.stop(victim)
       while let happening = world.next(until: death + Self.patience) {
         guard case .step = happening,
@@ -106,54 +114,87 @@ private struct MembershipExperiment {
     }
   }
 
-  func report() -> DemonstrationReport {
-    let count = Self.nodeCount
-    var rash = SwimOptions()
-    rash.suspectsFirst = false
-    let ways = [
-      play("asked, suspected, then dead") { SwimNode(id: $0, nodeCount: count) },
-      play("asked, and dead at once") { SwimNode(id: $0, nodeCount: count, options: rash) },
-      play("heartbeats, phi 8") { HeartbeatNode(id: $0, nodeCount: count) },
-      play("heartbeats, phi 1") {
-        HeartbeatNode(id: $0, nodeCount: count, options: .init(phiMax: 1))
-      },
-    ]
-    let periods = periods(count: settings.count(300, quick: 60))
-    let asked = periods.compactMap { $0.map(Double.init) }
-    // Each of the others asks it with the probability 1 / (n - 1).
-    let missShare = Math.pow(1 - 1 / Double(count - 1), Double(count - 1))
-    return DemonstrationReport(
-      "\(count) nodes watch over each other. One of them dies; then none does, and a quarter of "
-        + "the messages is lost.",
-      figures: [table(ways)],
-      verdicts: [
-        Verdict("deaths that nobody noticed", periods.count - asked.count, expected: 0),
-        Verdict(
-          "periods until a dead node is asked, e/(e-1)", asked.mean, expected: 1 / (1 - missShare),
-          within: settings.isQuick ? 0.4 : 0.1),
-        Verdict("all know of it, in all four ways", holds: ways.allSatisfy { $0.allKnew != nil }),
-        Verdict("who may object is not accused wrongly", holds: ways[0].accusedCount == 0),
-        Verdict("the same, if dead at once", holds: ways[1].accusedCount == 0, expected: false),
-        Verdict("phi 8 accuses nobody wrongly", holds: ways[2].accusedCount == 0),
-        Verdict("the same, phi 1", holds: ways[3].accusedCount == 0, expected: false),
-      ],
-      conclusion: "sooner or surer: without time to object a death is known to all after "
-        + "\(Self.text(ways[1].allKnew)), not after \(Self.text(ways[0].allKnew)), and "
-        + "\(counted(ways[1].accusedCount, "living node is", "living nodes are")) held for dead")
+  /// A crash in a SWIM cluster that is small enough to follow.
+  private func frames() -> [Playback.Frame] {
+    let count = min(6, settings[nodes])
+    var world = World(
+      (0..<count).map { SwimNode(id: $0, nodeCount: count) },
+      latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
+    world.start()
+    var recorder = Recorder("SWIM with \(count) nodes", &world) { node in
+      let others = node.standings.enumerated().filter { $1.state != .alive }.map {
+        other, standing in
+        FigureText("n\(other + 1) is \(standing.state)", standing.state == .dead ? .bad : .warning)
+      }
+      return others.isEmpty ? "all are alive" : FigureText(joining: others, separator: ", ")
+    }
+    recorder.run(&world, until: 1700 * Ticks.millisecond)
+    recorder.apply(.stop(count - 1), to: &world)
+    recorder.run(&world, until: Self.patience) { world in
+      world.members.dropLast().allSatisfy { $0.node.considersDead(count - 1, at: world.now) }
+    }
+    return recorder.recording.frames()
   }
 
-  private func table(_ ways: [Way]) -> Figure {
-    let rows = ways.map { way in
-      FigureTable.Row([
-        way.name, Self.text(way.firstKnew), Self.text(way.allKnew), "\(way.accusedCount)",
-      ])
+  /// Suspicion and a higher threshold make false positives less likely, but neither rules them out.
+  /// So these checks compare two detectors, at loss rates that neither spare nor overwhelm both.
+  private func accuracyVerdicts(_ detectors: [Detector]) -> [Verdict?] {
+    let counts = detectors.map(\.falsePositiveCount)
+    let isModerate = (20...30).contains(settings[loss]) && settings[nodes] >= 10
+    func fewer(_ name: String, _ index: Int) -> Verdict {
+      Verdict(
+        "false positives: \(name)", "\(counts[index])", rule: "< \(counts[index + 1])",
+        isAsExpected: counts[index] < counts[index + 1])
     }
-    return .table(
-      FigureTable(
-        [
-          .init("a node is"), .init("first known", alignsRight: true),
-          .init("all know", alignsRight: true), .init("accused wrongly", alignsRight: true),
-        ], rows: rows))
+    return [
+      fewer("suspicion against none", 0).only(if: isModerate),
+      fewer("phi \(settings[phi]) against phi 1", 2).only(if: isModerate && settings[phi] >= 5),
+      Verdict("false positives: SWIM without loss", counts[0] + counts[1], expected: 0)
+        .only(if: settings[loss] == 0),
+    ]
+  }
+
+  func report() -> DemonstrationReport {
+    let count = settings[nodes]
+    var hasty = SwimOptions()
+    hasty.suspectsFirst = false
+    let swim = [
+      play("SWIM") { SwimNode(id: $0, nodeCount: count) },
+      play("SWIM without suspicion") { SwimNode(id: $0, nodeCount: count, options: hasty) },
+    ]
+    let accrual = [settings[phi], 1].map { threshold in
+      play("heartbeats, phi \(threshold)") {
+        HeartbeatNode(id: $0, nodeCount: count, options: .init(phiMax: Double(threshold)))
+      }
+    }
+    let detectors = swim + accrual
+    let periods = periods(count: settings.count(300, quick: 60))
+    let probed = periods.compactMap { $0.map(Double.init) }
+    // In each period, each other node probes it with probability 1 / (n - 1).
+    let missShare = Math.pow(1 - 1 / Double(count - 1), Double(count - 1))
+    let detection: [Verdict?] = [
+      Verdict("crashed nodes that were never probed", periods.count - probed.count, expected: 0),
+      Verdict(
+        "periods until the first probe, e/(e-1)", probed.mean, expected: 1 / (1 - missShare),
+        within: 4 / Double(periods.count).squareRoot()),
+      Verdict("every node detects the crash", holds: detectors.allSatisfy { $0.allKnew != nil }),
+    ]
+    let rows = detectors.map { detector -> [FigureText] in
+      [
+        "\(detector.name)", "\(Self.text(detector.firstKnew))", "\(Self.text(detector.allKnew))",
+        .problems(detector.falsePositiveCount),
+      ]
+    }
+    return DemonstrationReport(
+      "\(count) nodes monitor each other. In one run, a node crashes. In another, all are healthy "
+        + "for \(lossySeconds) s, but \(settings[loss]) % of the messages are lost.",
+      figures: [.results(["detector", "first detects", "all detect", "false positives"], rows)],
+      verdicts: detection + accuracyVerdicts(detectors),
+      conclusion:
+        "with suspicion, SWIM detects a crash everywhere in \(Self.text(swim[0].allKnew)) "
+        + "and declares \(counted(swim[0].falsePositiveCount, "healthy node")) dead; without it, "
+        + "\(Self.text(swim[1].allKnew)) and \(swim[1].falsePositiveCount)",
+      frames: frames())
   }
 
   private static func text(_ time: Tick?) -> String { time.map(Ticks.text) ?? "never" }

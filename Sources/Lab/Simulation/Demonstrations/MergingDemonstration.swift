@@ -1,41 +1,50 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 3, in: 2...5, "number of replicas")
+private let skew = Demonstration.Parameter.duration(
+  "skew", milliseconds: 10_000, in: 0...60_000, "how far the last writer's clock is behind")
+
 extension Demonstration {
   static let mergingDemonstration = Demonstration(
-    name: "multimaster", summary: "three nodes take writes apart from each other: what is left"
+    name: "multimaster", summary: "write conflicts: last write wins, version vectors and CRDTs",
+    parameters: [nodes, skew]
   ) { MergingExperiment($0).report() }
 }
 
-/// Each of three nodes, cut off from the others, takes a write to the same keys. Then they meet.
+/// Every node, isolated from the others, accepts a write to the same keys. Then the network heals.
 private struct MergingExperiment {
-  private static let nodeCount = 3
   private static let keyCount = 100
 
   let settings: Demonstration.Settings
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
+  private var nodeCount: Int { settings[nodes] }
+
   private struct Outcome {
     var world: World<RingNode>
-    /// Writes whose clients were told that they are done.
     var acknowledgedCount = 0
   }
 
-  /// - Parameter skew: of the second node's clock.
-  private func play(_ merging: Cell.Merging, skew: Tick = 0) -> Outcome {
+  private func world(_ merging: Cell.Merging) -> World<RingNode> {
     var options = RingOptions()
     (options.merging, options.readCount, options.writeCount) = (merging, 1, 1)
-    options.antiEntropyInterval = 200 * Ticks.millisecond
+    (options.replicaCount, options.antiEntropyInterval) = (nodeCount, 200 * Ticks.millisecond)
     var world = World(
-      (0..<Self.nodeCount).map {
-        RingNode(id: $0, nodeCount: Self.nodeCount, options: options)
-      }, latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
+      (0..<nodeCount).map { RingNode(id: $0, nodeCount: nodeCount, options: options) },
+      latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
     world.start()
-    world.apply(.skew(1, by: skew))
-    world.apply(.partition([[0], [1], [2]]))
+    return world
+  }
+
+  /// - Parameter lag: of the clock of the last node, which writes each key last.
+  private func play(_ merging: Cell.Merging, lag: Tick = 0) -> Outcome {
+    var world = world(merging)
+    world.apply(.skew(nodeCount - 1, by: -lag))
+    world.apply(.partition((0..<nodeCount).map { [$0] }))
     for key in 0..<Self.keyCount {
-      for node in 0..<Self.nodeCount {
-        let value = key * Self.nodeCount + node + 1
+      for node in 0..<nodeCount {
+        let value = key * nodeCount + node + 1
         _ = world.ask(
           node, for: merging == .counter ? .add(key: key, value: 1) : .write(key: key, value: value)
         )
@@ -60,46 +69,56 @@ private struct MergingExperiment {
     }
   }
 
+  private func frames(_ title: String, _ merging: Cell.Merging) -> [Playback.Frame] {
+    var world = world(merging)
+    var recorder = Recorder(title, &world) { $0.storeDescription }
+    recorder.apply(.partition((0..<nodeCount).map { [$0] }), to: &world)
+    for node in 0..<nodeCount {
+      recorder.run(&world, until: world.now + 40 * Ticks.millisecond)
+      let command: Command =
+        merging == .counter ? .add(key: 0, value: 1) : .write(key: 0, value: node + 1)
+      recorder.ask(node, for: command, client: "c\(node + 1)", in: &world)
+    }
+    recorder.run(&world, until: world.now + 40 * Ticks.millisecond)
+    recorder.apply(.heal, to: &world)
+    recorder.run(&world, until: 10 * Ticks.second) { RingSimulation.difference(in: $0) == nil }
+    return recorder.recording.frames(limit: 15)
+  }
+
   func report() -> DemonstrationReport {
-    let outcomes = [Cell.Merging.lastWriteWins, .siblings, .counter].map { play($0) }
+    let rules: [Cell.Merging] = [.lastWriteWins, .siblings, .counter]
+    let names = ["last write wins", "version vectors (siblings)", "counter (CRDT)"]
+    let outcomes = rules.map { play($0) }
     let acknowledged = outcomes.map(\.acknowledgedCount)
     let kept = outcomes.map { keptCount($0.world) }
     let lost = zip(acknowledged, kept).map { $0 - $1 }
-    let skewed = play(.lastWriteWins, skew: -10 * Ticks.second).world
-    let oldWins = (0..<Self.keyCount).count { key in
-      skewed.members[0].node.cell(of: key)?.answer == .value(key * Self.nodeCount + 2)
+    let skewed = play(.lastWriteWins, lag: settings[skew]).world
+    let winCount = (0..<Self.keyCount).count { key in
+      skewed.members[0].node.cell(of: key)?.answer == .value((key + 1) * nodeCount)
     }
-    let names = ["the last write wins", "versions that nobody merged stay", "a counter (CRDT)"]
-    let rows = names.indices.map { place in
-      FigureTable.Row([
-        names[place], "\(acknowledged[place])", "\(kept[place])", "\(lost[place])",
-      ])
+    let rows = names.indices.map { index -> [FigureText] in
+      ["\(names[index])", "\(acknowledged[index])", "\(kept[index])", .problems(lost[index])]
     }
     return DemonstrationReport(
-      "Three nodes are cut off from each other, and each takes a write to the same "
-        + "\(Self.keyCount) keys.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("what becomes of them"), .init("acknowledged", alignsRight: true),
-              .init("left", alignsRight: true), .init("lost", alignsRight: true),
-            ], rows: rows))
-      ],
+      "\(nodeCount) nodes are isolated from each other, and each accepts a write to the same "
+        + "\(Self.keyCount) keys, 1 ms after the previous node. Then the network heals.",
+      figures: [.results(["conflict resolution", "acknowledged", "kept", "lost"], rows)],
       verdicts: [
         Verdict(
-          "writes acknowledged in each of the three", acknowledged.min() ?? 0,
-          expected: Self.keyCount * Self.nodeCount),
+          "acknowledged writes in each run", acknowledged.min() ?? 0,
+          expected: Self.keyCount * nodeCount),
+        Verdict("last write wins: lost writes", lost[0], expected: Self.keyCount * (nodeCount - 1)),
+        Verdict("version vectors: lost writes", lost[1], expected: 0),
+        Verdict("counter: lost writes", lost[2], expected: 0),
         Verdict(
-          "last write wins: lost", lost[0], expected: Self.keyCount * (Self.nodeCount - 1)),
-        Verdict("version vectors: lost", lost[1], expected: 0),
-        Verdict("counters: lost", lost[2], expected: 0),
-        Verdict(
-          "all three nodes hold the same in the end",
+          "replicas converge",
           holds: outcomes.allSatisfy { RingSimulation.difference(in: $0.world) == nil }),
-        Verdict("writes of a node whose clock is 10 s behind that win", oldWins, expected: 0),
+        Verdict(
+          "latest writes that win, clock \(Ticks.text(settings[skew])) behind", winCount,
+          expected: settings[skew] <= Ticks.millisecond ? Self.keyCount : 0),
       ],
-      conclusion: "where the last write wins, \(lost[0]) of \(acknowledged[0]) acknowledged writes "
-        + "are gone and nobody is told; whoever keeps versions has to merge them")
+      conclusion: "last write wins silently loses \(lost[0]) of \(acknowledged[0]) acknowledged "
+        + "writes; version vectors keep them as siblings, which the application must merge",
+      frames: zip(names, rules).flatMap { frames($0, $1) })
   }
 }

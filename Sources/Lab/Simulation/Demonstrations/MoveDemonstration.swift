@@ -1,13 +1,18 @@
 import EngineAPI
 
+private let latency = Demonstration.Parameter.duration(
+  "latency", milliseconds: 5, in: 1...8, "one-way network latency")
+private let copying = Demonstration.Parameter.duration(
+  "copy", milliseconds: 100, in: 20...200, "time to transfer the snapshot")
+
 extension Demonstration {
   static let moveDemonstration = Demonstration(
-    name: "migrate", summary: "keys move to another shard while clients write, and power fails"
+    name: "migrate", summary: "live shard migration: copy, catch up, fence and cut over",
+    parameters: [latency, copying]
   ) { MoveExperiment($0).report() }
 }
 
-/// A move that nothing disturbs, the same with a crash behind each of its steps, and one whose
-/// programmer has forgotten to fence the old shard.
+/// A migration without faults, with a crash after each of its steps, and without fencing.
 private struct MoveExperiment {
   private struct Tally {
     var runCount = 0
@@ -33,55 +38,58 @@ private struct MoveExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  /// Power fails behind every step, at each of the nodes that have a part in the move.
+  private func simulation(seed: UInt64, fences: Bool = true, crash: MoveSimulation.Crash? = nil)
+    -> MoveSimulation
+  {
+    MoveSimulation(
+      seed: seed, fences: fences, crash: crash, latency: settings[latency],
+      copyingTime: settings[copying])
+  }
+
+  /// Crashes the source, the target and the directory in turn, after every step.
   private func crashes(_ steps: [Tick], stride: Int) -> Tally {
     var tally = Tally()
     for place in Swift.stride(from: 0, to: steps.count, by: stride) {
       for node in [MoveNode.source, MoveNode.target, MoveNode.directory] {
         let crash = MoveSimulation.Crash(node: node, time: steps[place] + 1)
-        tally.note(MoveSimulation(seed: settings.seed, crash: crash).run())
+        tally.note(simulation(seed: settings.seed, crash: crash).run())
       }
     }
     return tally
   }
 
   func report() -> DemonstrationReport {
-    let quiet = MoveSimulation(seed: settings.seed).run()
+    let quiet = simulation(seed: settings.seed).run()
     let crashed = crashes(quiet.steps, stride: settings.count(1, quick: 6))
-    var careless = Tally()
-    for seed in 0..<UInt64(settings.count(50, quick: 5)) {
-      careless.note(MoveSimulation(seed: settings.seed &+ seed, fences: false).run())
+    var unfenced = Tally()
+    for seed in 0..<UInt64(settings.count(50, quick: 15)) {
+      unfenced.note(simulation(seed: settings.seed &+ seed, fences: false).run())
     }
     let whole = Double(quiet.copying + quiet.pause)
-    let bars = [
-      ("staging: the copy, and what is written meanwhile", quiet.copying),
-      ("cut-over: the end of the log", quiet.pause),
-    ]
+    let phases = [("copy and catch up", quiet.copying), ("cutover, no shard serves", quiet.pause)]
+    let bars = phases.map { Bar($0, fraction: Double($1) / whole, text: Ticks.text($1)) }
+    let witness = unfenced.witness.map { [Figure.text("without fencing: \($0)")] } ?? []
     return DemonstrationReport(
-      "A shard gives its keys to another one. Four clients write and read all the time, and power "
-        + "fails behind each of the \(quiet.steps.count) steps at each of three nodes.",
-      figures: [
-        .bars(bars.map { Bar($0, fraction: Double($1) / whole, text: Ticks.text($1)) })
-      ] + (careless.witness.map { [.text("without a fence: \($0)")] } ?? []),
+      "A shard moves its keys to another while four clients read and write. The source, the "
+        + "target and the directory each crash after the migration's \(quiet.steps.count) steps.",
+      figures: [.stack([.bars(bars)] + witness)],
       verdicts: [
         Verdict(
-          "clients wait for two messages, ms", Ticks.inMilliseconds(quiet.pause),
-          expected: 2 * Ticks.inMilliseconds(MoveSimulation.latency), within: 0.01),
+          "cutover takes two message delays", Ticks.inMilliseconds(quiet.pause),
+          expected: 2 * Ticks.inMilliseconds(settings[latency]), within: 0.01, unit: " ms"),
+        Verdict("lost writes in \(crashed.runCount) crashes", crashed.lostCount, expected: 0),
+        Verdict("each key is linearizable", holds: crashed.unorderedCount == 0),
+        Verdict("one owner per epoch", holds: crashed.disputedCount == 0),
+        Verdict("the migration finishes after any crash", holds: crashed.openCount == 0),
         Verdict(
-          "nothing acknowledged is lost, \(crashed.runCount) crashes", crashed.lostCount,
-          expected: 0),
-        Verdict("linearizable, key by key", holds: crashed.unorderedCount == 0),
-        Verdict("one owner in each epoch", holds: crashed.disputedCount == 0),
-        Verdict("it comes to its end, whoever crashed", holds: crashed.openCount == 0),
-        Verdict(
-          "one owner in each epoch, without a fence", holds: careless.disputedCount == 0,
-          expected: false),
-        Verdict(
-          "linearizable, without a fence", holds: careless.unorderedCount == 0, expected: false),
+          "no fencing: one owner per epoch", holds: unfenced.disputedCount == 0, expected: false),
+        Verdict("no fencing: linearizable", holds: unfenced.unorderedCount == 0, expected: false),
       ],
-      conclusion: "the copy took \(Ticks.text(quiet.copying)), and clients waited "
-        + "\(Ticks.text(quiet.pause)) of it; without a fence the old shard went on in "
-        + "\(careless.disputedCount) of \(careless.runCount) moves, and \(careless.lostCount) "
-        + "acknowledged writes were lost")
+      conclusion: "the copy took \(Ticks.text(quiet.copying)) and the cutover "
+        + "\(Ticks.text(quiet.pause)); without fencing, the old shard kept accepting writes in "
+        + "\(unfenced.disputedCount) of \(unfenced.runCount) migrations and lost "
+        + counted(unfenced.lostCount, "acknowledged write"),
+      frames: simulation(seed: settings.seed).run(isRecorded: true).recording?
+        .frames(window: 100 * Ticks.millisecond) ?? [])
   }
 }

@@ -1,105 +1,139 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 5, in: 3...9, "cluster size")
+private let reads = Demonstration.Parameter.count(
+  "r", 1, in: 1...3, "responses that a leaderless read needs")
+private let writes = Demonstration.Parameter.count(
+  "w", 1, in: 1...3, "responses that a leaderless write needs")
+private let duration = Demonstration.Parameter.duration(
+  "duration", milliseconds: 10_000, in: 4000...20_000, "length of the partition")
+
 extension Demonstration {
   static let partitionDemonstration = Demonstration(
-    name: "cap", summary: "a network that falls apart: answer everybody, or answer rightly"
+    name: "cap", summary: "CAP: during a partition, choose consistency or availability",
+    parameters: [nodes, reads, writes, duration]
   ) { PartitionExperiment($0).report() }
 }
 
-/// Five nodes, the network cut between two and three of them for ten seconds, a client at each
-/// node; once with a log that a majority agrees on, once without a leader.
+/// Partitions a minority from a majority, with a client at each node: once under Raft, and once in
+/// a leaderless cluster with sloppy quorums.
 private struct PartitionExperiment {
   private static let cut = 2 * Ticks.second
-  private static let mended = 12 * Ticks.second
-  private static let sides = [[0, 1], [2, 3, 4]]
-
-  private struct Side {
-    var answered: [(succeeded: Int, all: Int)]
-    var history: ClientHistory
-  }
 
   let settings: Demonstration.Settings
-  private let workload: Workload
+  /// The minority and the majority.
+  private let sides: [[Int]]
+  private let healing: Tick
+  private let ringName: String
 
   init(_ settings: Demonstration.Settings) {
     self.settings = settings
-    var workload = Workload(clientCount: 5)
-    (workload.keyCount, workload.swapShare) = (20, 0)
-    workload.pause = .uniform(40 * Ticks.millisecond, 80 * Ticks.millisecond)
-    workload.patience = 600 * Ticks.millisecond
-    workload.operationCountMax = 2000
-    self.workload = workload
+    let minorityCount = (settings[nodes] - 1) / 2
+    sides = [Array(0..<minorityCount), Array(minorityCount..<settings[nodes])]
+    healing = Self.cut + settings[duration]
+    ringName = "R=\(settings[reads]) W=\(settings[writes])"
   }
 
-  private func play<Node: NodeLogic>(_ nodes: [Node]) -> SimulationRun<Node> {
+  private func play<Node: NodeLogic>(
+    _ node: (Int) -> Node, prepare: (inout SimulationRun<Node>) -> Void
+  ) -> SimulationRun<Node> {
+    var workload = Workload(clientCount: settings[nodes])
+    (workload.keyCount, workload.swapShare) = (20, 0)
+    workload.pause = .uniform(40 * Ticks.millisecond, 80 * Ticks.millisecond)
+    (workload.patience, workload.operationCountMax) = (600 * Ticks.millisecond, .max)
     let world = World(
-      nodes, latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
+      (0..<settings[nodes]).map(node), latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond),
+      seed: settings.seed)
     var trial = SimulationRun(
-      world, workload,
-      [.init(Self.cut, .partition(Self.sides)), .init(Self.mended, .heal)])
-    trial.lastCall = Self.mended + Ticks.second
+      world, workload, [.init(Self.cut, .partition(sides)), .init(healing, .heal)])
+    trial.lastCall = healing + Ticks.second
     trial.start(clientsAfter: Ticks.second)
-    _ = trial.run(until: Self.mended + 10 * Ticks.second)
+    prepare(&trial)
+    _ = trial.run(until: healing + 10 * Ticks.second)
     return trial
   }
 
-  /// What part of the requests each side answered, from a second behind the cut on: by then a new
-  /// leader is elected where one can be.
-  private func side(_ history: ClientHistory) -> Side {
-    let time = Self.cut + Ticks.second..<Self.mended
-    return Side(
-      answered: Self.sides.map { history.share(at: $0, calledIn: time) }, history: history)
+  private func raft(isRecorded: Bool) -> SimulationRun<RaftNode> {
+    play({ RaftNode(id: $0, voters: NodeSet(count: settings[nodes])) }) { trial in
+      if isRecorded { trial.record("Raft") { $0.roleDescription } }
+    }
+  }
+
+  private func ring(isRecorded: Bool) -> SimulationRun<RingNode> {
+    var options = RingOptions()
+    (options.readCount, options.writeCount) = (settings[reads], settings[writes])
+    (options.usesSloppyQuorum, options.antiEntropyInterval) = (true, 500 * Ticks.millisecond)
+    return play({ RingNode(id: $0, nodeCount: settings[nodes], options: options) }) { trial in
+      if isRecorded { trial.record("leaderless, \(ringName)") { $0.storeDescription } }
+    }
+  }
+
+  /// Each side's requests, from one second into the partition, when elections are over.
+  private func counts(_ history: ClientHistory) -> [(succeeded: Int, all: Int)] {
+    sides.map { history.share(at: $0, calledIn: Self.cut + Ticks.second..<healing) }
+  }
+
+  private func frames() -> [Playback.Frame] {
+    [raft(isRecorded: true).recording, ring(isRecorded: true).recording].flatMap {
+      $0?.frames(window: 2 * Ticks.second) ?? []
+    }
   }
 
   func report() -> DemonstrationReport {
-    let raft = play(
-      (0..<5).map { RaftNode(id: $0, voters: NodeSet(count: 5)) })
-    var options = RingOptions()
-    (options.readCount, options.writeCount, options.usesSloppyQuorum) = (1, 1, true)
-    options.antiEntropyInterval = 500 * Ticks.millisecond
-    let ring = play((0..<5).map { RingNode(id: $0, nodeCount: 5, options: options) })
-    let (strict, open) = (side(raft.history), side(ring.history))
-    let unordered = raft.history.unorderedRead
+    let (raft, ring) = (raft(isRecorded: false), ring(isRecorded: false))
+    let counts = counts(raft.history) + counts(ring.history)
+    let shares = counts.map { Double($0.succeeded) / Double(max(1, $0.all)) }
+    let cells = zip(counts, shares).map { count, share in
+      FigureText(
+        "\(count.succeeded) of \(count.all)", share > 0.95 ? .good : share > 0 ? .warning : .bad)
+    }
+    let names = sides.map { $0.map(World<RaftNode>.name).joined(separator: " ") }
+    let table = Figure.results(
+      ["successful requests", "Raft", "leaderless, \(ringName)"],
+      [
+        ["minority: \(names[0])", cells[0], cells[2]],
+        ["majority: \(names[1])", cells[1], cells[3]],
+      ]
+    )
     let stale = ring.history.staleRead
-    let shares = (strict.answered + open.answered).map { Double($0.succeeded) / Double($0.all) }
+    let (r, w) = (settings[reads], settings[writes])
+    // One side can write while the other can read.
+    let canDiverge = min(r, w) <= sides[0].count && max(r, w) <= sides[1].count
     return DemonstrationReport(
-      "Five nodes, each with a client. For ten seconds n1 n2 can't reach n3 n4 n5.",
-      figures: [table(strict, open)] + (stale.map { [.text("witness: \($0)")] } ?? []),
+      "Each of \(settings[nodes]) nodes has a client. For \(Ticks.text(settings[duration])), "
+        + "\(names[0]) cannot reach \(names[1]). Requests count from 1 s into the partition.",
+      figures: [.stack([table] + (stale.map { [.text("witness: \($0)")] } ?? []))],
       verdicts: [
-        Verdict("Raft: linearizable", holds: unordered == nil),
+        Verdict("Raft: linearizable", holds: raft.history.unorderedRead == nil),
         Verdict(
-          "Raft: answered by the two", shares[0].percent, rule: "0 %",
+          "Raft: minority availability", shares[0].percent, rule: "0 %",
           isAsExpected: shares[0] == 0),
         Verdict(
-          "Raft: answered by the three", shares[1].percent, rule: "> 95 %",
+          "Raft: majority availability", shares[1].percent, rule: "> 95 %",
           isAsExpected: shares[1] > 0.95),
-        Verdict("R=W=1: linearizable", holds: stale == nil, expected: false),
+        Verdict("\(ringName): linearizable", holds: stale == nil, expected: false)
+          .only(if: canDiverge),
+        ringAvailability("minority", shares[2], nodeCount: sides[0].count),
+        ringAvailability("majority", shares[3], nodeCount: sides[1].count),
         Verdict(
-          "R=W=1: answered by both sides", min(shares[2], shares[3]).percent, rule: "100 %",
-          isAsExpected: shares[2] == 1 && shares[3] == 1),
-        Verdict(
-          "R=W=1: all replicas equal afterwards",
-          holds: RingSimulation.difference(in: ring.world) == nil
-        ),
+          "\(ringName): replicas converge", holds: RingSimulation.difference(in: ring.world) == nil),
       ],
-      conclusion: "while the network is cut, either the smaller side refuses "
-        + "(\(shares[0].percent) answered), or somebody reads what is no longer true")
+      conclusion: "during the partition, Raft's minority served \(shares[0].percent) of its "
+        + "requests; with \(ringName) it served \(shares[2].percent), and clients saw "
+        + (stale == nil ? "no stale read" : "stale reads"),
+      frames: frames())
   }
 
-  private func table(_ strict: Side, _ open: Side) -> Figure {
-    func row(_ name: String, _ place: Int) -> FigureTable.Row {
-      .init(
-        [name]
-          + [strict, open].map { side in
-            let (succeeded, all) = side.answered[place]
-            return "\(succeeded) of \(all)"
-          })
-    }
-    return .table(
-      FigureTable(
-        [
-          .init("answered from 1 s behind the cut on"), .init("Raft", alignsRight: true),
-          .init("no leader, R=W=1", alignsRight: true),
-        ], rows: [row("n1 n2", 0), row("n3 n4 n5", 1)]))
+  /// With a sloppy quorum, any reachable node can stand in for a replica.
+  private func ringAvailability(_ side: String, _ share: Double, nodeCount: Int) -> Verdict {
+    let possibleCount = [settings[reads], settings[writes]].count { $0 <= nodeCount }
+    let (rule, holds) =
+      switch possibleCount {
+      case 0: ("0 %", share == 0)
+      case 1: ("some requests", share > 0 && share < 1)
+      default: ("100 %", share == 1)
+      }
+    return Verdict(
+      "\(ringName): \(side) availability", share.percent, rule: rule, isAsExpected: holds)
   }
 }

@@ -1,40 +1,43 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 2, in: 2...4, "number of participants")
+private let latency = Demonstration.Parameter.duration(
+  "latency", milliseconds: 5, in: 1...20, "one-way network latency")
+
 extension Demonstration {
   static let paxosCommitDemonstration = Demonstration(
-    name: "paxoscommit", summary: "who sees a transaction through dies, and nobody waits for it"
+    name: "paxoscommit", summary: "Paxos Commit: a transaction survives its coordinator's crash",
+    parameters: [nodes, latency]
   ) { PaxosCommitExperiment($0).report() }
 }
 
-/// The transaction of `2pc` once more, with votes that three acceptors keep.
+/// The transaction of the `2pc` demo, with votes that three acceptors store.
 private struct PaxosCommitExperiment {
-  private static let participantCount = 2
-  private static let latency = 5 * Ticks.millisecond
-  private static let nodeCount = participantCount + PaxosCommitNode.acceptorCount + 2
-  private static let leader = nodeCount - 2
-
   let settings: Demonstration.Settings
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
+  private var nodeCount: Int { settings[nodes] + PaxosCommitNode.acceptorCount + 2 }
+  private var leader: Int { nodeCount - 2 }
+
   private func world(_ latency: Latency, seed: UInt64) -> World<PaxosCommitNode> {
     var world = World(
-      (0..<Self.nodeCount).map {
-        PaxosCommitNode(id: $0, participantCount: Self.participantCount)
+      (0..<nodeCount).map {
+        PaxosCommitNode(id: $0, participantCount: settings[nodes])
       }, latency: latency, seed: seed)
     world.start()
     return world
   }
 
-  /// - Parameter dies: the leader, when all have voted and it has told nobody.
+  /// - Parameter dies: the leader, after the votes and before it sends the decision.
   /// - Returns: messages, and how long the rows were locked.
   private func play(dies: Bool) -> (messageCount: Int, locked: Tick, outcome: Bool?) {
-    var world = world(.constant(Self.latency), seed: settings.seed)
-    _ = world.ask(Self.leader, for: .nothing)
+    var world = world(.constant(settings[latency]), seed: settings.seed)
+    _ = world.ask(leader, for: .nothing)
     var (start, end): (Tick?, Tick?)
     while world.next(until: 5 * Ticks.second) != nil {
-      if dies, world.now >= 3 * Self.latency, world.members[Self.leader].state == .running {
-        world.stop(Self.leader)
+      if dies, world.now >= 3 * settings[latency], world.members[leader].state == .running {
+        world.stop(leader)
       }
       let isLocked = world.members.contains { $0.node.isPrepared }
       if isLocked, start == nil { start = world.now }
@@ -43,18 +46,18 @@ private struct PaxosCommitExperiment {
     return (world.messageCount, (end ?? world.now) - (start ?? 0), world.members[0].node.outcome)
   }
 
-  /// Any node loses power at any moment, and may stay away.
+  /// A random node crashes at a random time, and may stay down.
   /// - Returns: runs in which participants came to different ends, or to none.
   private func brokenCounts(count: Int) -> (halves: Int, stuck: Int) {
     var random = settings.random(for: "restarts")
     var (halves, stuck) = (0, 0)
     for _ in 0..<count {
       var world = world(.uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
-      _ = world.ask(Self.leader, for: .nothing)
-      let node = random.below(Self.nodeCount)
+      _ = world.ask(leader, for: .nothing)
+      let node = random.below(nodeCount)
       world.wake(at: (1 + random.below(120)) * Ticks.millisecond, with: 0)
-      // Participants come back: nobody else has their rows.
-      if node < Self.participantCount { world.wake(at: Ticks.second, with: 1) }
+      // Participants restart, because no other node has their rows.
+      if node < settings[nodes] { world.wake(at: Ticks.second, with: 1) }
       while let happening = world.next(until: 4 * Ticks.second) {
         if happening == .wake(0) { world.stop(node) }
         if happening == .wake(1) { world.start(node) }
@@ -66,37 +69,49 @@ private struct PaxosCommitExperiment {
     return (halves, stuck)
   }
 
+  private func frames() -> [Playback.Frame] {
+    var world = world(.constant(settings[latency]), seed: settings.seed)
+    var recorder = Recorder("the leader crashes", &world) { [leader] node in
+      let role =
+        node.id < node.participantCount ? "participant" : node.id < leader ? "acceptor" : "leader"
+      if node.isPrepared { return "\(role), \("prepared, row locked", .warning)" }
+      guard let outcome = node.outcome else { return "\(role)" }
+      return "\(role), \(outcome ? "committed" : "aborted", outcome ? .good : .bad)"
+    }
+    recorder.ask(leader, for: .nothing, label: "COMMIT", in: &world)
+    recorder.run(&world, until: 3 * settings[latency] - 1)
+    recorder.apply(.stop(leader), to: &world)
+    recorder.run(&world, until: 5 * Ticks.second)
+    return recorder.recording.frames()
+  }
+
   func report() -> DemonstrationReport {
     let (quiet, orphaned) = (play(dies: false), play(dies: true))
     let count = settings.count(2000, quick: 500)
     let broken = brokenCounts(count: count)
-    let (n, a) = (Self.participantCount, PaxosCommitNode.acceptorCount)
-    // Asked after their patience, by way of the other leader: six messages.
-    let expected = Ticks.inMilliseconds(PaxosCommitNode.timeout + 6 * Self.latency)
-    let rows = [("nobody dies", quiet), ("the leader dies for good", orphaned)].map { name, run in
-      FigureTable.Row([
-        name, Ticks.text(run.locked), run.outcome == true ? "committed" : "rolled back",
-      ])
+    let (n, a) = (settings[nodes], PaxosCommitNode.acceptorCount)
+    // After the participants' timeout, recovery through the second leader takes six messages.
+    let expected = Ticks.inMilliseconds(PaxosCommitNode.timeout + 6 * settings[latency])
+    let names = ["no crash", "the leader crashes for good"]
+    let rows = zip(names, [quiet, orphaned]).map { name, run -> [FigureText] in
+      ["\(name)", "\(Ticks.text(run.locked))", run.outcome == true ? "committed" : "rolled back"]
     }
     return DemonstrationReport(
-      "Two nodes have a row each. Three acceptors keep their votes, so who counts them can be "
-        + "replaced.",
-      figures: [
-        .table(
-          FigureTable(
-            [.init(""), .init("rows locked for", alignsRight: true), .init("it was")], rows: rows))
-      ],
+      "A transaction updates one row on each of \(n) participants. Three acceptors store their "
+        + "votes, so a second leader can replace the first as the coordinator.",
+      figures: [.results(["run", "rows locked for", "outcome"], rows)],
       verdicts: [
         Verdict("messages, 2n + a(n + 1)", quiet.messageCount, expected: 2 * n + a * (n + 1)),
         Verdict(
-          "the leader dies: rows are locked, ms", Ticks.inMilliseconds(orphaned.locked),
-          expected: expected, within: 1, decimals: 0),
-        Verdict("it is committed all the same", holds: orphaned.outcome == true),
-        Verdict("all or nothing, \(count) runs with a crash", holds: broken.halves == 0),
-        Verdict("no row stays locked", holds: broken.stuck == 0),
+          "leader crash: rows locked for", Ticks.inMilliseconds(orphaned.locked),
+          expected: expected, within: 1, decimals: 0, unit: " ms"),
+        Verdict("leader crash: the transaction commits", holds: orphaned.outcome == true),
+        Verdict("atomic in \(count) runs with a crash", holds: broken.halves == 0),
+        Verdict("every lock is released", holds: broken.stuck == 0),
       ],
-      conclusion: "with the leader gone for good the rows are free after "
-        + "\(Ticks.text(orphaned.locked)); two-phase commit keeps them until it is back, and needs "
-        + "\(4 * n) messages, not \(quiet.messageCount)")
+      conclusion: "the locks are released after \(Ticks.text(orphaned.locked)) although the leader "
+        + "never returns; two-phase commit would block, but it needs \(4 * n) messages instead of "
+        + "\(quiet.messageCount)",
+      frames: frames())
   }
 }

@@ -1,13 +1,18 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 3, in: 3...7, "number of acceptors")
+private let backOff = Demonstration.Parameter.duration(
+  "backoff", milliseconds: 40, in: 0...200, "longest random delay before a proposer retries")
+
 extension Demonstration {
   static let paxosDemonstration = Demonstration(
-    name: "paxos", summary: "two proposers duel, and still one value is chosen at most"
+    name: "paxos", summary: "Paxos: dueling proposers, and why at most one value is chosen",
+    parameters: [nodes, backOff]
   ) { PaxosExperiment($0).report() }
 }
 
-/// One value, chosen by three nodes: by one proposer, by two that interrupt each other, and by
-/// nodes that forget what they promised.
+/// Single-decree Paxos with one proposer, with two dueling proposers, and with acceptors that do
+/// not persist their promises.
 private struct PaxosExperiment {
   private static let latency = 5 * Ticks.millisecond
 
@@ -19,13 +24,14 @@ private struct PaxosExperiment {
     -> World<PaxosNode>
   {
     var world = World(
-      (0..<3).map { PaxosNode(id: $0, nodeCount: 3, options: options) }, latency: latency,
+      (0..<settings[nodes]).map { PaxosNode(id: $0, nodeCount: settings[nodes], options: options) },
+      latency: latency,
       seed: seed)
     world.start()
     return world
   }
 
-  /// Messages and round trips of a proposer that is alone.
+  /// Messages and round trips of a single proposer.
   private func alone() -> (messageCount: Int, roundTrips: Double) {
     var world = world(.init(), .constant(Self.latency), seed: settings.seed)
     _ = world.ask(0, for: .write(key: 0, value: 1))
@@ -58,10 +64,10 @@ private struct PaxosExperiment {
     for _ in 0..<count {
       var world = world(
         options, .uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
-      var agreement = PaxosAgreement(nodeCount: 3)
+      var agreement = PaxosAgreement(nodeCount: settings[nodes])
       for node in 0..<2 { _ = world.ask(node, for: .write(key: 0, value: node + 1)) }
       for number in 0..<8 {
-        world.wake(at: Ticks.millisecond * (1 + random.below(120)), with: number % 3)
+        world.wake(at: Ticks.millisecond * (1 + random.below(120)), with: number % settings[nodes])
       }
       while let happening = world.next(until: Ticks.second) {
         switch happening {
@@ -77,40 +83,49 @@ private struct PaxosExperiment {
     return brokenCount
   }
 
+  private func frames(_ title: String, backOffMax: Tick, duration: Tick) -> [Playback.Frame] {
+    let options = PaxosNode.Options(backOffMax: backOffMax, proposalDelay: 2 * Self.latency)
+    var world = world(options, .constant(Self.latency), seed: settings.seed)
+    var recorder = Recorder(title, &world) { node in
+      let accepted = node.accepted.map { ", accepted \($0.value) in ballot \($0.ballot)" }
+      return "promised ballot \(node.promised)\(accepted ?? "", .good)"
+    }
+    recorder.ask(0, for: .write(key: 0, value: 1), label: "propose 1", client: "c1", in: &world)
+    recorder.run(&world, until: 3 * Self.latency)
+    recorder.ask(1, for: .write(key: 0, value: 2), label: "propose 2", client: "c2", in: &world)
+    recorder.awaitResponses(in: &world, until: duration)
+    return recorder.recording.frames()
+  }
+
   func report() -> DemonstrationReport {
     let alone = alone()
-    let (stubborn, polite) = (duel(backOffMax: 0), duel(backOffMax: 40 * Ticks.millisecond))
+    let (eager, patient) = (duel(backOffMax: 0), duel(backOffMax: settings[backOff]))
     let count = settings.count(5000, quick: 1000)
     let (right, broken) = (
       brokenCount(forgets: false, count: count), brokenCount(forgets: true, count: count)
     )
+    let names = ["retry immediately", "back off for up to \(Ticks.text(settings[backOff]))"]
+    let rows = zip(names, [eager, patient]).map { name, duel -> [FigureText] in
+      ["\(name)", "\(duel.ballotCount)", duel.isOver ? "\("yes", .good)" : "\("no", .bad)"]
+    }
     return DemonstrationReport(
-      "Three nodes choose one value. Two of them propose, and nodes restart in the middle of it.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("two proposers, for one second"), .init("ballots", alignsRight: true),
-              .init("a value is chosen"),
-            ],
-            rows: [
-              .init([
-                "try again at once", "\(stubborn.ballotCount)", stubborn.isOver ? "yes" : "no",
-              ]),
-              .init([
-                "wait for a while first", "\(polite.ballotCount)", polite.isOver ? "yes" : "no",
-              ]),
-            ]))
-      ],
+      "\(settings[nodes]) nodes choose one value, and two of them propose. In the safety runs, "
+        + "nodes also restart at random.",
+      figures: [.results(["two proposers, for 1 s", "ballots", "value chosen"], rows)],
       verdicts: [
-        Verdict("messages of a proposer that is alone, 4n", alone.messageCount, expected: 12),
-        Verdict("its round trips", alone.roundTrips, expected: 2, within: 0, decimals: 0),
-        Verdict("a duel ends if both try again at once", holds: stubborn.isOver, expected: false),
-        Verdict("a duel ends if both wait a while", holds: polite.isOver),
-        Verdict("one value at most, \(count) runs", holds: right == 0),
-        Verdict("the same, if promises are forgotten", holds: broken == 0, expected: false),
+        Verdict("one proposer: messages, 4n", alone.messageCount, expected: 4 * settings[nodes]),
+        Verdict("one proposer: round trips", alone.roundTrips, expected: 2, within: 0, decimals: 0),
+        Verdict("immediate retries: the duel ends", holds: eager.isOver, expected: false),
+        Verdict("random backoff: the duel ends", holds: patient.isOver)
+          .only(if: settings[backOff] >= 8 * Self.latency),
+        Verdict("at most one value, \(count) runs", holds: right == 0),
+        // With more acceptors, several must forget at once, which is too rare to expect.
+        Verdict("at most one value, promises not on disk", holds: broken == 0, expected: false)
+          .only(if: settings[nodes] == 3),
       ],
-      conclusion: "a promise that is not on the disk is none: in \(broken) of \(count) runs two "
-        + "values were chosen")
+      conclusion: "acceptors must persist their promises: without that, two values were chosen in "
+        + "\(broken) of \(count) runs",
+      frames: frames("immediate retries", backOffMax: 0, duration: 20 * Self.latency)
+        + frames("random backoff", backOffMax: settings[backOff], duration: Ticks.second))
   }
 }

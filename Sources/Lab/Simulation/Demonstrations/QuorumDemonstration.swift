@@ -1,27 +1,37 @@
 import EngineAPI
 
+private let replicas = Demonstration.Parameter.count("n", 3, in: 2...5, "replicas of each key")
+private let reads = Demonstration.Parameter.count("r", 1, in: 1...5, "responses that a read needs")
+private let writes = Demonstration.Parameter.count(
+  "w", 1, in: 1...5, "acknowledgments that a write needs")
+
 extension Demonstration {
   static let quorumDemonstration = Demonstration(
-    name: "quorum", summary: "how many replicas answer: how often a read is stale, for R and W"
+    name: "quorum", summary: "quorums: how often a read is stale, for each R and W",
+    parameters: [replicas, reads, writes]
   ) { QuorumExperiment($0).report() }
+  .refusing { max($0[reads], $0[writes]) > $0[replicas] ? "r and w must not exceed n" : nil }
 }
 
-/// Three replicas of each key; how many are asked, and how long after a write it is read.
+/// Measures stale reads by quorum size, and by the time since the write.
 private struct QuorumExperiment {
-  /// Nobody but the coordinator: all three replicas of a key are other nodes.
-  private static let nodeCount = 4
-  private static let replicaCount = 3
-
   let settings: Demonstration.Settings
+  private let replicaCount: Int
+  /// The replicas and a coordinator that is not one of them.
+  private let nodeCount: Int
 
-  init(_ settings: Demonstration.Settings) { self.settings = settings }
+  init(_ settings: Demonstration.Settings) {
+    self.settings = settings
+    (replicaCount, nodeCount) = (settings[replicas], settings[replicas] + 1)
+  }
 
   private func world(_ options: RingOptions, _ latency: Latency) -> World<RingNode> {
     var options = options
+    options.replicaCount = replicaCount
     (options.usesHintedHandoff, options.usesReadRepair) = (false, false)
     var world = World(
-      (0..<Self.nodeCount).map {
-        RingNode(id: $0, nodeCount: Self.nodeCount, options: options)
+      (0..<nodeCount).map {
+        RingNode(id: $0, nodeCount: nodeCount, options: options)
       }, latency: latency, seed: settings.seed)
     world.start()
     return world
@@ -30,10 +40,10 @@ private struct QuorumExperiment {
   /// The node that holds no replica of a key.
   private func coordinator(of key: Int, _ world: World<RingNode>) -> Int {
     let preferences = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: key))
-    return preferences[Self.replicaCount]
+    return preferences[replicaCount]
   }
 
-  // Who is asked.
+  // Staleness by quorum size.
 
   /// Writes five versions to as many replicas as have to answer, and reads as many.
   /// - Returns: of how many reads the answer was so many versions old; the last: nothing was found.
@@ -59,16 +69,16 @@ private struct QuorumExperiment {
     return ages
   }
 
-  /// The share of pairs of a read set and a write set that don't meet.
-  private func missShare(_ readCount: Int, _ writeCount: Int) -> Double {
-    func choose(_ n: Int, _ k: Int) -> Double {
-      k > n ? 0 : (0..<k).reduce(1.0) { $0 * Double(n - $1) / Double($1 + 1) }
-    }
-    let all = Self.replicaCount
-    return choose(all - writeCount, readCount) / choose(all, readCount)
+  private static func choose(_ n: Int, _ k: Int) -> Double {
+    k > n ? 0 : (0..<k).reduce(1.0) { $0 * Double(n - $1) / Double($1 + 1) }
   }
 
-  // How long after a write.
+  /// The probability that a random read quorum and a random write quorum do not overlap.
+  private func missShare(_ readCount: Int, _ writeCount: Int) -> Double {
+    Self.choose(replicaCount - writeCount, readCount) / Self.choose(replicaCount, readCount)
+  }
+
+  // Staleness by the time since the write.
 
   private static let delays = [0, 10, 50]
 
@@ -120,9 +130,9 @@ private struct QuorumExperiment {
     return freshCounts.map { Double($0) / Double(count) }
   }
 
-  // Who is there.
+  // Availability.
 
-  /// Each replica is up nine times of ten: how often so many of them can answer.
+  /// The share of reads that succeed if each replica is up 90 % of the time.
   private func availability(readCount: Int, count: Int) -> Double {
     var options = RingOptions()
     (options.readCount, options.requestTimeout) = (readCount, 20 * Ticks.millisecond)
@@ -132,7 +142,7 @@ private struct QuorumExperiment {
     let node = coordinator(of: 0, world)
     var answeredCount = 0
     for _ in 0..<count {
-      for other in 0..<Self.nodeCount where other != node {
+      for other in 0..<nodeCount where other != node {
         if random.below(10) == 0 { world.stop(other) } else { world.start(other) }
       }
       _ = world.ask(node, for: .read(key: 0))
@@ -142,72 +152,104 @@ private struct QuorumExperiment {
     return Double(answeredCount) / Double(count)
   }
 
-  func report() -> DemonstrationReport {
-    let count = settings.count(20_000, quick: 1000)
-    let tolerance = settings.isQuick ? 0.05 : 0.01
-    let (sweep, oldest) = sweep(count: count / 4)
-    let ages = ages(readCount: 1, writeCount: 1, count: count).map { Double($0) / Double(count) }
-    let fresh = [(1, 1), (1, 2), (2, 1)].map {
-      freshShares(readCount: $0.0, writeCount: $0.1, count: count)
+  /// The probability that at least a majority is up, if each replica is up 90 % of the time.
+  private var predictedAvailability: Double {
+    (replicaCount / 2 + 1...replicaCount).reduce(0) { sum, upCount in
+      sum + Self.choose(replicaCount, upCount) * Math.pow(0.9, Double(upCount))
+        * Math.pow(0.1, Double(replicaCount - upCount))
     }
-    let disks = freshShares(readCount: 1, writeCount: 1, count: count, .hardDisks)
-    let two = availability(readCount: 2, count: count / 2)
-    let miss = missShare(1, 1)
-    return DemonstrationReport(
-      "Three replicas of each key. R of them answer a read, W have to have a write.",
-      figures: [sweep],
-      verdicts: [
-        Verdict("stale reads if R + W > 3", oldest, expected: 0),
-        Verdict("R=1 W=1: stale", 1 - ages[0], expected: miss, within: tolerance, decimals: 3),
-        Verdict(
-          "one of the last 3 versions", ages[0] + ages[1] + ages[2],
-          expected: 1 - miss * miss * miss,
-          within: tolerance, decimals: 3),
-      ] + timed(fresh, tolerance) + [
-        Verdict(
-          "hard disks, R=1 W=1: fresh at once", disks[0], expected: 0.436, within: tolerance,
-          decimals: 3),
-        Verdict(
-          "the same, 10 ms after", disks[1], expected: 0.925, within: tolerance, decimals: 3),
-        Verdict(
-          "2 of 3 answer, each up 9 of 10 times", two, expected: 0.972, within: tolerance,
-          decimals: 3),
-      ],
-      conclusion:
-        "R + W > N makes each read set meet each write set; with R = W = 1 "
-        + "\((1 - ages[0]).percent) "
-        + "of the reads are stale where nothing repairs, and \((1 - fresh[0][1]).percent) after "
-        + "10 ms where every write goes to all")
   }
 
-  private func timed(_ fresh: [[Double]], _ tolerance: Double) -> [Verdict] {
-    let expected = [[0.379, 0.624, 0.949], [0.691, 0.812, 0.974], [0.716, 0.895, 0.998]]
-    let names = ["R=1 W=1", "R=1 W=2", "R=2 W=1"]
-    return names.indices.flatMap { row in
-      Self.delays.indices.map { place in
-        Verdict(
-          "\(names[row]): fresh \(Self.delays[place]) ms after", fresh[row][place],
-          expected: expected[row][place], within: tolerance, decimals: 3)
+  /// Alternating writes and reads of one key.
+  private func frames() -> [Playback.Frame] {
+    var options = RingOptions()
+    (options.readCount, options.writeCount) = (settings[reads], settings[writes])
+    options.contactsOnlyQuorum = true
+    var world = world(options, .uniform(Ticks.millisecond, 5 * Ticks.millisecond))
+    let node = coordinator(of: 0, world)
+    let title = "R=\(settings[reads]) W=\(settings[writes]), coordinator n\(node + 1)"
+    var recorder = Recorder(title, &world) { $0.storeDescription }
+    for version in 1...4 {
+      for command in [Command.write(key: 0, value: version), .read(key: 0)] {
+        recorder.ask(node, for: command, client: command.isRead ? "reader" : "writer", in: &world)
+        recorder.run(&world, until: world.now + 12 * Ticks.millisecond)
       }
     }
+    return recorder.recording.frames()
   }
 
-  /// Stale reads for all R and W, and how many there were where the sets have to meet.
+  func report() -> DemonstrationReport {
+    let count = settings.count(20_000, quick: 1000)
+    // Four standard errors of a proportion.
+    let tolerance = 2 / Double(count).squareRoot()
+    let (r, w) = (settings[reads], settings[writes])
+    let name = "R=\(r) W=\(w)"
+    let (sweep, overlappingStaleCount) = sweep(count: count / 4)
+    let ages = ages(readCount: r, writeCount: w, count: count).map { Double($0) / Double(count) }
+    let fresh = freshShares(readCount: r, writeCount: w, count: count)
+    let disks = freshShares(readCount: r, writeCount: w, count: count, .hardDisks)
+    let rows = zip(["20 ms on average", "LinkedIn's hard disks"], [fresh, disks]).map {
+      [FigureText($0)] + $1.map { FigureText((1 - $0).percent, $0 == 1 ? .good : .warning) }
+    }
+    let miss = missShare(r, w)
+    let majority = replicaCount / 2 + 1
+    let shares: [(name: String, measured: Double, expected: Double)] = [
+      ("\(name): stale reads", 1 - ages[0], miss),
+      ("\(name): one of the last 3 versions", ages[0] + ages[1] + ages[2], 1 - miss * miss * miss),
+      (
+        "\(majority) of \(replicaCount) respond, each 90 % available",
+        availability(readCount: majority, count: count / 2), predictedAvailability
+      ),
+    ]
+    let verdicts = (shares + references(fresh, disks)).map {
+      Verdict($0.name, $0.measured, expected: $0.expected, within: tolerance, decimals: 3)
+    }
+    let overlap = Verdict(
+      "stale reads with R + W > \(replicaCount)", overlappingStaleCount, expected: 0)
+    return DemonstrationReport(
+      "Each key has \(replicaCount) replicas. In the first table, a write reaches only W random "
+        + "replicas and a read asks R. In the second, \(name), and writes reach all replicas after "
+        + "a delay.",
+      figures: [
+        sweep,
+        .results(["stale reads, by write delay"] + Self.delays.map { "after \($0) ms" }, rows),
+      ],
+      verdicts: [overlap] + verdicts,
+      conclusion: "R + W > N makes every read quorum overlap every write quorum; with \(name), "
+        + "\((1 - ages[0]).percent) of reads are stale if writes reach only W replicas, and "
+        + "\((1 - fresh[1]).percent) after 10 ms if they reach all",
+      frames: frames())
+  }
+
+  /// The shares of fresh reads for which the model of Bailis et al. gives a reference value.
+  private func references(_ fresh: [Double], _ disks: [Double])
+    -> [(name: String, measured: Double, expected: Double)]
+  {
+    let (expected, expectedOnDisks): ([Double], [Double]) =
+      switch (replicaCount, settings[reads], settings[writes]) {
+      case (let n, let r, let w) where r + w > n: ([1, 1, 1], [1, 1])
+      case (3, 1, 1): ([0.379, 0.624, 0.949], [0.436, 0.925])
+      case (3, 1, 2): ([0.691, 0.812, 0.974], [])
+      case (3, 2, 1): ([0.716, 0.895, 0.998], [])
+      default: ([], [])
+      }
+    return expected.indices.map { ("fresh after \(Self.delays[$0]) ms", fresh[$0], expected[$0]) }
+      + expectedOnDisks.indices.map {
+        ("hard disks: fresh after \(Self.delays[$0]) ms", disks[$0], expectedOnDisks[$0])
+      }
+  }
+
+  /// Stale reads for every R and W, and their number where the quorums overlap.
   private func sweep(count: Int) -> (Figure, staleCount: Int) {
     var staleCount = 0
-    let rows = (1...Self.replicaCount).map { readCount in
-      FigureTable.Row(
-        ["R=\(readCount)"]
-          + (1...Self.replicaCount).map { writeCount in
-            let ages = ages(readCount: readCount, writeCount: writeCount, count: count)
-            let stale = count - ages[0]
-            if readCount + writeCount > Self.replicaCount { staleCount += stale }
-            return (Double(stale) / Double(count)).percent
-          })
+    let rows = (1...replicaCount).map { readCount in
+      [FigureText("R=\(readCount)")]
+        + (1...replicaCount).map { writeCount in
+          let stale = count - ages(readCount: readCount, writeCount: writeCount, count: count)[0]
+          if readCount + writeCount > replicaCount { staleCount += stale }
+          return FigureText((Double(stale) / Double(count)).percent, stale == 0 ? .good : .bad)
+        }
     }
-    let headings = (1...Self.replicaCount).map {
-      FigureTable.Heading("W=\($0)", alignsRight: true)
-    }
-    return (.table(FigureTable([.init("stale reads")] + headings, rows: rows)), staleCount)
+    return (.results(["stale reads"] + (1...replicaCount).map { "W=\($0)" }, rows), staleCount)
   }
 }

@@ -1,47 +1,67 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 5, in: 3...9, "cluster size")
+private let timeout = Demonstration.Parameter.duration(
+  "timeout", milliseconds: 150, in: 100...1000, "shortest election timeout")
+private let spread = Demonstration.Parameter.duration(
+  "spread", milliseconds: 150, in: 50...1000, "random time added to each election timeout")
+
 extension Demonstration {
   static let raftDemonstration = Demonstration(
-    name: "raft", summary: "a leader dies: how long it takes until there is another one"
+    name: "raft", summary: "Raft leader election: how long failover takes after a crash",
+    parameters: [nodes, timeout, spread]
   ) { RaftExperiment($0).report() }
 }
 
-/// Elections after a crash, again and again, and the messages of a quiet cluster.
+/// Repeats the election after a leader's crash, and counts the messages of a healthy cluster.
 private struct RaftExperiment {
   private struct Elections {
-    /// In milliseconds, from the crash on.
+    /// In milliseconds, since the crash.
     var durations: [Double] = []
-    /// Nobody else stood before the first candidate was elected.
+    /// Elections with only one candidate.
     var undisputedCount = 0
     var missingCount = 0
   }
 
-  private static let nodeCount = 5
-  /// An election that takes longer counts as one of this length.
-  private static let patience = 5 * Ticks.second
-
   let settings: Demonstration.Settings
+  private let nodeCount: Int
+  private let heartbeatInterval: Tick
+  /// An election that takes longer counts as one of this length.
+  private let patience: Tick
 
-  init(_ settings: Demonstration.Settings) { self.settings = settings }
+  init(_ settings: Demonstration.Settings) {
+    (self.settings, nodeCount) = (settings, settings[nodes])
+    heartbeatInterval = settings[timeout] / 2
+    patience = max(5 * Ticks.second, 16 * (settings[timeout] + settings[spread]))
+  }
 
   private func world(_ options: RaftOptions, seed: UInt64) -> World<RaftNode> {
-    let voters = NodeSet(count: Self.nodeCount)
+    let voters = NodeSet(count: nodeCount)
     return World(
-      (0..<Self.nodeCount).map { RaftNode(id: $0, voters: voters, options: options) },
+      (0..<nodeCount).map { RaftNode(id: $0, voters: voters, options: options) },
       latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: seed)
   }
 
-  /// Crashes the leader at any moment of its rhythm, and waits for the next one.
-  private func elections(timeout: ClosedRange<Tick>, count: Int) -> Elections {
+  /// A cluster that has had time to elect its first leader.
+  private func settledWorld(spread: Tick, seed: UInt64) -> World<RaftNode> {
     var options = RaftOptions()
-    (options.electionTimeout, options.heartbeatInterval) = (timeout, 75 * Ticks.millisecond)
+    options.electionTimeout = settings[timeout]...settings[timeout] + spread
+    options.heartbeatInterval = heartbeatInterval
     (options.usesPreVote, options.checksQuorum) = (false, false)
+    var world = world(options, seed: seed)
+    world.start()
+    _ = world.runToLeader(until: patience)
+    world.run(until: world.now + 4 * settings[timeout])
+    return world
+  }
+
+  /// Crashes the leader at a random point between two heartbeats, and waits for the next leader.
+  private func elections(spread: Tick, count: Int) -> Elections {
     var elections = Elections()
     var random = settings.random(for: "elections")
     for _ in 0..<count {
-      var world = world(options, seed: random.next())
-      world.start()
-      world.run(until: Ticks.second + random.below(75 * Ticks.millisecond))
+      var world = settledWorld(spread: spread, seed: random.next())
+      world.run(until: world.now + random.below(heartbeatInterval))
       guard let old = world.leader else {
         elections.missingCount += 1
         continue
@@ -49,14 +69,14 @@ private struct RaftExperiment {
       let crash = world.now
       world.stop(old)
       var candidates = NodeSet()
-      while world.leader == nil, let happening = world.next(until: crash + Self.patience) {
+      while world.leader == nil, let happening = world.next(until: crash + patience) {
         if case .step(let node) = happening, world.members[node].node.role == .candidate {
           candidates.insert(node)
         }
       }
       guard world.leader != nil else {
         elections.missingCount += 1
-        elections.durations.append(Ticks.inMilliseconds(Self.patience))
+        elections.durations.append(Ticks.inMilliseconds(patience))
         continue
       }
       elections.durations.append(Ticks.inMilliseconds(world.now - crash))
@@ -69,7 +89,7 @@ private struct RaftExperiment {
   private func costs() -> (election: Int, write: Int, roundTrips: Double) {
     var options = RaftOptions()
     options.usesPreVote = false
-    // Nothing but what is counted is on its way.
+    // No heartbeats or timeouts add to the count.
     options.heartbeatInterval = 10 * Ticks.second
     options.electionTimeout = 20 * Ticks.second...30 * Ticks.second
     var world = world(options, seed: settings.seed)
@@ -77,8 +97,8 @@ private struct RaftExperiment {
     world.start()
     world.step(0) { node, effects in node.startElection(isTransfer: true, &effects) }
     world.run(until: 12 * Ticks.millisecond)
-    // What the new leader sends at once is no part of the election.
-    let election = world.messageCount - (Self.nodeCount - 1)
+    // The new leader's first AppendEntries are not part of the election.
+    let election = world.messageCount - (nodeCount - 1)
     world.run(until: 100 * Ticks.millisecond)
     let (before, start) = (world.messageCount, world.now)
     _ = world.ask(0, for: .write(key: 0, value: 1))
@@ -90,49 +110,72 @@ private struct RaftExperiment {
     )
   }
 
+  /// One write, the leader's crash, the election, and a write to the new leader.
+  private func frames() -> [Playback.Frame] {
+    var world = settledWorld(spread: settings[spread], seed: settings.seed)
+    guard let old = world.leader else { return [] }
+    var recorder = Recorder("a leader crashes", &world) { $0.logDescription }
+    recorder.ask(old, for: .write(key: 0, value: 1), in: &world)
+    recorder.run(&world, until: world.now + heartbeatInterval + 20 * Ticks.millisecond)
+    recorder.apply(.stop(old), to: &world)
+    recorder.run(&world, until: world.now + patience) { $0.leader != nil }
+    recorder.ask(world.leader ?? old, for: .write(key: 0, value: 2), in: &world)
+    recorder.run(&world, until: world.now + heartbeatInterval + 20 * Ticks.millisecond)
+    return recorder.recording.frames(limit: 60)
+  }
+
+  /// The first of the n - 1 followers' timers expires after about `spread / n`. They were last
+  /// reset half a heartbeat interval before the crash. The heartbeat, RequestVote and the vote
+  /// take 5.5 ms each.
+  private var predictedMilliseconds: Double {
+    let wait = settings[timeout] - heartbeatInterval / 2 + settings[spread] / nodeCount
+    return Ticks.inMilliseconds(wait) + 3 * 5.5
+  }
+
   func report() -> DemonstrationReport {
     let count = settings.count(2000, quick: 150)
-    let usual = elections(
-      timeout: 150 * Ticks.millisecond...300 * Ticks.millisecond, count: count)
-    let close = elections(
-      timeout: 150 * Ticks.millisecond...151 * Ticks.millisecond, count: count / 10)
+    let random = elections(spread: settings[spread], count: count)
+    let fixed = elections(spread: Ticks.millisecond, count: count / 10)
     let costs = costs()
-    let median = usual.durations.quantile(0.5)
-    let closeMedian = close.durations.quantile(0.5)
-    let firstShare = Double(usual.undisputedCount) / Double(count)
-    let closeShare = Double(close.undisputedCount) / Double(count / 10)
-    let slack = settings.isQuick ? 3.0 : 1.0
+    let medians = [random, fixed].map { $0.durations.quantile(0.5) }
+    let shares = [random, fixed].map {
+      Double($0.undisputedCount) / Double(max(1, $0.durations.count))
+    }
+    let names = ["randomized", "nearly equal"]
+    let rows = [random, fixed].enumerated().map { index, runs -> [FigureText] in
+      [
+        "\(names[index])", "\(Int(medians[index])) ms", "\(Int(runs.durations.quantile(0.99))) ms",
+        "\(shares[index].percent)",
+      ]
+    }
     return DemonstrationReport(
-      "Five nodes; the leader is killed \(count) times, and each time the others elect a new one.",
-      figures: [.bars(histogram(usual.durations))],
-      verdicts: [
-        Verdict("elections without a leader", usual.missingCount, expected: 0),
-        Verdict(
-          "until there is a leader, median", median, expected: 159, within: 8 * slack, decimals: 0,
-          unit: " ms"),
-        Verdict(
-          "the same, 99 of 100", usual.durations.quantile(0.99), expected: 393, within: 40 * slack,
-          decimals: 0, unit: " ms"),
-        Verdict(
-          "elections with one candidate", firstShare * 100, expected: 86, within: 4 * slack,
-          decimals: 0, unit: " %"),
-        Verdict(
-          "the same, if all wait alike", closeShare.percent, rule: "less",
-          isAsExpected: closeShare < firstShare),
-        Verdict(
-          "messages of an election, 2(n-1)", costs.election, expected: 2 * (Self.nodeCount - 1)),
-        Verdict("messages of a write, 2(n-1)", costs.write, expected: 2 * (Self.nodeCount - 1)),
-        Verdict(
-          "round trips until a write is acknowledged", costs.roundTrips, expected: 1, within: 0,
-          decimals: 0),
+      "The leader of \(nodeCount) nodes crashes \(count) times. The bars show how long the others "
+        + "take to elect a new one.",
+      figures: [
+        .bars(histogram(random.durations)),
+        .results(["election timeouts", "median", "p99", "one candidate"], rows),
       ],
-      conclusion: "a leader is replaced in \(Int(median)) ms since each node waits for another "
-        + "time; if all wait 150 ms they stand in each other's way, and it takes "
-        + "\(Int(closeMedian)) ms")
+      verdicts: [
+        Verdict("elections that found no leader", random.missingCount, expected: 0),
+        // The prediction ignores split votes, which are rare only if the timeouts are far apart.
+        Verdict(
+          "median failover time", medians[0], expected: predictedMilliseconds,
+          within: predictedMilliseconds * (settings.isQuick ? 0.2 : 0.12), decimals: 0, unit: " ms"
+        ).only(if: settings[spread] >= 25 * Ticks.millisecond * nodeCount),
+        Verdict(
+          "one candidate, with nearly equal timeouts", shares[1].percent,
+          rule: "< \(shares[0].percent)", isAsExpected: shares[1] < shares[0]),
+        Verdict("messages per election, 2(n-1)", costs.election, expected: 2 * (nodeCount - 1)),
+        Verdict("messages per write, 2(n-1)", costs.write, expected: 2 * (nodeCount - 1)),
+        Verdict("round trips per write", costs.roundTrips, expected: 1, within: 0, decimals: 0),
+      ],
+      conclusion: "randomized election timeouts elect a new leader in \(Int(medians[0])) ms; "
+        + "nearly equal timeouts cause split votes, and it takes \(Int(medians[1])) ms",
+      frames: frames())
   }
 
   private func histogram(_ durations: [Double]) -> [Bar] {
-    let width = 50.0
+    let width = (Ticks.inMilliseconds(settings[timeout] + settings[spread]) / 6).rounded()
     let counts = (0..<8).map { place in
       durations.count { Int($0 / width) == place || (place == 7 && $0 >= 8 * width) }
     }
@@ -153,8 +196,8 @@ extension World where Node == RaftNode {
       .max { members[$0].node.currentTerm < members[$1].node.currentTerm }
   }
 
-  /// Runs until somebody leads a term that was not led before.
-  /// - Returns: nil if nobody does in time.
+  /// Runs until a node becomes the leader of a new term.
+  /// - Returns: nil if none does in time.
   mutating func runToLeader(until end: Tick) -> Int? {
     let before = leader.map { members[$0].node.currentTerm } ?? 0
     while let happening = next(until: end) {

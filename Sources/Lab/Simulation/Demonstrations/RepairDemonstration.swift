@@ -1,20 +1,27 @@
 import EngineAPI
 
+private let keys = Demonstration.Parameter.count(
+  "keys", 200, in: 20...1000, "writes that the replica misses")
+private let reads = Demonstration.Parameter.count(
+  "reads", 100, in: 0...500, "client reads per second, for read repair")
+private let interval = Demonstration.Parameter.duration(
+  "interval", milliseconds: 1000, in: 100...10_000, "time between anti-entropy rounds")
+
 extension Demonstration {
   static let repairDemonstration = Demonstration(
-    name: "repair", summary: "a replica was away: how what it missed reaches it"
+    name: "repair", summary: "replica repair: hinted handoff, read repair and anti-entropy",
+    parameters: [keys, reads, interval]
   ) { RepairExperiment($0).report() }
 }
 
-/// A replica misses two hundred writes, and comes back.
+/// A replica misses writes during a partition, and then rejoins.
 private struct RepairExperiment {
-  private struct Way {
+  private struct Run {
     var name: String
-    /// Keys that still differ, at some moments after it is back.
+    /// Keys that still differ, at each of the moments after it rejoins.
     var differences: [Int]
   }
 
-  private static let keyCount = 200
   private static let moments = [0, 200, 1000, 5000]
 
   let settings: Demonstration.Settings
@@ -31,7 +38,7 @@ private struct RepairExperiment {
 
   /// - Parameter readsPerSecond: by clients, of keys drawn at random.
   private func play(_ name: String, readsPerSecond: Int = 0, _ set: (inout RingOptions) -> Void)
-    -> Way
+    -> Run
   {
     var options = RingOptions()
     (options.usesHintedHandoff, options.usesReadRepair) = (false, false)
@@ -40,7 +47,7 @@ private struct RepairExperiment {
     var world = world(options)
     var random = settings.random(for: "reads")
     world.apply(.partition([[0, 1], [2]]))
-    for key in 0..<Self.keyCount { _ = world.ask(0, for: .write(key: key, value: key)) }
+    for key in 0..<settings[keys] { _ = world.ask(0, for: .write(key: key, value: key)) }
     world.run(until: world.now + 200 * Ticks.millisecond)
     world.apply(.heal)
     let start = world.now
@@ -48,16 +55,16 @@ private struct RepairExperiment {
     for moment in Self.moments {
       let end = start + moment * Ticks.millisecond
       while readsPerSecond > 0, world.now < end {
-        _ = world.ask(0, for: .read(key: random.below(Self.keyCount)))
+        _ = world.ask(0, for: .read(key: random.below(settings[keys])))
         world.run(until: min(end, world.now + Ticks.second / readsPerSecond))
       }
       world.run(until: end)
       differences.append(
-        (0..<Self.keyCount).count { key in
+        (0..<settings[keys]).count { key in
           world.members[2].node.cell(of: key) != world.members[0].node.cell(of: key)
         })
     }
-    return Way(name: name, differences: differences)
+    return Run(name: name, differences: differences)
   }
 
   /// Two replicas that differ in one key: how many hashes they exchange until it is found.
@@ -77,36 +84,60 @@ private struct RepairExperiment {
     return world.members.reduce(0) { $0 + $1.node.hashCount }
   }
 
+  /// A replica misses two writes, and one mechanism repairs it. A client reads only one key.
+  private func frames(_ title: String, _ set: (inout RingOptions) -> Void) -> [Playback.Frame] {
+    var options = RingOptions()
+    (options.usesHintedHandoff, options.usesReadRepair) = (false, false)
+    (options.requestTimeout, options.treeDepth) = (50 * Ticks.millisecond, 2)
+    set(&options)
+    var world = world(options)
+    var recorder = Recorder(title, &world) { $0.storeDescription }
+    recorder.apply(.partition([[0, 1], [2]]), to: &world)
+    for key in 0..<2 {
+      recorder.ask(0, for: .write(key: key, value: 1), in: &world)
+      recorder.run(&world, until: world.now + 60 * Ticks.millisecond)
+    }
+    recorder.apply(.heal, to: &world)
+    recorder.ask(0, for: .read(key: 0), in: &world)
+    recorder.run(&world, until: 4 * settings[interval] + Ticks.second) {
+      RingSimulation.difference(in: $0) == nil
+    }
+    return recorder.recording.frames(limit: 20)
+  }
+
   func report() -> DemonstrationReport {
     let depth = settings.count(15, quick: 10)
-    let ways = [
-      play("nothing") { _ in },
-      play("hints kept by others") { $0.usesHintedHandoff = true },
-      play("repair behind 100 reads a second", readsPerSecond: 100) { $0.usesReadRepair = true },
-      play("comparison every second") { $0.antiEntropyInterval = Ticks.second },
+    let runs = [
+      play("none") { _ in },
+      play("hinted handoff") { $0.usesHintedHandoff = true },
+      play("read repair", readsPerSecond: settings[reads]) { $0.usesReadRepair = true },
+      play("anti-entropy") { $0.antiEntropyInterval = settings[interval] },
     ]
     let hashes = hashCount(depth: depth)
-    let headings = Self.moments.map {
-      FigureTable.Heading(
-        $0 == 0 ? "back" : "+\(Ticks.text($0 * Ticks.millisecond))", alignsRight: true)
-    }
-    let rows = ways.map { FigureTable.Row([$0.name] + $0.differences.map { "\($0)" }) }
-    let read = ways[2].differences.last ?? 0
+    let titles = Self.moments.map { $0 == 0 ? "rejoins" : "+\(Ticks.text($0 * Ticks.millisecond))" }
+    let rows = runs.map { [FigureText($0.name)] + $0.differences.map(FigureText.problems) }
+    let left = runs.map { $0.differences.last ?? 0 }
+    let keyCount = Double(settings[keys])
+    let unread = keyCount * Math.pow(1 - 1 / keyCount, Double(5 * settings[reads]))
     return DemonstrationReport(
-      "Three replicas; n3 is cut off during \(Self.keyCount) writes. Keys in which it differs:",
-      figures: [.table(FigureTable([.init("what mends it")] + headings, rows: rows))],
+      "One of three replicas misses \(settings[keys]) writes during a partition. The table counts "
+        + "its stale keys after it rejoins.",
+      figures: [.results(["repair mechanism"] + titles, rows)],
       verdicts: [
+        Verdict("no repair: stale keys after 5 s", left[0], expected: settings[keys]),
+        Verdict("hinted handoff: stale keys after 1 s", runs[1].differences[2], expected: 0),
         Verdict(
-          "nothing: differs for ever", ways[0].differences.last ?? 0, expected: Self.keyCount),
-        Verdict("hints: differs after 1 s", ways[1].differences[2], expected: 0),
-        Verdict(
-          "reads mend what is read, after 5 s", "\(read)", rule: "some left",
-          isAsExpected: read > 0 && read < Self.keyCount),
-        Verdict("comparison: differs after 5 s", ways[3].differences.last ?? 0, expected: 0),
-        Verdict("hashes until 1 key of 500 is found, 1 + 2d", hashes, expected: 1 + 2 * depth),
+          "read repair: keys never read in 5 s", Double(left[2]), expected: unread,
+          within: 3 * unread.squareRoot() + 2, decimals: 0),
+        Verdict("anti-entropy: stale keys after 5 s", left[3], expected: 0)
+          .only(if: settings[interval] <= 2 * Ticks.second),
+        Verdict("hashes to find 1 key in 500, 1 + 2 × depth", hashes, expected: 1 + 2 * depth),
       ],
-      conclusion: "read repair fixes only the keys that are read: "
-        + "\(counted(read, "key still differs", "keys still differ")). Comparing everything "
-        + "takes \(hashes) hashes, not \(1 << depth)")
+      conclusion: "read repair fixes only the keys that are read, so "
+        + "\(counted(left[2], "key is", "keys are")) still stale; a Merkle tree with "
+        + "\(1 << depth) leaves finds a stale key with \(hashes) hashes",
+      frames: frames("hinted handoff") { $0.usesHintedHandoff = true }
+        + frames("read repair") { $0.usesReadRepair = true }
+        + frames("anti-entropy") { $0.antiEntropyInterval = settings[interval] })
   }
 }

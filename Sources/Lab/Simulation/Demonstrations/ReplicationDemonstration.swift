@@ -1,13 +1,18 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count("nodes", 3, in: 3...7, "cluster size")
+private let lag = Demonstration.Parameter.duration(
+  "lag", milliseconds: 40, in: 10...80, "replication lag")
+
 extension Demonstration {
   static let replicationDemonstration = Demonstration(
-    name: "replication", summary: "the leader dies: which acknowledged writes are gone"
+    name: "replication", summary: "failover: which acknowledged writes a leader's crash loses",
+    parameters: [nodes, lag]
   ) { ReplicationExperiment($0).report() }
 }
 
-/// A leader with two followers that get its log after some delay. It is killed in the middle of
-/// writes, and the followers elect another one.
+/// A leader whose followers receive its log after a delay. It crashes while clients write, and the
+/// followers elect a new one.
 private struct ReplicationExperiment {
   private struct Outcome {
     /// Of acknowledged writes, for each run.
@@ -16,12 +21,10 @@ private struct ReplicationExperiment {
     var waits: [Double] = []
     /// Acknowledged while one follower is down, of all runs.
     var withoutFollowerCount = 0
-    /// Runs in which nobody was elected, before the crash or behind it: they show nothing.
+    /// Runs with no leader before or after the crash, which show nothing.
     var leaderlessCount = 0
   }
 
-  /// How long a write lies in the leader's buffers.
-  private static let delay = 40 * Ticks.millisecond
   /// Between two writes of the client.
   private static let pause = 4 * Ticks.millisecond
 
@@ -29,28 +32,33 @@ private struct ReplicationExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  private func play(_ acknowledgement: RaftOptions.Acknowledgement, count: Int) -> Outcome {
+  private func world(_ acknowledgement: RaftOptions.Acknowledgement, seed: UInt64)
+    -> World<RaftNode>
+  {
     var options = RaftOptions()
     (options.acknowledgement, options.reads) = (acknowledgement, .local)
-    (options.shippingDelay, options.entryCountPerSnapshot) = (Self.delay, .max)
+    (options.shippingDelay, options.entryCountPerSnapshot) = (settings[lag], .max)
+    let voters = NodeSet(count: settings[nodes])
+    var world = World(
+      (0..<settings[nodes]).map { RaftNode(id: $0, voters: voters, options: options) },
+      latency: .constant(Ticks.millisecond), seed: seed)
+    world.start()
+    return world
+  }
+
+  private func play(_ acknowledgement: RaftOptions.Acknowledgement, count: Int) -> Outcome {
     var outcome = Outcome()
     var random = settings.random(for: "crashes")
     for _ in 0..<count {
       let seed = random.next()
       let crash = Ticks.second + random.below(100 * Ticks.millisecond)
-      run(options, seed, crash, &outcome)
+      run(world(acknowledgement, seed: seed), crash, &outcome)
     }
     return outcome
   }
 
-  private func run(
-    _ options: RaftOptions, _ seed: UInt64, _ crash: Tick, _ outcome: inout Outcome
-  ) {
-    let voters = NodeSet(count: 3)
-    var world = World(
-      (0..<3).map { RaftNode(id: $0, voters: voters, options: options) },
-      latency: .constant(Ticks.millisecond), seed: seed)
-    world.start()
+  private func run(_ start: World<RaftNode>, _ crash: Tick, _ outcome: inout Outcome) {
+    var world = start
     guard let leader = world.runToLeader(until: Ticks.second) else {
       outcome.leaderlessCount += 1
       return
@@ -73,10 +81,32 @@ private struct ReplicationExperiment {
     outcome.lostCounts.append(Double(acknowledged.count { !kept.contains($0.command) }))
 
     var lonely = world
-    lonely.stop((leader + 1) % 3)
+    lonely.stop((leader + 1) % settings[nodes])
     _ = lonely.ask(leader, for: .write(key: 0, value: 1))
     lonely.run(until: lonely.now + Ticks.second)
     outcome.withoutFollowerCount += lonely.takeReplies().count
+  }
+
+  /// Three writes, a crash before the followers have them all, and a read from the new leader.
+  private func frames(_ title: String, _ acknowledgement: RaftOptions.Acknowledgement)
+    -> [Playback.Frame]
+  {
+    var world = world(acknowledgement, seed: settings.seed)
+    world.run(until: Ticks.second)
+    guard let old = world.leader else { return [] }
+    var recorder = Recorder(title, &world) { node in
+      "\(node.roleDescription), k0=\(node.registers[0] ?? 0), log \(node.log.lastIndex)"
+    }
+    for value in 1...3 {
+      recorder.ask(old, for: .write(key: 0, value: value), client: "c\(value)", in: &world)
+      recorder.run(&world, until: world.now + settings[lag] * 2 / 3)
+    }
+    recorder.apply(.stop(old), to: &world)
+    recorder.run(&world, until: world.now + 2 * Ticks.second) { $0.leader != nil }
+    recorder.run(&world, until: world.now + 3 * settings[lag])
+    recorder.ask(world.leader ?? old, for: .read(key: 0), client: "c1", in: &world)
+    recorder.run(&world, until: world.now + Ticks.millisecond)
+    return recorder.recording.frames(limit: 30)
   }
 
   func report() -> DemonstrationReport {
@@ -84,41 +114,40 @@ private struct ReplicationExperiment {
     let (late, some, all) = (
       play(.leader, count: count), play(.followers(1), count: count), play(.everybody, count: count)
     )
-    let expected = Double(Self.delay) / Double(Self.pause)
+    let expected = Double(settings[lag]) / Double(Self.pause)
     let leaderlessCount = [late, some, all].reduce(0) { $0 + $1.leaderlessCount }
-    let rows = [("asynchronous", late), ("semi-synchronous", some), ("synchronous", all)].map {
-      name, outcome in
-      FigureTable.Row([
-        name, Math.format(outcome.lostCounts.mean, decimals: 1),
-        Math.format(outcome.waits.mean, decimals: 1) + " ms",
-        outcome.withoutFollowerCount > 0 ? "yes" : "no",
-      ])
+    let names = ["asynchronous", "semi-synchronous", "synchronous"]
+    let rows = zip(names, [late, some, all]).map { name, outcome -> [FigureText] in
+      let lost = outcome.lostCounts.mean
+      return [
+        "\(name)", FigureText(Math.format(lost, decimals: 1), lost == 0 ? .good : .bad),
+        "\(Math.format(outcome.waits.mean, decimals: 1)) ms",
+        outcome.withoutFollowerCount > 0 ? "\("succeed", .good)" : "\("block", .bad)",
+      ]
     }
+    let titles = ["replication", "lost per crash", "write latency", "writes, 1 follower down"]
     return DemonstrationReport(
-      "A leader with two followers; its log reaches them \(Ticks.text(Self.delay)) late. It is "
-        + "killed \(count) times.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("a write is acknowledged"), .init("lost", alignsRight: true),
-              .init("a client waits", alignsRight: true), .init("writes with a follower down"),
-            ], rows: rows))
-      ],
+      "A leader has \(settings[nodes] - 1) followers that lag by \(Ticks.text(settings[lag])). It "
+        + "crashes \(count) times while clients write.",
+      figures: [.results(titles, rows)],
       verdicts: [
         Verdict("runs without a new leader", leaderlessCount, expected: 0),
         Verdict(
-          "asynchronous: lost, rate × delay", late.lostCounts.mean, expected: expected,
-          within: expected * (settings.isQuick ? 0.2 : 0.07), decimals: 1),
-        Verdict("asynchronous: nothing is lost", holds: late.lostCounts.mean == 0, expected: false),
-        Verdict("semi-synchronous: nothing is lost", holds: some.lostCounts.mean == 0),
-        Verdict("synchronous: nothing is lost", holds: all.lostCounts.mean == 0),
+          "asynchronous: lost writes, rate × lag", late.lostCounts.mean, expected: expected,
+          within: 4 * (expected / Double(count)).squareRoot() + 0.03 * expected, decimals: 1),
+        Verdict("asynchronous: no lost write", holds: late.lostCounts.mean == 0, expected: false),
+        // In a larger cluster, a majority can elect a leader without the one follower.
+        Verdict("semi-synchronous: no lost write", holds: some.lostCounts.mean == 0)
+          .only(if: settings[nodes] <= 4),
+        Verdict("synchronous: no lost write", holds: all.lostCounts.mean == 0),
         Verdict(
-          "synchronous: goes on without a follower", holds: all.withoutFollowerCount > 0,
+          "synchronous: tolerates a follower crash", holds: all.withoutFollowerCount > 0,
           expected: false),
       ],
-      conclusion: "an asynchronous leader takes \(Math.format(late.lostCounts.mean, decimals: 0)) "
-        + "acknowledged writes with it; one follower that has to have them costs "
-        + "\(Math.format(some.waits.mean, decimals: 0)) ms a write, and saves all")
+      conclusion: "asynchronous failover loses \(Math.format(late.lostCounts.mean, decimals: 0)) "
+        + "acknowledged writes per crash; waiting for one follower costs "
+        + "\(Math.format(some.waits.mean, decimals: 0)) ms per write and loses "
+        + Math.format(some.lostCounts.mean, decimals: 0),
+      frames: frames(names[0], .leader) + frames(names[1], .followers(1)))
   }
 }

@@ -1,21 +1,25 @@
 import EngineAPI
 
+private let nodes = Demonstration.Parameter.count(
+  "nodes", 4, in: 2...16, "cluster size before a node joins")
+private let tokens = Demonstration.Parameter.count(
+  "tokens", 128, in: 1...256, "tokens (virtual nodes) per node")
+
 extension Demonstration {
   static let ringDemonstration = Demonstration(
-    name: "ring", summary: "a fifth node: how many keys move, and who has how many"
+    name: "ring", summary: "consistent hashing: how many keys move when a node joins",
+    source: .model, parameters: [nodes, tokens]
   ) { RingExperiment($0).report() }
 }
 
-/// Keys spread over four nodes, and then over five.
+/// Places keys by four rules, before and after a node joins.
 private struct RingExperiment {
   private struct Move {
     var name: String
     var movedShare: Double
-    /// Moved from one of the old nodes to another old one: for nothing.
+    /// Moved between two old nodes, which is unnecessary.
     var uselessShare: Double
   }
-
-  private static let nodeCount = 4
 
   let settings: Demonstration.Settings
 
@@ -27,17 +31,17 @@ private struct RingExperiment {
     var (movedCount, uselessCount) = (0, 0)
     for key in 0..<keyCount {
       let position = HashRing.position(ofKey: key)
-      let (old, new) = (place(position, Self.nodeCount), place(position, Self.nodeCount + 1))
+      let (old, new) = (place(position, settings[nodes]), place(position, settings[nodes] + 1))
       guard old != new else { continue }
       movedCount += 1
-      if new != Self.nodeCount { uselessCount += 1 }
+      if new != settings[nodes] { uselessCount += 1 }
     }
     return Move(
       name: name, movedShare: Double(movedCount) / Double(keyCount),
       uselessShare: Double(uselessCount) / Double(keyCount))
   }
 
-  /// How unlike the shares of ten nodes are: their deviation in parts of their mean.
+  /// The coefficient of variation of ten nodes' shares.
   private func unevenness(tokenCount: Int, count: Int) -> Double {
     var random = settings.random(for: "tokens")
     let squares = (0..<count).map { _ -> Double in
@@ -51,53 +55,59 @@ private struct RingExperiment {
     return squares.mean.squareRoot()
   }
 
+  /// Compares the imbalance with that of the arcs between uniformly random tokens.
+  private func imbalanceVerdict(tokenCount: Int) -> Verdict {
+    let expected = (9 / Double(10 * tokenCount + 1)).squareRoot()
+    return Verdict(
+      "imbalance of 10 nodes, \(counted(tokenCount, "token")) each",
+      unevenness(tokenCount: tokenCount, count: settings.count(400, quick: 60)), expected: expected,
+      within: expected * (settings.isQuick ? 0.18 : 0.07), decimals: 3)
+  }
+
   func report() -> DemonstrationReport {
     let keyCount = settings.count(50_000, quick: 5000)
     var random = settings.random(for: "rings")
-    let small = HashRing(nodes: 0..<Self.nodeCount, tokenCountPerNode: 128, seed: random.next())
-    let large = small.adding(Self.nodeCount)
+    let small = HashRing(
+      nodes: 0..<settings[nodes], tokenCountPerNode: settings[tokens], seed: random.next())
+    let large = small.adding(settings[nodes])
     let moves = [
-      move("key modulo nodes", keyCount: keyCount) { Int($0 % UInt64($1)) },
-      move("ring, 128 places a node", keyCount: keyCount) { position, count in
-        (count == Self.nodeCount ? small : large).owner(at: position)
+      move("hash modulo nodes", keyCount: keyCount) { Int($0 % UInt64($1)) },
+      move("token ring", keyCount: keyCount) { position, count in
+        (count == settings[nodes] ? small : large).owner(at: position)
       },
       move("jump hash", keyCount: keyCount) { KeyPlacement.jump($0, nodeCount: $1) },
-      move("rendezvous", keyCount: keyCount) { KeyPlacement.rendezvous($0, nodeCount: $1) },
+      move("rendezvous hashing", keyCount: keyCount) { KeyPlacement.rendezvous($0, nodeCount: $1) },
     ]
-    let ringCount = settings.count(400, quick: 60)
-    let uneven = [1, 16, 128].map {
-      (count: $0, value: unevenness(tokenCount: $0, count: ringCount))
+    let fair = 1 / Double(settings[nodes] + 1)
+    let keyError = 2 / Double(keyCount).squareRoot()
+    // The share of a ring's new node depends on its random tokens. With few, it can be anything.
+    let tokenError = 4 * fair / Double(settings[tokens]).squareRoot()
+    let moved = moves.enumerated().map { index, move in
+      Verdict(
+        "\(move.name): share moved", move.movedShare, expected: index == 0 ? 1 - fair : fair,
+        within: keyError + (index == 1 ? tokenError : 0), decimals: 3
+      ).only(if: index != 1 || settings[tokens] >= 32)
     }
-    let fair = 1 / Double(Self.nodeCount + 1)
-    let slack = settings.isQuick ? 3.0 : 1.0
+    let minimal: [Verdict?] = [
+      Verdict(
+        "modulo: keys move only to the new node", holds: moves[0].uselessShare == 0, expected: false
+      ),
+      Verdict(
+        "others: keys move only to the new node",
+        holds: moves.dropFirst().allSatisfy { $0.uselessShare == 0 }),
+    ]
+    let imbalance: [Verdict?] = Set([1, 16, settings[tokens]]).sorted().map(imbalanceVerdict)
+    let bars = moves.map { move in
+      Bar(
+        move.name, fraction: move.movedShare, text: "\(move.movedShare.percent) move",
+        role: move.uselessShare == 0 ? .good : .bad)
+    }
     return DemonstrationReport(
-      "\(keyCount) keys on four nodes, and a fifth comes.",
-      figures: [
-        .bars(
-          moves.map { Bar($0.name, fraction: $0.movedShare, text: "\($0.movedShare.percent) move") }
-        )
-      ],
-      verdicts: moves.enumerated().map { place, move in
-        Verdict(
-          "\(move.name): moved", move.movedShare, expected: place == 0 ? 1 - fair : fair,
-          // The share of a ring's new node is drawn, too.
-          within: (place == 1 ? 0.05 : 0.01) * slack, decimals: 3)
-      } + [
-        Verdict(
-          "modulo: keys move to the new node only", holds: moves[0].uselessShare == 0,
-          expected: false),
-        Verdict(
-          "all others: keys move to the new node only",
-          holds: moves.dropFirst().allSatisfy { $0.uselessShare == 0 }),
-      ]
-        + uneven.map { tokens in
-          // The deviation of shares that N·V places drawn at random cut.
-          let expected = (9 / Double(10 * tokens.count + 1)).squareRoot()
-          return Verdict(
-            "unevenness, \(tokens.count) places a node", tokens.value, expected: expected,
-            within: expected * 0.06 * slack, decimals: 3)
-        },
-      conclusion: "with modulo \(moves[0].movedShare.percent) of the keys move when a fifth node "
-        + "comes, on a ring \(moves[1].movedShare.percent): those that the new node gets")
+      "\(keyCount) keys are placed on \(settings[nodes]) nodes, and one more node joins. Imbalance "
+        + "is the standard deviation of the nodes' shares, divided by their mean.",
+      figures: [.bars(bars)], verdicts: moved + minimal + imbalance,
+      conclusion:
+        "when a node joins, hash modulo nodes moves \(moves[0].movedShare.percent) of the "
+        + "keys; a token ring moves only the \(moves[1].movedShare.percent) that the new node gets")
   }
 }

@@ -1,13 +1,19 @@
 import ConsistencyCheckers
 import EngineAPI
 
+private let lag = Demonstration.Parameter.duration(
+  "lag", milliseconds: 50, in: 0...80, "replication lag of both followers")
+private let delay = Demonstration.Parameter.duration(
+  "delay", milliseconds: 80, in: 0...100, "additional network delay of one follower")
+
 extension Demonstration {
   static let sessionDemonstration = Demonstration(
-    name: "session", summary: "\"I have just saved it, and it is gone\": reads from followers"
+    name: "session", summary: "session guarantees: read-your-writes and monotonic reads",
+    parameters: [lag, delay]
   ) { SessionExperiment($0).report() }
 }
 
-/// Clients that write at the leader and read from whoever is free, or always from the leader.
+/// Clients write to the leader, and read from a random follower or from the leader.
 private struct SessionExperiment {
   let settings: Demonstration.Settings
 
@@ -15,16 +21,17 @@ private struct SessionExperiment {
 
   private struct Outcome {
     var readCount = 0
-    /// Without a write of the same client.
+    /// Reads that missed the client's own write.
     var lostCount = 0
     /// Older than what the same client had read before.
     var backwardCount = 0
+    var recording: Recording?
   }
 
-  private func play(isSticky: Bool) -> Outcome {
+  private func play(isSticky: Bool, isRecorded: Bool = false) -> Outcome {
     var options = RaftOptions()
     (options.acknowledgement, options.reads) = (.leader, .local)
-    (options.shippingDelay, options.entryCountPerSnapshot) = (50 * Ticks.millisecond, .max)
+    (options.shippingDelay, options.entryCountPerSnapshot) = (settings[lag], .max)
     let voters = NodeSet(count: 3)
     var world = World(
       (0..<3).map { RaftNode(id: $0, voters: voters, options: options) },
@@ -33,55 +40,51 @@ private struct SessionExperiment {
     guard let leader = world.runToLeader(until: Ticks.second) else { return Outcome() }
     world.run(until: Ticks.second)
     // One of them is further away.
-    world.apply(.slow((leader + 1) % 3, by: 80 * Ticks.millisecond))
-    let count = settings.count(4000, quick: 600)
-    var workload = Workload(clientCount: 10)
-    (workload.swapShare, workload.keyCount, workload.operationCountMax) = (0, 10, count)
+    world.apply(.slow((leader + 1) % 3, by: settings[delay]))
+    let count = isRecorded ? 40 : settings.count(4000, quick: 600)
+    var workload = Workload(clientCount: isRecorded ? 3 : 10)
+    (workload.swapShare, workload.keyCount, workload.operationCountMax) = (
+      0, isRecorded ? 1 : 10, count
+    )
     workload.place = isSticky ? .node(leader) : .writesAt(leader)
     workload.pause = .uniform(5 * Ticks.millisecond, 50 * Ticks.millisecond)
     var trial = SimulationRun(world, workload)
     trial.start()
-    _ = trial.run(until: world.now + count * 4 * Ticks.millisecond)
+    if isRecorded {
+      trial.record("reads from followers") { "\($0.roleDescription), k0=\($0.registers[0] ?? 0)" }
+    }
+    _ = trial.run(until: world.now + count * 40 / workload.clientCount * Ticks.millisecond)
     guard let sessions = trial.history.sessions else { return Outcome() }
     return Outcome(
       readCount: trial.history.operations.count { $0.command.isRead && $0.hasSucceeded },
-      lostCount: sessions.lostOwnWriteCount, backwardCount: sessions.backwardReadCount)
+      lostCount: sessions.lostOwnWriteCount, backwardCount: sessions.backwardReadCount,
+      recording: trial.recording)
   }
 
   func report() -> DemonstrationReport {
-    let sessions = [play(isSticky: false), play(isSticky: true)]
-    let names = ["from any follower", "from the leader"]
-    let rows = names.indices.map { place in
-      FigureTable.Row([
-        names[place], "\(sessions[place].readCount)", "\(sessions[place].lostCount)",
-        "\(sessions[place].backwardCount)",
-      ])
+    let (free, sticky) = (play(isSticky: false), play(isSticky: true))
+    let rows = [("any follower", free), ("the leader", sticky)].map { name, run -> [FigureText] in
+      ["\(name)", "\(run.readCount)", .problems(run.lostCount), .problems(run.backwardCount)]
     }
-    let (free, sticky) = (sessions[0], sessions[1])
+    let readCount = min(free.readCount, sticky.readCount)
+    // Violations are certain only if a follower is further behind than a client's next request.
+    let thinkTime = 50 * Ticks.millisecond
     return DemonstrationReport(
-      "A leader and two followers, 50 and 130 ms behind. Ten clients write and read.",
-      figures: [
-        .table(
-          FigureTable(
-            [
-              .init("they read"), .init("reads", alignsRight: true),
-              .init("without their own write", alignsRight: true),
-              .init("older than the last read", alignsRight: true),
-            ], rows: rows))
-      ],
+      "A leader has two followers that are \(Ticks.text(settings[lag])) and "
+        + "\(Ticks.text(settings[lag] + settings[delay])) behind. Ten clients write and read.",
+      figures: [.results(["reads go to", "reads", "missed own write", "went back in time"], rows)],
       verdicts: [
-        Verdict(
-          "reads in each of the two", "\(min(free.readCount, sticky.readCount))", rule: "> 300",
-          isAsExpected: min(free.readCount, sticky.readCount) > 300),
-        Verdict(
-          "followers: clients read their own writes", holds: free.lostCount == 0, expected: false),
-        Verdict(
-          "followers: reads never go back", holds: free.backwardCount == 0, expected: false),
-        Verdict("leader: clients read their own writes", holds: sticky.lostCount == 0),
-        Verdict("leader: reads never go back", holds: sticky.backwardCount == 0),
+        Verdict("reads in each run", "\(readCount)", rule: "> 300", isAsExpected: readCount > 300),
+        Verdict("followers: read-your-writes", holds: free.lostCount == 0, expected: false)
+          .only(if: settings[lag] + settings[delay] >= thinkTime),
+        Verdict("followers: monotonic reads", holds: free.backwardCount == 0, expected: false)
+          .only(if: settings[delay] >= thinkTime),
+        Verdict("leader: read-your-writes", holds: sticky.lostCount == 0),
+        Verdict("leader: monotonic reads", holds: sticky.backwardCount == 0),
       ],
-      conclusion:
-        "\(free.lostCount) of \(free.readCount) reads did not show what the same client had "
-        + "saved before; who reads where it writes always sees it")
+      conclusion: "\(free.lostCount) of \(free.readCount) reads from followers missed the client's "
+        + "own write, and \(sticky.lostCount) of \(sticky.readCount) reads from the leader did",
+      frames: play(isSticky: false, isRecorded: true).recording?
+        .frames(limit: 60, window: 200 * Ticks.millisecond) ?? [])
   }
 }

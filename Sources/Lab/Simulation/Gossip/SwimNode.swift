@@ -156,7 +156,7 @@ struct SwimNode: NodeLogic {
     if update.node == id, update.standing.state != .alive {
       // That is wrong, and only this node can say so.
       update.standing = MemberState(incarnation: update.standing.incarnation + 1)
-      effects.tell("objects: it is alive")
+      effects.tell("refutes the suspicion")
     }
     standings[update.node] = update.standing
     broadcasts.add(update)
@@ -165,7 +165,7 @@ struct SwimNode: NodeLogic {
       ? effects.now + options.suspicionTime(nodeCount: nodeCount) : nil
     waitForObjections(&effects)
     if update.node != id {
-      effects.tell("holds n\(update.node + 1) for \(update.standing.state)")
+      effects.tell("marks n\(update.node + 1) as \(update.standing.state)")
     }
   }
 
@@ -209,10 +209,10 @@ struct SwimNode: NodeLogic {
     let news = message.updates.map { "n\($0.node + 1) is \($0.standing.state)" }
     let text =
       switch message.content {
-      case .ping: "are you there?"
-      case .answer: "yes"
-      case .askFor(_, let node): "is n\(node + 1) there?"
-      case .news: "have you heard?"
+      case .ping: "ping"
+      case .answer: "ack"
+      case .askFor(_, let node): "ping-req n\(node + 1)"
+      case .news: "gossip"
       }
     return ([text] + news).joined(separator: ", ")
   }

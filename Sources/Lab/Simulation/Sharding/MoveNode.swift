@@ -228,20 +228,20 @@ struct MoveNode: NodeLogic {
 
   static func words(for message: Message) -> String {
     switch message {
-    case .ask(_, let command, _): "\(command)"
-    case .answer(_, let answer): "\(answer)"
-    case .elsewhere: "somebody else has it"
-    case .whoHas: "who has the keys?"
-    case .has(let node, let epoch): "n\(node + 1) has, epoch \(epoch)"
-    case .copy: "send a copy"
-    case .image(_, let count): "all up to command \(count)"
-    case .tail(let commands, _): "\(counted(commands.count, "command")) since"
-    case .stored(let count): "has \(counted(count, "command"))"
+    case .ask(_, let command, _): command.requestText
+    case .answer: "response"
+    case .elsewhere: "wrong shard"
+    case .whoHas: "look up the owner"
+    case .has(let node, let epoch): "the owner is n\(node + 1), epoch \(epoch)"
+    case .copy: "start the copy"
+    case .image(_, let count): "snapshot of \(counted(count, "write"))"
+    case .tail(let commands, _): "log tail of \(counted(commands.count, "write"))"
+    case .stored(let count): "stored \(counted(count, "write"))"
     case .caughtUp: "the copy has caught up"
-    case .fence: "take no more requests"
-    case .fenced(let count): "takes none, \(counted(count, "command")) in all"
+    case .fence: "fence"
+    case .fenced(let count): "fenced after \(counted(count, "write"))"
     case .take: "take over"
-    case .serves: "has taken over"
+    case .serves: "now serving"
     }
   }
 }

@@ -1,4 +1,6 @@
-/// Keys that move while clients write, and a node that loses power in the middle of it.
+import EngineAPI
+
+/// A shard migration while clients write, optionally with a crash.
 struct MoveSimulation {
   /// A node that is down for a while.
   struct Crash: Equatable, Sendable {
@@ -19,10 +21,9 @@ struct MoveSimulation {
     var copying: Tick = 0
     /// When a node of the move did something.
     var steps: [Tick] = []
+    var recording: Recording?
   }
 
-  static let latency = 5 * Ticks.millisecond
-  static let copyingTime = 100 * Ticks.millisecond
   private static let begin = 100 * Ticks.millisecond
   private static let downTime = 60 * Ticks.millisecond
   private static let settlingTime = 600 * Ticks.millisecond
@@ -30,10 +31,12 @@ struct MoveSimulation {
   var seed: UInt64
   var fences = true
   var crash: Crash?
+  var latency = 5 * Ticks.millisecond
+  var copyingTime = 100 * Ticks.millisecond
 
-  func run() -> Result {
+  func run(isRecorded: Bool = false) -> Result {
     let nodes = (0..<MoveNode.fronts.upperBound).map {
-      MoveNode(id: $0, fences: fences, copyingTime: Self.copyingTime)
+      MoveNode(id: $0, fences: fences, copyingTime: copyingTime)
     }
     var workload = Workload(clientCount: 4)
     (workload.place, workload.keyCount, workload.swapShare) = (.front(MoveNode.fronts), 3, 0)
@@ -46,11 +49,12 @@ struct MoveSimulation {
       ]
     }
     var trial = SimulationRun(
-      World(nodes, latency: .constant(Self.latency), seed: seed), workload, steps)
+      World(nodes, latency: .constant(latency), seed: seed), workload, steps)
     trial.lastCall = Self.begin + Self.settlingTime
     trial.start()
     var (result, watch) = (Result(), MoveWatch())
     _ = trial.run(until: Self.begin)
+    if isRecorded { trial.record("a migration with fencing") { $0.migrationDescription } }
     trial.begin(at: MoveNode.directory)
     _ = trial.run(until: Self.begin + Self.settlingTime + Ticks.second) { world, node in
       watch.look(at: node, in: world)
@@ -69,14 +73,26 @@ struct MoveSimulation {
       !$0.command.isRead && $0.hasSucceeded && !kept.contains($0.command)
     }
     result.disputedCount = watch.disputedCount(trial.world)
-    result.steps = watch.steps
+    (result.steps, result.recording) = (watch.steps, trial.recording)
     result.copying = (watch.fenced ?? 0) - Self.begin
     result.pause = (watch.served ?? 0) - (watch.fenced ?? 0)
     return result
   }
 }
 
-/// What somebody sees who looks at the shards themselves.
+extension MoveNode {
+  fileprivate var migrationDescription: FigureText {
+    if id == Self.directory { return "directory: \(String(describing: phase), .accent)" }
+    if Self.fronts.contains(id) { return "router" }
+    let name = id == Self.source ? "source" : "target"
+    guard let epoch else {
+      return "\(name), \("not serving", .warning), \(counted(count, "write"))"
+    }
+    return "\(name), \("serving epoch \(epoch)", .good)"
+  }
+}
+
+/// Observes the shards' logs during a migration.
 private struct MoveWatch {
   var steps: [Tick] = []
   var fenced: Tick?

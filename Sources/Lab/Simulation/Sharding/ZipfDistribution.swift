@@ -15,9 +15,6 @@ struct ZipfDistribution: Sendable {
     self.sums = sums.map { $0 / sum }
   }
 
-  /// How often the first of them comes.
-  var firstShare: Double { sums[0] }
-
   /// - Returns: a number from 0.
   /// - Complexity: O(log count).
   func draw(_ random: inout SeededRandom) -> Int {

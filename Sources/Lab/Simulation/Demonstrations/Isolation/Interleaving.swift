@@ -58,29 +58,29 @@ struct Interleaving: Equatable, Sendable {
 
   static let all = [
     Interleaving(
-      "G0", "two transactions write over each other", "A+1 B+1 A+2 A. B+2 B.", .anomaly(["G0"])),
+      "G0", "dirty write", "A+1 B+1 A+2 A. B+2 B.", .anomaly(["G0"])),
     Interleaving(
-      "G1a", "what is read was taken back", "A+1 B?1 A- B?1 B.", .anomaly(["G1a"])),
+      "G1a", "dirty read of a rolled-back write", "A+1 B?1 A- B?1 B.", .anomaly(["G1a"])),
     Interleaving(
-      "G1b", "what is read was not final", "A+1 B?1 A+1 A. B?1 B.", .anomaly(["G1b"])),
+      "G1b", "dirty read of an intermediate value", "A+1 B?1 A+1 A. B?1 B.", .anomaly(["G1b"])),
     Interleaving(
-      "G1c", "two transactions see each other", "A+1 B+2 A?2 B?1 A. B.", .anomaly(["G1c"])),
+      "G1c", "circular information flow", "A+1 B+2 A?2 B?1 A. B.", .anomaly(["G1c"])),
     Interleaving(
-      "OTV", "a transaction that was seen vanishes", "A+1 A+2 B+1 A. C?1 B+2 C?2 B. C?2 C?1 C.",
+      "OTV", "observed transaction vanishes", "A+1 A+2 B+1 A. C?1 B+2 C?2 B. C?2 C?1 C.",
       .anyBetweenReads),
     Interleaving(
-      "PMP", "the same question finds more rows", "A? B+3 B. A? A.", .anomaly(["G-single-item"])),
+      "PMP", "phantom read", "A? B+3 B. A? A.", .anomaly(["G-single-item"])),
     Interleaving(
-      "P4", "an update is based on what is no longer true", "A?1 B?1 A+1 B+1 A. B.",
+      "P4", "lost update", "A?1 B?1 A+1 B+1 A. B.",
       .anomaly(["lost-update"])),
     Interleaving(
-      "G-single", "one row as it was before, one as after", "A?1 B?1 B?2 B+1 B+2 B. A?2 A.",
+      "G-single", "read skew", "A?1 B?1 B?2 B+1 B+2 B. A?2 A.",
       .anomaly(["G-single-item"])),
     Interleaving(
-      "G2-item", "two doctors go home (write skew)", "A?1 A?2 B?1 B?2 A+1 B+2 A. B.",
+      "G2-item", "write skew", "A?1 A?2 B?1 B?2 A+1 B+2 A. B.",
       .anomaly(["G2-item"])),
     Interleaving(
-      "G2", "the same, over rows that were not there", "A? B? A+3 B+4 A. B.",
+      "G2", "write skew on a predicate", "A? B? A+3 B+4 A. B.",
       .anomaly(["G2-item"])),
   ]
 }
