@@ -42,7 +42,8 @@ public final class ClaimProperty {
       }
     }
     for topic in host.engine.topics {
-      let arguments = arguments(of: topic, host.engine, &random)
+      let isBare = topic.pane != nil && random.chance(1, in: 3)
+      let arguments = isBare ? [] : arguments(of: topic, host.engine, &random)
       let snapshot: any Snapshot
       do throws(EngineError) {
         snapshot = try host.engine.snapshot(of: topic.name, arguments: arguments)

@@ -45,7 +45,7 @@ struct IndexSnapshot: Snapshot {
 
   private static func text(_ entry: KeyEntry, _ definition: IndexDefinition) -> String {
     guard let values = KeyDecoder.values(entry, definition) else {
-      return Hexadecimal.text(of: entry.bytes.prefix(6))
+      return "0x" + Hexadecimal.text(of: entry.bytes.prefix(6))
     }
     return values.map { Excerpt.of(ExtendedJSONWriter.text(of: $0)) }.joined(separator: ",")
   }

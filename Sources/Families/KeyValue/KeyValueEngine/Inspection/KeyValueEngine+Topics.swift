@@ -5,7 +5,8 @@ extension KeyValueEngine {
   var topics: [Topic] {
     [
       Topic(
-        "kv.keyspace", "the hash table: slots, load, a rehash in progress", syntax: "[DB]", pane: 1),
+        "kv.keyspace", "the hash table: slots, load, a rehash in progress", syntax: "[DB]",
+        pane: 1),
       Topic("kv.wal", "the append-only log: its records, and which are durable", pane: 2),
       Topic("kv.expiry", "the keys with a TTL, soonest to expire first", syntax: "[DB]", pane: 3),
       Topic("kv.encoding", "how one value lies in memory", syntax: "KEY [DB]"),

@@ -1,8 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// `\view sql.btree [INDEX]`: the pages of an index from the root to the leaves, and the way that the
-/// last search or insertion took.
+/// `\view sql.btree [INDEX]`: the pages of an index from the root to the leaves, and the path of
+/// the last search or insert.
 struct BTreeSnapshot: Snapshot {
   /// Leaves, and pages of an inner level, that are shown beside each other.
   static let leavesShownMax = 5

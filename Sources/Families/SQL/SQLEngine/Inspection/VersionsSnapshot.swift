@@ -4,6 +4,7 @@ import EngineAPI
 /// version that each session sees.
 struct VersionsSnapshot: Snapshot {
   static let versionsShownMax = 10
+  static let recentVersionsMax = 8
   static let viewersShownMax = 6
 
   struct Version: Equatable, Sendable {
@@ -75,11 +76,11 @@ struct VersionsSnapshot: Snapshot {
     let found: [(number: Int, index: Int)]
     let condition: String
     if parts.isEmpty {
-      let recent = reader.recentVersions(countMax: Self.versionsShownMax)
+      let recent = reader.recentVersions(countMax: Self.recentVersionsMax)
       found = recent.versions.map { ($0 + 1, $0) }
       isPartial = recent.isPartial
-      condition = (["false"] + found.map { "ctid = '\(reader.ctid($0.index))'" })
-        .joined(separator: " OR ")
+      let ctids = found.map { "'\(reader.ctid($0.index))'" }
+      condition = ctids.isEmpty ? "false" : "ctid IN (\(ctids.joined(separator: ", ")))"
     } else {
       found = reader.versions(withKey: parts).enumerated().map { ($0 + 1, $1) }
       guard let first = found.first else {
@@ -111,7 +112,7 @@ struct VersionsSnapshot: Snapshot {
     } else {
       let groups = others.prefix(Self.viewersShownMax).map { "\($0.session) \(sight(of: $0))" }
       words =
-        groups.joined(separator: ", ")
+        groups.joined(separator: key.isEmpty ? "; " : ", ")
         + (others.count > groups.count ? "; a new session " : "; every other session ")
         + sight(of: newcomer)
     }
@@ -133,10 +134,18 @@ struct VersionsSnapshot: Snapshot {
     let seen = viewer.sees.filter { number in
       !key.isEmpty || !(viewers + [newcomer]).allSatisfy { $0.sees.contains(number) }
     }
-    guard seen.isEmpty else { return "sees " + seen.map { "v\($0)" }.joined(separator: " and ") }
+    guard seen.isEmpty else { return "sees " + list(seen, "and") }
     guard key.isEmpty else { return "sees no such row" }
-    let missed = Set((viewers + [newcomer]).flatMap(\.sees)).subtracting(viewer.sees).sorted()
-    return "does not see " + missed.map { "v\($0)" }.joined(separator: " or ")
+    let missed = Set((viewers + [newcomer]).flatMap(\.sees)).subtracting(viewer.sees)
+    return "does not see " + list(Array(missed), "or")
+  }
+
+  /// `v1, v2 and v4`, or only the count of many.
+  private func list(_ numbers: [Int], _ conjunction: String) -> String {
+    guard numbers.count <= 3 else { return "\(numbers.count) of these versions" }
+    let names = numbers.sorted().map { "v\($0)" }
+    guard let last = names.last, names.count > 1 else { return names.joined() }
+    return names.dropLast().joined(separator: ", ") + " \(conjunction) " + last
   }
 
   private func step(of viewer: Viewer, in session: String) -> Experiment.Step {

@@ -161,7 +161,7 @@ struct PlanReasons {
           + PlanText.cost(node.facts.cost))
     }
     guard sentences.isEmpty else { return sentences + (early.map { [$0] } ?? []) }
-    if let early { return [early, "no index is used: " + hindrance(conditions, relation)] }
+    if let early { return [early, hindrance(conditions, relation)] }
     let rows = all == "1" ? "the only row is" : "all \(all) rows are"
     return ["\(rows) read: " + hindrance(conditions, relation)]
   }
@@ -169,11 +169,13 @@ struct PlanReasons {
   /// Describes a scan that did not reach the end of its table, as under a LIMIT or an EXISTS; nil
   /// for one that did.
   private func earlyStop(of node: PlanNode, _ relation: Relation) -> String? {
-    guard let reading = last.meter?.reading(of: node) else { return nil }
-    guard reading.loops > 0 else { return "the scan never ran, because no row was needed from it" }
     let mayStop = last.tree(session).all.contains {
       $0.mayStopEarly && $0.name == node.detail.name && $0.relation == relation.name
     }
+    guard let reading = last.meter?.reading(of: node) else {
+      return mayStop ? "the table is read page by page, until no more rows are needed" : nil
+    }
+    guard reading.loops > 0 else { return "the scan never ran, because no row was needed from it" }
     let (read, stored) = (reading.work.versions / reading.loops, Int(tableRows(relation)))
     guard mayStop, read < stored else { return nil }
     return "the scan stopped early, after \(read) of \(counted(stored, "row version")), because "

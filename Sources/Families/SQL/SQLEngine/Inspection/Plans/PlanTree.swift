@@ -43,8 +43,6 @@ struct PlanTree: Equatable, Sendable {
     /// With its name: `SubPlan 1`, `InitPlan 1 (returns $0)`, `CTE t`.
     case subplan(String), initPlan(String)
 
-    var isSubplan: Bool { if case .subplan = self { true } else { false } }
-
     var name: String {
       switch self {
       case .outer: "Outer"
@@ -83,8 +81,11 @@ struct PlanTree: Equatable, Sendable {
   /// Marks what is below a node that may stop before its input ends.
   func markingEarlyStops(_ isBelow: Bool = false) -> PlanTree {
     var copy = self
-    copy.mayStopEarly = isBelow
-    let stops = isBelow || name == "Limit" || relationship.isSubplan
+    switch relationship {
+    case .subplan, .initPlan: copy.mayStopEarly = true
+    case .outer, .inner, .member: copy.mayStopEarly = isBelow
+    }
+    let stops = copy.mayStopEarly || name == "Limit"
     copy.children = children.map { child in
       // What sorts or hashes reads its input to the end.
       let isWhole = ["Sort", "Hash", "HashAggregate", "Aggregate"].contains(name)

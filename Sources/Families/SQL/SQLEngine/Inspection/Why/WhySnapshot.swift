@@ -100,6 +100,8 @@ struct WhySnapshot: Snapshot {
         || node.children.isEmpty
     }
     guard let node = found.last, let actual = node.actual else { return nil }
+    // Under LIMIT 0 the node was never asked for a row, whatever it holds.
+    if node.mayStopEarly, actual.work.units == 0 { return nil }
     let condition = node.conditionText
     if actual.ownWork.sieved > 0, actual.ownWork.filtered == 0 {
       return "no row of '\(node.label())' has a partner in the joins above"
