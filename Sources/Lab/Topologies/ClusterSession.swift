@@ -7,6 +7,9 @@ public enum ClusterCommand {
   /// back.
   public static let sessionName = "cluster"
 
+  /// The longest duration that `\advance` takes.
+  package static let advanceMax = 3600 * Ticks.second
+
   /// The session that a client has where it names no node: `main` for `@n2`, `B` for `B@n2`.
   package static func client(of session: String) -> String {
     let name = session.prefix { $0 != "@" }
@@ -16,6 +19,7 @@ public enum ClusterCommand {
   /// Every command with its syntax.
   public static let all: [(name: String, syntax: String, summary: String)] =
     Fault.commands + [
+      ("align", "", "make all Raft election timers expire together, to provoke a split vote"),
       ("join", "", "add a node and copy data to it"),
       ("leave", "NODE", "remove a node from the cluster permanently"),
       (
@@ -68,6 +72,7 @@ final class ClusterSession: Session {
     switch words.first {
     case "step": return try step(words.dropFirst())
     case "advance": return try advance(words.dropFirst())
+    case "align": return try align(words.dropFirst())
     case "join": return try join(words.dropFirst())
     case "leave": return try leave(words.dropFirst())
     case "split": return try split(words.dropFirst())
@@ -88,6 +93,23 @@ final class ClusterSession: Session {
     let lines = try engine.lines(after: 60 * Ticks.second, countMax: count)
     engine.changes += 1
     return .tag(told(lines), notices: [])
+  }
+
+  private func align(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
+    guard words.isEmpty else { throw .cluster("usage: \\align") }
+    guard let cluster = engine as? ReplicatedEngine else {
+      throw .cluster(
+        "this topology has no election timers", hint: "`\\topology FAMILY raft` elects a leader.")
+    }
+    let nodes = cluster.world.alignElectionTimers()
+    guard let timer = nodes.first.flatMap(cluster.world.electionTimer) else {
+      throw .cluster("no follower is running")
+    }
+    engine.changes += 1
+    let names = nodes.map(World<RaftNode>.name).joined(separator: " ")
+    return .tag(
+      "election timeout in \(Ticks.text(timer.remaining)) on \(names)"
+        + (cluster.world.leader == nil ? "" : ", unless a heartbeat arrives first"), notices: [])
   }
 
   private func join(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
@@ -154,7 +176,7 @@ final class ClusterSession: Session {
 
   private func advance(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
     guard words.count == 1, let duration = words.first.flatMap({ Ticks.parse($0) }),
-      duration <= 3600 * Ticks.second
+      duration <= ClusterCommand.advanceMax
     else { throw .cluster("usage: \\advance DURATION, up to an hour: 200ms, 10s") }
     let remarks = try engine.lines(after: duration, countMax: .max).filter { line in
       if case .remark = line.kind { true } else { false }
@@ -165,7 +187,7 @@ final class ClusterSession: Session {
 
   private func told(_ lines: some Collection<Trace.Line>) -> String {
     lines.isEmpty
-      ? "no events to report"
+      ? ClusterTime.silence
       : lines.map { "\(Ticks.text($0.time))  \($0.place)  \($0.words)" }.joined(separator: "\n")
   }
 }

@@ -50,6 +50,8 @@ extension EngineHost {
   private func replay(_ event: UndoHistory.Event, _ parameters: Parameters) throws(EngineError) {
     let names = journal.sessionNames
     let name = event.session < names.count ? names[event.session] : HostedSession.mainName
+    // Housekeeping lets time act first, as a statement does.
+    if event.isStep, event.payload == .none { try? engine.advance() }
     switch event.kind {
     case .statement, .words:
       try replayStatement(event, parameters, in: try sessionForReplay(name))

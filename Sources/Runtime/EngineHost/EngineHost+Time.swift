@@ -1,12 +1,30 @@
 import EngineAPI
 
 extension EngineHost {
+  /// The moment at which going back began.
+  package struct Departure {
+    /// Counts across hosts: futures that were left together have the same number.
+    package var number: UInt64
+    /// The newest step number at that moment.
+    package var lastStep: UInt64
+    /// ``WorkbenchClock/movedMilliseconds`` at that moment.
+    package var clockMilliseconds: Int64
+
+    package init(number: UInt64, steps: StepNumbers, clock: WorkbenchClock) {
+      (self.number, lastStep, clockMilliseconds) = (number, steps.last, clock.movedMilliseconds)
+    }
+  }
+
   /// A future that was left by going back.
   public struct Undone {
     /// As it was before.
-    var journal: UndoHistory
-    /// Counts across hosts: what was left together has one number.
-    public var number: UInt64
+    package var journal: UndoHistory
+    package var departure: Departure
+    /// The first step of `journal` that is not applied.
+    package var nextStep: UInt64
+
+    /// Counts across hosts: futures that were left together have the same number.
+    public var number: UInt64 { departure.number }
   }
 
   private static let undoneCountMax = 32
@@ -15,11 +33,57 @@ extension EngineHost {
   /// else changes.
   /// - Parameter number: of the journey, see ``Undone/number``.
   public func rewind(to position: UndoHistory.Position, number: UInt64 = 0) throws(EngineError) {
-    let future = Undone(journal: journal, number: number)
+    try rewind(to: position, Departure(number: number, steps: recipe.steps, clock: recipe.clock))
+  }
+
+  private func rewind(to position: UndoHistory.Position, _ departure: Departure) throws(EngineError)
+  {
+    let future = Undone(
+      journal: journal, departure: departure, nextStep: journal.stepNumber(at: position) ?? .max)
     try travel(to: position, of: journal)
     journal.cut(at: position)
     undone.append(future)
     if undone.count > Self.undoneCountMax { undone.removeFirst() }
+  }
+
+  /// Goes back before a step. Repeated calls with the same departure extend one future.
+  package func goBack(before step: UInt64, _ departure: Departure) throws(EngineError) {
+    guard undone.last?.number == departure.number else {
+      return try rewind(to: journal.position(before: step), departure)
+    }
+    try dropSteps(from: step)
+    undone[undone.count - 1].nextStep = step
+  }
+
+  /// Goes back before a step, and keeps no future.
+  package func dropSteps(from step: UInt64) throws(EngineError) {
+    let position = journal.position(before: step)
+    try travel(to: position, of: journal)
+    journal.cut(at: position)
+  }
+
+  /// Applies the future that was left last, up to but not including a step.
+  package func goForward(before step: UInt64) throws(EngineError) {
+    guard let future = undone.last?.journal, future.stepNumber(from: step) != nil else {
+      return try redo()
+    }
+    let position = future.position(before: step)
+    try travel(to: position, of: future)
+    journal.cut(at: position)
+    undone[undone.count - 1].nextStep = step
+  }
+
+  /// Runs a statement as a part of the last step.
+  package func continueStep(with statement: Span<UInt8>, in conversation: HostedSession)
+    throws(EngineError) -> Outcome
+  {
+    let start = journal.end
+    recipe.steps.holdLast()
+    defer {
+      recipe.steps.release()
+      if journal.end != start { journal.markLastAsContinuation() }
+    }
+    return try execute(statement, in: conversation)
   }
 
   /// Takes up the future that was left last.
@@ -35,6 +99,8 @@ extension EngineHost {
   private func travel(to position: UndoHistory.Position, of journal: UndoHistory)
     throws(EngineError)
   {
+    // What views and flows record from here on must not count as part of an undone step.
+    _ = recipe.steps.next()
     let memory = MemoryDisk()
     guard !recipe.hasCheapImages else {
       become(try EngineHost(replaying: journal, upTo: position, of: recipe, disk: memory), memory)

@@ -10,6 +10,8 @@ public final class WorkbenchClock {
   private let virtual: VirtualClock?
   /// How far `\clock +…` has moved a real clock.
   public private(set) var offsetMilliseconds: Int64 = 0
+  /// The sum of all moves, of a real or a virtual clock.
+  package private(set) var movedMilliseconds: Int64 = 0
 
   /// A clock that runs with the system's.
   public init(_ source: any TimeSource) {
@@ -35,8 +37,15 @@ public final class WorkbenchClock {
     clock.nowMilliseconds = source.nowMilliseconds &+ offsetMilliseconds
   }
 
+  /// Reverts or repeats moves, until their sum is what it was at another step.
+  package func restore(movedMilliseconds total: Int64) {
+    offsetMilliseconds += total - movedMilliseconds
+    movedMilliseconds = total
+  }
+
   /// Moves the time forward. `duration >= 0`.
   public func advance(byMilliseconds duration: Int64) {
+    movedMilliseconds += duration
     if let virtual {
       virtual.advance(byMilliseconds: duration)
     } else {

@@ -127,7 +127,7 @@ extension Workbench {
   }
 
   /// The cluster that commands are for: of the current family, or the only one that there is.
-  private func clusterHost() throws(EngineError) -> EngineHost {
+  package func clusterHost() throws(EngineError) -> EngineHost {
     guard !families.isEmpty else { throw .noCluster("FAMILY") }
     try openSavedCluster(currentFamilyIndex)
     if isReplicated(currentFamilyIndex) { return try host(currentFamilyIndex) }

@@ -39,7 +39,8 @@ extension Workbench {
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
       throw .usage("the clock goes no further than the year 2500")
     }
-    let end = clock.nowMilliseconds + duration
+    let (step, end) = (steps.next(), clock.nowMilliseconds + duration)
+    defer { clockMoves.note(step: step, total: clock.movedMilliseconds, by: duration) }
     while let (host, deadline) = nextDue(before: end) {
       try budget.checkLimits(taking: Self.advanceSizeBytes)
       clock.advance(byMilliseconds: max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
@@ -140,7 +141,10 @@ extension Workbench {
       throw .noHistory("nothing was undone, or something has been changed since", verb: "redo")
     }
     let found = hosts.filter { $0.host.undone.last?.number == newest }
+    let moved = found.compactMap(\.host.undone.last?.departure.clockMilliseconds).max() ?? 0
     for (_, host) in found { try host.redo() }
+    // `\back` may have reverted `\clock`.
+    setClock(moved: max(moved, clock.movedMilliseconds))
     return found.map(\.familyIndex)
   }
 }

@@ -49,6 +49,7 @@ public final class Workbench {
   package private(set) var steps = StepNumbers()
   /// How often somebody went back.
   var travelCount: UInt64 = 0
+  var clockMoves = ClockMoves()
   var disks: DiskProvider
   /// The folder that keeps the data, as it was named; nil for memory.
   public internal(set) var folderPath: String?

@@ -22,6 +22,7 @@ extension Console {
   /// - Returns: what came of it, as lines to show above the prompt.
   public func takeIdleLines() -> [String] {
     let buffer = TextBuffer()
+    showPlayedLines(to: buffer)
     do throws(EngineError) { try workbench.advanceDue() } catch {
       errorRenderer.render(error, in: "", to: buffer)
     }

@@ -1,5 +1,7 @@
 import EngineAPI
 import EngineHost
+import Simulation
+import Topologies
 import Workbench
 
 /// Writes a session down while it is typed.
@@ -36,6 +38,8 @@ final class Recorder {
   /// How many recorded `\run` commands are in progress. A replay runs their files again, so the
   /// statements in them are not recorded.
   var runDepth = 0
+  /// Cluster time that `\play` has advanced since the last line, and the session that was current.
+  private var played: (duration: Tick, label: String)?
 
   init(_ form: Form, file: any TextOutput, output: any TextOutput, families: [String], path: String)
   {
@@ -66,6 +70,7 @@ final class Recorder {
   }
 
   func record(_ statement: Span<UInt8>, in conversation: HostedSession, of console: Console) {
+    writePlayed()
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     guard !conversation.session.hasPassword(in: text) else { return omit(of: console) }
     guard runDepth == 0 else { return }
@@ -90,11 +95,34 @@ final class Recorder {
   }
 
   func record(command line: String, _ call: MetaCall, of console: Console) {
+    writePlayed()
+    guard !console.isAboutPlaying(call) else {
+      writePending(failed: false)
+      isOmitting = true
+      return
+    }
     let command = AddressSecret.removed(from: line)
     guard !PasswordText.isIn(command) else { return omit(of: console) }
     guard runDepth == 0 else { return }
-    let label = console.workbench.currentLabel
-    let switches = label != currentLabel && Self.dependsOnSession(call)
+    write(command: command, in: Self.dependsOnSession(call) ? console.workbench.currentLabel : nil)
+  }
+
+  /// Adds a tick of `\play`. Consecutive ticks are written as one `\advance`.
+  func record(played duration: Tick, in label: String) {
+    if let played, played.duration + duration > ClusterCommand.advanceMax { writePlayed() }
+    played = ((played?.duration ?? 0) + duration, played?.label ?? label)
+  }
+
+  private func writePlayed() {
+    guard let (duration, label) = played else { return }
+    played = nil
+    write(command: "\\advance \(Player.text(ofDuration: duration))", in: label)
+  }
+
+  /// - Parameter session: the session that the command depends on, if any.
+  private func write(command: String, in session: String?) {
+    let label = session ?? ""
+    let switches = session != nil && session != currentLabel
     if switches { currentLabel = label }
     if switches, form == .script { file.write(label + "\n") }
     begin(
@@ -160,6 +188,7 @@ final class Recorder {
 
   /// Writes down what a client has said.
   func record(_ line: String?, of label: String, in workbench: Workbench) {
+    writePlayed()
     guard let line else { return file.write("# \(label) sent what has no form as text\n") }
     let text = "\(label) \(line)\n"
     file.write(workbench.hasPassword(inLines: text) ? Self.omission : text)
@@ -172,6 +201,7 @@ final class Recorder {
 
   /// - Throws: why not everything is in the file.
   func end() throws(EngineError) {
+    writePlayed()
     if form == .lesson {
       writePending(failed: false)
       file.write("```\n")

@@ -79,8 +79,8 @@ struct MetaCommand: Sendable {
       importCommand, exportCommand, copyCommand, sampleCommand,
     ]
     + resultCommands
-    + scriptCommands + viewCommands + timeCommands + engineCommands + catalogCommands
-    + psqlCommands + clusterCommands + patternCommands
+    + scriptCommands + viewCommands + timeCommands + timelineCommands + engineCommands
+    + catalogCommands + psqlCommands + clusterCommands + patternCommands
 
   /// The command of a name or an alias.
   static func named(_ name: String) -> MetaCommand? {

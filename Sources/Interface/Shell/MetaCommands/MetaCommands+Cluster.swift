@@ -66,7 +66,8 @@ extension MetaCommand {
     MetaCommand(
       name: command.name, group: .faults, syntax: command.syntax, summary: command.summary
     ) { (call) throws(EngineError) in
-      try call.workbench.runClusterCommand("\(command.name) \(call.rest)")
+      if command.name == "step" { return try TimelineCommand.step(call) }
+      return try call.workbench.runClusterCommand("\(command.name) \(call.rest)")
     }
   }
 

@@ -8,7 +8,7 @@ extension Console {
   /// are written down themselves.
   private static let loggedCommands: Set = [
     "import", "copy", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
-    "close", "set", "unset",
+    "close", "set", "unset", "back", "forward",
   ]
 
   /// Writes a statement down, unless it holds a secret or goes to a real server, which keeps it.
@@ -24,6 +24,7 @@ extension Console {
   /// - Returns: whether the command was written down.
   func log(_ call: MetaCall) -> Bool {
     guard let statementLog, let family = workbench.currentFamily else { return false }
+    guard !isAboutPlaying(call) else { return false }
     let name = call.command.name
     let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
     let isAboutHere = call.namesOwnEngine ?? (!isAtServer || name == "set" || name == "unset")

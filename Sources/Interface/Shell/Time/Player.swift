@@ -1,4 +1,84 @@
+import EngineAPI
+import Simulation
+import Topologies
+
 /// The state of the time controls.
 struct Player {
+  /// Consecutive ticks, which form one step of the timeline.
+  struct Run {
+    var step: UInt64
+    var duration: Tick
+  }
+
+  /// The real time between two ticks of cluster time.
+  static let tickMilliseconds = 50
+  /// What `\speed faster` and `\speed slower` go through.
+  static let speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
+  static let speedRange = 0.001...100.0
+  /// A playback shows one frame per second at 1×.
+  static let frameSpeedRange = 0.1...20.0
+  /// At this speed, a Raft election timeout takes 1.5 to 3 seconds.
+  private static let raftSpeed = 0.1
+  /// A Raft message takes 1 to 3 ms, so time slows down by this factor before one arrives.
+  static let messageSlowdown = 20.0
+  private static let messageTimeMax = 4 * Ticks.millisecond
+
   var isPlaying = false
+  /// Another console's screen calls `tick()`, so `\play` works without a prompt.
+  var isDriven = false
+  /// Cluster time per real time; nil for the topology's default.
+  var speed: Double?
+  var slowsForMessages = true
+  var frameSpeed = 1.0
+  var playback: (playback: Playback, index: Int)?
+  var run: Run?
+  /// When the next tick is due, by the console's stopwatch.
+  var dueNanoseconds: UInt64 = 0
+  /// The speed of the last tick.
+  var currentSpeed = 1.0
+  /// What the nodes reported during ticks, until the prompt shows it.
+  var lines: [String] = []
+
+  var speedText: String {
+    if playback != nil { return Self.text(ofSpeed: frameSpeed) }
+    return (isPlaying ? currentSpeed : speed).map(Self.text(ofSpeed:)) ?? "auto"
+  }
+
+  static func text(ofSpeed speed: Double) -> String { decimal(speed, digitCount: 5) + "×" }
+
+  /// A duration as `\advance` takes it. Ticks are whole microseconds, so it is exact.
+  static func text(ofDuration duration: Tick) -> String {
+    decimal(Ticks.inMilliseconds(duration), digitCount: 3) + "ms"
+  }
+
+  private static func decimal(_ number: Double, digitCount: Int) -> String {
+    var text = Math.format(number, decimals: digitCount)
+    while text.last == "0" { text.removeLast() }
+    return text.last == "." ? String(text.dropLast()) : text
+  }
+
+  /// The speed while no message is about to arrive.
+  func baseSpeed(at time: ClusterTime?) -> Double {
+    speed ?? (time?.isRaft == true ? Self.raftSpeed : 1)
+  }
+
+  /// How far the next tick advances a cluster, and at what speed.
+  func nextTick(at time: ClusterTime) -> (duration: Tick, speed: Double) {
+    func duration(at speed: Double) -> Tick {
+      max(1, Int((speed * Double(Self.tickMilliseconds) * 1000).rounded()))
+    }
+    let base = baseSpeed(at: time)
+    var (microseconds, speed) = (duration(at: base), base)
+    // At real time or faster, the user wants to get somewhere.
+    if slowsForMessages, base < 1, let untilEvent = time.untilEvent {
+      let slow = base / Self.messageSlowdown
+      if time.untilArrival ?? .max <= Self.messageTimeMax {
+        (microseconds, speed) = (duration(at: slow), slow)
+      } else {
+        // The next event may send messages, which must not arrive within the same tick.
+        microseconds = min(microseconds, untilEvent / Ticks.microsecond + 1)
+      }
+    }
+    return (microseconds * Ticks.microsecond, speed)
+  }
 }

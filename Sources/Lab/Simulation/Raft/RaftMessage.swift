@@ -50,35 +50,50 @@ package enum RaftRecord: Equatable, Sendable {
 }
 
 extension RaftMessage {
-  /// In a few words, as `\step` and views say it.
-  var words: String {
+  /// The name of the RPC, and for a response its result.
+  package var name: String {
     switch content {
-    case .requestVote(let index, let lastTerm, let isPreVote, _):
-      "\(isPreVote ? "would you elect me" : "elect me") in term \(term)? my log ends at "
-        + "\(index)@\(lastTerm)"
+    case .requestVote(_, _, let isPreVote, _): isPreVote ? "PreVote" : "RequestVote"
     case .requestVoteResponse(let isGranted, let isPreVote):
-      (isGranted ? "yes" : "no") + (isPreVote ? ", I would\(isGranted ? "" : " not")" : "")
-    case .appendEntries(let index, let previousTerm, let entries, let commit):
-      "append behind \(index)@\(previousTerm): \(Self.words(for: entries, from: index + 1))"
-        + "commit \(commit)"
-    case .appendAccepted(let index): "I have everything up to \(index)"
-    case .appendRejected(let index, let hint, _): "I have no such entry \(index); try \(hint)"
-    case .heartbeat(let commit, _): "heartbeat, commit \(commit)"
-    case .heartbeatResponse: "still with you"
-    case .installSnapshot(let snapshot): "snapshot up to \(snapshot.index)@\(snapshot.term)"
-    case .timeoutNow: "stand for election now"
-    case .forward(let request): "for the leader: request \(request.number)"
-    case .answer(let request, _): "answer to request \(request)"
+      (isPreVote ? "PreVote" : "RequestVote") + (isGranted ? " granted" : " rejected")
+    case .appendEntries: "AppendEntries"
+    case .appendAccepted: "AppendEntries OK"
+    case .appendRejected: "AppendEntries rejected"
+    case .heartbeat: "heartbeat"
+    case .heartbeatResponse: "heartbeat OK"
+    case .installSnapshot: "InstallSnapshot"
+    case .timeoutNow: "TimeoutNow"
+    case .forward: "forwarded request"
+    case .answer: "response to request"
     }
   }
 
-  private static func words(for entries: [Entry], from index: Int) -> String {
-    switch entries.count {
-    case 0: return ""
-    case 1...4:
-      let list = entries.enumerated().map { "\(index + $0)@\($1.term)" }
-      return list.joined(separator: " ") + ", "
-    default: return "\(counted(entries.count, "entry", "entries")), "
+  /// The fields that matter most; may be empty.
+  package var fields: String {
+    switch content {
+    case .requestVote(let index, let lastTerm, _, _):
+      "term=\(term), last=\(index) (term \(lastTerm))"
+    case .requestVoteResponse: "term=\(term)"
+    case .appendEntries(let index, let previousTerm, let entries, let commit):
+      "prev=\(index) (term \(previousTerm)), "
+        + "entries=[\(Self.indexes(after: index, count: entries.count))], commit=\(commit)"
+    case .appendAccepted(let index): "match=\(index)"
+    case .appendRejected(let index, let hint, _): "prev=\(index), hint=\(hint)"
+    case .heartbeat(let commit, _): "commit=\(commit)"
+    case .installSnapshot(let snapshot): "last=\(snapshot.index) (term \(snapshot.term))"
+    case .heartbeatResponse, .timeoutNow: ""
+    case .forward(let request): "\(request.number)"
+    case .answer(let request, _): "\(request)"
     }
+  }
+
+  /// As `\step` and `\view messages` show it.
+  var words: String {
+    let fields = fields
+    return fields.isEmpty ? name : "\(name) \(fields)"
+  }
+
+  private static func indexes(after index: Int, count: Int) -> String {
+    count == 0 ? "" : count == 1 ? "\(index + 1)" : "\(index + 1)..\(index + count)"
   }
 }

@@ -61,7 +61,7 @@ extension RaftNode {
   private mutating func campaign(_ effects: inout Changes) {
     guard options.usesPreVote else { return startElection(isTransfer: false, &effects) }
     (role, leader) = (.preCandidate, nil)
-    effects.tell("hears of no leader and asks who would elect it in term \(currentTerm + 1)")
+    effects.tell("election timeout; sends PreVote for term \(currentTerm + 1)")
     requestVotes(in: currentTerm + 1, isPreVote: true, isTransfer: false, &effects)
   }
 
@@ -70,7 +70,7 @@ extension RaftNode {
   package mutating func startElection(isTransfer: Bool, _ effects: inout Changes) {
     (role, leader, currentTerm, votedFor) = (.candidate, nil, currentTerm + 1, id)
     persistHardState(&effects)
-    effects.tell("stands for election in term \(currentTerm)")
+    effects.tell("becomes candidate; sends RequestVote for term \(currentTerm)")
     requestVotes(in: currentTerm, isPreVote: false, isTransfer: isTransfer, &effects)
   }
 
@@ -161,7 +161,7 @@ extension RaftNode {
     assert(role == .candidate, "only a candidate becomes leader (Figure 4)")
     assert(electionResult == .won, "a leader has the votes of a majority (§5.2)")
     (role, leader) = (.leader, id)
-    effects.tell("is the leader of term \(currentTerm)")
+    effects.tell("becomes leader in term \(currentTerm)")
     for node in membership.progress.indices {
       guard let known = membership.progress[node] else { continue }
       membership.progress[node] = Progress(nextIndex: log.lastIndex + 1, isLearner: known.isLearner)
@@ -185,7 +185,7 @@ extension RaftNode {
       node == own || membership[node]?.isRecentlyActive == true
     }
     guard result == .won else {
-      effects.tell("has heard of no majority")
+      effects.tell("has lost contact with the majority")
       return becomeFollower(nil, in: currentTerm, &effects)
     }
     for node in membership.progress.indices where node != id {

@@ -236,7 +236,7 @@ extension RaftNode {
     do throws(Membership.Refusal) {
       switchMembership(to: try membership(after: change), &effects)
       if isLeader, membership.autoLeave { append(.endChange, &effects) }
-    } catch { effects.tell("can't change who takes part: \(error.reason)") }
+    } catch { effects.tell("rejects the membership change: \(error.reason)") }
   }
 
   private mutating func endChange(_ effects: inout Changes) {
@@ -248,7 +248,7 @@ extension RaftNode {
   private mutating func switchMembership(to new: Membership, _ effects: inout Changes) {
     let old = membership
     membership = new
-    effects.tell("takes part with \(membership)")
+    effects.tell("applies the configuration \(membership)")
     guard isLeader else { return }
     // The lease was confirmed by a majority of the old configuration.
     (leaseEnd, roundStarts) = (.min, [])
@@ -305,7 +305,7 @@ extension RaftNode {
     }
     restore(new)
     rewriteLog(&effects)
-    effects.tell("takes over a snapshot up to \(new.index)")
+    effects.tell("installs a snapshot up to index \(new.index)")
     send(.appendAccepted(index: log.lastIndex), to: sender, &effects)
   }
 }

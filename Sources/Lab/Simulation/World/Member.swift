@@ -72,6 +72,11 @@ struct Timers: Sendable {
   /// When the event of each timer comes.
   private var events: [Tick] = []
 
+  /// Nil if the timer is not set.
+  func deadline(of timer: Int) -> Tick? {
+    timer < deadlines.count && deadlines[timer] != Self.never ? deadlines[timer] : nil
+  }
+
   /// - Parameter deadline: nil for none.
   /// - Returns: when an event is due that is not there yet; nil if none is.
   mutating func set(_ timer: Int, to deadline: Tick?) -> Tick? {

@@ -29,6 +29,16 @@ package struct World<Node: NodeLogic>: Sendable {
     var senderLife: Int
   }
 
+  /// A message between two nodes that has not arrived yet.
+  package struct Flight: Sendable {
+    package var sender: Int
+    package var receiver: Int
+    package var message: Node.Message
+    /// It may be in the future, while the sender waits for its disk.
+    package var departure: Tick
+    package var arrival: Tick
+  }
+
   /// What came out of one event.
   package enum StepResult: Equatable, Sendable {
     /// A node has done something.
@@ -113,6 +123,24 @@ package struct World<Node: NodeLogic>: Sendable {
     events.insert(
       Event(
         time: max(time, now), sequence: sequence, slot: slot, node: Int32(node), kind: kind))
+  }
+
+  package var nextEventTime: Tick? { events.first?.time }
+
+  /// The messages in flight, in the order of their arrival.
+  package func flights(countMax: Int) -> [Flight] {
+    var (pending, flights) = (events, [Flight]())
+    while flights.count < countMax, let event = pending.removeFirst() {
+      guard event.kind == .letter, let letter = letters[event.slot], let sender = letter.sender,
+        case .message(let message) = letter.content,
+        members[sender].hasSent(at: letter.departure, inLife: letter.senderLife)
+      else { continue }
+      flights.append(
+        Flight(
+          sender: sender, receiver: letter.receiver, message: message,
+          departure: letter.departure, arrival: event.time))
+    }
+    return flights
   }
 
   // Clients.

@@ -36,7 +36,9 @@ final class ReplicaMachine {
   let disk: MemoryDisk
   /// The last entry that is in `disk`.
   var appliedIndex = 0
-  var running: Running?
+  var running: Running? { didSet { viewed = nil } }
+  /// The engine that views use while none is running, and the state that it was opened in.
+  var viewed: (key: [Int], running: Running)?
 
   init(_ image: DiskImage) { disk = MemoryDisk(image) }
 

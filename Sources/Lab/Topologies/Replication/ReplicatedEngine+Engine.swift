@@ -45,11 +45,22 @@ extension ReplicatedEngine {
   // Views.
 
   var topics: [Topic] {
-    [
-      Topic("\(family.name).nodes", "the nodes of the cluster: who leads, how far each log goes"),
-      Topic("\(family.name).replication", "the logs of all nodes, entry by entry"),
-      Topic("\(family.name).messages", "what the nodes told each other for the last statement"),
-    ] + (presentEngine?.topics ?? [])
+    let (name, isRaft) = (family.name, topology.kind == .raft)
+    return [
+      Topic(
+        "\(name).nodes", "each node's state, role and log position", pane: isRaft ? nil : 1),
+      Topic(
+        "\(name).raft", "roles, election timers, logs and messages in flight",
+        pane: isRaft ? 1 : nil),
+      Topic("\(name).replication", "the logs of all nodes, entry by entry", pane: 2),
+      Topic(
+        "\(name).messages", "the messages that the last statement caused", pane: isRaft ? nil : 3),
+    ]
+      + (presentEngine?.topics ?? initialTopics).map { topic in
+        var topic = topic
+        topic.pane = nil
+        return topic
+      }
   }
 
   func arguments(of topic: String, after words: [String]) -> [String] {
@@ -62,6 +73,7 @@ extension ReplicatedEngine {
     let node = try takeNode(from: &arguments)
     switch topic {
     case "\(family.name).nodes": return nodes
+    case "\(family.name).raft": return RaftStateSnapshot(self)
     case "\(family.name).replication": return LogsSnapshot(self)
     case "\(family.name).messages": return MessagesSnapshot(family.name, talk)
     default: return try viewedNode(node).engine.snapshot(of: topic, arguments: arguments)
@@ -79,10 +91,23 @@ extension ReplicatedEngine: NodeViewing {
     guard let node = node ?? world.leader else { throw ReplicationErrors.noLeader() }
     guard present.contains(node) else { throw .cluster("n\(node + 1) has left the cluster") }
     guard world.members[node].state != .stopped else { throw ReplicationErrors.down(node) }
-    // A follower's engine is not kept, because a view must not affect later statements.
-    let isKept = machines[node].running != nil || node == world.leader
-    let running = isKept ? try engine(of: node) : try openEngine(of: node)
+    let running = try machines[node].running == nil ? viewingEngine(of: node) : engine(of: node)
     return ViewedNode(
       engine: running.engine, clock: running.clock, sessions: Array(running.sessions.values))
+  }
+
+  /// An engine for a node that has none open. Statements never use it, because a view must not
+  /// affect them. It is reused until the node's log changes, so that a pane is cheap to redraw.
+  private func viewingEngine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
+    let (machine, raft) = (machines[node], world.members[node].node)
+    let key = [raft.currentTerm, raft.isLeader ? raft.log.lastIndex : -1, machine.appliedIndex]
+    if let (known, running) = machine.viewed, known == key {
+      set(running.clock, of: node)
+      try running.engine.advance()
+      return running
+    }
+    let running = try openEngine(of: node)
+    machine.viewed = (key, running)
+    return running
   }
 }

@@ -43,6 +43,8 @@ final class ReplicatedEngine: ClusterEngine {
   private var requestNumber = 0
   /// What engines have told that are gone, or that nobody has asked yet.
   var gatheredEvents = EventQueue()
+  /// The views of the first leader's engine. They are listed while no engine is open.
+  private(set) var initialTopics: [Topic] = []
 
   init(_ family: Family, on topology: Topology, _ environment: Environment) throws(EngineError) {
     (self.family, self.topology, self.environment) = (family, topology, environment)
@@ -63,7 +65,7 @@ final class ReplicatedEngine: ClusterEngine {
     }
     drive(until: world.now + 100 * Ticks.millisecond)
     catchUp()
-    _ = try leadingEngine()
+    initialTopics = try leadingEngine().running.engine.topics
   }
 
   // Time.
@@ -109,7 +111,7 @@ final class ReplicatedEngine: ClusterEngine {
   /// How far the cluster is ahead of the environment: elections take time, and so does waiting.
   var leadMilliseconds: Int64 { Int64(world.now / Ticks.millisecond) }
 
-  private func set(_ clock: StatementClock, of node: Int) {
+  func set(_ clock: StatementClock, of node: Int) {
     let error = world.members[node].clock.error(at: world.now)
     clock.nowMilliseconds =
       environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)

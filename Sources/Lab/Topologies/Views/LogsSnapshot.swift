@@ -16,7 +16,7 @@ struct LogsSnapshot: Snapshot {
   var nodes: [String]
   var rows: [Row]
   var omittedCount: Int
-  /// At somebody's, and not committed by anybody.
+  /// Entries that some node has and no node has committed.
   var openCount: Int
 
   init(_ engine: ReplicatedEngine) {
@@ -38,7 +38,7 @@ struct LogsSnapshot: Snapshot {
         return Row(
           index: index, what: Self.words(for: entry, engine.steps),
           terms: members.map { node in
-            // The beginning of a log gives way to what came of it.
+            // A snapshot may have replaced the entry.
             let known = index <= node.log.snapshotIndex ? entry?.term : nil
             guard let term = node.log.term(at: index) ?? known else { return "·" }
             return index <= node.commitIndex ? "\(term)" : "(\(term))"
@@ -48,7 +48,7 @@ struct LogsSnapshot: Snapshot {
 
   private static func words(for entry: CommittedLog.Entry?, _ steps: StepStore) -> String {
     guard let number = entry?.step else {
-      return entry?.isAboutMembers == true ? "says who takes part" : "begins a term"
+      return entry?.isAboutMembers == true ? "membership change" : "no-op of a new leader"
     }
     guard let summary = steps.summary(of: number) else { return "a statement" }
     return "\(summary.label) (\(summary.sizeBytes) B)"
@@ -57,20 +57,29 @@ struct LogsSnapshot: Snapshot {
   var claim: Claim? {
     Claim(
       openCount == 0
-        ? "everything is committed: no failover loses it"
-        : "\(counted(openCount, "entry is", "entries are")) not committed: a new leader "
-          + "may not have \(openCount == 1 ? "it" : "them")", .observation)
+        ? "every entry is committed, so a failover loses nothing"
+        : "\(counted(openCount, "entry is", "entries are")) not committed, so a failover may "
+          + "lose \(openCount == 1 ? "it" : "them")", .observation)
   }
 
   func figure() -> Figure {
+    let tableRows = rows.map { row in
+      let terms = row.terms.map { term in
+        FigureText(term, term == "·" ? .dim : term.hasPrefix("(") ? .warning : .good)
+      }
+      return FigureTable.Row(styled: [FigureText("\(row.index)")] + terms + [FigureText(row.what)])
+    }
+    let meaning = "the entry's term on this node; in parentheses until it is committed there"
     let table = FigureTable(
-      [.init("entry", alignsRight: true)] + nodes.map { .init($0, alignsRight: true) }
-        + [.init("what was done to the disk")],
-      rows: rows.map { .init(["\($0.index)"] + $0.terms + [$0.what]) },
-      omittedCount: omittedCount, omittedWhat: "earlier entries")
+      [.init("entry", alignsRight: true)]
+        + nodes.map { .init($0, alignsRight: true, meaning: meaning) }
+        + [.init("content", meaning: "the statement, and the size of its disk writes")],
+      rows: tableRows, omittedCount: omittedCount, omittedWhat: "earlier entries")
     return .panel(
       Figure.Panel(
         title: "replication", subject: family, facts: ["number = term", "(n) = not committed"],
-        body: .table(table), claim: claim))
+        body: .table(table), claim: claim,
+        keys: [.init("x", "stop", "\\stop n", isDraft: true), .init("h", "heal", "\\heal")],
+        actors: nodes))
   }
 }

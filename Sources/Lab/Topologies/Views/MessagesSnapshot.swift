@@ -16,8 +16,9 @@ struct MessagesSnapshot: Snapshot {
 
   init(_ family: String, _ trace: MessageTrace) {
     (self.family, start) = (family, trace.start)
-    let all = trace.lines.filter { !$0.words.hasPrefix("heartbeat") }
-      .filter { $0.words != "still with you" }
+    // Heartbeats are noise, except for a Raft read, which sends nothing else.
+    let others = trace.lines.filter { !$0.words.hasPrefix("heartbeat") }
+    let all = others.isEmpty ? trace.lines : others
     lines = Array(all.prefix(Self.lineCountMax))
     omittedCount = all.count - lines.count
     duration = max(0, (all.last?.time ?? start) - start)
@@ -40,15 +41,20 @@ struct MessagesSnapshot: Snapshot {
   func figure() -> Figure {
     let rows = lines.map { line in
       FigureTable.Row(
-        ["+\(Ticks.text(line.time - start))", line.place, line.words], role: line.role)
+        styled: [
+          FigureText("+\(Ticks.text(line.time - start))", .dim), FigureText(line.place),
+          FigureText(line.words, line.role),
+        ])
     }
+    let actors = Set(lines.flatMap { $0.place.split(separator: " ") }).filter { $0.hasPrefix("n") }
     return .panel(
       Figure.Panel(
         title: "messages", subject: family, facts: ["last statement"],
         body: .table(
           FigureTable(
             [.init("time", alignsRight: true), .init("nodes"), .init("event")], rows: rows,
-            omittedCount: omittedCount, omittedWhat: "more events")), claim: claim))
+            omittedCount: omittedCount, omittedWhat: "more events")), claim: claim,
+        actors: actors.sorted().map(String.init)))
   }
 }
 

@@ -10,7 +10,7 @@ struct NodesSnapshot: Snapshot {
     var term: Int
     var lastIndex: Int
     var commitIndex: Int
-    /// Whom it can't reach, or who can't reach it.
+    /// The nodes to or from which its link is cut.
     var cutOff: [String]
     var clockErrorMilliseconds: Int
   }
@@ -19,15 +19,15 @@ struct NodesSnapshot: Snapshot {
   var topology: String
   var time: String
   var rows: [Row]
-  /// How many nodes may fail yet, whichever they are, so that a leader can be elected; negative if
-  /// none can be now.
+  /// How many more nodes can fail, whichever they are, before no leader can be elected; negative
+  /// if none can be elected now.
   var spareCount: Int
   /// Nodes without which no leader could be elected.
   var critical: [String]
-  /// How many have to agree.
+  /// The size of a quorum.
   var majority: Int
   var hasLeader: Bool
-  /// Every write waits for all nodes: these are the ones that don't answer, nil where it does not.
+  /// With synchronous replication, the unreachable nodes that block writes; otherwise nil.
   var awaited: [String]?
 
   init(_ engine: ReplicatedEngine) {
@@ -66,50 +66,77 @@ struct NodesSnapshot: Snapshot {
     }
   }
 
-  private var words: String {
+  var words: String {
     guard spareCount >= 0 else {
-      return "no \(majority) nodes reach each other: no leader can be elected"
+      return "no \(majority) nodes can reach each other, so no leader can be elected"
     }
-    guard hasLeader else { return "nobody leads: \\advance 1s lets them elect a leader" }
+    guard hasLeader else { return "there is no leader; \\advance 1s lets the nodes elect one" }
     if let awaited {
       return awaited.isEmpty
-        ? "every write waits for all nodes: if one fails, nothing can be saved"
-        : "no write is answered until \(awaited.joined(separator: " and ")) can be reached"
+        ? "every write waits for all nodes, so one failed node blocks all writes"
+        : "no write is acknowledged until \(awaited.joined(separator: " and ")) can be reached"
     }
     if spareCount == 0 {
       return critical.count == rows.count(where: { $0.state == "running" })
-        ? "one more node that fails, and nothing can be elected"
+        ? "if one more node fails, the cluster loses its quorum"
         : critical.count == 1
-          ? "if \(critical[0]) fails, nothing can be elected"
-          : "if one of \(critical.joined(separator: " ")) fails, nothing can be elected"
+          ? "if \(critical[0]) fails, the cluster loses its quorum"
+          : "if one of \(critical.joined(separator: " ")) fails, the cluster loses its quorum"
     }
     return "\(counted(spareCount, "more node")) can fail without losing the quorum"
   }
 
   var claim: Claim? { Claim(words, .observation) }
 
+  /// The keys of a pane whose rows are nodes.
+  static let keys: [Figure.Key] = [
+    .init("x", "stop", "\\stop {}"), .init("s", "start", "\\start {}"),
+    .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),
+  ]
+
+  /// A node's role with its symbol, or its state if it does not run.
+  static func text(ofRole role: String, in state: String) -> FigureText {
+    switch (state, role) {
+    case ("stopped", _): FigureText("✗ stopped", .bad)
+    case ("paused", _): FigureText("○ paused", .warning)
+    case (_, "leader"): FigureText("★ leader", .accent)
+    case (_, "follower"): "● follower"
+    default: FigureText("◆ \(role)", .warning)
+    }
+  }
+
   func figure() -> Figure {
     let hasCuts = rows.contains { !$0.cutOff.isEmpty }
     let hasErrors = rows.contains { $0.clockErrorMilliseconds != 0 }
-    let headings: [FigureTable.Heading] =
-      [
-        .init("node"), .init("state"), .init("role"), .init("term", alignsRight: true),
-        .init("log", alignsRight: true), .init("committed", alignsRight: true),
-      ] + (hasCuts ? [.init("cut off from")] : []) + (hasErrors ? [.init("clock")] : [])
-    let table = FigureTable(
-      headings,
-      rows: rows.map { row in
-        .init(
-          [
-            row.name, row.state, row.role, "\(row.term)", "\(row.lastIndex)", "\(row.commitIndex)",
-          ] + (hasCuts ? [row.cutOff.joined(separator: " ")] : [])
-            + (hasErrors ? ["\(row.clockErrorMilliseconds) ms"] : []),
-          role: row.state != "running" ? .bad : row.role == "leader" ? .accent : .plain)
-      })
+    var headings: [FigureTable.Heading] = [
+      .init("node"), .init("state"), .init("role"),
+      .init("term", alignsRight: true, isOptional: true, meaning: "the latest term it has seen"),
+      .init("log", alignsRight: true, meaning: "the index of its last log entry"),
+      .init(
+        "committed", alignsRight: true, isOptional: true,
+        meaning: "the highest index that it knows to be committed"),
+    ]
+    if hasCuts { headings.append(.init("cut off from")) }
+    if hasErrors { headings.append(.init("clock", meaning: "how far its clock is ahead")) }
+    let last = rows.map(\.lastIndex).max() ?? 0
+    let tableRows = rows.map { row in
+      let state: Figure.Role = row.state == "running" ? .good : row.state == "paused" ? .warning : .bad
+      let role: Figure.Role =
+        row.role == "leader" ? .accent : row.role.hasSuffix("candidate") ? .warning : .plain
+      var cells: [FigureText] = [
+        FigureText(row.name), FigureText(row.state, state), FigureText(row.role, role),
+        "\(row.term)", "\(row.lastIndex, row.lastIndex < last ? .warning : .plain)",
+        "\(row.commitIndex, row.commitIndex < row.lastIndex ? .warning : .plain)",
+      ]
+      if hasCuts { cells.append(FigureText(row.cutOff.joined(separator: " "), .bad)) }
+      if hasErrors { cells.append("\(row.clockErrorMilliseconds) ms") }
+      return FigureTable.Row(styled: cells, item: row.name)
+    }
     return .panel(
       Figure.Panel(
-        title: "nodes", subject: family, facts: [topology, "t=\(time)"], body: .table(table),
-        claim: claim))
+        title: "nodes", subject: family, facts: [topology, "t=\(time)"],
+        body: .table(FigureTable(headings, rows: tableRows)), claim: claim, keys: Self.keys,
+        actors: rows.map(\.name)))
   }
 }
 
@@ -154,7 +181,7 @@ extension RaftNode.Role {
   var words: String {
     switch self {
     case .follower: "follower"
-    case .preCandidate: "asks for votes"
+    case .preCandidate: "pre-candidate"
     case .candidate: "candidate"
     case .leader: "leader"
     }

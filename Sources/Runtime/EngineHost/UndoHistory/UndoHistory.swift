@@ -175,6 +175,13 @@ public struct UndoHistory {
   /// Says of the last event that it was cut short.
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
+  /// Makes the last event a part of the step before it.
+  mutating func markLastAsContinuation() {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused, let offset = segments[last].offsets.last else { return }
+    segments[last].bytes[Int(offset)] &= ~Self.stepFlag
+  }
+
   private mutating func markLast(_ flag: UInt8) {
     let last = segments.count - 1
     guard last >= 0, !isPaused, let offset = segments[last].offsets.last else { return }

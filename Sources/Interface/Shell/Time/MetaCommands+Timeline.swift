@@ -1,0 +1,147 @@
+import EngineAPI
+import Topologies
+import Workbench
+
+extension MetaCommand {
+  static let timelineCommands: [MetaCommand] = [
+    MetaCommand(
+      name: "timeline", group: .time,
+      summary: "list the recent statements and faults, and the current position",
+      details: [
+        "Each statement, fault, script file and advance of the clock is one step. `\\back` and "
+          + "`\\forward` move along the steps."
+      ]
+    ) { (call) throws(EngineError) in
+      try call.expect(0...0)
+      let count = TimelineSnapshot.entryCountMax
+      let snapshot = TimelineSnapshot(
+        subject: call.console?.playback?.playback.title ?? "all families",
+        timeline: call.console?.timeline(entryCountMax: count)
+          ?? Timeline(call.workbench, entryCountMax: count))
+      return .view(name: "timeline", snapshot)
+    },
+    MetaCommand(
+      name: "back", group: .time, syntax: "[N]",
+      summary: "go back one step on the timeline, or N steps",
+      details: [
+        "Restores data, sessions, open transactions and cluster state in every family, and "
+          + "reverts `\\clock`. Unlike `\\undo`, it also stops at statements that changed nothing.",
+        "You can run queries and views in the past and then return with `\\forward`. A change "
+          + "discards the later steps.",
+        "While the screen shows a demo or another playback, it moves through the frames instead.",
+      ], examples: [.init("\\back 3", "goes back three steps")]
+    ) { (call) throws(EngineError) in try TimelineCommand.move(call, isForward: false) },
+    MetaCommand(
+      name: "forward", group: .time, syntax: "[N]",
+      summary: "go forward one step on the timeline, or N steps",
+      details: [
+        "Reapplies steps that `\\back`, `\\undo` or `\\rewind` reverted, with the same results. "
+          + "`\\redo` reapplies a whole run of `\\back` at once."
+      ]
+    ) { (call) throws(EngineError) in try TimelineCommand.move(call, isForward: true) },
+    MetaCommand(
+      name: "play", group: .time, syntax: "[off]",
+      summary: "let cluster time run, or pause it",
+      details: [
+        "Timers expire and messages arrive while you type. `\\pane raft` shows them moving.",
+        "The time played between two statements is one step on the timeline, and `\\record` "
+          + "writes it as one `\\advance`. Scripts must use `\\advance` or `\\step`.",
+      ], argument: .words(["off"])
+    ) { (call) throws(EngineError) in try TimelineCommand.play(call) },
+    MetaCommand(
+      name: "speed", group: .time, syntax: "[faster | slower | FACTOR | auto]",
+      summary: "show or set the speed of \\play",
+      details: [
+        "FACTOR is cluster time per real time, from 0.001 to 100. A playback shows FACTOR frames "
+          + "per second, from 0.1 to 20.",
+        "With `auto`, the default, raft and replicas play at 0.1 and slow down to 0.005 while a "
+          + "message is in flight. Other topologies play in real time.",
+      ], examples: [.init("\\speed 0.01", "plays 10 ms of cluster time per second")],
+      argument: .words(["faster", "slower", "auto"])
+    ) { (call) throws(EngineError) in try TimelineCommand.speed(call) },
+  ]
+}
+
+/// The commands of the time controls.
+enum TimelineCommand {
+  /// `\back` and `\forward`.
+  static func move(_ call: MetaCall, isForward: Bool) throws(EngineError) -> Outcome {
+    try call.expect(0...1)
+    guard let count = call.arguments.first.map({ Int($0) }) ?? 1, count > 0 else {
+      throw call.wrongUsage()
+    }
+    guard !call.workbench.families.isEmpty else { throw .noFamilies() }
+    call.console?.pause()
+    if let console = call.console, let (playback, index) = console.playback {
+      let last = playback.frames.count - 1
+      let next = isForward ? index + min(count, last - index) : max(0, index - count)
+      console.player.playback?.index = next
+      return .said("frame \(next + 1) of \(last + 1): \(playback.frames[next].caption)")
+    }
+    let steps =
+      try isForward
+      ? call.workbench.goForward(stepCount: count) : call.workbench.goBack(stepCount: count)
+    let (direction, side) = isForward ? ("forward", "after") : ("back", "before")
+    let text = steps.last?.text.trimmed ?? ""
+    return .said("went \(direction) \(counted(steps.count, "step")), to \(side): \(text)")
+  }
+
+  /// `\step`: the next frame of a playback, or the next event of the cluster.
+  static func step(_ call: MetaCall) throws(EngineError) -> Outcome {
+    if call.console?.playback != nil { return try move(call, isForward: true) }
+    call.console?.pause()
+    return try call.workbench.runClusterCommand("step \(call.rest)")
+  }
+
+  fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome {
+    let console = try call.needConsole()
+    guard try call.flag(now: false) else {
+      console.pause()
+      let time = console.playback == nil ? console.workbench.clusterTime : nil
+      return .said("paused" + (time.map { " at \($0.text)" } ?? ""))
+    }
+    try console.startPlaying()
+    return .said("playing at \(speedWords(console))")
+  }
+
+  fileprivate static func speed(_ call: MetaCall) throws(EngineError) -> Outcome {
+    try call.expect(0...1)
+    let console = try call.needConsole()
+    let hasPlayback = console.playback != nil
+    let range = hasPlayback ? Player.frameSpeedRange : Player.speedRange
+    let current =
+      hasPlayback
+      ? console.player.frameSpeed : console.player.baseSpeed(at: call.workbench.clusterTime)
+    let speeds = Player.speeds.filter(range.contains)
+    var speed: Double?
+    switch call.arguments.first {
+    case nil: return .said("speed \(speedWords(console))")
+    case "faster": speed = speeds.first { $0 > current } ?? range.upperBound
+    case "slower": speed = speeds.last { $0 < current } ?? range.lowerBound
+    case "auto": if !hasPlayback { console.player.slowsForMessages = true }
+    case let word?:
+      let digits = word.hasSuffix("x") || word.hasSuffix("×") ? word.dropLast() : word[...]
+      guard let factor = Double(digits) else { throw call.wrongUsage() }
+      guard range.contains(factor) else {
+        let (low, high) = (range.lowerBound, range.upperBound)
+        throw .usage(
+          "the speed must be from \(Player.text(ofSpeed: low)) to \(Player.text(ofSpeed: high))")
+      }
+      speed = factor
+      if !hasPlayback { console.player.slowsForMessages = false }
+    }
+    if hasPlayback { console.player.frameSpeed = speed ?? 1 } else { console.player.speed = speed }
+    console.scheduleTick()
+    return .said("speed \(speedWords(console))")
+  }
+
+  private static func speedWords(_ console: Console) -> String {
+    let (player, time) = (console.player, console.workbench.clusterTime)
+    guard player.playback == nil else { return player.speedText }
+    let speed = player.baseSpeed(at: time)
+    let text = Player.text(ofSpeed: speed)
+    guard player.slowsForMessages, speed < 1, time?.isRaft == true else { return text }
+    let slow = Player.text(ofSpeed: speed / Player.messageSlowdown)
+    return "\(text), and \(slow) while a message is in flight"
+  }
+}

@@ -1,0 +1,120 @@
+import EngineAPI
+
+/// Finds steps by number. Step numbers never fall, so each lookup is a binary search.
+extension UndoHistory {
+  /// The first statement or command of a step.
+  package struct StepStart {
+    package var text: String
+    /// Nil for a command of the workbench, such as `\crash`.
+    package var session: String?
+    package var isIdle: Bool
+  }
+
+  /// The head of an event, or the cause of a segment.
+  private struct Mark {
+    var number: UInt64
+    var isStep: Bool
+    var isIdle: Bool
+    /// Nil for a cause.
+    var session: Int?
+    /// The position after it.
+    var end: Position
+  }
+
+  /// The newest step that can no longer be undone; 0 if all can.
+  package var lastUnreachableStep: UInt64 { max(forgottenStep, segments.first?.cause?.step ?? 0) }
+
+  /// The position before all events of this step and of later ones. Needs ``isRecording``.
+  package func position(before step: UInt64) -> Position {
+    for index in segments.indices {
+      if index > 0, let cause = segments[index].cause, cause.step >= step {
+        return Position(segment: index - 1, event: segments[index - 1].offsets.count)
+      }
+      var (low, high) = (0, segments[index].offsets.count - 1)
+      guard high >= 0, mark(ofEvent: high, in: index).number >= step else { continue }
+      while low < high {
+        let middle = (low + high) / 2
+        if mark(ofEvent: middle, in: index).number < step { low = middle + 1 } else { high = middle }
+      }
+      return Position(segment: index, event: low)
+    }
+    return end
+  }
+
+  /// The highest step number below `step` that an event has.
+  package func stepNumber(before step: UInt64) -> UInt64? {
+    guard isRecording else { return nil }
+    var position = position(before: step)
+    while position.event == 0 {
+      guard position.segment > 0 else { return nil }
+      if let cause = segments[position.segment].cause { return cause.step }
+      position.segment -= 1
+      position.event = segments[position.segment].offsets.count
+    }
+    return mark(ofEvent: position.event - 1, in: position.segment).number
+  }
+
+  /// The lowest step number from `step` on that an event has.
+  package func stepNumber(from step: UInt64) -> UInt64? { firstMark(from: step)?.number }
+
+  func stepNumber(at position: Position) -> UInt64? { mark(at: position)?.number }
+
+  /// How a step starts here; nil if it ran nothing here, or only in the ignored session.
+  package func start(ofStep step: UInt64, ignoring ignored: String) -> StepStart? {
+    var next = firstMark(from: step)
+    while let mark = next, mark.number == step {
+      guard let session = mark.session else {
+        let text = segments[mark.end.segment].cause?.description ?? ""
+        return StepStart(text: text, session: nil, isIdle: mark.isIdle)
+      }
+      if mark.isStep, let event = event(at: .init(segment: mark.end.segment, event: mark.end.event - 1)) {
+        let name = event.payload == .none ? nil : sessionNames[session]
+        if name != ignored {
+          return StepStart(text: event.description, session: name, isIdle: mark.isIdle)
+        }
+      }
+      next = self.mark(at: mark.end)
+    }
+    return nil
+  }
+
+  /// Whether a statement or command ran in this step or a later one.
+  /// - Parameter skipsIdle: those that changed nothing do not count.
+  package func hasStep(from step: UInt64, skipsIdle: Bool) -> Bool {
+    var next = firstMark(from: step)
+    while let mark = next {
+      if mark.isStep, !(skipsIdle && mark.isIdle) { return true }
+      next = self.mark(at: mark.end)
+    }
+    return false
+  }
+
+  private func firstMark(from step: UInt64) -> Mark? {
+    isRecording ? mark(at: position(before: step)) : nil
+  }
+
+  private func mark(at position: Position) -> Mark? {
+    var position = position
+    while position.event == segments[position.segment].offsets.count {
+      position = Position(segment: position.segment + 1, event: 0)
+      guard position.segment < segments.count else { return nil }
+      if let cause = segments[position.segment].cause {
+        return Mark(
+          number: cause.step, isStep: true, isIdle: cause.isIdle, session: nil, end: position)
+      }
+    }
+    return mark(ofEvent: position.event, in: position.segment)
+  }
+
+  private func mark(ofEvent event: Int, in segment: Int) -> Mark {
+    let start = Int(segments[segment].offsets[event])
+    return segments[segment].bytes.withUnsafeBytes { bytes in
+      var offset = start + 1
+      let session = Varint.read(bytes, at: &offset) ?? 0
+      return Mark(
+        number: Varint.read(bytes, at: &offset) ?? 0, isStep: bytes[start] & Self.stepFlag != 0,
+        isIdle: bytes[start] & Self.idleFlag != 0, session: Int(session),
+        end: Position(segment: segment, event: event + 1))
+    }
+  }
+}

@@ -1,0 +1,215 @@
+import EngineAPI
+import EngineHost
+
+/// The steps of all families in one order, and moving along them.
+///
+///     journals of the hosts          │ journals that were left (`EngineHost.undone`)
+///     1 ── 2 ── 3 ── 9 (a read) ─────│ 4 ── 5 ── 6
+///                                   now
+///
+/// A statement that changes something ends the future. One that does not (9) is a detour: going
+/// forward drops it, so that step 4 again follows the state that it followed the first time.
+extension Workbench {
+  /// A statement, a command or a script.
+  package struct Step {
+    package var number: UInt64
+    /// As it would be typed in the current family.
+    package var text: String
+    /// Nil for a command of the workbench.
+    package var session: String?
+    package var isIdle: Bool
+  }
+
+  /// Steps next to the present, the nearest first.
+  package struct StepWindow {
+    package var steps: [Step] = []
+    /// How many more there are. It is estimated from step numbers, but 0 is exact.
+    package var omittedCount = 0
+  }
+
+  private typealias FamilyJournal = (familyIndex: Int, journal: UndoHistory)
+
+  /// What one `\undo`, or one run of `\back`, has left in all families.
+  private struct Future {
+    var departure: EngineHost.Departure
+    var parts: [(familyIndex: Int, host: EngineHost, undone: EngineHost.Undone)]
+
+    var nextStep: UInt64 { parts.map(\.undone.nextStep).min() ?? .max }
+  }
+
+  // Listing.
+
+  private var journals: [FamilyJournal] { openHostsByFamily.map { ($0, $1.journal) } }
+
+  /// The steps that `\back` would undo.
+  package func pastSteps(countMax: Int) -> StepWindow {
+    let journals = journals
+    let floor = journals.reduce(clockMoves.lastUnreachableStep) {
+      max($0, $1.journal.lastUnreachableStep)
+    }
+    var (window, number) = (StepWindow(), UInt64.max)
+    while let next = journals.compactMap({ $0.journal.stepNumber(before: number) }).max(),
+      next > floor
+    {
+      number = next
+      guard let step = step(number, in: journals) else { continue }
+      guard window.steps.count < countMax else {
+        let first = journals.compactMap { $0.journal.stepNumber(from: floor + 1) }.min() ?? number
+        window.omittedCount = Int(number - first) + 1
+        break
+      }
+      window.steps.append(step)
+    }
+    return window
+  }
+
+  /// The steps that `\forward` would apply.
+  package func futureSteps(countMax: Int) -> StepWindow {
+    var window = StepWindow()
+    for future in futures {
+      let next = steps(of: future, countMax: countMax - window.steps.count)
+      window.steps += next.steps
+      window.omittedCount += next.omittedCount
+    }
+    return window
+  }
+
+  private func steps(of future: Future, countMax: Int) -> StepWindow {
+    var (window, number) = (StepWindow(), future.nextStep)
+    while let next = future.parts.compactMap({
+      $0.undone.journal.stepNumber(from: max(number, $0.undone.nextStep))
+    }).min() {
+      number = next + 1
+      let journals = future.parts.filter { $0.undone.nextStep <= next }
+        .map { ($0.familyIndex, $0.undone.journal) }
+      guard let step = step(next, in: journals) else { continue }
+      guard window.steps.count < countMax else {
+        let last = future.parts.compactMap { $0.undone.journal.stepNumber(before: .max) }.max()
+        window.omittedCount = Int((last ?? next) - next) + 1
+        break
+      }
+      window.steps.append(step)
+    }
+    return window
+  }
+
+  /// The futures that no change has ended, the nearest first.
+  private var futures: [Future] {
+    let hosts = openHostsByFamily
+    var earlier = hosts.map(\.host.journal)
+    var futures: [Future] = []
+    for number in Set(hosts.flatMap { $0.host.undone.map(\.number) }).sorted(by: >) {
+      let parts = hosts.compactMap { familyIndex, host in
+        host.undone.last { $0.number == number }.map { (familyIndex, host, $0) }
+      }
+      guard let departure = parts.first?.2.departure,
+        !earlier.contains(where: { $0.hasStep(from: departure.lastStep + 1, skipsIdle: true) })
+      else { break }
+      futures.append(Future(departure: departure, parts: parts))
+      earlier += parts.map(\.2.journal)
+    }
+    return futures
+  }
+
+  /// Nil if the number belongs only to bookkeeping, such as a view or a flow.
+  private func step(_ number: UInt64, in journals: [FamilyJournal]) -> Step? {
+    let name = steps.name(of: number)
+    for (familyIndex, journal) in journals {
+      guard let start = journal.start(ofStep: number, ignoring: Self.flowSession) else { continue }
+      let suffix = start.session.map(HostedSession.suffix) ?? ""
+      let isHere = familyIndex == currentFamilyIndex && suffix.isEmpty
+      let needsPrefix = !isHere && !start.text.hasPrefix("\\")
+      let prefix = needsPrefix ? "\(families[familyIndex].name)\(suffix) " : ""
+      return Step(
+        number: number, text: name ?? prefix + start.text, session: start.session,
+        isIdle: start.isIdle)
+    }
+    return clockMoves.milliseconds(of: number).map { duration in
+      let text = duration % 1000 == 0 ? "\(duration / 1000)s" : "\(duration)ms"
+      return Step(number: number, text: name ?? "\\clock +\(text)", session: nil, isIdle: false)
+    }
+  }
+
+  // Moving.
+
+  /// Restores all families and the clock to their state before the last steps.
+  /// - Returns: the steps, the newest first; fewer than `count` at the start of the timeline.
+  package func goBack(stepCount count: Int) throws(EngineError) -> [Step] {
+    try expectOwnEngine(currentFamilyIndex)
+    let past = pastSteps(countMax: count).steps
+    guard let newest = past.first?.number, let target = past.last?.number else {
+      let reason = openHosts.compactMap(\.journal.unavailable).first
+      throw .noHistory(reason ?? "this is the start of the timeline", verb: "go back")
+    }
+    let departure: EngineHost.Departure
+    if let future = futures.first, newest < future.nextStep {
+      departure = future.departure
+    } else {
+      travelCount += 1
+      departure = .init(number: travelCount, steps: steps, clock: clock)
+    }
+    for host in hosts(affectedFrom: target) { try host.goBack(before: target, departure) }
+    setClock(moved: clockMoves.total(before: target))
+    return past
+  }
+
+  /// Applies steps again that were undone.
+  /// - Returns: the steps, the oldest first; fewer than `count` at the end of the timeline.
+  package func goForward(stepCount count: Int) throws(EngineError) -> [Step] {
+    try expectOwnEngine(currentFamilyIndex)
+    var applied: [Step] = []
+    while applied.count < count, let future = futures.first {
+      let remaining = count - applied.count
+      let next = steps(of: future, countMax: min(remaining, .max - 1) + 1).steps
+      try goForward(in: future, before: next.count > remaining ? next[remaining].number : nil)
+      applied += next.prefix(remaining)
+    }
+    guard !applied.isEmpty else {
+      throw .noHistory("this is the end of the timeline", verb: "go forward")
+    }
+    return applied
+  }
+
+  /// - Parameter target: nil for the end of the future.
+  private func goForward(in future: Future, before target: UInt64?) throws(EngineError) {
+    let moving = future.parts.filter { part in
+      let first = part.undone.journal.stepNumber(from: part.undone.nextStep) ?? 0
+      return first < target ?? .max
+    }
+    var moved = clock.movedMilliseconds
+    if let last = pastSteps(countMax: 1).steps.first, last.number > future.departure.lastStep {
+      let detour = firstStep(after: future.departure.lastStep)
+      for host in hosts(affectedFrom: detour) where !moving.contains(where: { $0.host === host }) {
+        try host.dropSteps(from: detour)
+      }
+      moved = clockMoves.total(before: detour)
+    }
+    for part in moving { try part.host.goForward(before: target ?? .max) }
+    setClock(moved: max(moved, target.map(clockMoves.total) ?? future.departure.clockMilliseconds))
+  }
+
+  private func firstStep(after step: UInt64) -> UInt64 {
+    let journals = journals
+    var number = step + 1
+    while let next = journals.compactMap({ $0.journal.stepNumber(from: number) }).min() {
+      if self.step(next, in: journals) != nil { return next }
+      number = next + 1
+    }
+    return number
+  }
+
+  /// The hosts whose state depends on a step or on later ones.
+  private func hosts(affectedFrom step: UInt64) -> [EngineHost] {
+    let movesClock = clockMoves.lastStep >= step
+    return openHosts.filter { host in
+      host.journal.hasStep(from: step, skipsIdle: false)
+        || movesClock && host.journal.stepNumber(from: step) != nil
+    }
+  }
+
+  func setClock(moved total: Int64) {
+    guard total != clock.movedMilliseconds else { return }
+    clock.restore(movedMilliseconds: total)
+    clockMoves.note(step: steps.next(), total: total)
+  }
+}
