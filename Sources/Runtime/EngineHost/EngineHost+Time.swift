@@ -49,7 +49,9 @@ extension EngineHost {
   /// Goes back before a step. Repeated calls with the same departure extend one future.
   package func goBack(before step: UInt64, _ departure: Departure) throws(EngineError) {
     guard undone.last?.number == departure.number else {
-      return try rewind(to: journal.position(before: step), departure)
+      try rewind(to: journal.position(undoing: step), departure)
+      undone[undone.count - 1].nextStep = step
+      return
     }
     try dropSteps(from: step)
     undone[undone.count - 1].nextStep = step
@@ -57,7 +59,7 @@ extension EngineHost {
 
   /// Goes back before a step, and keeps no future.
   package func dropSteps(from step: UInt64) throws(EngineError) {
-    let position = journal.position(before: step)
+    let position = journal.position(undoing: step)
     try travel(to: position, of: journal)
     journal.cut(at: position)
   }
@@ -67,7 +69,7 @@ extension EngineHost {
     guard let future = undone.last?.journal, future.stepNumber(from: step) != nil else {
       return try redo()
     }
-    let position = future.position(before: step)
+    let position = future.position(undoing: step)
     try travel(to: position, of: future)
     journal.cut(at: position)
     undone[undone.count - 1].nextStep = step

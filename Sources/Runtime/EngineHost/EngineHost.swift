@@ -143,9 +143,18 @@ public final class EngineHost {
   public func hostedSession(named name: String) throws(EngineError) -> HostedSession {
     if let open = byName[name] { return open }
     let number = journal.number(ofSession: name)
-    let conversation = try addSession(name, number)
-    journal.record(.open, isStep: false, by: origin(number, isStep: false))
-    return conversation
+    do throws(EngineError) {
+      let conversation = try addSession(name, number)
+      journal.record(.open, isStep: false, by: origin(number, isStep: false))
+      return conversation
+    } catch {
+      // A cluster has waited for a leader meanwhile, so a replay must repeat the attempt.
+      if error.category != .usage {
+        journal.record(.open, isStep: true, by: origin(number, isStep: true))
+        journal.markLastIdle()
+      }
+      throw error
+    }
   }
 
   func addSession(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {

@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Rendering
 import Simulation
 import Topologies

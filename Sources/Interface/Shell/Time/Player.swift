@@ -13,7 +13,9 @@ struct Player {
   /// The real time between two ticks of cluster time.
   static let tickMilliseconds = 50
   /// What `\speed faster` and `\speed slower` go through.
-  static let speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
+  static let speeds = [
+    0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100,
+  ]
   static let speedRange = 0.001...100.0
   /// A playback shows one frame per second at 1×.
   static let frameSpeedRange = 0.1...20.0

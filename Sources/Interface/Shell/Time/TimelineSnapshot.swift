@@ -20,7 +20,8 @@ struct TimelineSnapshot: Snapshot {
         role: index < timeline.position ? role : .dim)
     }
     if timeline.position < rows.count {
-      rows.insert(.divider("now; \\forward applies the next step", role: .accent), at: timeline.position)
+      rows.insert(
+        .divider("now; \\forward applies the next step", role: .accent), at: timeline.position)
     }
     let table = FigureTable(
       [.init("step", alignsRight: true), .init(""), .init("event")], rows: rows,

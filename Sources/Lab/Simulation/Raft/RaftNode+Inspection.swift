@@ -23,8 +23,12 @@ extension World where Node == RaftNode {
   /// Makes the election timers of all running nodes expire together with the earliest one.
   /// - Returns: the nodes.
   package mutating func alignElectionTimers() -> [Int] {
-    let nodes = members.indices.filter { members[$0].state == .running && !members[$0].node.isLeader }
-    guard let delay = nodes.compactMap({ electionTimer(of: $0)?.remaining }).min() else { return [] }
+    let nodes = members.indices.filter {
+      members[$0].state == .running && !members[$0].node.isLeader
+    }
+    guard let delay = nodes.compactMap({ electionTimer(of: $0)?.remaining }).min() else {
+      return []
+    }
     for node in nodes {
       step(node) { _, effects in effects.setTimer(RaftNode.electionTimer, after: delay) }
     }

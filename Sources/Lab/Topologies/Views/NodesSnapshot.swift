@@ -120,7 +120,8 @@ struct NodesSnapshot: Snapshot {
     if hasErrors { headings.append(.init("clock", meaning: "how far its clock is ahead")) }
     let last = rows.map(\.lastIndex).max() ?? 0
     let tableRows = rows.map { row in
-      let state: Figure.Role = row.state == "running" ? .good : row.state == "paused" ? .warning : .bad
+      let state: Figure.Role =
+        row.state == "running" ? .good : row.state == "paused" ? .warning : .bad
       let role: Figure.Role =
         row.role == "leader" ? .accent : row.role.hasSuffix("candidate") ? .warning : .plain
       var cells: [FigureText] = [

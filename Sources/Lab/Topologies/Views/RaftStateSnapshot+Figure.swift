@@ -26,13 +26,13 @@ extension RaftStateSnapshot {
   // Nodes.
 
   private var nodeTable: FigureTable {
-    let last = max(firstIndex + Self.entryCountMax - 1, 1)
+    let last = firstIndex + Self.entryCountMax - 1
     let width = max(String(last).count, String(nodes.map(\.term).max() ?? 0).count + 1) + 1
     // Wide numbers leave room for fewer entries, and the newest matter most.
-    let indexes = (firstIndex...last).suffix(max(2, Self.logColumns / width))
+    let count = min(Self.entryCountMax, max(2, Self.logColumns / width))
     let newest = nodes.map(\.lastIndex).max() ?? 0
-    let start = max(firstIndex, min(indexes.lowerBound, newest - indexes.count + 1))
-    let shown = start..<start + indexes.count
+    let start = max(firstIndex, newest - count + 1)
+    let shown = start..<start + count
     let title = "log" + shown.map { Self.padded("\($0)", to: width) }.joined()
     let headings: [FigureTable.Heading] = [
       .init("node"), .init("role"),

@@ -27,7 +27,7 @@ extension UndoHistory {
       case .text(let bytes): Event.shortened(String(decoding: bytes, as: UTF8.self))
       case .words(let words):
         Event.shortened(String(decoding: Excerpt.text(ofWords: words), as: UTF8.self))
-      default: "\\\(kind)"
+      default: kind == .open ? "(failed connection attempt)" : "\\\(kind)"
       }
     }
 

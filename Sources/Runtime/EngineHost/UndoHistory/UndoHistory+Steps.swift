@@ -24,8 +24,19 @@ extension UndoHistory {
   /// The newest step that can no longer be undone; 0 if all can.
   package var lastUnreachableStep: UInt64 { max(forgottenStep, segments.first?.cause?.step ?? 0) }
 
+  /// Where to go back to in order to undo a step. If its session was opened just for it, that is
+  /// undone too, because opening a session on a cluster can wait for an election.
+  func position(undoing step: UInt64) -> Position {
+    let position = position(before: step)
+    let previous = Position(segment: position.segment, event: position.event - 1)
+    guard previous.event >= 0, let event = event(at: previous), event.kind == .open, !event.isStep,
+      event.session == mark(at: position)?.session
+    else { return position }
+    return previous
+  }
+
   /// The position before all events of this step and of later ones. Needs ``isRecording``.
-  package func position(before step: UInt64) -> Position {
+  private func position(before step: UInt64) -> Position {
     for index in segments.indices {
       if index > 0, let cause = segments[index].cause, cause.step >= step {
         return Position(segment: index - 1, event: segments[index - 1].offsets.count)
@@ -34,7 +45,11 @@ extension UndoHistory {
       guard high >= 0, mark(ofEvent: high, in: index).number >= step else { continue }
       while low < high {
         let middle = (low + high) / 2
-        if mark(ofEvent: middle, in: index).number < step { low = middle + 1 } else { high = middle }
+        if mark(ofEvent: middle, in: index).number < step {
+          low = middle + 1
+        } else {
+          high = middle
+        }
       }
       return Position(segment: index, event: low)
     }
@@ -67,7 +82,9 @@ extension UndoHistory {
         let text = segments[mark.end.segment].cause?.description ?? ""
         return StepStart(text: text, session: nil, isIdle: mark.isIdle)
       }
-      if mark.isStep, let event = event(at: .init(segment: mark.end.segment, event: mark.end.event - 1)) {
+      if mark.isStep,
+        let event = event(at: .init(segment: mark.end.segment, event: mark.end.event - 1))
+      {
         let name = event.payload == .none ? nil : sessionNames[session]
         if name != ignored {
           return StepStart(text: event.description, session: name, isIdle: mark.isIdle)
