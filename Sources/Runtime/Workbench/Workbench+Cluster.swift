@@ -76,6 +76,11 @@ extension Workbench {
     }
     forgetPlaces()
     switchTo(family: familyIndex)
+    // Opening a session waits for a leader. If completion opened it later, typing would end an
+    // election that the user is watching.
+    if ClusterTime(host.engine)?.isRaft == true {
+      _ = try? host.hostedSession(named: Self.mainSession)
+    }
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }
 

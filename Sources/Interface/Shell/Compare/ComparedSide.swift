@@ -30,6 +30,7 @@ final class ComparedSide {
     console = try original.copied(output: written, errors: written)
     console.presentation = Presentation(format: .aligned)
     console.watch = Watch()
+    console.player = Player(isDriven: original.presentation.hasPrompt, isInLockstep: true)
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     let origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {

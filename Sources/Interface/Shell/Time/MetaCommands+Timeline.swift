@@ -138,10 +138,8 @@ enum TimelineCommand {
   private static func speedWords(_ console: Console) -> String {
     let (player, time) = (console.player, console.workbench.clusterTime)
     guard player.playback == nil else { return player.speedText }
-    let speed = player.baseSpeed(at: time)
-    let text = Player.text(ofSpeed: speed)
-    guard player.slowsForMessages, speed < 1, time?.isRaft == true else { return text }
-    let slow = Player.text(ofSpeed: speed / Player.messageSlowdown)
-    return "\(text), and \(slow) while a message is in flight"
+    let text = Player.text(ofSpeed: player.baseSpeed(at: time))
+    guard let slow = player.messageSpeed(at: time) else { return text }
+    return "\(text), and \(Player.text(ofSpeed: slow)) while a message is in flight"
   }
 }

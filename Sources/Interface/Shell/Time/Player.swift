@@ -22,12 +22,14 @@ struct Player {
   /// At this speed, a Raft election timeout takes 1.5 to 3 seconds.
   private static let raftSpeed = 0.1
   /// A Raft message takes 1 to 3 ms, so time slows down by this factor before one arrives.
-  static let messageSlowdown = 20.0
+  private static let messageSlowdown = 20.0
   private static let messageTimeMax = 4 * Ticks.millisecond
 
   var isPlaying = false
   /// Another console's screen calls `tick()`, so `\play` works without a prompt.
   var isDriven = false
+  /// Other clusters play beside this one, so the speed must not depend on its topology or state.
+  var isInLockstep = false
   /// Cluster time per real time; nil for the topology's default.
   var speed: Double?
   var slowsForMessages = true
@@ -61,7 +63,15 @@ struct Player {
 
   /// The speed while no message is about to arrive.
   func baseSpeed(at time: ClusterTime?) -> Double {
-    speed ?? (time?.isRaft == true ? Self.raftSpeed : 1)
+    speed ?? (time?.isRaft == true && !isInLockstep ? Self.raftSpeed : 1)
+  }
+
+  /// The speed while a message is about to arrive; nil if time does not slow down for it.
+  func messageSpeed(at time: ClusterTime?) -> Double? {
+    let base = baseSpeed(at: time)
+    // At real time or faster, the user wants to get somewhere.
+    guard slowsForMessages, !isInLockstep, base < 1, time?.isRaft == true else { return nil }
+    return base / Self.messageSlowdown
   }
 
   /// How far the next tick advances a cluster, and at what speed.
@@ -71,9 +81,7 @@ struct Player {
     }
     let base = baseSpeed(at: time)
     var (microseconds, speed) = (duration(at: base), base)
-    // At real time or faster, the user wants to get somewhere.
-    if slowsForMessages, base < 1, let untilEvent = time.untilEvent {
-      let slow = base / Self.messageSlowdown
+    if let slow = messageSpeed(at: time), let untilEvent = time.untilEvent {
       if time.untilArrival ?? .max <= Self.messageTimeMax {
         (microseconds, speed) = (duration(at: slow), slow)
       } else {
