@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// The colours of results. Colour only repeats what a glyph or a word says, and never sets a
-/// background.
+/// The colours of results. Colour only repeats what a glyph or a word says.
 public enum ResultPalette: String, CaseIterable, Sendable {
   /// No escape sequence at all: `NO_COLOR`, pipes, files.
   case none
@@ -33,6 +32,15 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     case (_, .actor4): actorParameters[3]
     case (_, .actor5): actorParameters[4]
     case (_, .actor6): actorParameters[5]
+    }
+  }
+
+  /// The background of a row that the last statement changed; nil where none is known to be safe.
+  var changeBackground: UInt8? {
+    switch self {
+    case .none, .neutral: nil
+    case .dark: 237
+    case .light: 254
     }
   }
 

@@ -100,6 +100,41 @@ private let figures: [(Figure, String)] = [
     n3 ▕█·······················▏   0.1 %  1 arc
     """
   ),
+  (
+    .table(
+      FigureTable(
+        [
+          .init("n"), .init("statement"),
+          .init("owner of the table and its index", isOptional: true),
+          .init("what it costs", isOptional: true),
+        ],
+        rows: [
+          .init([
+            "1", "SELECT name FROM accounts WHERE balance > 100 ORDER BY balance DESC LIMIT 10",
+            "ann", "2",
+          ]),
+          .divider("fsynced"), .init(["2", "COMMIT", "bob", "1"]),
+        ])),
+    """
+    n  statement                         owner of the table and its
+                                         index
+    1  SELECT name FROM accounts WHERE   ann
+       balance > 100 ORDER BY balance
+       DESC LIMIT 10
+    ┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄ fsynced ┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄┄
+    2  COMMIT                            bob
+    """
+  ),
+  (
+    .columns([
+      .notes([FigureNote("result", "the write was \("acknowledged", .good) by one node")]),
+      .beside([.text("left"), .text("right\nbelow")]),
+    ]),
+    """
+    result  the write was            │ left   right
+            acknowledged by one node │        below
+    """
+  ),
 ]
 
 @Suite struct FigureTests {
@@ -114,7 +149,7 @@ private let figures: [(Figure, String)] = [
     let renderer = Renderer(Presentation(width: 60, usesASCII: true))
     for (figure, _) in figures {
       let text = renderer.lines(of: figure).joined(separator: "\n")
-      let own = text.unicodeScalars.filter { !$0.isASCII && !"✓·漢字".unicodeScalars.contains($0) }
+      let own = text.unicodeScalars.filter { !$0.isASCII && !"漢字".unicodeScalars.contains($0) }
       expectTrue(own.isEmpty, "\(String(String.UnicodeScalarView(own))) in\n\(text)")
     }
   }
@@ -144,10 +179,32 @@ private let figures: [(Figure, String)] = [
     }
   }
 
+  @Test func `a window's whole width is used, and wrapping loses no text`() {
+    forAll(seeds: 0..<200) { random in
+      let words = Gen.array(&random, countMax: 12) {
+        String(repeating: "x", count: 1 + $0.below(12))
+      }
+      let text = words.joined(separator: " ")
+      var presentation = Presentation()
+      presentation.fit(width: 40 + random.below(160), height: 24)
+      let figures: [Figure] = [
+        .text(text), .tree(FigureTree("a", children: [FigureTree(text)])),
+        .table(FigureTable([], rows: [.init(["a", text, "b"])])),
+        .notes([FigureNote("a", FigureText(text))]), .bars([Bar("a", fraction: 1, text: text)]),
+      ]
+      for figure in figures {
+        let lines = Renderer(presentation).lines(of: figure)
+        if lines.joined().count(where: { $0 == "x" }) != words.joined().count { return "\(lines)" }
+      }
+      let lineCount = Renderer(presentation).lines(of: .text(text)).count
+      return (lineCount == 1) == (text.count <= presentation.width) ? nil : "\(lineCount) lines"
+    }
+  }
+
   private func figure(_ random: inout SeededRandom, depth: Int) -> Figure {
     let text = { (random: inout SeededRandom) in Gen.text(&random, countMax: 20) }
     let place = { (random: inout SeededRandom) in Double(random.below(14) - 2) / 10 }
-    switch random.below(depth > 0 ? 9 : 7) {
+    switch random.below(depth > 0 ? 13 : 9) {
     case 0: return .text(text(&random))
     case 1:
       let headings = Gen.array(&random, countMax: 6) { random in
@@ -185,7 +242,17 @@ private let figures: [(Figure, String)] = [
             text(&random), fraction: place(&random), secondFraction: place(&random),
             text: text(&random))
         })
-    case 7: return .stack(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
+    case 7:
+      return .notes(
+        Gen.array(&random, countMax: 3) { FigureNote(text(&$0), FigureText(text(&$0))) })
+    case 8:
+      let points = Gen.array(&random, countMax: 9) { random in
+        FigureRing.Point(at: place(&random), "●", label: text(&random), role: .good)
+      }
+      return .circle(FigureRing(arcs: [], points: points, center: [FigureText(text(&random))]))
+    case 9: return .beside(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
+    case 10: return .columns(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
+    case 11: return .stack(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
     default:
       return .panel(
         Figure.Panel(

@@ -39,29 +39,6 @@ import Testing
     }
   }
 
-  @Test func `live frames become one another`() {
-    forAll(seeds: 0..<300) { random in
-      let lines = ["", "a", "bb", "漢", "dddd"]
-      let frames = (0..<3).map { _ in
-        Gen.array(&random, countMax: 6) { Gen.oneOf(&$0, lines) }
-      }
-      var screen: [Int: String] = [:]
-      var shown: [String] = []
-      for frame in frames {
-        apply(FrameDiff.redraw(from: shown, to: frame, top: 3), to: &screen)
-        shown = frame
-        for row in 0..<8 {
-          let expected = row < frame.count ? frame[row] : ""
-          if screen[row + 3, default: ""] != expected { return "\(frames): row \(row)" }
-        }
-      }
-      return nil
-    }
-    check(FrameDiff.redraw(from: ["a", "b"], to: ["a", "b"]), is: "")
-    check(
-      FrameDiff.redraw(from: ["a", "b"], to: ["a", "c"]), is: "\u{1B}[2;1Hc\u{1B}[K\u{1B}[3;1H")
-  }
-
   @Test func `changed lines are marked`() {
     let table: [([String], [String], String)] = [
       ([], ["a"], " "), (["a"], ["a"], " "), (["a"], ["b"], "~"), (["a"], ["a", "b"], " +"),
@@ -91,16 +68,6 @@ import Testing
       let text = ProgressLine.text(
         "load", done: done, of: total, elapsedNanoseconds: elapsed, width: width)
       check(text, is: expected)
-    }
-  }
-
-  /// A terminal that knows the three sequences of a live view.
-  private func apply(_ text: String, to screen: inout [Int: String]) {
-    for part in text.split(separator: "\u{1B}[") where part != "K" {
-      let place = part.split(separator: "H", maxSplits: 1, omittingEmptySubsequences: false)
-      guard let row = Int(place[0].split(separator: ";")[0]), place.count == 2 else { continue }
-      // Moving alone, to below the frame, writes nothing.
-      if text.contains("\u{1B}[\(place[0])H\(place[1])\u{1B}[K") { screen[row] = String(place[1]) }
     }
   }
 }

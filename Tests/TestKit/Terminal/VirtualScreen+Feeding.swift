@@ -122,6 +122,7 @@ extension VirtualScreen {
     let numbers = parameters.split(separator: ";", omittingEmptySubsequences: false).map { Int($0) }
     let count = max(1, numbers.first.flatMap { $0 } ?? 1)
     if final != "m", final != "h", final != "l", final != "c" { wrapsNext = false }
+    if parameters == "?1049" { setAlternate(final == "h") }
     switch final {
     case "A": cursorRow = max(0, cursorRow - count)
     case "B": cursorRow = min(rows - 1, cursorRow + count)

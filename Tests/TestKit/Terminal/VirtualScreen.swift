@@ -24,6 +24,8 @@ public struct VirtualScreen: Sendable {
   public var joinsEmoji = true
 
   var lines: [Line]
+  /// The normal screen and its cursor, while the alternate one is shown.
+  var hidden: (lines: [Line], row: Int, column: Int)?
   var style = ""
   /// The last column has been written; the next character goes to the next row.
   var wrapsNext = false
@@ -98,6 +100,16 @@ public struct VirtualScreen: Sendable {
     return text
   }
 
+  mutating func setAlternate(_ isOn: Bool) {
+    if isOn, hidden == nil {
+      hidden = (lines, cursorRow, cursorColumn)
+      lines = Array(repeating: Self.blankLine(columns), count: rows)
+    } else if !isOn, let normal = hidden {
+      (lines, cursorRow, cursorColumn) = normal
+      hidden = nil
+    }
+  }
+
   mutating func scrollUp() {
     scrollback.append(Self.text(lines.removeFirst()))
     lines.append(Self.blankLine(columns))
@@ -105,6 +117,12 @@ public struct VirtualScreen: Sendable {
 
   /// Gives the screen another size and lays its lines out anew, as most terminals do.
   public mutating func resize(columns newColumns: Int, rows newRows: Int) {
+    guard hidden == nil else {
+      // Terminals do not reflow the alternate screen: the program must paint it again.
+      setAlternate(false)
+      resize(columns: newColumns, rows: newRows)
+      return setAlternate(true)
+    }
     var logical: [[Cell]] = [[]]
     var cursor = (line: 0, offset: 0)
     let used = max(cursorRow + 1, (lines.lastIndex { !Self.text($0).isEmpty } ?? 0) + 1)

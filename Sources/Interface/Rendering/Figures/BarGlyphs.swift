@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// The characters that bars are made of.
 ///
 ///     ▕████████████▒▒▒▒▒·······▏      [############=====.......]
@@ -23,12 +25,16 @@ struct BarGlyphs {
   /// empty.
   /// - Parameter secondFraction: the part of the filled length that is of the second kind.
   /// - Parameter columns: between the ends.
-  func bar(fraction: Double, secondFraction: Double, columns: Int) -> String {
+  func bar(fraction: Double, secondFraction: Double, columns: Int, _ role: Figure.Role = .plain)
+    -> StyledLine
+  {
     let used = Self.cells(fraction, of: columns)
     let seconds = used == 0 ? 0 : min(used, Self.cells(secondFraction, of: used))
-    return open + String(repeating: filled, count: used - seconds)
-      + String(repeating: second, count: seconds)
-      + String(repeating: empty, count: columns - used) + close
+    var line = StyledLine(open, .dim)
+    line.append(String(repeating: filled, count: used - seconds), role)
+    line.append(String(repeating: second, count: seconds), role == .good ? .warning : role)
+    line.append(String(repeating: empty, count: columns - used) + close, .dim)
+    return line
   }
 
   private static func cells(_ fraction: Double, of count: Int) -> Int {

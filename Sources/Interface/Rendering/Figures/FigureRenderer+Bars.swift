@@ -21,8 +21,8 @@ extension FigureRenderer {
       line.pad(toColumns: labelColumns + 1)
       let bar = barGlyphs.bar(
         fraction: bars[index].fraction, secondFraction: bars[index].secondFraction,
-        columns: barColumns)
-      line.append(bar, bars[index].role)
+        columns: barColumns, bars[index].role)
+      line.append(bar)
       line.append(" " + texts[index])
       return (isLong ? wrapped(labels[index]) : [])
         + line.wrapped(to: width, hanging: labelColumns + 1)

@@ -7,13 +7,19 @@ extension FigureRenderer {
   ///      …
   ///      so: if the power fails now, nothing is lost
   func lines(of panel: Figure.Panel) -> [StyledLine] {
-    [title(of: panel)] + narrowed(by: 1).content(of: panel).map { $0.indented(by: 1) }
+    let inner = narrowed(by: 1)
+    return [title(of: panel)]
+      + (inner.body(of: panel) + inner.conclusion(of: panel)).map { $0.indented(by: 1) }
   }
 
-  /// The body and the consequence.
-  func content(of panel: Figure.Panel) -> [StyledLine] {
-    var lines = lines(of: panel.body)
-    if !panel.consequence.isEmpty { lines += wrapped("so: \(panel.consequence)", hanging: 4) }
+  func body(of panel: Figure.Panel) -> [StyledLine] { colored(lines(of: panel.body), panel) }
+
+  func conclusion(of panel: Figure.Panel) -> [StyledLine] {
+    panel.consequence.isEmpty
+      ? [] : colored(wrapped("so: \(panel.consequence)", hanging: 4), panel)
+  }
+
+  private func colored(_ lines: [StyledLine], _ panel: Figure.Panel) -> [StyledLine] {
     let actors = Set(panel.actors)
     return actors.isEmpty ? lines : lines.map { $0.coloring(actors: actors) }
   }

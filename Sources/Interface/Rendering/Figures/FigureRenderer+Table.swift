@@ -49,7 +49,8 @@ extension FigureRenderer {
       }
       if height != nil {
         rowLines[0].row = StyledLine.Row(
-          item: row.item, explanation: row.explanation ?? explanation(of: cells, headings),
+          cells: row.cells, item: row.item,
+          explanation: row.explanation ?? explanation(of: cells, headings),
           columns: 0..<max(1, tableWidth))
       }
       lines += rowLines

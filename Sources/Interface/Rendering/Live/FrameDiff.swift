@@ -1,25 +1,5 @@
-/// What turns one frame of lines into the next: for a live view the escape sequences, for an inline
-/// one marks beside the lines.
+/// Compares two drawings of a view, for the marks that `\watch` puts beside the lines.
 public enum FrameDiff {
-  /// The sequences that turn one frame on the screen into another, without ever clearing it.
-  ///
-  /// Only lines that differ are moved to and rewritten, each with the rest of its row erased, so
-  /// nothing flickers. The cursor ends below the new frame, in the first column.
-  ///
-  /// - Parameters:
-  ///   - top: the row of the screen, from 1, on which the first line of both frames stands.
-  ///   - old: the lines now on the screen, empty before the first frame.
-  /// - Returns: an empty text if nothing changed.
-  public static func redraw(from old: [String], to new: [String], top: Int = 1) -> String {
-    var result = ""
-    for row in 0..<max(old.count, new.count) {
-      let line = row < new.count ? new[row] : ""
-      if row < old.count && old[row] == line { continue }
-      result += "\u{1B}[\(top + row);1H\(line)\u{1B}[K"
-    }
-    return result.isEmpty ? "" : result + "\u{1B}[\(top + new.count);1H"
-  }
-
   /// The lines of a new frame, each behind a mark of what has become of it: `~` changed, `+` new,
   /// blank as it was.
   ///

@@ -27,7 +27,7 @@ public enum ProgressLine {
     let room = width - TextWidth.columns(of: label) - TextWidth.columns(of: tail) - 5
     guard room >= 5 else { return fitting("\(label) \(tail)", width, usesASCII) }
     let bar = BarGlyphs(usesASCII: usesASCII)
-      .bar(fraction: fraction, secondFraction: 0, columns: min(room, 24))
+      .bar(fraction: fraction, secondFraction: 0, columns: min(room, 24)).plain
     return "\(label) \(bar) \(tail)"
   }
 

@@ -9,6 +9,7 @@ struct StyledLine: Equatable {
 
   /// The table row that a line shows, which can be selected in a pane.
   struct Row: Equatable {
+    var cells: [String]
     var item: String?
     var explanation: String
     /// The part of the line that the table takes.

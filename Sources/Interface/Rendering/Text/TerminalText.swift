@@ -41,6 +41,17 @@ public enum TerminalText {
     String(decoding: escaped(Array(text.utf8), keepsColors: keepsColors), as: UTF8.self)
   }
 
+  /// Escaped text without its colors.
+  public static func uncolored(_ bytes: [UInt8]) -> [UInt8] {
+    var result: [UInt8] = []
+    var rest = bytes[...]
+    while let start = rest.firstIndex(of: 0x1B) {
+      result += rest[..<start]
+      rest = rest[start...].dropFirst(color(at: rest[start...])?.count ?? 1)
+    }
+    return result + rest
+  }
+
   private static func isPlain(_ byte: UInt8) -> Bool {
     byte &- 0x20 < 0x5F || byte == 0x0A || byte == 0x09
   }

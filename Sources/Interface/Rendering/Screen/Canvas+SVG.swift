@@ -1,0 +1,108 @@
+import EngineAPI
+
+/// A frame as an SVG picture of a terminal window.
+///
+/// Text stays text, so it can be selected and searched. Lines, bars and Braille dots are drawn as
+/// shapes, because fonts leave gaps between them.
+extension Canvas {
+  private static let marginPixels = 14.0
+
+  /// The picture, as the content of an SVG file.
+  public var svg: String {
+    let theme = PictureTheme(isLight: palette == .light)
+    let width = CellShape.number(Double(area.columns) * CellShape.width + 2 * Self.marginPixels)
+    let height = CellShape.number(Double(area.rows) * CellShape.height + 2 * Self.marginPixels)
+    let margin = CellShape.number(Self.marginPixels)
+    var text = """
+      <svg xmlns="http://www.w3.org/2000/svg" width="\(width)" height="\(height)" \
+      viewBox="0 0 \(width) \(height)" font-size="14" \
+      font-family="'DejaVu Sans Mono', Menlo, 'Liberation Mono', Consolas, monospace">
+      <rect width="100%" height="100%" rx="10" fill="\(theme.background)"/>
+      <g transform="translate(\(margin) \(margin))">
+
+      """
+    text += backgrounds(theme) + shapes(theme)
+    for index in rows.indices { text += words(ofRow: index, theme) }
+    return text + "</g>\n</svg>\n"
+  }
+
+  /// The stretches of a row in which each cell continues the one before it.
+  private func runs(inRow index: Int, continues: (Cell, Cell) -> Bool) -> [Range<Int>] {
+    let row = rows[index]
+    var runs: [Range<Int>] = []
+    var start = 0
+    for end in row.indices.map({ $0 + 1 })
+    where end == row.count || !continues(row[end - 1], row[end]) {
+      runs.append(start..<end)
+      start = end
+    }
+    return runs
+  }
+
+  private func backgrounds(_ theme: PictureTheme) -> String {
+    var text = ""
+    for index in rows.indices {
+      for run in runs(inRow: index, continues: { theme.fill($0.style) == theme.fill($1.style) }) {
+        guard let fill = theme.fill(rows[index][run.lowerBound].style) else { continue }
+        let path = CellShape.rectangle(row: index, columns: run)
+        text += "<path d=\"\(path)\" fill=\"\(fill)\"/>\n"
+      }
+    }
+    return text
+  }
+
+  private func shapes(_ theme: PictureTheme) -> String {
+    var paths: [String: String] = [:]
+    for index in rows.indices {
+      for run in runs(inRow: index, continues: { $0 == $1 && CellShape.repeats($0.character) }) {
+        let cell = rows[index][run.lowerBound]
+        guard let shape = CellShape(cell.character, row: index, columns: run) else { continue }
+        paths[shape.attributes(color: theme.color(cell.style)), default: ""] += shape.path
+      }
+    }
+    return paths.sorted { $0.key < $1.key }.map { "<path \($0.key) d=\"\($0.value)\"/>\n" }.joined()
+  }
+
+  private func words(ofRow index: Int, _ theme: PictureTheme) -> String {
+    let row = rows[index]
+    var spans = ""
+    // A character beyond ASCII may come from a font with other widths, so it is placed by itself.
+    let runs = runs(inRow: index) {
+      $0.style == $1.style && $0.character.isASCII && $1.character.isASCII && $0.width == $1.width
+        && ($0.character != " " || $1.character != " ")
+    }
+    for run in runs {
+      let (cell, cells) = (row[run.lowerBound], row[run])
+      let isAfterText = run.lowerBound > 0 && row[run.lowerBound - 1].character != " "
+      guard cell.width > 0, isAfterText || cells.contains(where: { $0.character != " " }),
+        CellShape(cell.character, row: index, columns: run) == nil
+      else { continue }
+      spans += "<tspan x=\"\(CellShape.number(Double(run.lowerBound) * CellShape.width))\""
+      if cells.count > 1 {
+        spans += " textLength=\"\(CellShape.number(Double(cells.count) * CellShape.width))\""
+      }
+      spans += " fill=\"\(theme.color(cell.style))\""
+      if cell.style.isBold { spans += " font-weight=\"bold\"" }
+      if cell.style.isUnderlined { spans += " text-decoration=\"underline\"" }
+      spans += ">\(Self.escaped(String(cells.map(\.character))))</tspan>"
+    }
+    guard !spans.isEmpty else { return "" }
+    let baseline = CellShape.number((Double(index) + 0.76) * CellShape.height)
+    return "<text y=\"\(baseline)\" xml:space=\"preserve\">\(spans)</text>\n"
+  }
+
+  private static func escaped(_ text: String) -> String {
+    var result = ""
+    for scalar in text.unicodeScalars {
+      switch scalar.value {
+      case 0x26: result += "&amp;"
+      case 0x3C: result += "&lt;"
+      case 0x3E: result += "&gt;"
+      // XML does not allow these.
+      case 0..<0x20, 0xFFFE, 0xFFFF: result += "\u{FFFD}"
+      default: result.unicodeScalars.append(scalar)
+      }
+    }
+    return result
+  }
+}

@@ -1,0 +1,194 @@
+import EngineAPI
+
+/// A figure in a box, with its scroll position, its selected row, and its recent changes.
+///
+///     ╭ wal ─ kv:db0 ───────── 2 records ╮
+///     │ 0/00  SET first 1              ✓ │
+///     │+0/23  SET second 2             · │   + is new and ~ has changed since the last statement
+///     │ so: a crash would lose 1 record  │   stays in place while the rest scrolls
+///     ╰─────────────────────── ↓ 3 more ─╯
+public final class Pane {
+  /// The figure drawn for one size.
+  private struct Drawing {
+    var columns: Int
+    var rows: Int
+    var body: [StyledLine]
+    var conclusion: [StyledLine]
+    /// For each line of the body: `+`, `~` or nil.
+    var marks: [Character?]
+  }
+
+  public private(set) var panel: Figure.Panel
+  private var previous: Figure.Panel?
+  private var drawing: Drawing?
+  private var top = 0
+  /// The index of the selected line.
+  private var selection: Int?
+  /// The lines of the body that were on the screen last, and the row of the first.
+  private var shown = (count: 0, row: 0)
+  private var followsChange = false
+
+  /// - Parameter title: for a figure that has none of its own.
+  public init(_ figure: Figure, title: String) { panel = Self.panel(of: figure, title: title) }
+
+  /// Shows a new state.
+  /// - Parameter startsStep: a new statement has run, so changes are counted from the state that
+  ///   was shown until now.
+  public func update(_ figure: Figure, title: String, startsStep: Bool) {
+    let new = Self.panel(of: figure, title: title)
+    guard new != panel || startsStep && previous != nil else { return }
+    if startsStep { previous = new == panel ? nil : panel }
+    (panel, drawing, followsChange) = (new, nil, true)
+  }
+
+  /// Removes the marks of changes.
+  public func forgetChanges() {
+    if previous != nil { (previous, drawing) = (nil, nil) }
+  }
+
+  private static func panel(of figure: Figure, title: String) -> Figure.Panel {
+    switch figure {
+    case .panel(let panel): return panel
+    case .stack(let parts):
+      guard case .panel(var panel)? = parts.first else { break }
+      let conclusion: [Figure] =
+        panel.consequence.isEmpty ? [] : [.text("so: \(panel.consequence)")]
+      panel.body = .stack([panel.body] + conclusion + parts.dropFirst())
+      panel.consequence = ""
+      return panel
+    default: break
+    }
+    return Figure.Panel(title: title, subject: "", body: figure, claim: nil)
+  }
+
+  // Layout.
+
+  /// Lays the figure out for a box.
+  /// - Parameter room: the largest box that the pane can get.
+  /// - Returns: the rows of a box that shows all of it.
+  @discardableResult
+  public func layOut(in room: Area, usesASCII: Bool) -> Int {
+    let room = room.inner
+    if let drawing, drawing.columns == room.columns, drawing.rows == room.rows {
+      return drawing.body.count + drawing.conclusion.count + 2
+    }
+    let renderer = FigureRenderer(width: room.columns, height: room.rows, usesASCII: usesASCII)
+    let body = renderer.body(of: panel)
+    let marks = previous.map { Self.marks(from: renderer.body(of: $0), to: body) }
+    let conclusion = renderer.conclusion(of: panel)
+    drawing = Drawing(
+      columns: room.columns, rows: room.rows, body: body, conclusion: conclusion,
+      marks: marks ?? body.map { _ in nil })
+    if let line = selection, !selectable.contains(line) {
+      selection = selectable.last { $0 < line } ?? selectable.first
+    }
+    return body.count + conclusion.count + 2
+  }
+
+  /// Compares table rows by their cells, or in a figure without a table, lines by their words. A
+  /// column that has grown wider therefore marks nothing.
+  private static func marks(from old: [StyledLine], to new: [StyledLine]) -> [Character?] {
+    func content(_ line: StyledLine) -> [String] {
+      line.row?.cells ?? line.plain.split { " ┄─".contains($0) }.map(String.init)
+    }
+    let known = Set(old.map(content))
+    let names = Set(old.compactMap { $0.row?.cells.first })
+    let hasTable = new.contains { $0.row != nil }
+    return new.map { line in
+      guard line.row != nil || !hasTable, !known.contains(content(line)) else { return nil }
+      return line.row?.cells.first.map(names.contains) == false ? "+" : "~"
+    }
+  }
+
+  // Drawing.
+
+  /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
+  /// - Parameter note: for the bottom border.
+  public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool, note: String = "") {
+    guard let drawing else { return }
+    let inner = area.inner
+    let fits = drawing.body.count + drawing.conclusion.count <= inner.rows
+    let pinned = !fits && drawing.conclusion.count * 3 <= inner.rows ? drawing.conclusion : []
+    let lines = pinned.isEmpty ? drawing.body + drawing.conclusion : drawing.body
+    shown = (inner.rows - pinned.count, inner.top)
+    if followsChange, selection == nil, let first = drawing.marks.firstIndex(of: "+") {
+      reveal(drawing.marks.lastIndex(of: "+") ?? first)
+      reveal(first)
+    }
+    followsChange = false
+    top = max(0, min(top, lines.count - shown.count))
+    let below = lines.count - top - shown.count
+    let notes = [top > 0 ? "↑ \(top) more" : "", below > 0 ? "↓ \(below) more" : "", note]
+    var title = FigureText(panel.title, .accent)
+    if !panel.subject.isEmpty { title.append(" \("─", .dim) \(panel.subject)" as FigureText) }
+    canvas.box(
+      area, title: title, facts: panel.facts,
+      footer: notes.filter { !$0.isEmpty }.joined(separator: " · "), isFocused: isFocused)
+    for (offset, line) in (lines.dropFirst(top).prefix(shown.count) + pinned).enumerated() {
+      let row = inner.top + offset
+      canvas.put(canvas.cells(of: line), row: row, column: inner.left, countMax: inner.columns)
+      guard offset < shown.count, top + offset < drawing.marks.count else { continue }
+      let isSelected = isFocused && top + offset == selection
+      decorate(line, drawing.marks[top + offset], isSelected, row: row, inner, on: &canvas)
+    }
+  }
+
+  private func decorate(
+    _ line: StyledLine, _ mark: Character?, _ isSelected: Bool, row: Int, _ inner: Area,
+    on canvas: inout Canvas
+  ) {
+    if let mark {
+      let cells = canvas.cells(of: StyledLine(String(mark), mark == "+" ? .good : .warning))
+      canvas.put(cells, row: row, column: inner.left - 1)
+    }
+    guard let span = line.row?.columns.clamped(to: 0..<inner.columns) else { return }
+    let columns = inner.left + span.lowerBound..<inner.left + span.upperBound
+    let palette = canvas.palette
+    if isSelected {
+      canvas.restyle(row: row, columns: columns) { $0 = Cell.Style(isInverse: true) }
+    } else if mark != nil, palette != .none {
+      canvas.restyle(row: row, columns: columns) { style in
+        style.background = palette.changeBackground
+        if style.background == nil, !style.isFaint { style.isBold = true }
+      }
+    }
+  }
+
+  // Selecting and scrolling.
+
+  private var selectable: [Int] {
+    guard let body = drawing?.body else { return [] }
+    return body.indices.filter { body[$0].row != nil }
+  }
+
+  /// What the selected row gives a key to act on, and what Enter says about it.
+  public var selectedRow: (item: String?, explanation: String)? {
+    guard let selection, let body = drawing?.body, selection < body.count else { return nil }
+    return body[selection].row.map { ($0.item, $0.explanation) }
+  }
+
+  /// Selects the next or previous row. Beyond the last one, it scrolls to the text that follows.
+  public func moveSelection(by step: Int) {
+    let current = selection ?? (step > 0 ? top - 1 : top + shown.count)
+    let next = step > 0 ? selectable.first { $0 > current } : selectable.last { $0 < current }
+    guard let next else { return scroll(by: step) }
+    selection = next
+    reveal(next)
+  }
+
+  /// Selects the table row that is drawn in a row of the screen, if there is one.
+  public func select(row: Int) {
+    let offset = row - shown.row
+    if (0..<shown.count).contains(offset), selectable.contains(top + offset) {
+      selection = top + offset
+    }
+  }
+
+  /// Scrolls by lines; a negative count scrolls up.
+  public func scroll(by count: Int) { top = max(0, top + count) }
+
+  /// The lines that a page key scrolls.
+  public var pageLines: Int { max(1, shown.count - 1) }
+
+  private func reveal(_ line: Int) { top = min(line, max(top, line - shown.count + 1)) }
+}

@@ -1,0 +1,141 @@
+import EngineAPI
+
+/// The statements and results that the screen has shown, with their colors.
+///
+/// With session columns, each line belongs to one column and leaves the others blank, so the order
+/// in which the sessions acted stays visible.
+public final class Scrollback: TextOutput {
+  private struct Line {
+    var text: String
+    var session: String
+  }
+
+  /// Beyond either limit, the older half is dropped.
+  private static let lineCountMax = 20_000
+  private static let sizeBytesMax = 32 << 20
+
+  private var lines: [Line] = []
+  private var sizeBytes = 0
+  private var unfinished: [UInt8] = []
+  private var droppedCount = 0
+  /// How many rows the view has been scrolled up from the end.
+  public private(set) var offset = 0
+  /// The labels of the sessions that have columns: `sql/A`.
+  public var sessions: [String] = [] { didSet { if sessions != oldValue { cache = nil } } }
+  /// The label of the session that new lines belong to.
+  public var session = ""
+  /// The newest rows first, wrapped for a width.
+  private var cache: (columns: Int, lineCount: Int, rows: [(cells: [Cell], column: Int)])?
+
+  public init() {}
+
+  public var isClosed: Bool { false }
+
+  /// - Parameter bytes: text whose control characters are escaped already, except for colors.
+  public func write(_ bytes: [UInt8]) {
+    var rest = bytes[...]
+    while let end = rest.firstIndex(of: 0x0A) {
+      append(String(decoding: unfinished + rest[..<end], as: UTF8.self))
+      unfinished = []
+      rest = rest[(end + 1)...]
+    }
+    unfinished += rest
+  }
+
+  public func write(_ text: String) { write(Array(text.utf8)) }
+
+  public func flush() {}
+
+  /// Adds a line. The late result of a blocked statement starts with its session's label, and goes
+  /// to that session's column.
+  public func append(_ text: String) {
+    lines.append(Line(text: text, session: sessions.first { text.hasPrefix($0 + "> ") } ?? session))
+    sizeBytes += text.utf8.count
+    (cache, offset) = (nil, 0)
+    guard lines.count > Self.lineCountMax || sizeBytes > Self.sizeBytesMax else { return }
+    droppedCount += lines.count / 2
+    lines.removeFirst(lines.count / 2)
+    sizeBytes = lines.reduce(0) { $0 + $1.text.utf8.count }
+  }
+
+  /// Removes all lines and returns them.
+  @discardableResult
+  public func take() -> [String] {
+    if !unfinished.isEmpty { write("\n") }
+    defer { (lines, sizeBytes, droppedCount, cache, offset) = ([], 0, 0, nil, 0) }
+    let note = droppedCount > 0 ? ["(\(counted(droppedCount, "earlier line")) not kept)"] : []
+    return note + lines.map(\.text)
+  }
+
+  /// Scrolls by rows; a negative count scrolls up.
+  public func scroll(by count: Int) { offset = max(0, offset - count) }
+
+  /// How many rows all lines take at a width, up to a limit.
+  public func rowCount(columns: Int, countMax: Int) -> Int {
+    min(countMax, rows(count: countMax, columns: columns).count)
+  }
+
+  /// Draws the newest lines, from the top of the areas.
+  /// - Parameter areas: one for each session, or a single one. They have the same rows.
+  /// - Returns: how many rows were used.
+  public func draw(in areas: [Area], on canvas: inout Canvas) -> Int {
+    guard let first = areas.first, first.rows > 0, first.columns > 1 else { return 0 }
+    let rows = rows(count: offset + first.rows, columns: areas.map(\.columns).min() ?? 2)
+    offset = max(0, min(offset, rows.count - first.rows))
+    let shown = rows.dropFirst(offset).prefix(first.rows).reversed()
+    for (index, row) in shown.enumerated() {
+      let area = areas[min(row.column, areas.count - 1)]
+      canvas.put(row.cells, row: area.top + index, column: area.left, countMax: area.columns)
+    }
+    return shown.count
+  }
+
+  /// At least `count` of the newest rows, if there are so many. Older lines are not looked at.
+  private func rows(count: Int, columns: Int) -> [(cells: [Cell], column: Int)] {
+    var known =
+      cache.flatMap { $0.columns == columns ? $0 : nil } ?? (
+        columns: columns, lineCount: 0, rows: []
+      )
+    while known.rows.count < count, known.lineCount < lines.count {
+      known.lineCount += 1
+      let line = lines[lines.count - known.lineCount]
+      let column = sessions.firstIndex(of: line.session) ?? 0
+      known.rows += Cell.rows(of: line.text, columns: columns).reversed().map { ($0, column) }
+    }
+    cache = known
+    return known.rows
+  }
+}
+
+extension Cell {
+  /// A colored line broken into rows, at blanks where possible.
+  static func rows(of line: String, columns: Int) -> [[Cell]] {
+    var rest = cells(of: line)[...]
+    var rows: [[Cell]] = []
+    while rest.count > columns, columns > 1 {
+      var end = rest.startIndex + columns
+      if rest[end].width == 0 { end -= 1 }
+      let blank = rest[rest.startIndex + columns / 2...end].lastIndex {
+        $0.character == " " && $0.width == 1
+      }
+      rows.append(Array(rest[..<(blank ?? end)]))
+      rest = rest[(blank.map { $0 + 1 } ?? end)...]
+    }
+    return rows + [Array(rest)]
+  }
+}
+
+extension Canvas {
+  /// Writes lines with color sequences from the top of an area, wrapping them.
+  public mutating func write(colored lines: [String], in area: Area) {
+    let rows = lines.flatMap { Cell.rows(of: $0, columns: area.columns) }
+    for (index, row) in rows.prefix(area.rows).enumerated() {
+      put(row, row: area.top + index, column: area.left, countMax: area.columns)
+    }
+  }
+
+  /// The rows that ``write(colored:in:)`` needs.
+  public static func rowCount(ofColored lines: [String], columns: Int) -> Int {
+    lines.reduce(0) { $0 + Cell.rows(of: $1, columns: columns).count }
+  }
+}
