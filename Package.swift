@@ -210,7 +210,7 @@ let interface: [Target] = [
   module(
     "Interface/Lessons",
     uses: ["Core", "DataFormats", "EngineAPI", "EngineHost", "Rendering", "Shell", "Workbench"]),
-  module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI"]),
+  module("Interface/LineEditor", uses: ["CEdit", "Core", "EngineAPI", "Rendering"]),
   module("Interface/Rendering", uses: ["DataFormats", "DateTime", "EngineAPI"]),
   module("Interface/Samples", uses: ["EngineAPI"]),
   module(

@@ -32,6 +32,7 @@ enum ImportRules {
     case (_, "TestKit"): return ["EngineHost", "Rendering"].contains(imported)
     case ("Interface", "Shell"), ("Interface", "Lessons"):
       return ["Runtime", "Lab", "Interface"].contains(group) && imported != "LineEditor"
+    case (_, "LineEditor"): return imported == "Rendering"
     case ("Runtime", "Workbench"): return imported == "EngineHost" || group == "Lab"
     case ("Runtime", _): return isServerSide
     case ("Lab", _), ("Platform", _): return group == file.group

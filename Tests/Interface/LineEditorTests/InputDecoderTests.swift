@@ -23,6 +23,7 @@ import Testing
 
   private static func text(_ event: InputDecoder.Event) -> String {
     switch event {
+    case .screen(let key): "<\(key)>"
     case .scalar(let scalar): scalar.value < 0x20 ? "^\(scalar.value)" : String(Character(scalar))
     case .command(let command): "\(command)"
     case .paste(let text): "paste:\(text)"
@@ -37,7 +38,8 @@ import Testing
     ("\u{1B}\u{1B}[D", ["moveLeft"]), ("\u{1B}[99;1~x", ["x"]), ("\u{1B}[[Bx", ["x"]),
     ("\u{1B}[", []),
     ("\u{1B}]11;rgb:1/2/3\u{7}x", ["x"]), ("\u{1B}P1$r0m\u{1B}\\x", ["x"]),
-    ("\u{1B}[<0;1;2Mx", ["x"]),
+    ("\u{1B}[<0;1;2M\u{1B}[<0;1;2mx", ["<click(row: 1, column: 0)>", "x"]),
+    ("\u{1B}[<65;9;9M\u{1B}[<2;1;2M\u{1B}[<0;99999;1M", ["<wheel(row: 8, column: 8, count: 3)>"]),
     ("\u{1B}[15~", ["^27", "[", "1", "5", "~"]), ("\u{80}\u{9B}x", ["x"]),
     ("\u{1B}[200~a\r\nb\r\u{7}c\td\u{1B}[201~e", ["paste:a\nb\nc\td", "e"]),
     ("\u{1B}[200~\u{1B}[31mred\u{1B}[201~", ["paste:[31mred"]), ("\u{1B}[1;2\u{1}x", ["^1", "x"]),

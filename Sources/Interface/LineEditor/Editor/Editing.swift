@@ -33,6 +33,8 @@ struct Editing {
     case paste(String)
     case replacement(EditBuffer)
     case insertion(String)
+    /// Ends the entry with this text instead of what was typed.
+    case entry(String)
   }
 
   init(

@@ -11,6 +11,9 @@ extension LineEditor {
     case .paste(let text): return paste(text)
     case .replacement(let buffer): setBuffer(buffer)
     case .insertion(let text): change { $0.insert(text) }
+    case .entry(let text):
+      editing.outcome = .statement(text)
+      return CC_NEWLINE
     }
     return CC_REFRESH
   }
@@ -34,7 +37,8 @@ extension LineEditor {
       change { $0.remove($0.cursor..<$0.nextBoundary) }
     case .complete: complete()
     case .suspend: suspend()
-    case .clearScreen: write(painter.clearScreen())
+    case .clearScreen:
+      if let surface = openSurface { surface.invalidate() } else { write(painter.clearScreen()) }
     case .searchHistory:
       editing.search = HistorySearch(entries: history.entries, original: buffer)
     case .undo: undo()
@@ -165,7 +169,7 @@ extension LineEditor {
 
   /// Stops the process, as Ctrl-Z does elsewhere, and goes on when it is continued.
   private func suspend() {
-    paintFinally()
+    if openSurface == nil { paintFinally() }
     setPasteMarks(false)
     cedit_prepare_terminal(editLine, 0)
     TerminalSignals.stopProcessGroup()

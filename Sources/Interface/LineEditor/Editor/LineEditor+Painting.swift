@@ -1,3 +1,5 @@
+import Rendering
+
 /// What the editor shows.
 extension LineEditor {
   /// A longer text is shown without colours.
@@ -7,7 +9,7 @@ extension LineEditor {
 
   /// Shows the statement as it is now.
   func paint() {
-    let size = size
+    let size = openSurface?.promptSize ?? size
     var view = view(of: editing.search?.shown ?? buffer)
     if let search = editing.search {
       view.match = search.match?.range
@@ -20,7 +22,13 @@ extension LineEditor {
     } else {
       view.hint = ghost(behind: buffer)?.shown ?? ""
     }
-    write(painter.paint(Layout(view, width: size.columns), size: size))
+    let layout = Layout(view, width: size.columns)
+    guard let surface = openSurface else { return write(painter.paint(layout, size: size)) }
+    let top = max(0, min(layout.rows.count - size.rows, layout.cursorRow))
+    surface.show(
+      PromptRows(
+        layout.rows.dropFirst(top).prefix(size.rows).map(painter.text(of:)),
+        cursorRow: layout.cursorRow - top, cursorColumn: layout.cursorColumn))
   }
 
   /// Shows the statement for good, and goes to the row below it.
@@ -29,6 +37,7 @@ extension LineEditor {
     var view = view(of: buffer)
     view.cursor = view.text.utf8.count
     view.hint = mark
+    if let surface = openSurface { return surface.finish(lines(of: view)) }
     let size = size
     write(painter.finish(Layout(view, width: size.columns), size: size))
   }

@@ -95,9 +95,11 @@ extension LineEditor {
       editing.isLiteralNext = false
       return postpone(.insertion(String(Character(scalar))))
     }
+    if editing.search == nil, let taken = offer(event) { return taken }
     if editing.search != nil { return continueSearch(event) }
     editing.beginKey()
     switch event {
+    case .screen: return nil
     case .scalar(let scalar): return scalar
     case .command(let command): return postpone(.command(command))
     case .paste(let text): return postpone(.paste(text))

@@ -6,6 +6,7 @@ extension LineEditor {
     guard var search = editing.search else { return nil }
     switch event {
     case .paste(let text): search.append(String(text.prefix { $0 != "\n" }))
+    case .screen: break
     case .command: return endSearch(search.shown, then: event)
     case .scalar(let scalar):
       switch scalar {

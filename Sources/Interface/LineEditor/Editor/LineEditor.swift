@@ -34,6 +34,14 @@ public final class LineEditor: LineSource {
   var editing: Editing
   /// What was cut last.
   var killed: [Unicode.Scalar] = []
+  /// Takes over the display while it is open.
+  public weak var surface: (any EditorSurface)?
+  /// The last entry was typed by a key of the surface, so it does not belong in the history.
+  public internal(set) var isEntryFromKey = false
+  /// What was being typed when such a key ended the entry. The next entry starts with it.
+  var keptDraft: EditBuffer?
+  /// The terminal's background; unknown unless it has 256 colors and they may be used.
+  public private(set) var background = Palette.Background.unknown
   var seenResizeCount = 0
   var seenContinuationCount = 0
 
@@ -106,6 +114,8 @@ public final class LineEditor: LineSource {
       prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: idle,
       entries: history.entries)
     painter.forget()
+    editing.pending = keptDraft.map { .replacement($0) }
+    (keptDraft, isEntryFromKey) = (nil, false)
     seenResizeCount = TerminalSignals.resizeCount
     seenContinuationCount = TerminalSignals.continuationCount
     cedit_set_client_data(editLine, Unmanaged.passUnretained(self).toOpaque())
@@ -152,6 +162,7 @@ public final class LineEditor: LineSource {
     let answer = BackgroundQuery.ask(input: input, output: output)
     decoder.feed(answer.typed)
     painter.palette = Palette(for: environment, background: answer.background)
+    background = answer.background ?? environment.background
   }
 
   private func connectHistory() {

@@ -1,7 +1,9 @@
+import Rendering
+
 /// Turns the bytes that a terminal sends into characters, commands and pastes.
 ///
 /// Whole escape sequences are taken out here: those in the key table become commands, all others
-/// (the focus, the mouse, late answers of the terminal) vanish, so that nothing of them reaches the
+/// (the focus, late answers of the terminal) vanish, so that nothing of them reaches the
 /// text. Only a lone escape and an escape before a letter go on to libedit's own key maps.
 ///
 /// **Source:** ECMA-48 section 5.4; xterm's ctlseqs for the keys and for bracketed paste.
@@ -11,6 +13,8 @@ struct InputDecoder {
     case command(EditorCommand)
     /// Line ends are line feeds; other control characters but tabs are gone.
     case paste(String)
+    /// The mouse, or a key that has a meaning only on the screen.
+    case screen(ScreenKey)
   }
 
   /// So few bytes at once may have been typed; more are a part of a paste.
@@ -176,7 +180,24 @@ struct InputDecoder {
     } else if let command = KeyBinding.commandBySequence[sequence] {
       return .command(command)
     }
-    return nil
+    return Self.screenKey(for: sequence).map { .screen($0) }
+  }
+
+  /// Shift-Tab, or a mouse report in SGR encoding: `ESC [ < button ; column ; row M`.
+  private static func screenKey(for sequence: [UInt8]) -> ScreenKey? {
+    if sequence.elementsEqual("\u{1B}[Z".utf8) { return .backTab }
+    guard sequence.starts(with: "\u{1B}[<".utf8), sequence.last == UInt8(ascii: "M") else {
+      return nil
+    }
+    let numbers = sequence.dropFirst(3).dropLast().split(separator: UInt8(ascii: ";"))
+      .compactMap { UInt16(String(decoding: $0, as: UTF8.self)).map(Int.init) }
+    guard numbers.count == 3 else { return nil }
+    let (row, column) = (numbers[2] - 1, numbers[1] - 1)
+    switch numbers[0] {
+    case 0: return .click(row: row, column: column)
+    case 64, 65: return .wheel(row: row, column: column, count: numbers[0] == 64 ? -3 : 3)
+    default: return nil
+    }
   }
 
   /// A string of the terminal's up to its end: an answer to a question.

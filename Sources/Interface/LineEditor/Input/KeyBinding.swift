@@ -123,7 +123,8 @@ public struct KeyBinding: Sendable, Equatable {
       .insertLiterally, "Ctrl-V", "literal", "insert the next key as it is",
       controls: ["\u{16}"]),
     KeyBinding(
-      .unfoldPaste, "Ctrl-O", "unfold", "show a large paste for editing",
+      .unfoldPaste, "Ctrl-O", "unfold",
+      "show a large paste for editing; with panes, move the focus",
       controls: ["\u{F}"]),
   ]
 

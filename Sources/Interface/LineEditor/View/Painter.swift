@@ -64,6 +64,14 @@ struct Painter {
     return output.bytes
   }
 
+  /// A row with the escape sequences of its colors.
+  func text(of row: Layout.Row) -> String {
+    row.spans.map { span in
+      let code = palette.code(for: span.style)
+      return code.isEmpty ? span.text : "\u{1B}[\(code)m\(span.text)\u{1B}[0m"
+    }.joined()
+  }
+
   /// Empties the whole screen.
   mutating func clearScreen() -> [UInt8] {
     painted = nil

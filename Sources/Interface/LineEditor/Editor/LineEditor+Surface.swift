@@ -1,0 +1,62 @@
+import Rendering
+
+/// How the editor shares the terminal with an ``EditorSurface``.
+extension LineEditor {
+  /// The surface, while it is open.
+  var openSurface: (any EditorSurface)? { surface?.isOpen == true ? surface : nil }
+
+  /// Offers an event to the surface.
+  /// - Returns: nil if the event is the editor's; otherwise the key for libedit, if any.
+  func offer(_ event: InputDecoder.Event) -> Unicode.Scalar?? {
+    guard let surface = openSurface, let key = screenKey(for: event) else { return nil }
+    switch surface.respond(to: key, isLineEmpty: buffer.scalars.isEmpty) {
+    case .ignored: return nil
+    case .handled: return .some(nil)
+    case .draft(let text): return postpone(.replacement(EditBuffer(text)))
+    case .run(let command, let isSilent):
+      if !isSilent {
+        var view = EditorView(prompt: editing.prompt, text: command)
+        view.tokens = editing.assistant.tokens(in: command)
+        surface.finish(lines(of: view))
+      }
+      keptDraft = buffer
+      isEntryFromKey = true
+      return postpone(.entry(command))
+    }
+  }
+
+  /// The lines of a statement with their colors, not wrapped.
+  func lines(of view: EditorView) -> [String] {
+    Layout(view, width: .max / 2).rows.map(painter.text(of:))
+  }
+
+  private func screenKey(for event: InputDecoder.Event) -> ScreenKey? {
+    switch event {
+    case .screen(let key): key
+    case .paste: nil
+    case .command(let command): screenKey(for: command)
+    case .scalar("\u{1B}"): .escape
+    case .scalar(let scalar):
+      KeyBinding.commandByControl[scalar].map(screenKey(for:))
+        ?? (scalar.value < 0x20 ? nil : .character(Character(scalar)))
+    }
+  }
+
+  private func screenKey(for command: EditorCommand) -> ScreenKey? {
+    switch command {
+    case .moveUp: .up
+    case .moveDown: .down
+    case .moveLeft: .left
+    case .moveRight: .right
+    case .olderWithPrefix: .pageUp
+    case .newerWithPrefix: .pageDown
+    case .moveToLineStart: .home
+    case .moveToLineEnd: .end
+    case .submit: .enter
+    case .complete: .tab
+    case .interrupt: .escape
+    case .unfoldPaste: editing.fold == nil ? .focus : nil
+    default: nil
+    }
+  }
+}
