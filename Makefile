@@ -6,7 +6,7 @@ PREFIX ?= /usr/local
 SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
-.PHONY: run build test bench conformance format lint install uninstall package clean
+.PHONY: run build test bench conformance pictures format lint install uninstall package clean
 
 run:
 	@LOUPE_FAMILIES='$(FAMILIES)' Scripts/run $(ARGUMENTS)
@@ -22,6 +22,10 @@ bench: build
 
 conformance:
 	@Tests/conformance
+
+pictures:
+	@Scripts/build debug
+	@Scripts/pictures .build/debug/loupe
 
 format:
 	@$(SWIFT) format --in-place --recursive $(wildcard $(SOURCES))

@@ -74,6 +74,9 @@ struct Program {
     let isInteractive =
       (options.command == .shell || options.command == .serve && options.program.isEmpty)
       && options.inputs.isEmpty && TerminalState.isUsed
+    if let message = options.screenConflict(isInteractive: isInteractive) {
+      return refuse(message, hint: nil)
+    }
     let workbench = makeWorkbench(options, isInteractive: isInteractive)
     output.willLeave = {
       guard !workbench.isInMemory else { return }
@@ -117,7 +120,7 @@ struct Program {
       let status = makeInteractive(console, options).run(gateway)
       gateway?.close()
       finish(console, status)
-    default: finish(console, play(options, console))
+    default: finish(console, playScripts(options, console))
     }
   }
 
@@ -207,10 +210,24 @@ struct Program {
         willLeave()
       }
     }
-    return Interactive(console, runningLine, keepsHistory: options.keepsHistory)
+    let interactive = Interactive(
+      console, runningLine, streams: isatty(STDERR_FILENO) == 1 ? [output, errors] : [output],
+      keepsHistory: options.keepsHistory)
+    if options.opensPanes { console.showDefaultPanes() }
+    return interactive
   }
 
   // Runs.
+
+  private func playScripts(_ options: Arguments, _ console: Console) -> ExitStatus {
+    let picture = options.picturePath.map {
+      ScriptPicture(
+        console, path: $0, size: options.pictureSize ?? .standard, output: output, errors: errors)
+    }
+    if options.opensPanes { console.showDefaultPanes() }
+    let status = play(options, console)
+    return picture?.finish(status) ?? status
+  }
 
   private func play(_ options: Arguments, _ console: Console) -> ExitStatus {
     let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
@@ -246,7 +263,7 @@ struct Program {
             path, castPath: options.castPath, sleep: options.hasHumanPace ? console.sleep : nil)
       }
       do throws(EngineError) {
-        if isatty(STDERR_FILENO) == 1, path != "-" {
+        if isatty(STDERR_FILENO) == 1, path != "-", options.picturePath == nil {
           console.progress = Progress(
             stopwatch: SystemClock(), width: TerminalState.size(of: STDERR_FILENO).width)
         }

@@ -16,8 +16,8 @@ import Testing
     ("\u{3}", "canceling statement"), ("\\decide\r", "[links]>"), ("x\r", "or Enter for links"),
     ("read\r", "How much is it?"), ("2\r", "May a read miss"), ("\r", "What may a power cut take?"),
     ("\r", "\\decide readings machines=many reads=old loss=second"), ("kv SET a 1 EX 100\r", "OK"),
-    ("kv/B BLPOP jobs 4\r", "(waits)"), ("\\view kv.expiry --live\r", "any key goes back"),
-    ("", "kv/B> (nil)"),
+    ("kv/B BLPOP jobs 4\r", "(waits)"), ("\\view kv.expiry --live\r", "q close"),
+    ("z", "kv/B> (nil)"),
   ]
 
   @Test func `answers fit the window, and long statements say that they run`() throws {
@@ -38,9 +38,9 @@ import Testing
       let isThere = shown.wait { $0.text.contains { $0.contains(due) } }
       #expect(isThere, "\(text): \(shown.screen.text.joined(separator: "|"))")
     }
-    shown.send("x")
-    let isBack = shown.wait { $0.text.last { !$0.isEmpty }?.hasPrefix("kv") ?? false }
-    #expect(isBack, "a key leaves the live view")
+    shown.send("q")
+    let isBack = shown.wait { !$0.modes.contains("?1049") && $0.lastLine.hasPrefix("kv") }
+    #expect(isBack, "q leaves the live view")
     #expect(!shown.screen.text.contains { $0.contains("running") }, "nothing is left of the line")
   }
 }

@@ -58,13 +58,13 @@ final class ScratchHome {
   }
 
   /// Starts the program at a terminal. `$LOUPE` in the shell command is the program.
-  func start(_ command: String) throws -> PseudoTerminal {
+  func start(_ command: String, screen: VirtualScreen = VirtualScreen()) throws -> PseudoTerminal {
     let terminal = PseudoTerminal(
       "/bin/sh", arguments: ["-c", "cd \"$HOME\"; \(command)"],
       environment: [
         "LOUPE": ProgramTests.program.path, "HOME": url.path, "TERM": "xterm",
         "PATH": "/usr/bin:/bin", "LANG": "C.UTF-8", "SWIFT_BACKTRACE": "enable=no",
-      ])
+      ], screen: screen)
     return try #require(terminal)
   }
 }

@@ -83,6 +83,10 @@ struct Arguments: Equatable {
   var castPath: String?
   /// `run` shows a lesson as fast as somebody would type it.
   var hasHumanPace = false
+  var opensPanes = false
+  /// The SVG file that a run is drawn to.
+  var picturePath: String?
+  var pictureSize: PictureSize?
 
   struct Variable: Equatable {
     var name: String
@@ -119,6 +123,7 @@ struct Arguments: Equatable {
     if keyPath != nil, certificatePath == nil {
       throw Refusal(message: "--key needs --certificate")
     }
+    try checkScreenOptions()
   }
 
   // Words without a dash.
@@ -259,6 +264,9 @@ struct Arguments: Equatable {
     case .pace:
       guard value == "human" else { throw Refusal(message: "\(name) is `human`, not '\(value)'") }
       hasHumanPace = true
+    case .panes: opensPanes = true
+    case .picture: picturePath = value
+    case .pictureSize: pictureSize = try PictureSize(parsing: value)
     case .explain: isExplaining = true
     case .check: isChecking = true
     case .workload:

@@ -26,7 +26,7 @@ enum Usage {
     enum Kind: Sendable {
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
         memory, port, listen, certificate, key, connect, update, report, pace, cast, check,
-        explain, workload, help, version
+        explain, workload, panes, picture, pictureSize, help, version
     }
 
     var names: [String]
@@ -49,6 +49,9 @@ enum Usage {
     Option(["--family"], value: "NAME", .family, "where lines without a family's name go"),
     Option(
       ["--format"], value: "NAME", .format, "aligned, box, vertical, json, jsonl, csv, tsv, …"),
+    Option(["--panes"], .panes, "open the full-screen workbench, with live views"),
+    Option(["--svg"], value: "FILE", .picture, "draw a script's session as a picture"),
+    Option(["--size"], value: "120x32", .pictureSize, "with --svg: its columns and rows"),
     Option(["--seed"], value: "N", .seed, "what all randomness is derived from"),
     Option(["--clock"], value: "virtual", .clock, "time moves by \\clock alone"),
     Option(["--keep-going"], .keepGoing, "go on after a statement that failed"),

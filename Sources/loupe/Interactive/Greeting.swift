@@ -7,13 +7,15 @@ struct Greeting {
   let families: [Family]
   /// Where data is kept; nil for memory.
   let folder: String?
+  /// The transcript beside the panes has no room for the systems' names.
+  var isNarrow = false
 
   var lines: [String] {
     let statements = families.map { "\($0.name) \($0.shellSupport.example)" }
     let width = statements.map(\.count).max() ?? 0
     let examples = zip(families, statements).map { family, statement in
       let gap = String(repeating: " ", count: width - statement.count + 3)
-      return "  \(statement)\(gap)\(family.system)"
+      return "  \(statement)" + (isNarrow ? "" : gap + family.system)
     }
     let place =
       folder.map { "Everything is kept in \($0)." }

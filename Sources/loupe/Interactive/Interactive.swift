@@ -17,8 +17,14 @@ struct Interactive {
   private let typing: InputRewriter
   /// Nil where nothing is to be written.
   private let historyPath: String?
+  private let source: any LineSource
+  /// Nil where the terminal cannot move its cursor.
+  private let terminal: ScreenTerminal?
 
-  init(_ console: Console, _ runningLine: RunningLine, keepsHistory: Bool) {
+  /// - Parameter streams: the outputs that lead to the terminal.
+  init(
+    _ console: Console, _ runningLine: RunningLine, streams: [DescriptorOutput], keepsHistory: Bool
+  ) {
     self.console = console
     self.runningLine = runningLine
     historyPath = keepsHistory ? Self.historyPath : nil
@@ -28,7 +34,13 @@ struct Interactive {
     let history = history
     console.history = { Array(history.entries.suffix($0)) }
     console.keyBindings = KeyBinding.all.map { ($0.keys, $0.summary) }
-    console.showLive = { LiveView(console).run(frame: $0) }
+    source = Self.makeSource(history)
+    let editor = source as? LineEditor
+    terminal = editor == nil ? nil : ScreenTerminal(console, streams: streams)
+    editor?.surface = terminal
+    if console.presentation.palette == .neutral, editor?.background ?? .unknown != .unknown {
+      console.presentation.palette = editor?.background == .dark ? .dark : .light
+    }
   }
 
   /// `$LOUPE_HISTORY`, or a file in the home folder; nil where there is no home.
@@ -38,7 +50,7 @@ struct Interactive {
   }
 
   /// What is typed: edited where that is possible, else as it comes.
-  private func makeSource() -> any LineSource {
+  private static func makeSource(_ history: StatementHistory) -> any LineSource {
     TerminalSignals.install()
     CrashReport.hasPrompt = TerminalState.isUsed
     let isInterrupted = { Signals.interrupt.isSet }
@@ -50,12 +62,14 @@ struct Interactive {
 
   /// `loupe learn`: lessons, and nothing else.
   func learn(_ lesson: String?) throws(EngineError) {
-    try LessonLoop(console, makeSource()).run(lesson)
+    defer { terminal?.screen.close() }
+    try LessonLoop(console, source, terminal).run(lesson)
   }
 
   /// - Parameter gateway: lets programs in meanwhile.
   func run(_ gateway: Gateway? = nil) -> ExitStatus {
-    let source = makeSource()
+    terminal?.screen.followsClients = gateway != nil
+    defer { terminal?.screen.close() }
     greet()
     for line in gateway?.summary ?? [] { console.output.write(line + "\n") }
     offerTerminal()
@@ -64,21 +78,12 @@ struct Interactive {
       // A closed terminal is no end that somebody meant.
       if Signals.endingStatus == nil, TerminalState.isUsed { console.statementLog?.end() }
     }
-    let console = console
+    let (console, terminal) = (console, terminal)
     console.learn = { (lesson) throws(EngineError) in
-      try LessonLoop(console, source).run(lesson)
-    }
-    let runningLine = runningLine
-    console.readAnswer = { prompt, choices in
-      runningLine.giveWay()
-      console.output.flush()
-      let entry = source.readStatement(
-        prompt: prompt, continuationPrompt: prompt, assistant: ChoiceAssistant(choices))
-      if case .statement(let text) = entry { return text }
-      return nil
+      try LessonLoop(console, source, terminal).run(lesson)
     }
     let assistant = AssistantBridge(typing)
-    let idle = IdleWork(
+    var idle = IdleWork(
       delayMilliseconds: {
         gateway?.millisecondsToDeadline ?? console.workbench.millisecondsToDeadline
       },
@@ -86,25 +91,26 @@ struct Interactive {
         gateway?.serve()
         return console.takeIdleLines()
       })
+    idle = terminal?.extending(idle) ?? idle
     let sleep = console.sleep
-    if let gateway {
-      console.sleep = { milliseconds in
-        gateway.serve()
-        sleep(milliseconds)
-      }
+    console.sleep = { milliseconds in
+      gateway?.serve()
+      terminal?.repaintIfDue()
+      sleep(milliseconds)
     }
     while !console.isQuitting, !console.output.isClosed {
       Signals.interrupt.clear()
       console.flushBeforeWaiting()
       gateway?.serve()
       if Signals.interrupt.isFinal { break }
+      terminal?.refresh()
       let entry = source.readStatement(
         prompt: typing.prompt, continuationPrompt: console.continuationPrompt,
         assistant: assistant, idle: idle)
       switch entry {
-      case .statement(let text): run(text, source)
+      case .statement(let text): terminal.run(text) { run(text) }
       case .interrupted:
-        typing.drop()
+        terminal.run(nil) { typing.drop() }
         console.cancelCurrentWait()
       case .endOfInput: return .ok
       }
@@ -118,14 +124,29 @@ struct Interactive {
     let output = console.output
     console.presentation.hasPrompt = true
     console.runMeter = runningLine
+    let (source, terminal) = (source, terminal)
+    let readAnswer = { (prompt: String, choices: [String]) -> String? in
+      runningLine.giveWay()
+      output.flush()
+      let entry = source.readStatement(
+        prompt: prompt, continuationPrompt: prompt, assistant: ChoiceAssistant(choices))
+      terminal.run(nil) {}
+      if case .statement(let text) = entry { return text }
+      return nil
+    }
+    console.readAnswer = readAnswer
     console.ask = { question in
+      if terminal?.isOpen == true {
+        return readAnswer(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false
+      }
       output.write(question + " [y/N] ")
       output.flush()
       return TerminalState.readAnswer().lowercased().hasPrefix("y")
     }
     console.page = { (write) throws(EngineError) in
       runningLine.giveWay()
-      try Pager().show(write)
+      guard let terminal else { return try Pager().show(write) }
+      try terminal.lend { () throws(EngineError) in try Pager().show(write) }
     }
   }
 
@@ -157,11 +178,16 @@ struct Interactive {
     }
   }
 
-  private func run(_ text: String, _ source: any LineSource) {
-    guard !text.utf8.allSatisfy({ $0 <= 0x20 }), let text = typing.take(text) else { return }
-    source.addHistory(text, isSensitive: typing.isSensitive(text))
+  private func run(_ text: String) {
+    guard !text.utf8.allSatisfy({ $0 <= 0x20 }) else { return }
+    // A pane's key is no part of a statement that has been begun, and stays out of the history.
+    let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
+    guard let text = isFromKey ? text : typing.take(text) else { return }
+    if !isFromKey { source.addHistory(text, isSensitive: typing.isSensitive(text)) }
     let size = TerminalState.size(of: STDOUT_FILENO)
-    if size.width != console.presentation.width || size.height != console.presentation.height {
+    if terminal?.isOpen != true,
+      size.width != console.presentation.width || size.height != console.presentation.height
+    {
       console.presentation.fit(width: size.width, height: size.height)
       console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
     }
@@ -175,7 +201,8 @@ struct Interactive {
 
   private func greet() {
     let workbench = console.workbench
-    let greeting = Greeting(families: builtFamilies, folder: workbench.folderPath)
+    let greeting = Greeting(
+      families: builtFamilies, folder: workbench.folderPath, isNarrow: terminal?.isOpen == true)
     for line in greeting.lines { console.output.write(line + "\n") }
     if let problem = history.problem {
       console.errors.write("history: \(problem)\n")

@@ -23,8 +23,10 @@ struct LessonLoop {
   private let source: any LineSource
   /// The cursor can be moved; else all is written as it comes.
   private let isTerminal: Bool
+  private let terminal: ScreenTerminal?
 
-  init(_ console: Console, _ source: any LineSource) {
+  init(_ console: Console, _ source: any LineSource, _ terminal: ScreenTerminal?) {
+    self.terminal = terminal
     self.console = console
     self.source = source
     isTerminal = source is LineEditor
@@ -35,7 +37,17 @@ struct LessonLoop {
     let output = console.output
     let isTerminal = isTerminal
     let page = Page(output, width: console.presentation.width, rowsMax: nil) {
+      output.flush()
+      terminal?.screen.scrollback.take()
       if isTerminal { output.write(controls: "\u{1B}[H\u{1B}[2J") }
+    }
+    page.attach = { terminal?.screen.attach($0) }
+    terminal?.firstLines = { page.shownLines }
+    terminal?.screen.lessonLines = []
+    defer {
+      terminal?.firstLines = { [] }
+      terminal?.screen.attach(console)
+      terminal?.screen.lessonLines = nil
     }
     var presentation = console.presentation
     (presentation.format, presentation.isTerminal) = (.aligned, true)
@@ -49,32 +61,57 @@ struct LessonLoop {
     while !tutor.isOver, !output.isClosed {
       Signals.interrupt.clear()
       if Signals.interrupt.isFinal { break }
+      terminal?.screen.attach(tutor.console ?? console)
       let size = follow(tutor)
-      let footer = isTerminal ? footer(of: tutor, size.width) : []
-      for line in footer { output.write(line + "\n") }
-      output.flush()
+      let footer = showFooter(of: tutor, size.width)
       let prompt = tutor.prompt
       let assistant = TutorAssistant(tutor)
       switch source.readStatement(
         prompt: prompt, continuationPrompt: String(repeating: ".", count: prompt.count - 2) + "> ",
-        assistant: assistant)
+        assistant: assistant, idle: idle(of: tutor))
       {
       case .endOfInput: return
-      case .interrupted: tutor.console?.cancelCurrentWait()
+      case .interrupted: terminal.run(nil) { tutor.console?.cancelCurrentWait() }
       case .statement(let text):
         if !footer.isEmpty { wipe(footer.count, above: text, prompt, size) }
-        guard let text = assistant.take(text) else { continue }
-        if !tutor.isCommand(text) {
-          source.addHistory(text, isSensitive: assistant.isSensitive(text))
-        }
-        tutor.receive(text)
+        if text.allSatisfy(\.isWhitespace) { terminal?.dropEntry() }
+        terminal.run(text) { receive(text, assistant, tutor) }
       }
     }
   }
 
+  private func receive(_ text: String, _ assistant: TutorAssistant, _ tutor: Tutor) {
+    if (source as? LineEditor)?.isEntryFromKey == true { return tutor.receive(text) }
+    guard let text = assistant.take(text) else { return }
+    if !tutor.isCommand(text) { source.addHistory(text, isSensitive: assistant.isSensitive(text)) }
+    tutor.receive(text)
+  }
+
+  /// A lesson's clock is virtual, so only `\play` has work to do between keys.
+  private func idle(of tutor: Tutor) -> IdleWork? {
+    terminal?.extending(
+      IdleWork(delayMilliseconds: { nil }, lines: { tutor.console?.takeIdleLines() ?? [] }))
+  }
+
+  /// - Returns: the lines that were printed; none if the screen shows them.
+  private func showFooter(of tutor: Tutor, _ width: Int) -> [String] {
+    defer { console.output.flush() }
+    if let terminal, terminal.isOpen {
+      terminal.screen.lessonLines = footer(of: tutor, .max)
+      terminal.refresh()
+      return []
+    }
+    let footer = isTerminal ? footer(of: tutor, width) : []
+    for line in footer { console.output.write(line + "\n") }
+    return footer
+  }
+
   @discardableResult
   private func follow(_ tutor: Tutor) -> (width: Int, height: Int) {
-    let size = TerminalState.size(of: STDOUT_FILENO)
+    var size = TerminalState.size(of: STDOUT_FILENO)
+    if let terminal, terminal.isOpen {
+      size = (terminal.promptSize.columns, terminal.promptSize.rows)
+    }
     if isTerminal {
       tutor.resize(width: size.width, rowsMax: max(1, size.height - Self.rowsBesidesText))
     }

@@ -29,9 +29,8 @@ enum CrashReport {
   nonisolated(unsafe) static var isRecoverable = false
   /// The session file, while its newest entry is running.
   nonisolated(unsafe) static var runningEntryDescriptor: Int32?
-  /// The terminal has been changed by a prompt, or shows a live view on its alternate screen.
+  /// The terminal has been changed by a prompt.
   nonisolated(unsafe) static var hasPrompt = false
-  nonisolated(unsafe) static var isOnAlternateScreen = false
 
   static func install(showing statement: StatementCopy) {
     self.statement = statement
@@ -51,7 +50,7 @@ enum CrashReport {
       sigaction(signals[index], &action, nil)
     }
     if let descriptor = runningEntryDescriptor { put("\n{\"crashed\":true}\n", to: descriptor) }
-    if isOnAlternateScreen { put("\u{1B}[?1049l", to: STDOUT_FILENO) }
+    AlternateScreen.leave()
     if hasPrompt {
       TerminalSignals.restoreTerminal()
       put("\u{1B}[?2026l\u{1B}[?2004l\u{1B}[?25h\u{1B}[0m", to: STDOUT_FILENO)

@@ -30,6 +30,8 @@ final class DescriptorOutput: TerminalOutput {
   private var hasLetGo = false
   /// Called before anything leaves: what answers speak of has to be in the system's hands first.
   var willLeave: () -> Void = {}
+  /// Gets the text in place of the descriptor: the screen's transcript.
+  var diversion: (([UInt8]) -> Void)?
 
   init(
     _ descriptor: Int32, name: String = "writing results", closesAtEnd: Bool = false,
@@ -50,10 +52,15 @@ final class DescriptorOutput: TerminalOutput {
   }
 
   func write(_ text: String) {
-    if isTerminal { write(Array(text.utf8)) } else { write(unescaped: text) }
+    if isTerminal { write(Array(text.utf8)) } else { append(text) }
   }
 
+  /// A transcript has no cursor to control, so it gets none of this.
   func write(unescaped text: String) {
+    if diversion == nil { append(text) }
+  }
+
+  private func append(_ text: String) {
     var text = text
     text.withUTF8 { buffer.append(contentsOf: $0) }
     if buffer.count >= Self.bufferSizeBytes { flush() }
@@ -64,6 +71,7 @@ final class DescriptorOutput: TerminalOutput {
     defer { buffer.removeAll(keepingCapacity: true) }
     guard !isClosed else { return }
     willLeave()
+    if let diversion { return diversion(buffer) }
     buffer.withUnsafeBytes { bytes in
       var rest = bytes[...]
       while !rest.isEmpty, !isClosed {

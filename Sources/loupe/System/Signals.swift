@@ -67,6 +67,7 @@ enum Signals {
 
   private static func end(_ asked: InterruptFlag) {
     if let status = endingStatus {
+      AlternateScreen.leave()
       TerminalSignals.restoreTerminal()
       _exit(status)
     }

@@ -54,6 +54,7 @@ final class LessonPlayer {
     stage.console.presentation.width = size.width
     stage.console.presentation.height = size.height
     partIndex = 0
+    page.attach(stage.console)
     page.begin()
     page.show([painted(step.title, .accent), ""])
     let views = lesson.steps[..<stepNumber].flatMap(\.parts).compactMap { part in

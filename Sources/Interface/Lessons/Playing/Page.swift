@@ -1,5 +1,6 @@
 import EngineAPI
 import Rendering
+import Shell
 
 /// What a learner looks at: text that stops before it scrolls away unread.
 public final class Page {
@@ -14,6 +15,10 @@ public final class Page {
   /// How many rows may be written between two keys; nil where nothing scrolls away.
   public var rowsMax: Int?
   public var width: Int
+  /// The text since the page began, for a screen that opens in the middle of a step.
+  public private(set) var shownLines: [String] = []
+  /// Called with each step's console before the step's views are watched.
+  public var attach: (Console) -> Void = { _ in }
 
   public init(
     _ output: any TextOutput, width: Int, rowsMax: Int?, clear: @escaping () -> Void = {}
@@ -29,7 +34,7 @@ public final class Page {
 
   /// Begins with an empty screen.
   func begin() {
-    waiting = []
+    (waiting, shownLines) = ([], [])
     rowsShown = 0
     endsWithBlank = true
     clear()
@@ -57,6 +62,7 @@ public final class Page {
         return
       }
       output.write(line + "\n")
+      shownLines.append(line)
       rowsShown += rows
       endsWithBlank = line.isEmpty
       waiting.removeFirst()

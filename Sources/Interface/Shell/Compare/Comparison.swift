@@ -180,7 +180,7 @@ final class Comparison {
 
   private func collect(_ snapshot: ComparisonSnapshot) {
     collected?.steps += snapshot.steps
-    guard console.openScreen != nil, collected?.frames.count ?? 0 < Self.frameCountMax,
+    guard console.screen != nil, collected?.frames.count ?? 0 < Self.frameCountMax,
       let line = snapshot.steps.first?.line
     else { return }
     let figure = snapshot.figure(with: sides.map(\.state))

@@ -7,6 +7,7 @@ import Workbench
 extension Console {
   /// Runs a line that starts with a backslash.
   func runCommand(_ line: String, at place: Place?) -> ExitStatus {
+    if runDepth <= 1 { echo?(line, nil) }
     var recording: Recorder?
     do throws(EngineError) {
       let call = try MetaCall(

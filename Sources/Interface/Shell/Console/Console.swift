@@ -62,8 +62,10 @@ public final class Console {
   public var picksFamilyByExtension = true
   /// The family that the last script's extension selected, if the script did not leave it.
   public internal(set) var lastScriptFamilyIndex: Int?
-  /// Shows a view until a key is pressed: the terminal's part of `\view --live`.
-  public var showLive: ((_ frame: () -> [String]) -> Void)?
+  /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
+  weak var screen: Screen?
+  /// Gets each statement and command of a script, with the label of its session, for a picture.
+  var echo: ((_ text: String, _ label: String?) -> Void)? { didSet { noteExtras() } }
   /// Asks a person something; nil where there is nobody.
   public var ask: ((_ question: String) -> Bool)?
   /// Has a person type an answer, with what it may be for completion; nil after Ctrl-C, and where
@@ -102,8 +104,6 @@ public final class Console {
   var comparedRun: ComparedRun? { didSet { noteExtras() } }
   /// Set while `\compare` sends the input to copies under different settings.
   var comparison: Comparison? { didSet { noteExtras() } }
-  /// Opens the full-screen workbench; nil without a terminal.
-  public var openScreen: (() -> Void)?
   var failureOfFile = FileFailure()
   private var settlingFailure: EngineError?
 
@@ -178,6 +178,7 @@ public final class Console {
       try quietRun?.pass(outcome, interrupt: workbench.interrupt)
       return
     }
+    if screen?.takes(outcome) == true { return }
     guard presentation.hasPrompt else { return try renderer.render(outcome, to: output) }
     defer { last.end() }
     try renderer.render(last.keeping(outcome, runMeter), to: output)
@@ -186,7 +187,7 @@ public final class Console {
   private func noteExtras() {
     hasExtras =
       !variables.isEmpty || showsTiming || watch.isOn || recorder != nil || statementLog != nil
-      || redirection != nil || comparedRun != nil || comparison != nil
+      || redirection != nil || comparedRun != nil || comparison != nil || echo != nil
   }
 
   private func runWithExtras(
@@ -222,6 +223,7 @@ public final class Console {
   private func runExactly(
     _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
   ) -> ExitStatus? {
+    if runDepth <= 1 { echo?(text(statement), label(of: conversation)) }
     if let comparison { return comparison.run(text(statement), at: place) }
     guard comparedRun?.begin(text(statement), in: conversation, at: place) != false else {
       return nil

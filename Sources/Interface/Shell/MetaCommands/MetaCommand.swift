@@ -79,7 +79,8 @@ struct MetaCommand: Sendable {
       importCommand, exportCommand, copyCommand, sampleCommand,
     ]
     + resultCommands
-    + scriptCommands + viewCommands + timeCommands + timelineCommands + engineCommands
+    + scriptCommands + viewCommands + paneCommands + timeCommands + timelineCommands
+    + engineCommands
     + catalogCommands + psqlCommands + clusterCommands + patternCommands
 
   /// The command of a name or an alias.

@@ -72,7 +72,7 @@ private enum CompareCommand {
     }
     let comparison = try Comparison(settings, at: console)
     console.comparison = comparison
-    if console.runDepth == 0 { console.openScreen?() }
+    console.offerScreen()
     if ![.json, .jsonl].contains(console.presentation.format) {
       console.renderer.render(comparison.snapshot.header, to: console.target)
     }
@@ -103,7 +103,7 @@ private enum CompareCommand {
     var snapshot = comparison.collected ?? comparison.snapshot
     snapshot.verdicts = comparison.snapshot.verdicts
     comparison.close()
-    if console.runDepth == 0 { console.openScreen?() }
+    console.offerScreen()
     return .view(name: "compare", snapshot)
   }
 }

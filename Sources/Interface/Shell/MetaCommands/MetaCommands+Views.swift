@@ -13,7 +13,7 @@ extension MetaCommand {
         "NAME is a view of the current family (`keyspace`) or of any family (`kv.keyspace`).",
         "`\\view FAMILY` lists the views of that family.",
         "In a cluster, `\\view wal @n2` or `kv@n2 \\view wal` shows the state of one node.",
-        "`--json` prints the state as JSON. `--live` refreshes the view until you press a key.",
+        "`--json` prints the state as JSON. `--live` shows it in a pane until you press `q`.",
       ], argument: .topic
     ) { (call) throws(EngineError) in try ViewCommand.run(call) },
     MetaCommand(
@@ -84,12 +84,9 @@ private enum ViewCommand {
     if wantsJSON { return .json(JSON(reflecting: snapshot)) }
     workbench.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
-    if isLive, let console = call.console, let showLive = console.showLive {
-      showLive {
-        let live = try? workbench.snapshot(
-          of: found.topic.name, arguments: arguments, family: found.familyIndex)
-        return console.renderer.lines(of: (live ?? snapshot).figure())
-      }
+    if isLive, let screen = call.console?.screen {
+      screen.showLive(
+        Watch.View(familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments))
       return nil
     }
     return .view(name: found.topic.name, snapshot)
@@ -102,7 +99,7 @@ private enum ViewCommand {
       let names = console.watch.views.map(\.topic).joined(separator: ", ")
       return .said(names.isEmpty ? "nothing is watched" : "watched: \(names)")
     case ["off"]:
-      console.watch.views = []
+      console.watch = Watch()
       return nil
     case let words where words.count == 1 && Double(words[0]) != nil:
       guard let last = console.lastStatement else {

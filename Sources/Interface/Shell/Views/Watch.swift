@@ -1,4 +1,5 @@
 import EngineAPI
+import EngineHost
 import Rendering
 import Workbench
 
@@ -12,39 +13,68 @@ struct Watch {
     var topic: String
     var arguments: [String]
     var lines: [String] = []
+
+    var name: String { ([topic] + arguments).joined(separator: " ") }
+
+    /// What is watched may be missing for a while, such as an expired key, so an error is a figure.
+    func figure(in workbench: Workbench) -> Figure {
+      do throws(EngineError) {
+        return try workbench.snapshot(of: topic, arguments: arguments, family: familyIndex).figure()
+      } catch {
+        return .text("\(topic): \(error.message)")
+      }
+    }
+  }
+
+  /// Which of a family's default panes are meant.
+  enum Defaults {
+    case family, sessions
   }
 
   var views: [View] = []
+  /// Set if `views` follows the current family, as `\panes` does without a terminal.
+  var defaults: Defaults?
   /// How deep in files the console was when it was told to watch.
   var runDepth = 0
 
-  var isOn: Bool { !views.isEmpty }
+  var isOn: Bool { !views.isEmpty || defaults != nil }
+
+  /// The default panes of a family in its current topology.
+  static func defaultViews(of familyIndex: Int, _ kind: Defaults, in workbench: Workbench) -> [View]
+  {
+    guard workbench.families.indices.contains(familyIndex),
+      let topics = (try? workbench.ownHost(familyIndex))?.engine.topics
+    else { return [] }
+    func ranked(by rank: (Topic) -> Int?) -> [Topic] {
+      topics.filter { rank($0) != nil }.sorted { rank($0) ?? 0 < rank($1) ?? 0 }
+    }
+    // A cluster lists the views of its nodes' engines, too, but its own panes replace theirs.
+    let own = ranked { workbench.isNodeView($0.name, of: familyIndex) ? nil : $0.pane }
+    let nodes = ranked { workbench.isNodeView($0.name, of: familyIndex) ? $0.pane : nil }
+    var chosen = kind == .sessions ? ranked(by: \.sessionPane) : []
+    if chosen.isEmpty { chosen = own.count > 1 ? own : Array((own + nodes).prefix(2)) }
+    if chosen.isEmpty { chosen = Array(topics.prefix(1)) }
+    return chosen.map { View(familyIndex: familyIndex, topic: $0.name, arguments: []) }
+  }
 }
 
 extension Console {
   /// Draws the watched views; those that did not change are not drawn again.
   func showWatched() {
-    guard runDepth <= watch.runDepth else { return }
-    for index in watch.views.indices {
-      let view = watch.views[index]
-      guard let lines = watchedLines(of: view), lines != view.lines else { continue }
-      let marked = FrameDiff.marked(from: view.lines, to: lines)
-      for line in marked { target.write(line + "\n") }
-      watch.views[index].lines = lines
+    guard runDepth <= watch.runDepth, screen?.isOpen != true else { return }
+    if let defaults = watch.defaults {
+      let old = watch.views
+      watch.views = Watch.defaultViews(of: workbench.currentFamilyIndex, defaults, in: workbench)
+        .map { view in old.first { $0.name == view.name } ?? view }
     }
-  }
-
-  private func watchedLines(of view: Watch.View) -> [String]? {
-    do throws(EngineError) {
-      let snapshot = try workbench.snapshot(
-        of: view.topic, arguments: view.arguments, family: view.familyIndex)
-      var marked = presentation
-      // The mark of a change takes a column.
-      marked.width -= 1
-      return Renderer(marked).lines(of: snapshot.figure())
-    } catch {
-      // What is watched may not be there for a while: a key that expired comes back.
-      return ["\(view.topic): \(error.message)"]
+    var marked = presentation
+    // The mark of a change takes a column.
+    marked.width -= 1
+    for (index, view) in watch.views.enumerated() {
+      let lines = Renderer(marked).lines(of: view.figure(in: workbench))
+      guard lines != view.lines else { continue }
+      for line in FrameDiff.marked(from: view.lines, to: lines) { target.write(line + "\n") }
+      watch.views[index].lines = lines
     }
   }
 }

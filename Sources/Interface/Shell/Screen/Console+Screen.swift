@@ -1,0 +1,24 @@
+import EngineHost
+import Workbench
+
+extension Console {
+  /// Opens the screen for a command that is best seen there, unless a script runs the command.
+  func offerScreen() {
+    if runDepth == 0 || screen?.isPicture == true { screen?.open() }
+  }
+
+  /// `--panes`: opens the screen, or watches the default views where there is none.
+  public func showDefaultPanes() {
+    if let screen { screen.open() } else { watch = Watch(defaults: .family, runDepth: 1) }
+  }
+
+  /// The session that a statement is for, if its line has named one with a prefix.
+  func label(of conversation: HostedSession) -> String? {
+    guard let comparison else {
+      return conversation.label == workbench.currentLabel ? nil : conversation.label
+    }
+    return comparison.route.map {
+      workbench.familyNames[$0.family] + HostedSession.suffix(of: $0.session)
+    }
+  }
+}

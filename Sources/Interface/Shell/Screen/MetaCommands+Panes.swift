@@ -1,0 +1,150 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+extension MetaCommand {
+  static let paneCommands: [MetaCommand] = [
+    MetaCommand(
+      name: "panes", group: .views, syntax: "[sessions NAME NAME … | off]",
+      summary: "open the full-screen workbench, with live views beside the prompt",
+      details: [
+        "The default panes follow the current family and its topology. `+` marks a row that the "
+          + "last statement added, and `~` one that it changed. While the screen is open, "
+          + "`\\panes` returns to the default panes.",
+        "`\\panes sessions A B` gives each of up to four sessions a column and a prompt. `\\panes "
+          + "off` returns to the scrolling prompt. Without a terminal, panes act like `\\watch`.",
+        "Keys: " + Screen.keys.map { "`\($0.keys)`: \($0.effect)." }.joined(separator: " ")
+          + " In a pane, `?` also lists the view's own keys.",
+      ],
+      examples: [.init("\\panes sessions A B", "two prompts, with locks and row versions")],
+      argument: .words(["sessions", "off"])
+    ) { (call) throws(EngineError) in try PaneCommand.panes(call) },
+    MetaCommand(
+      name: "pane", group: .views, syntax: "VIEW [ARGUMENT …] [@NODE] | close VIEW",
+      summary: "add a view to the full-screen workbench, or close its pane",
+      details: [
+        "VIEW is any name that `\\view` lists. In a comparison, it replaces each side's pane."
+      ],
+      examples: [.init("\\pane wal", "shows the WAL beside the prompt")], argument: .topic
+    ) { (call) throws(EngineError) in try PaneCommand.pane(call) },
+    MetaCommand(
+      name: "screenshot", group: .views, syntax: "FILE.svg",
+      summary: "save the screen as an SVG picture",
+      details: [
+        "If the screen is not open, the picture has only the watched views, or else the default "
+          + "panes. `loupe run FILE --svg FILE.svg` draws a whole script."
+      ], argument: .file
+    ) { (call) throws(EngineError) in try PaneCommand.screenshot(call) },
+  ]
+}
+
+/// `\panes`, `\pane` and `\screenshot`.
+private enum PaneCommand {
+  private static let paneCountMax = 12
+
+  static func panes(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let console = try call.needConsole()
+    let family = try call.family(at: .max)
+    var defaults = Watch.Defaults.family
+    var names: [String] = []
+    switch call.arguments.first {
+    case nil: break
+    case "off" where call.arguments.count == 1:
+      console.screen?.close()
+      console.watch = Watch()
+      return nil
+    case "sessions":
+      (defaults, names) = (.sessions, Array(call.arguments.dropFirst()))
+      guard (2...4).contains(names.count), Set(names).count == names.count,
+        names.allSatisfy(RoutingTable.isName)
+      else {
+        throw .usage(
+          "\\panes sessions needs two to four different session names",
+          hint: "For example: \\panes sessions A B")
+      }
+      guard console.comparison == nil else {
+        throw .usage("a comparison has no session columns", hint: "End it with \\compare off.")
+      }
+      if !names.contains(call.workbench.currentSessionName) {
+        call.workbench.switchTo(family: family, session: names[0])
+      }
+    default: throw call.wrongUsage()
+    }
+    guard let screen = console.screen else {
+      console.watch = Watch(defaults: defaults, runDepth: console.runDepth)
+      return nil
+    }
+    // Watched views, such as those that a lesson names, become the first panes.
+    if screen.isOpen || !names.isEmpty { console.watch = Watch() }
+    screen.sessions = names.isEmpty ? nil : (family, names)
+    console.unloadPlayback()
+    screen.open()
+    return nil
+  }
+
+  static func pane(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let console = try call.needConsole()
+    let isClosing = call.arguments.first == "close"
+    let words = call.arguments.dropFirst(isClosing ? 1 : 0)
+    guard let name = words.first else { throw call.wrongUsage() }
+    let workbench = console.comparison?.sides.first?.console.workbench ?? call.workbench
+    let found = try workbench.findTopic(name)
+    let view = Watch.View(
+      familyIndex: found.familyIndex, topic: found.topic.name,
+      arguments: try workbench.arguments(Array(words.dropFirst()), of: found))
+    var views = console.watch.views
+    if let screen = console.screen, screen.isOpen, console.comparison == nil {
+      views = screen.views
+    }
+    if isClosing {
+      let matches = views.filter {
+        words.count == 1 ? $0.topic == view.topic : $0.name == view.name
+      }
+      guard !matches.isEmpty else { throw .usage("no pane shows \(view.name)") }
+      views.removeAll { matches.map(\.name).contains($0.name) }
+    } else {
+      try check(view, in: workbench)
+      views.removeAll { $0.name == view.name }
+      guard views.count < paneCountMax else {
+        throw .usage(
+          "there are \(paneCountMax) panes already", hint: "\\pane close VIEW closes one.")
+      }
+      views.append(view)
+    }
+    console.watch = Watch(views: views, runDepth: console.runDepth)
+    console.unloadPlayback()
+    if views.isEmpty, console.comparison == nil {
+      console.screen?.close()
+    } else if let screen = console.screen {
+      screen.lastFocus = max(0, views.count - 1)
+      screen.open()
+    }
+    return nil
+  }
+
+  /// A key or table that does not exist yet may be watched, but wrong usage is refused at once.
+  private static func check(_ view: Watch.View, in workbench: Workbench) throws(EngineError) {
+    do throws(EngineError) {
+      _ = try workbench.snapshot(
+        of: view.topic, arguments: view.arguments, family: view.familyIndex)
+    } catch {
+      if error.category == .usage { throw error }
+    }
+  }
+
+  static func screenshot(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let console = try call.needConsole()
+    try call.expect(1...1)
+    let path = call.arguments[0]
+    guard path.lowercased().hasSuffix(".svg") else {
+      throw .usage("a screenshot is an SVG file, so its name must end in .svg")
+    }
+    if let screen = console.screen, screen.isOpen || screen.isPicture {
+      try screen.savePicture(to: path)
+      if screen.isPicture { return nil }
+    } else {
+      try Screen.saveViews(of: console, to: path)
+    }
+    return .said("saved \(path)")
+  }
+}

@@ -1,0 +1,71 @@
+import EngineAPI
+import Rendering
+
+/// The key line, and the list that `?` shows.
+extension Screen {
+  private typealias Hint = (keys: String, effect: String)
+
+  /// The keys that work now. Those that do not fit are left out, but never the last two.
+  var keyLine: FigureText {
+    if let notice { return " \(notice, .warning)" }
+    var hints = showsKeys ? [("any key", "close")] : focus == nil ? promptHints : paneHints
+    func line() -> FigureText {
+      let texts = hints.map { "\($0.keys, .accent) \($0.effect, .dim)" as FigureText }
+      return " \(FigureText(joining: texts, separator: size.columns < 100 ? "  " : "   "))"
+    }
+    while hints.count > 2, TextWidth.columns(of: line().plain) > size.columns {
+      hints.remove(at: hints.count - 3)
+    }
+    return line()
+  }
+
+  private var playHint: Hint { ("space", clock.isPlaying ? "pause" : "play") }
+
+  private var promptHints: [Hint] {
+    var hints: [Hint] = []
+    if console.playback != nil { hints += [playHint, ("←→", "back, forward"), ("+-", "speed")] }
+    if columns.count > 1 { hints.append(("Tab", "next session")) }
+    hints.append(("Ctrl-O", "focus panes"))
+    if mode == .comparison { hints.append(("\\compare off", "end")) }
+    hints += [("PgUp", "scroll"), ("\\pane VIEW", "add")]
+    return hints + [("\\panes off", "leave"), ("Ctrl-D", "quit")]
+  }
+
+  private var viewHints: [Hint] {
+    focus.map { panes[$0].panel.keys.map { (String($0.character), $0.label) } } ?? []
+  }
+
+  private var paneHints: [Hint] {
+    var hints: [Hint] = [("←→", "back, forward")]
+    if clock.isPresent { hints += [playHint, (".", "step")] }
+    hints += viewHints + [("↑↓", "select"), ("Enter", "explain"), ("z", "zoom")]
+    if panes.count > 1 { hints.append(("Tab", "next pane")) }
+    return hints + [("?", "keys"), closesWithFocus ? ("q", "close") : ("Esc", "prompt")]
+  }
+
+  /// What `\help panes` and `?` list.
+  static let keys: [(keys: String, effect: String)] = [
+    ("Ctrl-O, Esc", "move the focus to a pane, or back to the prompt"),
+    ("Tab, Shift-Tab", "next or previous pane; at an empty prompt, session"),
+    ("Up, Down, Enter", "select a row, and explain it"),
+    ("PgUp, PgDn", "scroll the pane; at an empty prompt, the transcript"),
+    ("z", "zoom the pane to the whole window, or back"),
+    ("Left, Right", "go back or forward one step (\\back, \\forward)"),
+    ("Space", "play or pause cluster time or a demo (\\play)"),
+    (".  +  -", "run one event (\\step); change the speed (\\speed)"),
+    ("mouse", "click a row, session or step; the wheel scrolls"),
+  ]
+
+  var keysFigure: Figure {
+    let own = focus.map { panes[$0].panel.keys } ?? []
+    let rows =
+      own.map { key -> Hint in
+        let command = key.command.replacing(Figure.Key.selection, with: "ROW").trimmed
+        return (String(key.character), "\(key.label): \(command)\(key.isDraft ? " …" : "")")
+      } + Self.keys
+    return .table(
+      FigureTable(
+        [], rows: rows.map { .init(styled: [FigureText($0.keys, .accent), FigureText($0.effect)]) })
+    )
+  }
+}

@@ -1,0 +1,148 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+/// What keys and the mouse do.
+extension Screen {
+  /// Acts on a key, or returns the command that it stands for.
+  public func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse {
+    notice = nil
+    guard !showsKeys else {
+      showsKeys = false
+      return .handled
+    }
+    switch key {
+    case .click(let row, let column): return click(row: row, column: column)
+    case .wheel(let row, let column, let count):
+      if let index = pane(atRow: row, column: column) {
+        panes[index].scroll(by: count)
+      } else {
+        scrollback.scroll(by: count)
+      }
+      return .handled
+    default: break
+    }
+    if let focus { return respond(to: key, inPane: focus) }
+    if key == .focus { return moveFocus(to: min(lastFocus, panes.count - 1)) }
+    return isLineEmpty ? respondAtEmptyPrompt(to: key) : .ignored
+  }
+
+  private func respondAtEmptyPrompt(to key: ScreenKey) -> KeyResponse {
+    switch key {
+    case .pageUp, .pageDown:
+      scrollback.scroll(by: (key == .pageUp ? -1 : 1) * max(1, textArea.rows - 2))
+      return .handled
+    case .tab where columns.count > 1, .backTab where columns.count > 1:
+      let current = columns.firstIndex(where: \.isCurrent) ?? -1
+      return enterColumn((current + (key == .tab ? 1 : columns.count - 1)) % columns.count)
+    // A playback changes no data, so its keys are safe at the prompt.
+    case .left, .right, .character(" "), .character("+"), .character("-"), .character("."):
+      return console.playback == nil ? .ignored : timeCommand(for: key) ?? .ignored
+    default: return .ignored
+    }
+  }
+
+  private func respond(to key: ScreenKey, inPane index: Int) -> KeyResponse {
+    let pane = panes[index]
+    if let response = timeCommand(for: key) { return response }
+    switch key {
+    case .focus, .escape, .character("q"):
+      return closesWithFocus ? .run("\\panes off", isSilent: true) : moveFocus(to: nil)
+    case .character("\\"):
+      _ = moveFocus(to: nil)
+      return .ignored
+    case .tab: return moveFocus(to: (index + 1) % panes.count)
+    case .backTab: return moveFocus(to: (index + panes.count - 1) % panes.count)
+    case .up, .down: pane.moveSelection(by: key == .up ? -1 : 1)
+    case .pageUp, .pageDown: pane.scroll(by: key == .pageUp ? -pane.pageLines : pane.pageLines)
+    case .home, .end: pane.scroll(by: key == .home ? -1_000_000 : 1_000_000)
+    case .enter: explainSelection(of: pane)
+    case .character("z"): isZoomed.toggle()
+    case .character("?"): showsKeys = true
+    case .character(let character): return viewCommand(for: character, inPane: index)
+    default: break
+    }
+    return .handled
+  }
+
+  private func timeCommand(for key: ScreenKey) -> KeyResponse? {
+    let command: String? =
+      switch key {
+      case .left: "back"
+      case .right: "forward"
+      case .character(" "): clock.isPlaying ? "play off" : "play"
+      case .character("."): "step"
+      case .character("+"): "speed faster"
+      case .character("-"): "speed slower"
+      default: nil
+      }
+    return command.map { .run("\\" + $0, isSilent: false) }
+  }
+
+  private func viewCommand(for character: Character, inPane index: Int) -> KeyResponse {
+    let pane = panes[index]
+    guard let key = pane.panel.keys.first(where: { $0.character == character }) else {
+      notice = "This pane has no key '\(character)'. Press Esc to type, or ? to list the keys."
+      return .handled
+    }
+    var command = key.command
+    if command.contains(Figure.Key.selection) {
+      guard let item = pane.selectedRow?.item else {
+        notice = "Select a row with the up and down arrows, then press \(character)."
+        return .handled
+      }
+      command = command.replacing(Figure.Key.selection, with: item)
+    }
+    let workbench = console.workbench
+    if index < slots.count, let family = slots[index].familyIndex,
+      family != workbench.currentFamilyIndex
+    {
+      command = "\(workbench.families[family].name) \(command)"
+    }
+    guard key.isDraft else { return .run(command, isSilent: false) }
+    _ = moveFocus(to: nil)
+    return .draft(command)
+  }
+
+  private func explainSelection(of pane: Pane) {
+    guard let row = pane.selectedRow else {
+      notice = "Select a row with the up and down arrows, then press Enter."
+      return
+    }
+    isZoomed = false
+    let figure = Figure.Panel(
+      title: pane.panel.title, subject: "selected row", body: .text(row.explanation), claim: nil)
+    for line in console.renderer.lines(of: .panel(figure)) { scrollback.append(line) }
+  }
+
+  private func moveFocus(to index: Int?) -> KeyResponse {
+    guard let index, index >= 0, drawn.panes != nil else {
+      (focus, isZoomed, closesWithFocus) = (nil, false, false)
+      return .handled
+    }
+    (focus, lastFocus) = (index, index)
+    return .handled
+  }
+
+  private func enterColumn(_ index: Int) -> KeyResponse {
+    _ = moveFocus(to: nil)
+    guard columns.indices.contains(index), !columns[index].isCurrent else { return .handled }
+    return .run(columns[index].label, isSilent: true)
+  }
+
+  private func pane(atRow row: Int, column: Int) -> Int? {
+    drawn.boxes.prefix(panes.count).firstIndex { $0?.contains(row: row, column: column) == true }
+  }
+
+  private func click(row: Int, column: Int) -> KeyResponse {
+    if let index = pane(atRow: row, column: column) {
+      panes[index].select(row: row)
+      return moveFocus(to: index)
+    }
+    if row == size.rows - 2, drawn.panes != nil {
+      return timelineBar.command(atColumn: column).map { .run($0, isSilent: false) } ?? .handled
+    }
+    let index = drawn.transcripts.firstIndex { $0.contains(row: row, column: column) }
+    return index.map(enterColumn) ?? .handled
+  }
+}

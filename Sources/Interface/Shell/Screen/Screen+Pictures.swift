@@ -1,0 +1,119 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+/// `\screenshot` and `--svg`.
+extension Screen {
+  /// A transcript without panes is as tall as its text, up to this many rows.
+  private static let transcriptRowsMax = 500
+
+  /// A screen that draws a script's statements and results for a picture. The console's output
+  /// must lead to ``scrollback``.
+  public static func forPicture(of console: Console, rows: Int, columns: Int) -> Screen {
+    let screen = Screen(console, rows: rows, columns: columns)
+    screen.isPicture = true
+    console.presentation = picturePresentation(format: console.presentation.format)
+    console.presentation.fit(width: columns, height: transcriptRowsMax)
+    console.errorRenderer = Renderer(console.presentation)
+    console.echo = { [unowned screen] in screen.echo($0, at: $1) }
+    return screen
+  }
+
+  private static func picturePresentation(format: OutputFormat) -> Presentation {
+    Presentation(format: format == .tsv ? .box : format, isTerminal: true, palette: .dark)
+  }
+
+  /// Shows a statement of a script as if it had been typed.
+  /// - Parameter label: the session that the line's prefix names, if it has one.
+  private func echo(_ text: String, at label: String?) {
+    refresh()
+    let prefix = label.map { $0 + " " } ?? ""
+    let typed = prefix + text.trimmed
+    guard !typed.hasPrefix("\\screenshot") else { return }
+    let assistant = PromptAssistant(console)
+    let palette = console.presentation.palette
+    let prompt = label.map { $0 + "> " } ?? console.prompt
+    // A picture is made to be shared.
+    let shown =
+      assistant.isSensitive(typed)
+      ? palette.painted("(a statement with a password)", as: .dim)
+      : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
+    let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
+    let continuation = String(repeating: ".", count: prompt.count - 2) + "> "
+    begin(
+      typed,
+      shownAs: lines.enumerated().map {
+        ($0 == 0 ? prompt : palette.painted(continuation, as: .dim)) + $1
+      })
+  }
+
+  private static func colored(
+    _ text: String, from start: Int, _ assistant: PromptAssistant, _ palette: ResultPalette
+  ) -> String {
+    let bytes = Array(text.utf8)
+    var (result, offset) = ("", start)
+    func add(upTo end: Int, _ role: Figure.Role) {
+      let end = max(offset, min(end, bytes.count))
+      let part = TerminalText.escaped(
+        String(decoding: bytes[offset..<end].filter { $0 != 0x0D }, as: UTF8.self),
+        keepsColors: false)
+      result += part.split(separator: "\n", omittingEmptySubsequences: false)
+        .map { palette.painted(String($0), as: role) }.joined(separator: "\n")
+      offset = end
+    }
+    let roles: [Token.Kind: Figure.Role] = [
+      .keyword: .actor1, .function: .actor5, .string: .good, .number: .actor3, .comment: .dim,
+    ]
+    for token in assistant.tokens(in: text) {
+      add(upTo: token.range.lowerBound, .plain)
+      add(upTo: token.range.upperBound, roles[token.kind] ?? .plain)
+    }
+    add(upTo: bytes.count, .plain)
+    return result
+  }
+
+  /// Writes the screen, or the transcript of a picture without panes, to an SVG file.
+  public func savePicture(to path: String) throws(EngineError) {
+    console.output.flush()
+    console.errors.flush()
+    refresh()
+    var canvas: Canvas
+    if isOpen {
+      canvas = draw(PromptRows([console.prompt], cursorRow: 0, cursorColumn: 0))
+    } else {
+      let rows = scrollback.rowCount(columns: size.columns, countMax: Self.transcriptRowsMax)
+      canvas = Canvas(rows: max(1, rows), columns: size.columns, like: console.presentation)
+      _ = scrollback.draw(in: [canvas.area], on: &canvas)
+    }
+    try Self.save(canvas, to: path, of: console)
+  }
+
+  /// Where no screen is open there is no transcript, so the picture has only the views.
+  static func saveViews(of console: Console, to path: String) throws(EngineError) {
+    let workbench = console.workbench
+    var views = console.watch.views
+    if views.isEmpty {
+      views = Watch.defaultViews(of: workbench.currentFamilyIndex, .family, in: workbench)
+    }
+    let panes = views.map { Pane($0.figure(in: workbench), title: $0.topic) }
+    let room = Area(rows: 24, columns: 100)
+    let heights = panes.map { $0.layOut(in: room, usesASCII: false) }
+    var canvas = Canvas(
+      rows: heights.reduce(0, +), columns: room.columns, like: picturePresentation(format: .box))
+    var rest = canvas.area
+    for (pane, rows) in zip(panes, heights) {
+      let (box, below) = rest.split(rows: rows)
+      pane.draw(in: box, on: &canvas, isFocused: false)
+      rest = below
+    }
+    try save(canvas, to: path, of: console)
+  }
+
+  private static func save(_ canvas: Canvas, to path: String, of console: Console)
+    throws(EngineError)
+  {
+    let file = try console.files.replace(path)
+    file.write(canvas.svg)
+    try file.finish()
+  }
+}

@@ -1,0 +1,161 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Workbench
+
+/// What the screen reads from the engines.
+extension Screen {
+  /// Cluster time or a playback, as the heading and the keys need it.
+  struct ClockState {
+    var isPresent = false
+    var isPlaying = false
+    var text: FigureText = ""
+  }
+
+  var currentMode: ScreenLayout.Mode {
+    if console.playback != nil { return lessonLines == nil ? .playback : .lesson }
+    if console.comparison != nil { return .comparison }
+    if let sessions { return .sessions(sessions.names.count) }
+    return lessonLines == nil ? .panes : .lesson
+  }
+
+  /// Reads the state of the engines. Must not be called while a statement runs.
+  public func refresh() {
+    guard isOpen else { return }
+    if followsClients { followClients() }
+    if mode != currentMode { (mode, focus, isZoomed) = (currentMode, nil, false) }
+    fitPresentation()
+    let old = slots
+    slots = figures().map { name, title, figure, familyIndex in
+      let known = old.first { $0.name == name }?.pane
+      known?.update(figure, title: title, startsStep: startsStep)
+      return Slot(name: name, pane: known ?? Pane(figure, title: title), familyIndex: familyIndex)
+    }
+    if mode == .comparison, let figure = console.comparison?.verdictPanel {
+      verdict?.update(figure, title: "verdict", startsStep: false)
+      verdict = verdict ?? Pane(figure, title: "verdict")
+    } else {
+      verdict = nil
+    }
+    if let index = focus, index >= panes.count { (focus, isZoomed) = (nil, false) }
+    startsStep = false
+    let timed = timedConsoles.first ?? console
+    (timeline, clock, heading) = (timed.timeline, Self.clockState(of: timed), currentHeading)
+    columns = sessionColumns
+    scrollback.sessions = columns.map(\.label)
+  }
+
+  /// Everything that can have the focus.
+  var panes: [Pane] { slots.map(\.pane) + [verdict].compactMap { $0 } }
+
+  /// The views that the panes show: those that the user chose, or the defaults.
+  var views: [Watch.View] { views(in: console.workbench) }
+
+  private func views(in workbench: Workbench) -> [Watch.View] {
+    guard console.watch.views.isEmpty else { return console.watch.views }
+    return Watch.defaultViews(
+      of: sessions?.familyIndex ?? followedFamilyIndex ?? workbench.currentFamilyIndex,
+      sessions == nil ? .family : .sessions, in: workbench)
+  }
+
+  private func figures() -> [(name: String, title: String, figure: Figure, familyIndex: Int?)] {
+    if let (playback, index) = console.playback {
+      return [("playback", playback.title, Self.figure(of: playback, at: index), nil)]
+    }
+    if let comparison = console.comparison {
+      return comparison.sides.enumerated().map { index, side in
+        let workbench = side.console.workbench
+        let view =
+          console.watch.views.last
+          ?? Watch.defaultViews(
+            of: workbench.currentFamilyIndex,
+            workbench.isReplicated(workbench.currentFamilyIndex) ? .family : .sessions,
+            in: workbench
+          ).first
+        var figure = view?.figure(in: workbench) ?? .text("")
+        if case .panel(var panel) = figure {
+          (panel.title, panel.subject) = (side.setting, panel.title)
+          figure = .panel(panel)
+        }
+        return ("\(index) \(side.setting) \(view?.name ?? "")", side.setting, figure, nil)
+      }
+    }
+    let workbench = console.workbench
+    return views.map { ($0.name, $0.topic, $0.figure(in: workbench), $0.familyIndex) }
+  }
+
+  private static func figure(of playback: Playback, at index: Int) -> Figure {
+    let frame = playback.frames[index]
+    let caption = Figure.notes([
+      FigureNote(
+        "\(index + 1)/\(playback.frames.count)",
+        FigureText(frame.caption, frame.isFault ? .bad : .accent))
+    ])
+    guard case .panel(var panel) = frame.figure else {
+      return .stack([caption, .text(""), frame.figure])
+    }
+    panel.body = .stack([caption, .text(""), panel.body])
+    return .panel(panel)
+  }
+
+  private func followClients() {
+    let workbench = console.workbench
+    let counts = workbench.families.indices.map { index in
+      workbench.isOpen(index) ? (try? workbench.ownHost(index))?.engine.changeCount : nil
+    }
+    defer { changeCounts = counts }
+    guard !startsStep, counts.count == changeCounts.count else { return }
+    let changed = counts.indices.filter { counts[$0] ?? 0 != changeCounts[$0] ?? 0 }
+    guard let first = changed.first else { return }
+    startsStep = true
+    if !changed.contains(followedFamilyIndex ?? workbench.currentFamilyIndex) {
+      followedFamilyIndex = first
+    }
+  }
+
+  private var currentHeading: FigureText {
+    let workbench = console.workbench
+    guard !workbench.families.isEmpty else { return "" }
+    let index = followedFamilyIndex ?? workbench.currentFamilyIndex
+    var parts = [FigureText(workbench.families[index].name, .accent)]
+    let fork = workbench.forks(of: index).current
+    if let comparison = console.comparison {
+      parts.append(FigureText(comparison.sides.map(\.setting).joined(separator: " vs ")))
+    } else if let server = workbench.chosenServer(of: index) {
+      parts.append("server \(server.engine.connection.place)")
+    } else if fork.hasPrefix("@") {
+      parts.append(FigureText(String(fork.dropFirst())))
+      let count = workbench.nodeNames(of: index).count
+      if count > 0 { parts.append(FigureText(counted(count, "node"))) }
+    } else {
+      parts.append(FigureText(workbench.folderPath ?? "in memory"))
+      if fork != Workbench.mainFork { parts.append("fork \(fork)") }
+    }
+    if followsClients { parts.append(FigureText(counted(workbench.clients.count, "client"))) }
+    return FigureText(joining: parts, separator: " · ")
+  }
+
+  private static func clockState(of console: Console) -> ClockState {
+    let milliseconds = console.playback == nil ? console.clusterTimeMilliseconds : nil
+    guard milliseconds != nil || console.playback != nil else { return ClockState() }
+    let time = milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: 3)) s  " } ?? ""
+    let isPlaying = console.player.isPlaying
+    let state: FigureText =
+      isPlaying ? "\("▶ playing", .good) \(console.player.speedText)" : "\("‖ paused", .warning)"
+    return ClockState(isPresent: true, isPlaying: isPlaying, text: "\(time)\(state)")
+  }
+
+  private var sessionColumns: [SessionColumn] {
+    guard case .sessions = mode, let (familyIndex, names) = sessions else { return [] }
+    let workbench = console.workbench
+    return names.map { name in
+      let label = workbench.families[familyIndex].name + HostedSession.suffix(of: name)
+      let session = (try? workbench.spokenHost(familyIndex))?.existingSession(named: name)
+      let isWaiting = session?.isWaiting ?? false
+      return SessionColumn(
+        name: name, label: label,
+        prompt: "\(label)\(session?.session.prompting?.promptMark ?? "")\(isWaiting ? "…" : "")>",
+        isCurrent: label == workbench.currentLabel, isWaiting: isWaiting)
+    }
+  }
+}

@@ -1,0 +1,215 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+/// The full-screen workbench: a transcript with the prompt, panes, a timeline and a key line.
+///
+///     engines ──refresh()──► figures, timeline ──draw(_:)──► Canvas ──► terminal or SVG
+///                                  ▲
+///     keys ──respond(to:)──────────┴──► a command for the prompt
+///
+/// It knows no terminal, so `--svg` and tests use it as the prompt does.
+///
+/// Invariants:
+/// 1. Only ``refresh()`` reads the engines. Drawing uses what it has stored, so a key press costs
+///    the same for any amount of data, and the screen can be drawn in the middle of a statement.
+/// 2. A key never changes an engine. It returns a command, which runs as if it had been typed.
+public final class Screen {
+  /// A pane with the view that it shows.
+  struct Slot {
+    var name: String
+    var pane: Pane
+    /// The family that its keys are for; nil if they need no prefix.
+    var familyIndex: Int?
+  }
+
+  /// A session that has its own column.
+  struct SessionColumn {
+    var name: String
+    var label: String
+    var prompt = ""
+    var isCurrent = false
+    var isWaiting = false
+  }
+
+  public let scrollback = Scrollback()
+  public private(set) var console: Console
+  public private(set) var isOpen = false
+  /// Called after the screen has opened or closed.
+  public var didToggle: () -> Void = {}
+  /// A lesson's goal and commands, which stay above the prompt; nil outside of lessons.
+  public var lessonLines: [String]? { didSet { fitPresentation() } }
+  /// The default panes show the family that external clients have changed last.
+  public var followsClients = false
+  /// The screen is drawn for a picture, which has a transcript even while no panes are open.
+  var isPicture = false
+  public private(set) var size: Area
+
+  // What `refresh()` has read.
+  var slots: [Slot] = []
+  var verdict: Pane?
+  var heading: FigureText = ""
+  var timeline = Timeline()
+  var clock = ClockState()
+  var columns: [SessionColumn] = []
+  var mode = ScreenLayout.Mode.panes
+
+  /// The index of the pane that has the focus; nil for the prompt. The verdict is the last one.
+  var focus: Int?
+  var lastFocus = 0
+  var isZoomed = false
+  var showsKeys = false
+  /// `\view --live` opened the screen, so leaving the pane closes it.
+  var closesWithFocus = false
+  /// Shown in place of the key line until the next key.
+  var notice: String?
+  /// The names of the sessions that have columns, and their family.
+  var sessions: (familyIndex: Int, names: [String])?
+  /// For each session's label, the session that it was last told to wait for.
+  var blockers: [String: String] = [:]
+  var changeCounts: [Int?] = []
+  var followedFamilyIndex: Int?
+  /// A statement has run since the last refresh, so changes are highlighted anew.
+  var startsStep = false
+  /// The typed command changes a cluster, whose nodes the panes show already.
+  private var runsClusterCommand = false
+  /// Where things were drawn last, for the mouse.
+  var drawn = ScreenLayout()
+  var timelineBar = TimelineBar()
+
+  public init(_ console: Console, rows: Int, columns: Int) {
+    self.console = console
+    size = Area(rows: rows, columns: columns)
+    console.screen = self
+  }
+
+  /// Shows another console, such as that of a lesson's step.
+  public func attach(_ other: Console) {
+    guard other !== console else { return }
+    console.screen = nil
+    (console, other.screen) = (other, self)
+    (slots, sessions, followedFamilyIndex, focus, isZoomed) = ([], nil, nil, nil, false)
+    fitPresentation()
+  }
+
+  /// Opens the screen, unless it is open.
+  public func open() {
+    if !isOpen {
+      isOpen = true
+      didToggle()
+    }
+    fitPresentation()
+  }
+
+  /// `\view --live`: adds a pane and zooms it.
+  func showLive(_ view: Watch.View) {
+    let others = isOpen ? views.filter { $0.name != view.name } : []
+    let wasOpen = isOpen
+    console.watch = Watch(views: [view] + others, runDepth: console.runDepth)
+    console.unloadPlayback()
+    open()
+    refresh()
+    (focus, isZoomed, closesWithFocus) = (0, true, !wasOpen)
+  }
+
+  /// Returns to the scrolling prompt.
+  public func close() {
+    guard isOpen else { return }
+    (isOpen, slots, sessions, focus) = (false, [], nil, nil)
+    (isZoomed, showsKeys, closesWithFocus) = (false, false, false)
+    console.unloadPlayback()
+    console.watch = Watch()
+    fit(to: size)
+    didToggle()
+  }
+
+  /// Follows the window to another size.
+  public func resize(rows: Int, columns: Int) {
+    guard rows != size.rows || columns != size.columns else { return }
+    size = Area(rows: rows, columns: columns)
+    fitPresentation()
+  }
+
+  /// The room that results and the prompt have.
+  public var textArea: Area {
+    isOpen ? ScreenLayout(size, mode: currentMode).textArea : size
+  }
+
+  /// Makes results as wide as the transcript.
+  func fitPresentation() {
+    if isOpen { fit(to: textArea) }
+  }
+
+  private func fit(to area: Area) {
+    console.presentation.fit(width: max(1, area.columns), height: area.rows)
+    console.errorRenderer = Renderer(console.presentation)
+  }
+
+  // Statements.
+
+  /// Called before typed text runs, with its lines as the prompt has shown them.
+  public func begin(_ text: String, shownAs lines: [String]) {
+    console.output.flush()
+    let typed = text.trimmed
+    scrollback.session =
+      scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? console.workbench.currentLabel
+    for line in lines { scrollback.append(line) }
+    let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
+    let command = MetaCommand.named(String(name))?.name ?? ""
+    runsClusterCommand = command == "topology" || MetaCommand.named(command)?.group == .faults
+    guard !typed.isEmpty, !Self.screenCommands.contains(command) else { return }
+    (startsStep, followedFamilyIndex) = (true, nil)
+    if !Self.timeCommands.contains(command) { console.unloadPlayback() }
+  }
+
+  /// These change what is shown, not the data, so the last statement's changes stay highlighted.
+  private static let screenCommands: Set = [
+    "pane", "panes", "screenshot", "session", "speed", "timeline", "help",
+  ]
+  private static let timeCommands: Set = ["back", "forward", "step", "play"]
+
+  /// Looks at a result before it is written.
+  /// - Returns: whether the screen shows it instead of the transcript.
+  func takes(_ outcome: Outcome) -> Bool {
+    guard isOpen else { return false }
+    if case .blocked(let holder) = outcome { blockers[scrollback.session] = holder }
+    guard case .view(let name, let snapshot) = outcome, console.redirection == nil,
+      ![.json, .jsonl].contains(console.presentation.format)
+    else { return false }
+    // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
+    let needsFigure = lessonLines != nil || console.recorder?.form == .lesson
+    if name == "nodes", runsClusterCommand, !needsFigure, let claim = snapshot.claim {
+      console.renderer.render(.text(claim.words), to: console.output)
+      return true
+    }
+    guard let playback = snapshot.playback, playback.frames.count > 1 else { return false }
+    console.load(playback)
+    guard !needsFigure else { return false }
+    console.output.write(
+      "\(playback.title): \(playback.frames.count) steps. Space plays them, and the arrow keys "
+        + "go back and forward.\n")
+    return true
+  }
+
+  // Time.
+
+  /// The consoles whose time the keys control.
+  var timedConsoles: [Console] {
+    console.playback == nil ? console.comparison?.sides.map(\.console) ?? [console] : [console]
+  }
+
+  /// The real time until ``tick()`` is due; nil while paused.
+  public var millisecondsToTick: Int? { timedConsoles.compactMap(\.millisecondsToTick).min() }
+
+  /// Advances cluster time or a playback, if that is due.
+  public func tick() {
+    guard millisecondsToTick == 0 else { return }
+    for console in timedConsoles { console.tick() }
+    // Timers change in every tick, and marking them would hide the changes that matter.
+    if console.playback == nil {
+      slots.forEach { $0.pane.forgetChanges() }
+    } else {
+      startsStep = true
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import Rendering
+
+/// Where the parts of the screen are.
+///
+///     from 120 columns       narrower               comparison
+///     ┌────────┬───────┐     ┌────────────────┐     ┌───────┬────────┐
+///     │ prompt │ pane  │     │ pane           │     │ side  │ side   │
+///     │        ├───────┤     ├────────────────┤     ├───────┴────────┤
+///     │        │ pane  │     │ prompt         │     │ prompt         │
+///     └────────┴───────┘     └────────────────┘     ├────────────────┤
+///                                                   │ verdict        │
+///                                                   └────────────────┘
+///
+/// A heading is above them, and the timeline and the key line are below.
+struct ScreenLayout {
+  enum Mode: Equatable {
+    case panes, lesson, playback, comparison
+    case sessions(Int)
+  }
+
+  private static let wideColumnsMin = 120
+  /// A smaller window shows only the transcript.
+  private static let sizeMin = (rows: 16, columns: 40)
+
+  private(set) var body = Area(rows: 0, columns: 0)
+  /// The boxes of the transcript: one for each session, or a single one.
+  private(set) var transcripts: [Area] = []
+  /// Nil if the window is too small for panes.
+  private(set) var panes: Area?
+  private(set) var verdict: Area?
+  /// The boxes that the panes have been given, in the order of the focus; nil for a hidden one.
+  var boxes: [Area?] = []
+
+  init() {}
+
+  /// - Parameters:
+  ///   - paneRows: how many rows the panes of a comparison need.
+  ///   - verdictRows: how many its verdict needs.
+  init(_ size: Area, mode: Mode, paneRows: Int = .max, verdictRows: Int = .max) {
+    guard size.rows >= Self.sizeMin.rows, size.columns >= Self.sizeMin.columns else {
+      body = size.split(rows: size.rows - 1).0
+      transcripts = [body]
+      return
+    }
+    body = Area(top: 1, rows: size.rows - 3, columns: size.columns)
+    var text: Area
+    if mode == .comparison {
+      let (upper, lower) = body.split(rows: body.rows - min(verdictRows, body.rows * 2 / 5))
+      let (sides, rest) = upper.split(rows: min(paneRows, upper.rows / 2))
+      (panes, text, verdict) = (sides, rest, lower)
+    } else if size.columns >= Self.wideColumnsMin {
+      let (left, right) = body.split(columns: Self.textColumns(of: size.columns, mode))
+      (text, panes) = (left, right)
+    } else {
+      let (upper, lower) = body.split(rows: body.rows - Self.textRows(of: body.rows, mode))
+      (panes, text) = (upper, lower)
+    }
+    transcripts = [text]
+    if case .sessions(let count) = mode { transcripts = text.divided(into: count) }
+  }
+
+  private static func textColumns(of columns: Int, _ mode: Mode) -> Int {
+    switch mode {
+    case .sessions(let count): count > 2 ? columns * 2 / 3 : columns * 11 / 20
+    case .lesson: min(84, columns / 2)
+    case .playback: columns * 3 / 10
+    case .panes, .comparison: columns * 2 / 5
+    }
+  }
+
+  private static func textRows(of rows: Int, _ mode: Mode) -> Int {
+    switch mode {
+    case .sessions: rows / 2 + 1
+    case .lesson: rows * 3 / 5 + 1
+    case .playback: 5
+    case .panes, .comparison: max(rows > 18 ? 8 : 6, rows / 3)
+    }
+  }
+
+  /// The text area of a transcript's box, which has no border in a small window.
+  func text(in box: Area) -> Area { panes == nil ? box : box.inner }
+
+  /// The narrowest of the transcript's text areas.
+  var textArea: Area { transcripts.map(text(in:)).min { $0.columns < $1.columns } ?? body }
+}

@@ -1,0 +1,50 @@
+/// `--panes`, `--svg` and `--size`.
+extension Arguments {
+  /// The size of a picture, in cells.
+  struct PictureSize: Equatable {
+    static let standard = PictureSize(columns: 120, rows: 32)
+
+    var columns: Int
+    var rows: Int
+  }
+
+  func checkScreenOptions() throws(Refusal) {
+    guard command != .help, command != .version else { return }
+    let hasLesson = inputs.contains {
+      if case .file(let path) = $0 { LessonPlaces.isLesson(path) } else { false }
+    }
+    let runsScripts = (command == .shell || command == .run) && !hasLesson
+    if pictureSize != nil, picturePath == nil { throw Refusal(message: "--size needs --svg") }
+    if let picturePath {
+      guard runsScripts else {
+        throw Refusal(message: "--svg draws a script", hint: "loupe run FILE --svg FILE.svg")
+      }
+      guard picturePath.lowercased().hasSuffix(".svg") else {
+        throw Refusal(message: "--svg needs a file name that ends in .svg, not '\(picturePath)'")
+      }
+    }
+    if opensPanes, !runsScripts, command != .learn, command != .serve || !program.isEmpty {
+      throw Refusal(message: "--panes works at a prompt, with a script, and with learn or serve")
+    }
+  }
+
+  /// Why the options cannot be honored with or without a terminal; nil if they can.
+  func screenConflict(isInteractive: Bool) -> String? {
+    if picturePath != nil, isInteractive {
+      return "--svg draws a script; at the prompt, use \\screenshot FILE.svg"
+    }
+    let needsTerminal = opensPanes && (command == .serve || command == .learn)
+    return needsTerminal && !TerminalState.isUsed ? "--panes needs a terminal here" : nil
+  }
+}
+
+extension Arguments.PictureSize {
+  init(parsing text: String) throws(Arguments.Refusal) {
+    let numbers = text.split(separator: "x", omittingEmptySubsequences: false).map { Int($0) ?? 0 }
+    guard numbers.count == 2, (40...400).contains(numbers[0]), (16...200).contains(numbers[1])
+    else {
+      throw .init(message: "--size is COLUMNSxROWS, from 40x16 to 400x200, not '\(text)'")
+    }
+    self.init(columns: numbers[0], rows: numbers[1])
+  }
+}

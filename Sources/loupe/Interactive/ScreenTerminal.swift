@@ -1,0 +1,188 @@
+import EngineAPI
+import LineEditor
+import Rendering
+import Shell
+
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
+/// Shows a ``Screen`` on the terminal, and joins it with the line editor.
+///
+/// While the screen is open, standard output and standard error lead to its transcript. A frame is
+/// painted only after an event: a key, a statement, a signal, or idle work that was due.
+final class ScreenTerminal: EditorSurface {
+  /// The least time between two frames that no key has asked for.
+  private static let frameMilliseconds = 40
+
+  let screen: Screen
+  private let streams: [DescriptorOutput]
+  /// Not diverted.
+  private let terminal = DescriptorOutput(STDOUT_FILENO)
+  private var painted: Canvas?
+  private var paintedNanoseconds: UInt64 = 0
+  /// Nil while a statement runs.
+  private var prompt: PromptRows?
+  /// The lines of the statement that has just been entered.
+  private var entered: [String] = []
+  private var seenSignalCount = 0
+  /// The engines may have changed since the panes were read.
+  private var isStale = false
+  /// Returns the lines that a screen starts with when it opens.
+  var firstLines: () -> [String] = { [] }
+
+  /// - Parameter streams: standard output, and standard error if that is the terminal.
+  init(_ console: Console, streams: [DescriptorOutput]) {
+    let size = TerminalState.size(of: STDOUT_FILENO)
+    screen = Screen(console, rows: size.height, columns: size.width)
+    self.streams = streams
+    screen.didToggle = { [unowned self] in screen.isOpen ? enter() : leave() }
+  }
+
+  private func enter() {
+    for stream in streams {
+      stream.flush()
+      stream.diversion = { [unowned self] bytes in
+        screen.scrollback.write(bytes)
+        if prompt == nil, millisecondsToFrame == 0 { paint() }
+      }
+    }
+    for line in firstLines() { screen.scrollback.append(line) }
+    (prompt, painted, isStale) = (nil, nil, true)
+    paintedNanoseconds = SystemClock().monotonicNanoseconds
+    followWindow()
+    AlternateScreen.enter()
+  }
+
+  private func leave() {
+    for stream in streams {
+      stream.flush()
+      stream.diversion = nil
+    }
+    AlternateScreen.leave()
+    for line in screen.scrollback.take() { terminal.write(unescaped: line + "\n") }
+    terminal.flush()
+  }
+
+  /// Gives the terminal to another program, such as the pager.
+  func lend(_ work: () throws(EngineError) -> Void) throws(EngineError) {
+    let wasShown = AlternateScreen.leave()
+    defer {
+      if wasShown { AlternateScreen.enter() }
+      painted = nil
+    }
+    try work()
+  }
+
+  // Statements and idle work.
+
+  /// Shows what was entered, runs it, and reads the engines again.
+  /// - Parameter text: nil if the entry was given up.
+  func run(_ text: String?, _ work: () -> Void) {
+    if screen.isOpen {
+      AlternateScreen.stopEcho()
+      screen.begin(text ?? "", shownAs: entered)
+      (entered, prompt) = ([], nil)
+      paint()
+    }
+    let start = SystemClock().monotonicNanoseconds
+    work()
+    guard screen.isOpen else { return }
+    // The progress line of a long statement has been written over the key line.
+    if SystemClock().monotonicNanoseconds - start > 900_000_000 { painted = nil }
+    isStale = true
+  }
+
+  /// Takes over a lesson's entry without showing it, such as Enter by itself.
+  func dropEntry() { entered = [] }
+
+  /// Reads the engines, if they may have changed. Called before the prompt waits for keys.
+  func refresh() {
+    guard screen.isOpen else { return }
+    for stream in streams { stream.flush() }
+    followWindow()
+    screen.refresh()
+    isStale = false
+  }
+
+  /// Adds playing time and repainting to the prompt's idle work.
+  func extending(_ idle: IdleWork) -> IdleWork {
+    IdleWork(
+      delayMilliseconds: { [self] in
+        let frame = screen.isOpen && isStale ? millisecondsToFrame : nil
+        return [idle.delayMilliseconds(), screen.millisecondsToTick, frame].compactMap { $0 }.min()
+      },
+      lines: { [self] in
+        screen.tick()
+        let lines = idle.lines()
+        guard screen.isOpen else { return lines }
+        for line in lines { screen.scrollback.append(line) }
+        repaintIfDue()
+        return []
+      })
+  }
+
+  /// Shows the engines' state, but not more often than the frame rate. Must not be called while an
+  /// engine runs a statement.
+  func repaintIfDue() {
+    isStale = true
+    guard screen.isOpen, millisecondsToFrame == 0 else { return }
+    refresh()
+    paint()
+  }
+
+  private var millisecondsToFrame: Int {
+    let elapsed = (SystemClock().monotonicNanoseconds - paintedNanoseconds) / 1_000_000
+    return max(0, Self.frameMilliseconds - Int(clamping: elapsed))
+  }
+
+  // Painting.
+
+  private func followWindow() {
+    let size = TerminalState.size(of: STDOUT_FILENO)
+    screen.resize(rows: size.height, columns: size.width)
+    let signalCount = TerminalSignals.resizeCount + TerminalSignals.continuationCount
+    if signalCount != seenSignalCount { (painted, seenSignalCount) = (nil, signalCount) }
+  }
+
+  private func paint() {
+    followWindow()
+    var canvas = screen.draw(prompt)
+    if prompt == nil { canvas.cursor = (canvas.area.rows - 1, 0) }
+    terminal.write(unescaped: canvas.controls(replacing: painted))
+    terminal.flush()
+    (painted, paintedNanoseconds) = (canvas, SystemClock().monotonicNanoseconds)
+  }
+
+  // The editor's surface.
+
+  var isOpen: Bool { screen.isOpen }
+
+  var promptSize: TerminalSize {
+    followWindow()
+    let area = screen.textArea
+    return TerminalSize(columns: max(1, area.columns), rows: max(1, area.rows))
+  }
+
+  func show(_ prompt: PromptRows) {
+    self.prompt = prompt
+    paint()
+  }
+
+  func finish(_ lines: [String]) { entered = lines }
+
+  func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse {
+    screen.respond(to: key, isLineEmpty: isLineEmpty)
+  }
+
+  func invalidate() { painted = nil }
+}
+
+extension ScreenTerminal? {
+  /// Without a screen, only does the work.
+  func run(_ text: String?, _ work: () -> Void) {
+    if let self { self.run(text, work) } else { work() }
+  }
+}

@@ -1,0 +1,38 @@
+import EngineAPI
+import Rendering
+import Shell
+
+/// `--svg`: draws a run's statements, results and panes as a picture instead of printing them.
+struct ScriptPicture {
+  private let screen: Screen
+  private let path: String
+  private let streams: [DescriptorOutput]
+
+  init(
+    _ console: Console, path: String, size: Arguments.PictureSize, output: DescriptorOutput,
+    errors: DescriptorOutput
+  ) {
+    let screen = Screen.forPicture(of: console, rows: size.rows, columns: size.columns)
+    (self.screen, self.path, streams) = (screen, path, [output, errors])
+    output.diversion = { screen.scrollback.write(TerminalText.escaped($0, keepsColors: true)) }
+    // Errors are part of the picture, and must also explain the exit status.
+    let standardError = DescriptorOutput(2)
+    errors.diversion = { bytes in
+      let escaped = TerminalText.escaped(bytes, keepsColors: true)
+      screen.scrollback.write(escaped)
+      standardError.write(TerminalText.uncolored(escaped))
+      standardError.flush()
+    }
+  }
+
+  /// Writes the file.
+  /// - Returns: the run's status, or that of the failure to write.
+  func finish(_ status: ExitStatus) -> ExitStatus {
+    defer { streams.forEach { $0.diversion = nil } }
+    do throws(EngineError) { try screen.savePicture(to: path) } catch {
+      screen.console.report(error, in: "", at: nil)
+      return .cannotOpen
+    }
+    return status
+  }
+}
