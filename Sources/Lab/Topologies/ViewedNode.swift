@@ -46,6 +46,11 @@ package enum NodeViews {
     return ((engine as? any NodeViewing)?.members ?? Array(0..<count)).map { "n\($0 + 1)" }
   }
 
+  /// The views of one node. A cluster has default panes of its own, so these are not among them.
+  static func topics(of engine: (any Engine)?) -> [Topic] {
+    (engine?.topics ?? []).map { Topic($0.name, $0.summary, syntax: $0.syntax) }
+  }
+
   /// Why an experiment cannot run on one node of a cluster; nil if it can.
   package static func obstacle(to experiment: Experiment, in engine: any Engine) -> String? {
     guard engine is any NodeViewing else {

@@ -81,6 +81,47 @@ import WideColumnFamily
     #expect(ring.key?.reads.map(\.outcome) == [.success, .success, .unavailable])
   }
 
+  @Test func `the default panes work before a keyspace exists`() throws {
+    let bench = try ClusterBench(wideColumnFamily, "cluster nodes=5")
+    _ = bench.run("\\stop n5")
+    let panes = bench.host.engine.topics.filter { $0.pane != nil }.map(\.name)
+    #expect(panes == ["cql.ring", "cql.quorum"])
+    let pictures = try panes.map { name in
+      Renderer(Presentation()).lines(
+        of: try bench.host.engine.snapshot(of: name, arguments: []).figure())
+    }
+    #expect(pictures[0].prefix(10).contains { $0.contains(/n5 +○ stopped/) })
+  }
+
+  @Test func `the ring follows the key that was used last`() throws {
+    let bench = try makeBench([])
+    var ring: RingSnapshot = try view("ring", of: bench)
+    #expect(ring.key == nil && ring.lastKey?.text == "'tea'")
+    _ = bench.run("SELECT * FROM s.t WHERE k = 'milk';")
+    ring = try view("ring", of: bench)
+    #expect(ring.lastKey?.text == "'milk'")
+    for line in ["SELECT * FROM s.t;", "\\partition n3"] { _ = bench.run(line) }
+    ring = try view("ring", of: bench)
+    #expect(ring.lastKey?.text == "'tea'")
+    #expect(ring.nodes.filter(\.isCutOff).map(\.name) == ["n3"])
+  }
+
+  @Test func `a large table is scanned only if the view names it`() throws {
+    let bench = try makeBench([Self.write(String(repeating: "x", count: 50_000))])
+    var ring: RingSnapshot = try view("ring", of: bench)
+    #expect(ring.nodes.allSatisfy { $0.partitionCount == nil })
+    #expect(ring.nodes.map { ($0.sizeBytes ?? 0) > 50_000 } == [false, true, true, true, false])
+    ring = try view("ring s.t", of: bench)
+    #expect(ring.nodes.map(\.partitionCount) == [0, 1, 1, 1, 0])
+  }
+
+  @Test func `the timeline draws a request to a stopped replica as lost`() throws {
+    let bench = try makeBench(["\\stop n3", Self.write("black")])
+    let lanes = QuorumTimeline(try view("quorum", of: bench)).lanes
+    let shapes = ["n2", "n3"].map { name in lanes.first { $0.name == name }?.marks.first?.shape }
+    #expect(shapes == [.arrow, .lost])
+  }
+
   @Test func `a stale replica is shown until a read repairs it`() throws {
     let bench = try makeBench(["\\stop n3", "\\advance 30s", Self.write("black"), "\\start n3"])
     let replicas: DivergenceSnapshot = try view("replicas tea", of: bench)

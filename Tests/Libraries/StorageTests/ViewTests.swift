@@ -62,6 +62,21 @@ private struct ViewSubject {
 }
 
 @Suite struct ViewTests {
+  @Test(arguments: [MergeSnapshot.Kind.flush, .compaction])
+  func `a playback ends with the output installed`(kind: MergeSnapshot.Kind) throws {
+    let tree = try ViewSubject().tree
+    try tree.compact()
+    let text: KeyText = { String(decoding: $0, as: UTF8.self) }
+    let snapshot = tree.mergeSnapshot(
+      kind, subject: "t", place: nil, keyText: text, boundText: text, valueText: { text($1) })
+    let frames = try #require(snapshot.playback).frames
+    #expect(frames.count == (kind == .flush ? 13 : 14))
+    #expect(frames.last?.caption.contains("manifest") == true)
+    let pictures = frames.map { Renderer(Presentation()).lines(of: $0.figure).joined() }
+    #expect(pictures.map { $0.contains("writing") }.suffix(3) == [true, false, false])
+    #expect(Set(pictures).count == pictures.count)
+  }
+
   @Test(arguments: try GoldenScript.all())
   func `views show the structures as they are`(script: GoldenScript) throws {
     let subject = try ViewSubject()

@@ -71,10 +71,10 @@ final class NodeStore {
   }
 
   /// The hints about one partition, for any target.
-  func hints(about partition: PartitionData) throws(EngineError) -> [Entry] {
+  func hints(about partition: PartitionData, countMax: Int = .max) throws(EngineError) -> [Entry] {
     var found: [Entry] = []
     for target in hintCounts.indices where hintCounts[target] > 0 {
-      found += try entries(Self.hintPrefix(target, partition), after: nil, countMax: .max)
+      found += try entries(Self.hintPrefix(target, partition), after: nil, countMax: countMax)
     }
     return found
   }

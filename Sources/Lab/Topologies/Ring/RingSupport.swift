@@ -75,6 +75,8 @@ package protocol Replica: AnyObject {
   func partitions(
     of table: UInt32, in tokens: ClosedRange<Int64>, after key: [UInt8]?, countMax: Int
   ) throws(EngineError) -> [PartitionData]
+  /// The size of a table in memory and on disk. It reads no data.
+  func sizeBytes(of table: UInt32) -> Int
   /// Removes ranges that the node no longer owns, and leaves no tombstones.
   func discard(_ tokens: [ClosedRange<Int64>], of table: UInt32) throws(EngineError)
   func sync() throws(EngineError)

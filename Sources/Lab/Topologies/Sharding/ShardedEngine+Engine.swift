@@ -69,15 +69,16 @@ extension ShardedEngine {
   package var topics: [Topic] {
     let name = family.name
     let own = [
-      Topic("\(name).nodes", "the shards: what each of them has, and how much it is asked for"),
-      Topic("\(name).splits", "shards that give rows to another one, phase by phase"),
-      Topic("\(name).messages", "what was asked of the shards for the last statement"),
+      Topic("\(name).nodes", "each shard's state, keys, row count and load"),
+      Topic("\(name).shards", "each shard's state, keys and load, without counting rows", pane: 1),
+      Topic("\(name).splits", "the progress of shard splits and merges"),
+      Topic("\(name).messages", "the messages to the shards for the last statement", pane: 2),
     ]
     let commits =
       router.hasTransactions
-      ? [Topic("\(name).transactions", "transactions over several shards, and their locks")] : []
+      ? [Topic("\(name).transactions", "two-phase commits and their locks", pane: 3)] : []
     let first = serving.lazy.compactMap { self.shards[$0].running }.first
-    return own + commits + (first?.engine.topics ?? [])
+    return own + commits + NodeViews.topics(of: first?.engine)
   }
 
   package func arguments(of topic: String, after words: [String]) -> [String] {
@@ -90,6 +91,7 @@ extension ShardedEngine {
     let (name, node) = (family.name, try takeNode(from: &arguments))
     switch topic {
     case "\(name).nodes": return nodes
+    case "\(name).shards": return ShardsSnapshot(self, countsRows: false)
     case "\(name).splits": return SplitsSnapshot(self)
     case "\(name).messages": return MessagesSnapshot(name, talk)
     // With a node, it is the engine's own view of that name.

@@ -4,7 +4,7 @@ import Simulation
 /// Transactions over several shards, and for how long each of them has kept its locks.
 ///
 ///     T3  n1 ▕├═══┤·····························▏ committed
-///         n2 ▕├════════════════════════════════▏  has said yes, and has not heard
+///         n2 ▕├════════════════════════════════▏  in doubt
 struct CommitsSnapshot: Snapshot {
   private static let shownCountMax = 2
 
@@ -18,11 +18,11 @@ struct CommitsSnapshot: Snapshot {
     now = cluster.world.now
   }
 
-  /// A shard that has said yes and does not know what became of it.
+  /// A shard that has voted yes and does not know the outcome.
   private var doubtful: (record: CommitRecord, part: CommitRecord.Part)? {
     for record in records {
       let open = record.parts.filter { $0.promised != nil && $0.ended == nil }
-      // The one that sees it through knows, once it is back.
+      // The coordinator knows the outcome once it has restarted.
       if let part = open.first(where: { $0.node != record.coordinator }) ?? open.first {
         return (record, part)
       }
@@ -34,11 +34,12 @@ struct CommitsSnapshot: Snapshot {
     if let (record, part) = doubtful {
       let since = Ticks.text(now - (part.promised ?? now))
       return Claim(
-        "n\(part.node + 1) has said yes to T\(record.number) and keeps its locks, for \(since) "
-          + "now: only n\(record.coordinator + 1) knows what became of it", .observation)
+        "n\(part.node + 1) voted yes on T\(record.number) and has held its locks for \(since): "
+          + "only the coordinator, n\(record.coordinator + 1), can decide the outcome", .observation
+      )
     }
     guard let last = records.last else {
-      return Claim("no transaction needed several shards yet", .observation)
+      return Claim("no transaction has spanned several shards yet", .observation)
     }
     let end = last.parts.compactMap(\.ended).max() ?? now
     return Claim(
@@ -64,14 +65,21 @@ struct CommitsSnapshot: Snapshot {
           marks: [
             .init(
               from: place(promised), to: place(part.ended ?? end), label: words,
-              role: isOver ? .good : .bad)
+              role: !isOver ? .bad : record.outcome == .committed ? .good : .warning)
           ])
       }
     }
-    let text = "From the yes of each shard to the end of its locks; * sees it through."
+    let text = "Each bar runs from a yes vote to the release of locks; * is the coordinator."
     return .panel(
       Figure.Panel(
         title: "transactions", subject: family, facts: ["t=\(Ticks.text(now))"],
-        body: .stack([.text(text), .lanes(lanes)]), claim: claim))
+        body: .stack(
+          lanes.isEmpty ? [] : [.lanes(lanes), .notes([.init("", FigureText(text, .dim))])]),
+        claim: claim,
+        keys: [
+          .init("x", "stop node", "\\stop ", isDraft: true),
+          .init("s", "start", "\\start ", isDraft: true), .wait,
+        ],
+        actors: records.flatMap(\.parts).map { "n\($0.node + 1)" }))
   }
 }

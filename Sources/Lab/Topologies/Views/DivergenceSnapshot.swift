@@ -169,7 +169,9 @@ struct DivergenceSnapshot: Snapshot {
         + (differingCount == 1 ? "differs" : "differ")
     return .panel(
       Figure.Panel(
-        title: "replicas", subject: subject, facts: [fact], body: .stack(parts), claim: claim))
+        title: "replicas", subject: subject, facts: [fact], body: .stack(parts), claim: claim,
+        keys: [.init("k", "key", "\\view replicas ", isDraft: true), .wait],
+        actors: partitions.flatMap(\.versions).map(\.node)))
   }
 
   private var versionTable: Figure {

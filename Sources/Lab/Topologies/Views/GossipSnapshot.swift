@@ -117,7 +117,8 @@ struct GossipSnapshot: Snapshot {
       Figure.Panel(
         title: "gossip", subject: family + (selected.map { "@\($0)" } ?? ""),
         facts: ["a node is marked down when phi > \(Int(Gossiper.phiMax))"],
-        body: observer.map(details) ?? matrix, claim: claim))
+        body: observer.map(details) ?? matrix, claim: claim,
+        keys: Figure.Key.nodeFaults + [.wait], actors: observers.map(\.name)))
   }
 
   private static func text(phi: Double) -> String {
@@ -128,13 +129,16 @@ struct GossipSnapshot: Snapshot {
     let rows = observers.map { observer -> FigureTable.Row in
       guard observer.isRunning else {
         return .init(
-          [observer.name + (observer.peers.isEmpty ? " stopped" : " paused")], role: .bad)
+          [observer.name + (observer.peers.isEmpty ? " stopped" : " paused")], role: .bad,
+          item: observer.name)
       }
-      let cells = observer.peers.map { peer in
-        peer.name == observer.name ? "-" : "\(peer.isUp ? "✓" : "✗") \(Self.text(phi: peer.phi))"
+      let cells = observer.peers.map { peer -> FigureText in
+        guard peer.name != observer.name else { return FigureText("-", .dim) }
+        return FigureText(
+          "\(peer.isUp ? "✓" : "✗") \(Self.text(phi: peer.phi))",
+          !peer.isUp ? .bad : peer.path == .direct ? .good : .warning)
       }
-      let isCalm = observer.peers.allSatisfy { $0.isUp && $0.path == .direct }
-      return .init([observer.name] + cells, role: isCalm ? .plain : .warning)
+      return .init(styled: [FigureText(observer.name)] + cells, item: observer.name)
     }
     let heartbeats = FigureTable.Row(
       ["heartbeat"] + observers.map { "\($0.heartbeat)" }, role: .dim)
@@ -156,7 +160,7 @@ struct GossipSnapshot: Snapshot {
           peer.name, peer.isUp ? "UP" : "DOWN", "\(peer.generation)", "\(peer.heartbeat)",
           peer.name == observer.name ? "-" : Ticks.text(peer.silence), Self.text(phi: peer.phi),
           isCut ? "unreachable" : node.state,
-        ], role: !peer.isUp ? .bad : peer.path == .direct ? .plain : .warning)
+        ], role: !peer.isUp ? .bad : peer.path == .direct ? .plain : .warning, item: peer.name)
     }
     let numbers = ["generation", "heartbeat", "silent for", "phi"].map {
       FigureTable.Heading($0, alignsRight: true)

@@ -31,86 +31,67 @@ extension QuorumSnapshot {
       .observation)
   }
 
-  private func union(_ part: (Operation) -> [String]) -> [String] {
+  func union(_ part: (Operation) -> [String]) -> [String] {
     let all = Set(operations.flatMap(part))
     return nodes.filter(all.contains)
   }
 
   func figure() -> Figure {
-    var parts: [Figure] = [.table(FigureTable([], rows: [.init([statement])])), .lanes(lanes)]
-    let omitted = omittedEventCount > 0 ? "; \(omittedEventCount) more are not drawn" : ""
-    parts.append(
-      .table(
-        FigureTable([], rows: [.init(["Events are in order, not to scale\(omitted)."], role: .dim)])
-      ))
-    if !operations.isEmpty { parts += [operationTable, noteTable] }
-    if let overlap {
-      let sum = overlap.readCount + overlap.writeCount
-      parts.append(
-        .text(
-          "R + W = \(overlap.readCount) + \(overlap.writeCount) "
-            + "\(sum > overlap.replicaCount ? ">" : "≤") N = \(overlap.replicaCount); "
-            + "overlap with the last write: \(overlap.shared.inProse)"))
-    }
+    var keys: [Figure.Key] = [
+      .init("m", "messages", "\\view messages"), .init("r", "replicas", "\\view replicas"),
+      .init("s", "shake", "\\shake 20"), .init("d", "R and W demo", "\\demo quorum"),
+    ]
+    if hasNamedLevels { keys.insert(.init("l", "level", "CONSISTENCY ", isDraft: true), at: 0) }
     return .panel(
       Figure.Panel(
-        title: "quorum", subject: family, facts: ["coordinator \(coordinator)"],
-        body: .stack(parts), claim: claim))
+        title: "quorum", subject: family, facts: ["coordinator \(coordinator)"] + quorumFacts,
+        body: .stack([.lanes(QuorumTimeline(self).lanes), .notes(notes)]), claim: claim,
+        keys: keys, actors: nodes))
   }
 
-  /// Events are evenly spaced, because a timeout is thousands of times longer than a message.
-  private var lanes: [Lane] {
-    let earlyCount = events.count { $0.time <= duration }
-    // One step for the response, and room for the last label.
-    let step = 0.88 / Double(events.count + 1)
-    func position(_ index: Int) -> Double { Double(index + (index < earlyCount ? 0 : 1)) * step }
-    let end = Double(earlyCount) * step
-    let role: Figure.Role = isSuccessful ? .good : .bad
-    let response = "\(isSuccessful ? "response" : "error") \(Ticks.text(duration))"
-    // The label goes inside the wait if it fits, and otherwise after it.
-    let client: [Lane.Mark] =
-      end > 0.3
-      ? [.init(from: 0, to: end, label: " \(response) ", role: role)]
-      : [
-        .init(from: 0, to: end, label: "", role: role),
-        .init(from: end, to: end, label: response, role: role),
-      ]
-    return [Lane("client", marks: client)]
-      + nodes.map { node in
-        let marks = events.enumerated().filter { $1.node == node }.map { index, event in
-          Lane.Mark(
-            from: position(index), to: position(index), label: event.label, role: event.role)
-        }
-        return Lane(node, marks: marks)
-      }
-  }
-
-  private var operationTable: Figure {
-    let rows = operations.prefix(Self.listedOperationCountMax).map { round in
-      FigureTable.Row(
-        [
-          round.kind, round.level, "\(round.requiredCount) of \(round.replicas.count)",
-          round.counted.isEmpty ? "none" : round.counted.joined(separator: " "),
-          round.isSuccessful ? "ok" : "failed",
-        ], role: round.isSuccessful ? .plain : .bad)
+  private var quorumFacts: [String] {
+    if let overlap {
+      return ["N=\(overlap.replicaCount) W=\(overlap.writeCount) R=\(overlap.readCount)"]
     }
-    return .table(
-      FigureTable(
-        ["request", "level", "needs", "counted", "result"].map { .init($0) }, rows: rows,
-        omittedCount: operations.count - rows.count, omittedWhat: "more requests"))
+    guard let last = operations.last else { return [] }
+    return ["N=\(last.replicas.count) \(last.kind == "write" ? "W" : "R")=\(last.requiredCount)"]
   }
 
-  private var noteTable: Figure {
-    let contacted = Set(operations.flatMap { $0.counted + $0.late + $0.silent })
-    let notes: [(title: String, nodes: [String], role: Figure.Role)] = [
-      ("not contacted", union(\.skipped).filter { !contacted.contains($0) }, .dim),
-      ("responded late", operations.count == 1 ? union(\.late) : [], .dim),
-      ("no response", union(\.silent), .bad), ("hint stored for", union(\.hinted), .warning),
-      ("stale", union(\.stale), .warning), ("repaired", union(\.repaired), .good),
+  private var notes: [FigureNote] {
+    var notes = [FigureNote("client", FigureText(statement, .dim))]
+    for round in operations.prefix(Self.listedOperationCountMax) {
+      let needs = "\(round.level) needs \(round.requiredCount) of \(round.replicas.count)"
+      let sign = round.isSuccessful ? FigureText("✓", .good) : FigureText("✗", .bad)
+      notes.append(.init(round.kind, "\(sign) \(needs); counted \(round.counted.inProse)"))
+    }
+    let unlisted = [
+      (operations.count - Self.listedOperationCountMax, "more request"),
+      (omittedEventCount, "more event"),
+    ].filter { $0.0 > 0 }.map { counted($0, $1) }
+    if !unlisted.isEmpty { notes.append(.init("omitted", FigureText(unlisted.inProse, .dim))) }
+    if let overlap { notes += Self.notes(about: overlap) }
+    let (repaired, hinted) = (union(\.repaired), union(\.hinted))
+    if !repaired.isEmpty {
+      notes.append(.init("repair", "\(repaired.inProse) ← the newest version (read repair)"))
+    }
+    if !hinted.isEmpty {
+      notes.append(.init("hints", "stored for \(hinted.inProse) (hinted handoff)"))
+    }
+    return notes
+  }
+
+  private static func notes(about overlap: Overlap) -> [FigureNote] {
+    func set(_ nodes: [String]) -> String { "{\(nodes.joined(separator: ", "))}" }
+    let mustMeet = overlap.readCount + overlap.writeCount > overlap.replicaCount
+    let sum = "R + W = \(overlap.readCount) + \(overlap.writeCount)"
+    let rule: FigureText =
+      mustMeet
+      ? "\(sum) > N = \(overlap.replicaCount): \("strict quorums always overlap", .good)"
+      : "\(sum) ≤ N = \(overlap.replicaCount): \("a read can miss a write", .warning)"
+    let shared = FigureText("both \(set(overlap.shared))", overlap.shared.isEmpty ? .bad : .good)
+    return [
+      .init("sets", "write \(set(overlap.writeNodes))  read \(set(overlap.readNodes))  \(shared)"),
+      .init("overlap", rule),
     ]
-    let rows = notes.filter { !$0.nodes.isEmpty }.map {
-      FigureTable.Row(["\($0.title): \($0.nodes.joined(separator: " "))"], role: $0.role)
-    }
-    return .table(FigureTable([], rows: rows))
   }
 }

@@ -31,6 +31,19 @@ struct QuorumSnapshot: Snapshot {
     var node: String
     var label: String
     var role: Figure.Role
+    /// When a request, or a response that was lost, was sent. Nil for other events.
+    var sent: Tick?
+  }
+
+  /// The view before the first statement that contacts replicas.
+  struct Empty: Snapshot {
+    var family: String
+
+    func figure() -> Figure {
+      let text = FigureText("Read or write a key to see the messages to its replicas.", .dim)
+      return .panel(
+        Figure.Panel(title: "quorum", subject: family, body: .notes([.init("", text)]), claim: nil))
+    }
   }
 
   /// A read compared with the last write to its partition.
@@ -40,6 +53,8 @@ struct QuorumSnapshot: Snapshot {
     var replicaCount: Int
     /// The nodes that counted for both.
     var shared: [String]
+    var readNodes: [String]
+    var writeNodes: [String]
   }
 
   var family: String
@@ -57,9 +72,12 @@ struct QuorumSnapshot: Snapshot {
   /// tell whether they store it.
   var holders: [String] = []
   var holderPaths: [String] = []
+  /// Whether a client can choose its consistency level with a statement.
+  var hasNamedLevels: Bool
 
   init(_ run: StatementRun, in cluster: RingCluster) {
     (family, statement) = (cluster.family.name, run.label)
+    hasNamedLevels = cluster.support.isNative
     coordinator = cluster.members[run.coordinator].name
     isSuccessful = run.operations.last?.isSuccessful ?? true
     duration = (run.end ?? cluster.network.now) - run.start
@@ -121,16 +139,20 @@ struct QuorumSnapshot: Snapshot {
       readCount: read.plan.requirement.count,
       writeCount: write.plan.level == .any ? write.counted.count : write.plan.requirement.count,
       replicaCount: read.plan.replicas.count,
-      shared: cluster.nameList(read.counted.intersection(write.counted).nodes))
+      shared: cluster.nameList(read.counted.intersection(write.counted).nodes),
+      readNodes: cluster.nameList(read.counted.nodes),
+      writeNodes: cluster.nameList(write.counted.nodes))
   }
 
   // MARK: - Events
 
   private static func events(of run: StatementRun, in cluster: RingCluster) -> [Event] {
     var events: [Event] = []
-    func add(_ time: Tick, _ node: Int, _ label: String, _ role: Figure.Role) {
+    func add(_ time: Tick, _ node: Int, _ label: String, _ role: Figure.Role, sent: Tick? = nil) {
       events.append(
-        Event(time: time - run.start, node: cluster.members[node].name, label: label, role: role))
+        Event(
+          time: time - run.start, node: cluster.members[node].name, label: label, role: role,
+          sent: sent.map { $0 - run.start }))
     }
     // The network does not record the requests that a coordinator sends to itself.
     for round in run.operations where round.responded.contains(run.coordinator) {
@@ -144,11 +166,13 @@ struct QuorumSnapshot: Snapshot {
         let isLate = event.time > run.end ?? .max
         let label = ["READ_RSP": "data", "RANGE_RSP": "data", "READ_RSP (digest)": "digest"]
         add(event.time, from, isLate ? "late" : label[event.text] ?? "ack", isLate ? .dim : .good)
-      case .arrival(_, let to, _):
+      case .arrival(_, let to, let sent):
         let label = requestLabel(event.text)
-        add(event.time, to, label, label == "repair" ? .warning : .plain)
-      case .loss(let from, let to, _):
-        add(event.time, isResponse ? from : to, isResponse ? "✗ reply lost" : "✗ lost", .bad)
+        add(event.time, to, label, label == "repair" ? .warning : .plain, sent: sent)
+      case .loss(let from, let to, let sent):
+        add(
+          event.time, isResponse ? from : to, isResponse ? "✗ reply lost" : "✗ lost", .bad,
+          sent: sent)
       case .remark(let node) where event.text.hasPrefix("stores a hint"):
         add(event.time, node, "hint", .warning)
       case .remark(let node) where event.text == "Digest mismatch":

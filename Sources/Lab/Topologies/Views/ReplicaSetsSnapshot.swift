@@ -126,7 +126,7 @@ struct ReplicaSetsSnapshot: Snapshot {
       let isAffected = !node.cutLinks.isEmpty || node.missingCount > 0
       return FigureTable.Row(
         columns.map { $0.cells[index] },
-        role: node.role == .plain && isAffected ? .warning : node.role)
+        role: node.role == .plain && isAffected ? .warning : node.role, item: nodes[index])
     }
     var notes = zip(nodes, details).filter { $1.lostRecordCount > 0 }.map {
       "\($0) lost \(counted($1.lostRecordCount, "unsynced record")) in its last crash"
@@ -139,7 +139,8 @@ struct ReplicaSetsSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "nodes", subject: family, facts: [topology],
-        body: .stack([table] + notes.map { .text($0) }), claim: claim))
+        body: .stack([table] + notes.map { .text($0) }), claim: claim,
+        keys: Figure.Key.nodeFaults + [.addNode, .wait], actors: nodes))
   }
 
   /// `n1 n4-n9`.

@@ -1,81 +1,70 @@
 import EngineAPI
-import Simulation
 
-/// The token ring as a loop. The lowest token is at the top left, and tokens increase clockwise.
-///
-///     ╭n1──────────────────────n2─────────────╮
-///     │    ▲ token -6969332301657313152       │
-///     │       tokens increase clockwise       │
-///     ╰───────────n4──────────────────n3──────╯
+/// The token ring as a circle. The lowest token is at the top, and tokens increase clockwise. Each
+/// range has the color of the node whose token ends it.
 struct RingDrawing {
-  private static let width = 72
-  /// With more tokens than this, each is drawn as one character.
-  private static let namedCountMax = 18
+  private typealias Mark = (position: Double, node: RingSnapshot.Node)
 
-  /// Indexed by side: the top, then the bottom.
-  private var tracks = [[Character]](repeating: Array(repeating: "─", count: width), count: 2)
-  private var insides = [[Character]](repeating: Array(repeating: " ", count: width), count: 2)
+  /// With more tokens than this, only one token of each node is labeled.
+  private static let labeledCountMax = 10
 
-  init(_ nodes: [RingSnapshot.Node], keyToken: Int64?) {
-    let isNamed = nodes.reduce(0) { $0 + $1.tokens.count } <= Self.namedCountMax
-    let marks = nodes.flatMap { node in node.tokens.map { (token: $0, node: node) } }
-    var hiddenCount = 0
-    for (token, node) in marks.sorted(by: { $0.token < $1.token }) {
-      let number = String(Int(node.name.dropFirst()) ?? 0, radix: 36)
-      let label = isNamed ? node.name + (node.role == .bad ? "✗" : "") : number
-      if !place(label, at: token, shiftMax: isNamed ? 6 : 1) { hiddenCount += 1 }
-    }
-    let legend =
-      isNamed
-      ? "tokens increase clockwise from -2^63 at the top left"
-      : "clockwise from -2^63; 2 is a token of n2"
-        + (hiddenCount > 0 ? "; \(hiddenCount) not drawn" : "")
-    let keySide = keyToken.map { mark($0) }
-    if keySide == nil { insides.removeLast() }
-    write(legend, inside: keySide == 0 ? 1 : 0, at: (Self.width - legend.count) / 2)
-  }
+  let nodes: [RingSnapshot.Node]
+  let key: RingSnapshot.Key?
+  let replicationFactor: Int?
 
-  private static func position(of token: Int64) -> (side: Int, column: Int) {
-    let cell = min(2 * width - 1, Int((Double(token) / 0x1p64 + 0.5) * Double(2 * width)))
-    return cell < width ? (0, cell) : (1, 2 * width - 1 - cell)
-  }
-
-  /// Moves the label clockwise if its cells are taken.
-  /// - Returns: false if there is no room for it.
-  private mutating func place(_ label: String, at token: Int64, shiftMax: Int) -> Bool {
-    let (side, column) = Self.position(of: token)
-    for shift in 0...shiftMax {
-      let start = min(max(0, column + (side == 0 ? shift : -shift)), Self.width - label.count)
-      let cells = start..<start + label.count
-      guard tracks[side][cells].allSatisfy({ $0 == "─" }) else { continue }
-      tracks[side].replaceSubrange(cells, with: label)
-      return true
-    }
-    return false
-  }
-
-  /// - Returns: the side that the token is on.
-  private mutating func mark(_ token: Int64) -> Int {
-    let (side, column) = Self.position(of: token)
-    let (arrow, text) = (side == 0 ? "▲" : "▼", "token \(token)")
-    if column < Self.width / 2 {
-      write("\(arrow) \(text)", inside: side, at: column)
-    } else {
-      write("\(text) \(arrow)", inside: side, at: column - text.count - 1)
-    }
-    return side
-  }
-
-  private mutating func write(_ text: String, inside row: Int, at column: Int) {
-    insides[row].replaceSubrange(column..<column + text.count, with: text)
-  }
+  private static func position(of token: Int64) -> Double { Double(token) / 0x1p64 + 0.5 }
 
   var figure: Figure {
-    let inner = insides.map { row in
-      let isKey = row.contains("▲") || row.contains("▼")
-      return FigureTable.Row(["│\(String(row))│"], role: isKey ? .accent : .plain)
+    let marks = nodes.flatMap { node in node.tokens.map { Mark(Self.position(of: $0), node) } }
+      .sorted { $0.position < $1.position }
+    var points = labeled(marks).map { position, node in
+      FigureRing.Point(at: position, node.symbol, label: node.name, role: node.color)
     }
-    let (top, bottom) = ("╭\(String(tracks[0]))╮", "╰\(String(tracks[1]))╯")
-    return .table(FigureTable([], rows: [.init([top])] + inner + [.init([bottom])]))
+    if let key {
+      points.append(.init(at: Self.position(of: key.token), "◆", label: "", role: .accent))
+    }
+    let upCount = nodes.count { $0.role != .bad }
+    var center = replicationFactor.map { [FigureText("RF \($0)", .plain)] } ?? []
+    center.append(
+      FigureText("\(upCount) of \(nodes.count) up", upCount == nodes.count ? .good : .warning))
+    if marks.count > nodes.count { center.append(FigureText("\(marks.count) tokens", .dim)) }
+    // A joining node owns no range yet.
+    let owners = marks.filter { !$0.node.state.hasSuffix("joining") }
+    return .circle(FigureRing(arcs: arcs(endingAt: owners), points: points, center: center))
   }
+
+  private func arcs(endingAt marks: [Mark]) -> [Arc] {
+    guard let first = marks.first else { return [] }
+    let ends = marks + [Mark(1, first.node)]
+    return zip([0] + marks.map(\.position), ends).filter { $0 < $1.position }.map { start, end in
+      Arc(from: start, to: end.position, label: end.node.name, role: end.node.color)
+    }
+  }
+
+  /// Of many tokens, those that spread the labels most evenly.
+  private func labeled(_ marks: [Mark]) -> [Mark] {
+    guard marks.count > Self.labeledCountMax else { return marks }
+    return nodes.enumerated().compactMap { index, node in
+      func distance(_ mark: Mark) -> Double {
+        let gap = abs(mark.position - Double(index) / Double(nodes.count))
+        return min(gap, 1 - gap)
+      }
+      return marks.filter { $0.node.name == node.name }.min { distance($0) < distance($1) }
+    }
+  }
+}
+
+extension RingSnapshot.Node {
+  var symbol: Character { role == .bad ? "○" : "●" }
+  var color: Figure.Role { role == .bad ? .bad : .actor(name) }
+}
+
+extension Figure.Key {
+  /// For a table whose rows are nodes.
+  static let nodeFaults: [Figure.Key] = [
+    .init("x", "stop node", "\\stop {}"), .init("s", "start", "\\start {}"),
+    .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),
+  ]
+  static let addNode = Figure.Key("a", "add node", "\\join")
+  static let wait = Figure.Key("w", "wait 10 s", "\\advance 10s")
 }

@@ -12,14 +12,14 @@ extension RingEngine {
       Topic("\(name).nodes", "each node's state, faults, hints and missing writes"),
       Topic(
         "\(name).ring", "tokens and ownership; a key's replicas and available consistency levels",
-        syntax: "[TABLE] [KEY]"),
-      Topic("\(name).quorum", "a timeline of the last statement's requests and responses"),
+        syntax: "[TABLE] [KEY]", pane: 1),
+      Topic("\(name).quorum", "a timeline of the last statement's requests and responses", pane: 2),
       Topic("\(name).gossip", "which nodes each node considers up", syntax: "[@NODE]"),
       Topic(
         "\(name).replicas", "the partitions on which replicas differ, or each version of one",
         syntax: "[TABLE] [KEY]"),
       Topic("\(name).messages", "the messages between the nodes for the last statement"),
-    ] + (anyEngine?.topics ?? [])
+    ] + NodeViews.topics(of: anyEngine)
   }
 
   package func arguments(of topic: String, after words: [String]) -> [String] {
@@ -48,11 +48,7 @@ extension RingEngine {
       guard arguments.isEmpty else { throw .cluster("usage: \\view gossip [@NODE], such as @n2") }
       return GossipSnapshot(cluster, observer: try node.map(cluster.presentMember))
     case "\(name).quorum":
-      guard let run = cluster.lastRun else {
-        throw EngineError(
-          "view", .reference, "no statement has contacted replicas yet",
-          hint: "Read or write some data first.")
-      }
+      guard let run = cluster.lastRun else { return QuorumSnapshot.Empty(family: name) }
       return QuorumSnapshot(run, in: cluster)
     case "\(name).messages":
       let run = cluster.lastRun

@@ -3,6 +3,9 @@ import EngineAPI
 extension RingSnapshot {
   var claim: Claim? {
     if let key { return claim(about: key) }
+    if let lastKey, lastKey.reads.contains(where: { $0.outcome.isFailure && $0.isTestable }) {
+      return claim(about: lastKey)
+    }
     for outage in outages {
       guard let example = outage.exampleKey, let read = outage.exampleRead, read.isTestable
       else { continue }
@@ -35,58 +38,148 @@ extension RingSnapshot {
       shownBy: groups.joined().flatMap(\.steps))
   }
 
+  private var shownKey: Key? { key ?? lastKey }
+
+  /// The circle, the nodes and the consistency levels come first, so that a small pane shows them.
   func figure() -> Figure {
-    var parts = [RingDrawing(nodes, keyToken: key?.token).figure, nodeTable]
-    if let key { parts += figures(of: key) }
-    let failures = outages.map {
-      FigureTable.Row(["reads at \($0.level) fail for \($0.share) of the ring"], role: .bad)
-    }
-    parts.append(.table(FigureTable([], rows: failures)))
-    if let movement { parts.append(.text(Self.text(of: movement))) }
-    let facts = [counted(nodes.count, "node")] + (replicationFactor.map { ["RF \($0)"] } ?? [])
+    let circle = RingDrawing(nodes: nodes, key: shownKey, replicationFactor: replicationFactor)
+    let tokenCount = nodes.map(\.tokens.count).max() ?? 0
+    let facts = [counted(nodes.count, "node"), "\(counted(tokenCount, "token")) each"]
+    let keys =
+      Figure.Key.nodeFaults + [.addNode, .init("k", "key", "\\view ring ", isDraft: true), .wait]
     return .panel(
-      Figure.Panel(title: "ring", subject: subject, facts: facts, body: .stack(parts), claim: claim)
-    )
+      Figure.Panel(
+        title: "ring", subject: subject, facts: facts,
+        body: .stack([.beside([circle.figure, .stack([nodeTable] + levels)]), .notes(notes)]),
+        claim: claim, keys: keys, actors: nodes.map(\.name)))
   }
+
+  // MARK: - Nodes
+
+  private typealias Column = (heading: FigureTable.Heading, cell: (Node) -> FigureText)
 
   private var nodeTable: Figure {
-    let hasOneToken = nodes.allSatisfy { $0.tokens.count == 1 }
-    var headings: [FigureTable.Heading] = [
-      .init("node"), .init(hasOneToken ? "token" : "tokens", alignsRight: true),
-      .init("owns", alignsRight: true), .init("state"),
-    ]
-    if nodes.first?.location != nil { headings.append(.init("location")) }
-    if table != nil { headings.append(.init("partitions", alignsRight: true)) }
+    let columns = basicColumns + optionalColumns
     let rows = nodes.map { node in
-      let tokens = hasOneToken ? "\(node.tokens[0])" : "\(node.tokens.count)"
-      var cells = [node.name, tokens, node.ownership, node.state]
-      if let location = node.location { cells.append(location) }
-      if table != nil { cells.append(node.partitionCount.map { "\($0)" } ?? "-") }
-      let isReplica = key?.replicas.contains { $0.name == node.name } == true
-      return FigureTable.Row(cells, role: node.role == .plain && isReplica ? .accent : node.role)
+      FigureTable.Row(
+        styled: columns.map { $0.cell(node) }, item: node.name, explanation: explanation(of: node))
     }
-    return .table(FigureTable(headings, rows: rows))
+    return .table(FigureTable(columns.map(\.heading), rows: rows))
   }
 
-  private func figures(of key: Key) -> [Figure] {
-    let replicas = key.replicas.map { replica in
-      let hints = replica.hintHolders.isEmpty ? "" : ", hint on \(replica.hintHolders.inProse)"
-      return "\(replica.name) (\(replica.state)\(hints))"
+  private var basicColumns: [Column] {
+    var columns: [Column] = [
+      (.init("node"), { FigureText($0.name, .actor($0.name)) }), (.init("state"), Self.state),
+      (
+        .init("owns", alignsRight: true, meaning: "the share of all tokens that it replicates"),
+        { FigureText($0.ownership) }
+      ),
+    ]
+    guard let key = shownKey else { return columns }
+    let replica = { (node: Node) -> FigureText in
+      guard let index = key.replicas.firstIndex(where: { $0.name == node.name }) else { return "" }
+      return FigureText("◆ \(index + 1)", .accent)
     }
-    let list = Figure.text(
-      "replicas: " + (replicas.isEmpty ? "none" : replicas.joined(separator: " → ")))
-    guard !key.reads.isEmpty else { return [list, .text("\(coordinator) accepts no clients now")] }
-    let rows = ReadForecast.Outcome.allCases.compactMap { outcome -> FigureTable.Row? in
-      let levels = key.reads.filter { $0.outcome == outcome }
-        .map {
-          $0.level
-            + ($0.level.hasSuffix("=\($0.requiredCount)") ? "" : " (needs \($0.requiredCount))")
-        }
-      guard !levels.isEmpty else { return nil }
-      let title = outcome == .unavailable ? "unavailable" : outcome.text
-      return .init(["\(title): \(levels.joined(separator: ", "))"], role: outcome.role)
+    columns.append((.init("replica", meaning: "its position among the key's replicas"), replica))
+    return columns
+  }
+
+  private var optionalColumns: [Column] {
+    var columns: [Column] = []
+    func add(_ title: String, _ meaning: String, _ cell: @escaping (Node) -> FigureText) {
+      let alignsRight = title != "location"
+      columns.append(
+        (.init(title, alignsRight: alignsRight, isOptional: true, meaning: meaning), cell))
     }
-    return [list, .table(FigureTable([], rows: rows))]
+    if nodes.contains(where: { $0.partitionCount != nil }) {
+      add("keys", "the partitions that it stores") { node in
+        FigureText(node.partitionCount.map { "\($0)" } ?? "-")
+      }
+    } else if table != nil {
+      add("KiB", "the table's size on the node") { node in
+        FigureText(node.sizeBytes.map { "\($0 >> 10)" } ?? "-")
+      }
+    }
+    if nodes.contains(where: { $0.hintCount > 0 }) {
+      add("hints", "writes that it holds for replicas that missed them") {
+        $0.hintCount == 0 ? "" : FigureText("\($0.hintCount)", .warning)
+      }
+    }
+    if nodes.first?.location != nil {
+      add("location", "its data center and rack") { FigureText($0.location ?? "") }
+    }
+    if nodes.allSatisfy({ $0.tokens.count == 1 }) {
+      add("token", "the end of its primary range") { FigureText("\($0.tokens[0])", .dim) }
+    }
+    return columns
+  }
+
+  private static func state(of node: Node) -> FigureText {
+    guard node.isCutOff else {
+      return FigureText("\(node.symbol) \(node.state)", node.role == .plain ? .good : node.role)
+    }
+    return FigureText("● cut off" + (node.role == .plain ? "" : ", \(node.state)"), .warning)
+  }
+
+  private func explanation(of node: Node) -> String {
+    let state = node.isCutOff ? "running, but cut off from \(coordinator)" : node.state
+    return "\(node.name) is \(state). It has \(counted(node.tokens.count, "token")) and "
+      + "replicates \(node.ownership) of the ring. A key belongs to the node with the next token "
+      + "clockwise, and its other replicas are on nodes that follow."
+  }
+
+  // MARK: - Keys
+
+  /// `ONE ✓  QUORUM(2) ✓  ALL(3) ✗`, three levels to a line.
+  private var levels: [Figure] {
+    let texts = (shownKey?.reads ?? []).map { read in
+      let count = read.requiredCount
+      let name = read.level + (count == 1 || read.level.hasSuffix("=\(count)") ? "" : "(\(count))")
+      let sign = read.outcome == .success ? "✓" : read.outcome.isFailure ? "✗" : "?"
+      return FigureText("\(name) \(sign)", read.outcome.role)
+    }
+    let rows = stride(from: 0, to: texts.count, by: 3).map { start in
+      FigureTable.Row(styled: [
+        FigureText(joining: Array(texts[start...].prefix(3)), separator: "   ")
+      ])
+    }
+    return rows.isEmpty ? [] : [.table(FigureTable([], rows: [.init([""])] + rows))]
+  }
+
+  private var notes: [FigureNote] {
+    var notes = shownKey.map(notes(about:)) ?? []
+    if table == nil {
+      notes.append(.init("", FigureText("Create a table to see where its rows go.", .dim)))
+    }
+    if !outages.isEmpty {
+      let shares = outages.map { "at \($0.level) for \($0.share)" }.inProse
+      notes.append(.init("outage", FigureText("reads fail \(shares) of the ring", .bad)))
+    }
+    if let movement { notes.append(.init("streaming", FigureText(Self.text(of: movement)))) }
+    return notes
+  }
+
+  private func notes(about key: Key) -> [FigureNote] {
+    let replicas = key.replicas.map { replica -> FigureText in
+      let hints = replica.hintHolders.isEmpty ? [] : ["hint on \(replica.hintHolders.inProse)"]
+      let remarks = (replica.state == "up" ? [] : [replica.state]) + hints
+      let name = FigureText(replica.name, .actor(replica.name))
+      guard !remarks.isEmpty else { return name }
+      return "\(name) \("(\(remarks.joined(separator: ", ")))", .warning)"
+    }
+    var notes = [
+      FigureNote("key", "\("◆ \(key.text)", .accent) has token \(key.token)"),
+      FigureNote(
+        "replicas", replicas.isEmpty ? "none" : .init(joining: replicas, separator: " → ")),
+    ]
+    if key.reads.isEmpty {
+      notes.append(.init("reads", FigureText("\(coordinator) accepts no clients now", .bad)))
+    }
+    // The conclusion describes the reads that it can test.
+    let others = key.reads.filter { $0.outcome != .success && !$0.isTestable }
+      .map { FigureText("\($0.level) \($0.outcome.text)", $0.outcome.role) }
+    if !others.isEmpty { notes.append(.init("reads", .init(joining: others, separator: ", "))) }
+    return notes
   }
 
   private static func text(of movement: Movement) -> String {

@@ -3,6 +3,10 @@ import Simulation
 
 /// The token ring, and where a key is on it: `\view ring`.
 struct RingSnapshot: Snapshot {
+  /// Without arguments the view is a pane, so it scans a table only if all its copies together are
+  /// at most this large.
+  private static let scannedSizeBytesMax = 128 << 10
+
   struct Node: Equatable, Sendable {
     var name: String
     var state: String
@@ -13,8 +17,15 @@ struct RingSnapshot: Snapshot {
     var tokens: [Int64]
     /// The share of the ring that it replicates, such as `60.0%`.
     var ownership: String
-    /// Includes deleted partitions that still have tombstones. Nil while the node is stopped.
+    /// Includes deleted partitions that still have tombstones. Nil while the node is stopped,
+    /// and if the table was not scanned.
     var partitionCount: Int?
+    /// The table's size on the node, in memory and on disk. Nil while the node is stopped.
+    var sizeBytes: Int?
+    /// The hints that it holds for other nodes.
+    var hintCount: Int
+    /// It runs, but cannot exchange messages with the coordinator.
+    var isCutOff: Bool
   }
 
   struct KeyReplica: Equatable, Sendable {
@@ -63,6 +74,8 @@ struct RingSnapshot: Snapshot {
   var coordinator: String
   var nodes: [Node] = []
   var key: Key?
+  /// If the arguments name no key: the key of the table that was read or written last.
+  var lastKey: Key?
   var outages: [Outage] = []
   var movement: Movement?
   /// The ownership that one more node would get; nil unless a join could complete now.
@@ -75,13 +88,18 @@ struct RingSnapshot: Snapshot {
     coordinator = cluster.members[view.coordinator].name
     let strategy = view.table?.strategy ?? .simple(1)
     let shares = cluster.placement.ring.ownership(strategy)
+    let sizeBytes = cluster.present.reduce(0) { $0 + (Self.sizeBytes(on: $1, view) ?? 0) }
+    let mayScan = !arguments.isEmpty || sizeBytes <= Self.scannedSizeBytesMax
     for member in cluster.present {
       let share = shares.indices.contains(member.id) ? shares[member.id] : 0
-      nodes.append(try Self.node(member, share: share, view))
+      nodes.append(try Self.node(member, share: share, view, mayScan: mayScan))
     }
     movement = cluster.movement.map { Self.movement($0, in: cluster) }
     guard let table = view.table, let partition = view.partition else {
-      outages = try Self.outages(view)
+      outages = try Self.outages(view, mayScan: mayScan)
+      if let table = view.table, let last = view.lastPartition {
+        lastKey = try Self.key(last, of: table, view)
+      }
       nextOwnership = Self.nextOwnership(strategy, in: cluster)
       return
     }
@@ -92,12 +110,16 @@ struct RingSnapshot: Snapshot {
     Math.format(share * 100, decimals: 1) + "%"
   }
 
-  private static func node(_ member: RingMember, share: Double, _ view: RingSubject)
+  private static func sizeBytes(on member: RingMember, _ view: RingSubject) -> Int? {
+    view.table.flatMap { member.replica?.sizeBytes(of: $0.id) }
+  }
+
+  private static func node(_ member: RingMember, share: Double, _ view: RingSubject, mayScan: Bool)
     throws(EngineError) -> Node
   {
     let cluster = view.cluster
     var count: Int?
-    if let table = view.table, let replica = member.replica {
+    if mayScan, let table = view.table, let replica = member.replica {
       var total = 0
       try replica.forEachPartition(of: table.id) { _ in total += 1 }
       count = total
@@ -107,7 +129,10 @@ struct RingSnapshot: Snapshot {
       name: member.name, state: cluster.stateText(of: member), role: cluster.role(of: member),
       location: cluster.locationText(of: member),
       tokens: placement?.ring.tokens(of: member.id) ?? [], ownership: percent(share),
-      partitionCount: count)
+      partitionCount: count, sizeBytes: sizeBytes(on: member, view),
+      hintCount: cluster.members.reduce(0) { $0 + member.hintCount(for: $1.id) },
+      isCutOff: cluster.isRunning(member.id) && cluster.isRunning(view.coordinator)
+        && !cluster.canReach(member.id, from: view.coordinator))
   }
 
   private static func key(_ partition: PartitionData, of table: RingTable, _ view: RingSubject)
@@ -116,7 +141,7 @@ struct RingSnapshot: Snapshot {
     let (cluster, coordinator) = (view.cluster, view.coordinator)
     let plan = cluster.plan(
       table, token: partition.token, at: .any, from: coordinator, isWrite: true)
-    let hints = try cluster.hints(about: partition)
+    let hints = try cluster.hints(about: partition, countMax: 1)
     let replicas = (plan.replicas + plan.pending).map { node in
       let member = cluster.members[node]
       var words = [cluster.stateText(of: member)]
@@ -138,7 +163,7 @@ struct RingSnapshot: Snapshot {
       reads: view.forecasts(of: partition, through: coordinator))
   }
 
-  private static func outages(_ view: RingSubject) throws(EngineError) -> [Outage] {
+  private static func outages(_ view: RingSubject, mayScan: Bool) throws(EngineError) -> [Outage] {
     let (cluster, coordinator) = (view.cluster, view.coordinator)
     guard let table = view.table, cluster.acceptsClients(coordinator) else { return [] }
     var outages: [Outage] = []
@@ -149,7 +174,7 @@ struct RingSnapshot: Snapshot {
           table, token: range.upperBound, at: level, from: coordinator, isWrite: false)
         guard cluster.outcome(ofRead: plan, from: coordinator).isFailure else { continue }
         share += (Double(range.upperBound) - Double(range.lowerBound)) / 0x1p64
-        for node in plan.replicas where example == nil {
+        for node in plan.replicas where mayScan && example == nil {
           example = try cluster.members[node].replica?
             .partitions(of: table.id, in: range, after: nil, countMax: 1).first
         }

@@ -26,6 +26,14 @@ struct RingSubject {
     return name + (partition.map { " \(keyText(of: $0))" } ?? "")
   }
 
+  /// The partition of the table that was read or written last, without its cells.
+  var lastPartition: PartitionData? {
+    guard let table else { return nil }
+    let runs = cluster.recentWrites + [cluster.lastRun].compactMap(\.self)
+    return runs.flatMap(\.operations).last { $0.plan.table.id == table.id && $0.kind != .scan }
+      .map { PartitionData(table: table.id, token: $0.token, key: $0.key) }
+  }
+
   func keyText(of partition: PartitionData) -> String {
     let text = inspection.keyText(of: partition, in: cluster)
     return text.count > 32 ? text.prefix(31) + "…" : text
@@ -99,12 +107,13 @@ extension RingCluster {
   }
 
   /// The hints about a partition on all nodes that are not stopped.
-  func hints(about partition: PartitionData) throws(EngineError) -> [(
+  /// - Parameter countMax: for each pair of a holder and a target.
+  func hints(about partition: PartitionData, countMax: Int = .max) throws(EngineError) -> [(
     holder: Int, target: Int, entry: NodeStore.Entry
   )] {
     var found: [(holder: Int, target: Int, entry: NodeStore.Entry)] = []
     for member in present {
-      for entry in try member.process?.store.hints(about: partition) ?? [] {
+      for entry in try member.process?.store.hints(about: partition, countMax: countMax) ?? [] {
         found.append((member.id, Int(entry.key[1]), entry))
       }
     }

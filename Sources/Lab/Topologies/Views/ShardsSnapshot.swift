@@ -1,14 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// The shards of a family: what each has, and how much it is asked for. `\nodes`.
+/// The shards of a family, with their keys and their load: `\nodes` and `\view shards`.
 struct ShardsSnapshot: Snapshot {
   struct Row: Equatable, Sendable {
     var name: String
     var state: String
     /// The part of the keys that is its own.
     var has: String
-    /// Nil while it can't be asked.
+    /// Nil while it is unavailable, and if rows are not counted.
     var rowCount: Int?
     var requestCount: Int
     /// Of all requests.
@@ -22,8 +22,11 @@ struct ShardsSnapshot: Snapshot {
   var epoch: Int
   var rows: [Row]
   var hot: ShardLoad.Hot?
+  var countsRows: Bool
 
-  init(_ cluster: ShardedEngine) {
+  /// - Parameter countsRows: counting runs a query on each shard, which is too slow for a pane.
+  init(_ cluster: ShardedEngine, countsRows: Bool = true) {
+    self.countsRows = countsRows
     (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
     (time, epoch) = (Ticks.text(cluster.world.now), cluster.map.epoch)
     let load = cluster.load
@@ -33,56 +36,68 @@ struct ShardsSnapshot: Snapshot {
       return Row(
         name: "n\(node + 1)", state: isStaging ? "is being filled" : state,
         has: isStaging ? "" : cluster.map.words(for: node),
-        rowCount: isStaging ? nil : try? cluster.router.rowCount(at: node, of: cluster),
+        rowCount: isStaging || !countsRows
+          ? nil : try? cluster.router.rowCount(at: node, of: cluster),
         requestCount: load.count(of: node), share: load.share(of: node))
     }
     hot = load.hottest(of: cluster.serving)
   }
 
-  private var words: String {
+  private var words: String? {
     let down = rows.filter { $0.state != "running" && !$0.has.isEmpty }.map(\.name)
     if !down.isEmpty {
-      return "what \(down.joined(separator: " and ")) \(down.count == 1 ? "has" : "have") can't be "
-        + "read or written; the other shards go on"
+      return "the rows on \(down.inProse) are unavailable; the other shards still serve theirs"
     }
     if let hot {
       let start = "n\(hot.node + 1) gets \(hot.share.percent) of the requests"
       if let key = hot.key {
-        return "\(start), most of them for '\(key)': a split can't part those"
+        return "\(start), most of them for '\(key)': a split cannot divide one key"
       }
-      return "\(start): \\split n\(hot.node + 1) gives half of them to a new shard"
+      return "\(start): \\split n\(hot.node + 1) moves half of them to a new shard"
     }
+    guard countsRows else { return nil }
     let counts = rows.compactMap(\.rowCount)
     guard let most = counts.max(), most > 0 else { return "there are no rows yet" }
     let share = Double(most) / Double(counts.reduce(0, +))
     if share == 1, let full = rows.first(where: { $0.rowCount == most }) {
       return "all rows are on \(full.name)"
     }
-    return "if one shard fails, the others go on without \(share.percent) of the rows at most"
+    return "if one shard fails, at most \(share.percent) of the rows become unavailable"
   }
 
   private func isHot(_ row: Row) -> Bool { hot.map { row.name == "n\($0.node + 1)" } ?? false }
 
-  var claim: Claim? { Claim(words, .observation) }
+  var claim: Claim? { words.map { Claim($0, .observation) } }
 
   func figure() -> Figure {
-    let headings: [FigureTable.Heading] = [
-      .init("node"), .init("state"), .init("has"), .init("rows", alignsRight: true),
-      .init("requests", alignsRight: true), .init("share", alignsRight: true),
+    var headings: [FigureTable.Heading] = [
+      .init("node"), .init("state"), .init("keys", meaning: "the shard keys that it owns"),
+      .init("requests", alignsRight: true),
+      .init("share", alignsRight: true, meaning: "its part of all requests"),
+      .init("", isOptional: true),
     ]
-    let table = FigureTable(
-      headings,
-      rows: rows.map { row in
-        .init(
-          [
-            row.name, row.state, row.has, row.rowCount.map { "\($0)" } ?? "",
-            "\(row.requestCount)", row.requestCount == 0 ? "" : row.share.percent,
-          ],
-          role: row.state != "running" ? .bad : isHot(row) ? .warning : .plain)
-      })
+    if countsRows { headings.insert(.init("rows", alignsRight: true), at: 3) }
+    let keys: [Figure.Key] =
+      Figure.Key.nodeFaults.prefix(2) + [
+        .init("d", "split", "\\split {}"), .init("m", "merge", "\\merge {} ", isDraft: true), .wait,
+      ]
     return .panel(
       Figure.Panel(
-        title: "nodes", subject: family, facts: [topology, "t=\(time)"], body: .table(table),
-        claim: claim))
+        title: countsRows ? "nodes" : "shards", subject: family, facts: [topology, "t=\(time)"],
+        body: .table(FigureTable(headings, rows: rows.map(tableRow))), claim: claim, keys: keys,
+        actors: rows.map(\.name)))
+  }
+
+  private func tableRow(_ row: Row) -> FigureTable.Row {
+    let role: Figure.Role = row.state == "running" ? .good : row.has.isEmpty ? .warning : .bad
+    let isIdle = row.requestCount == 0
+    var cells = [
+      FigureText(row.name), FigureText(row.state, role), FigureText(row.has),
+      FigureText("\(row.requestCount)"),
+      FigureText(isIdle ? "" : row.share.percent, isHot(row) ? .warning : .plain),
+      isIdle ? "" : .bar(row.share, columns: 10, isHot(row) ? .warning : .actor(row.name)),
+    ]
+    if countsRows { cells.insert(FigureText(row.rowCount.map { "\($0)" } ?? ""), at: 3) }
+    return .init(styled: cells, item: row.name)
   }
 }

@@ -40,7 +40,7 @@ struct SplitsSnapshot: Snapshot {
           "n\(split.source + 1) → n\(split.target + 1)", split.cut.words, split.phase.words,
           "\(split.copiedSizeBytes)", "\(caughtCount)",
           split.phase == .done ? Ticks.text(split.pause) : "",
-        ], role: split.phase == .done ? .good : .plain)
+        ], role: split.phase == .done ? .good : split.end == nil ? .warning : .plain)
     }
     return .panel(
       Figure.Panel(
@@ -51,6 +51,8 @@ struct SplitsSnapshot: Snapshot {
               .init("shard"), .init("gives"), .init("phase"),
               .init("bytes copied", alignsRight: true), .init("writes caught", alignsRight: true),
               .init("pause", alignsRight: true),
-            ], rows: rows)), claim: claim))
+            ], rows: rows)), claim: claim,
+        keys: [.init("d", "split", "\\split ", isDraft: true), .wait],
+        actors: splits.flatMap { ["n\($0.source + 1)", "n\($0.target + 1)"] }))
   }
 }

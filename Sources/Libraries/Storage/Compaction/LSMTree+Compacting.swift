@@ -141,6 +141,7 @@ extension LSMTree {
 
   private func didCompact(_ work: CompactionWork) {
     let dropped = work.job.progress.droppedVersionCount + work.job.progress.droppedTombstoneCount
+    lastCompaction = MergeRecord(work.job, plan: work.plan)
     writeCounters.compactionCount += 1
     writeCounters.compactionReadSizeBytes += CompactionPicker.size(work.plan.inputs)
     writeCounters.compactionWrittenSizeBytes += work.job.progress.writtenSizeBytes

@@ -35,6 +35,10 @@ final class MergeJob {
   private(set) var outputs: [Output] = []
   /// Files made so far, to be removed if the job is given up.
   private(set) var numbers: [UInt64] = []
+  /// What happened to the first keys.
+  private(set) var samples: [MergeRecord.Sample] = []
+  /// While a key is sampled: the sources of its versions, by their trailers.
+  private var sampledSources: [UInt64: EntrySource] = [:]
   private var cursor: MergingCursor
   private let meter: ReadMeter
   private let retention: RetentionRule
@@ -123,6 +127,10 @@ final class MergeJob {
     progress.readEntryCount += count
     try splitIfFull(makeFile)
     retention.retain(&candidates, values: valueBuffer.base)
+    if isSampling {
+      try placeAndSample(makeFile)
+      return count
+    }
     for index in candidates.indices {
       let candidate = candidates[index]
       guard candidate.isKept else {
@@ -132,6 +140,29 @@ final class MergeJob {
       try place(candidate, valueBuffer.base + candidate.offset, makeFile)
     }
     return count
+  }
+
+  private var isSampling: Bool { samples.count < MergeRecord.sampleCountMax }
+
+  /// Places the versions of the current key, and records what happened to them.
+  private func placeAndSample(
+    _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
+  ) throws(StorageError) {
+    var sample = MergeRecord.Sample(key: Array(keyBuffer.bytes), versionCount: candidates.count)
+    for candidate in candidates {
+      let before = progress
+      if candidate.isKept {
+        try place(candidate, valueBuffer.base + candidate.offset, makeFile)
+      } else {
+        progress.droppedVersionCount += 1
+      }
+      sample.add(
+        UnsafeRawBufferPointer(start: valueBuffer.base + candidate.offset, count: candidate.count),
+        from: sampledSources[candidate.trailer] ?? .flushing,
+        candidate.isKept ? MergeRecord.Fate(from: before, to: progress) : .overwritten)
+    }
+    samples.append(sample)
+    sampledSources = [:]
   }
 
   private func collectKey() throws(StorageError) {
@@ -147,6 +178,7 @@ final class MergeJob {
           entry.pointee.key, entry.pointee.keyCount, UnsafeRawPointer(keyBuffer.base),
           keyBuffer.count) == 0
       else { return }
+      if isSampling { sampledSources[entry.pointee.trailer] = cursor.source }
       candidates.append(
         RetentionRule.Candidate(
           trailer: entry.pointee.trailer, offset: valueBuffer.count,

@@ -91,6 +91,7 @@ extension LSMTree {
     flushJob = nil
     flushing = nil
     let size = job.outputs.reduce(0) { $0 + $1.sizeBytes }
+    lastFlush = MergeRecord(job, memtable: state(flushed, options.memtableSizeBytesMax))
     writeCounters.flushCount += 1
     writeCounters.flushedSizeBytes += size
     count(job)

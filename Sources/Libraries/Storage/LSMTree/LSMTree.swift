@@ -74,6 +74,8 @@ public final class LSMTree {
   var flushingPosition: UInt64 = 0
   var flushJob: MergeJob?
   var compactionJob: CompactionWork?
+  var lastFlush: MergeRecord?
+  var lastCompaction: MergeRecord?
   var plannedCompaction: PlannedCompaction?
   var nextNumber: UInt64
   var scratch = WriteBatch()
@@ -125,6 +127,13 @@ public final class LSMTree {
 
   /// What the memtable that is written to holds.
   public var memtableSizeBytes: Int { memtable.sizeBytes }
+
+  /// The size of the memtables and of all SSTables.
+  public var sizeBytes: Int {
+    version.levels.joined().reduce(memtable.sizeBytes + (flushing?.sizeBytes ?? 0)) {
+      $0 + $1.sizeBytes
+    }
+  }
 
   /// Into how many pieces the range deletes of the memtable are cut: what a write or a read of one
   /// looks through.

@@ -1,31 +1,28 @@
 import EngineAPI
 
 extension LSMTreeSnapshot {
-  /// Tables of a level below 0 that are drawn one by one; more are drawn as the stretch they cover.
+  /// A deeper level with more SSTables than this is drawn as one range.
   private static let tableCountMax = 8
-  /// Longer bounds of tables are not written into their bars.
-  private static let boundLengthMax = 12
-  /// Runs of level 0 that get a lane of their own.
+  /// SSTables of level 0 that get a lane of their own.
   private static let laneCountMax = 6
 
   public func figure() -> Figure {
     var parts: [Figure] = [.bars(memtableBars)]
     if tableCount > 0 { parts.append(.lanes(lanes)) }
-    let notes = jobNotes + [readNote].compactMap { $0 }
     if let compaction { parts.append(.bars([bar(of: compaction)])) }
-    parts += notes.map { .text($0) }
+    parts.append(.notes(notes))
     return .panel(
       Figure.Panel(
         title: "lsm", subject: subject,
         facts: [
           "writes \(writes.entryCount)",
           "write amp \(ByteText.decimal(writes.writeAmplification))",
-          counted(tableCount, "file"),
-        ], body: .stack(parts), claim: claim))
+          counted(tableCount, "SSTable"),
+        ], body: .stack(parts), claim: claim, keys: place?.keys ?? []))
   }
 
   private var memtableBars: [Bar] {
-    var bars = [bar("mem", memtable)]
+    var bars = [memtable.bar("mem", unit: "key")]
     if let flushing, let flush {
       bars.append(
         Bar(
@@ -36,82 +33,46 @@ extension LSMTreeSnapshot {
     return bars
   }
 
-  private func bar(_ label: String, _ state: MemtableState) -> Bar {
-    let fraction = min(1, Double(state.sizeBytes) / Double(max(1, state.sizeBytesMax)))
-    var text =
-      "\(ByteText.size(state.sizeBytes)) of \(ByteText.size(state.sizeBytesMax))"
-      + "  \(counted(state.entryCount, "key"))"
-    if let smallest = state.smallest, let largest = state.largest {
-      text += "  \(name(smallest)) … \(name(largest))"
-    }
-    return Bar(label, fraction: fraction, text: text, role: fraction >= 0.9 ? .warning : .plain)
-  }
-
-  /// Every bound has its place by rank, so that overlap is true whatever the keys are.
   private var lanes: [Lane] {
-    let bounds = levels.flatMap { level in
-      level.tables.flatMap { [$0.properties.smallest, $0.properties.largest] }
+    let axis = KeyAxis(levels.flatMap(\.tables)) {
+      boundLabels[$0] ?? keyTexts[$0] ?? ByteText.key($0)
     }
-    var places: [[UInt8]] = []
-    for bound in bounds.sorted(by: { compareBytes($0, $1) < 0 }) where places.last != bound {
-      places.append(bound)
-    }
-    let width = Double(max(1, places.count - 1))
-    let ranks = Dictionary(uniqueKeysWithValues: places.enumerated().map { ($1, $0) })
-    let place: ([UInt8]) -> Double = { Double(ranks[$0] ?? 0) / width }
-    return levels.filter { !$0.tables.isEmpty }.flatMap { lanes(of: $0, place) }
+    return levels.filter { !$0.tables.isEmpty }.flatMap { lanes(of: $0, on: axis) }
   }
 
-  private func lanes(of level: LevelState, _ place: @escaping ([UInt8]) -> Double) -> [Lane] {
+  private func lanes(of level: LevelState, on axis: KeyAxis) -> [Lane] {
     let inputs = Set((compaction?.inputs ?? []).map(\.number))
-    let mark: (TableSummary) -> Lane.Mark = { table in
-      Lane.Mark(
-        from: place(table.properties.smallest), to: place(table.properties.largest),
-        label: label(table), role: inputs.contains(table.number) ? .accent : .plain)
+    func role(_ table: TableSummary) -> Figure.Role {
+      inputs.contains(table.number) ? .accent : .good
     }
     if level.number == 0 {
-      let shown = level.tables.prefix(Self.laneCountMax)
-      var lanes = shown.enumerated().map { index, table in
-        Lane("\(index == 0 ? "L0 " : "   ")#\(table.number)", marks: [mark(table)])
+      var lanes = level.tables.prefix(Self.laneCountMax).enumerated().map { index, table in
+        axis.lane("\(index == 0 ? "L0" : "  ") #\(table.number)", table, role(table))
       }
-      let hidden = level.tables.count - shown.count
-      if hidden > 0 { lanes.append(Lane("   +\(hidden) more", marks: [])) }
+      let hidden = level.tables.count - lanes.count
+      if hidden > 0 { lanes.append(Lane("   +\(hidden) more", marks: [], background: .blank)) }
       return lanes
     }
-    if level.tables.count <= Self.tableCountMax {
-      return [Lane(name(of: level), marks: level.tables.map(mark))]
+    var marks = level.tables.map { axis.mark($0, role($0)) }
+    var note = ByteText.size(level.sizeBytes)
+    if let limit = level.sizeBytesMax { note += " of \(ByteText.size(limit))" }
+    if marks.count > Self.tableCountMax, let last = marks.last {
+      note = "\(marks.count) SSTables, \(note)"
+      (marks[0].end, marks[0].endLabel) = (last.end, last.endLabel)
+      marks = [marks[0]]
     }
-    guard let first = level.tables.first, let last = level.tables.last else { return [] }
+    let isOverfull = level.sizeBytes > level.sizeBytesMax ?? .max
     return [
       Lane(
-        name(of: level),
-        marks: [
-          Lane.Mark(
-            from: place(first.properties.smallest), to: place(last.properties.largest),
-            label: counted(level.tables.count, "table"))
-        ])
+        "L\(level.number)", marks: marks, background: .blank,
+        note: FigureText(note, isOverfull ? .warning : .dim))
     ]
   }
-
-  private func name(of level: LevelState) -> String {
-    let size = ByteText.size(level.sizeBytes)
-    return level.sizeBytesMax.map { "L\(level.number) \(size) of \(ByteText.size($0))" }
-      ?? "L\(level.number) \(size)"
-  }
-
-  /// The bounds, unless they would cover the bar.
-  private func label(_ table: TableSummary) -> String {
-    let bounds = [table.properties.smallest, table.properties.largest].map(name)
-    return bounds.allSatisfy { $0.count <= Self.boundLengthMax }
-      ? bounds.joined(separator: "…") : counted(table.properties.entryCount, "key")
-  }
-
-  private func name(_ key: [UInt8]) -> String { keyTexts[key] ?? ByteText.key(key) }
 
   private func bar(of job: JobState) -> Bar {
     let levels = Set(job.inputs.map(\.level)).sorted().map { level in
       let numbers = job.inputs.filter { $0.level == level }.map { "\($0.number)" }
-      let text = numbers.count > 4 ? "\(numbers.count) tables" : numbers.joined(separator: ",")
+      let text = numbers.count > 4 ? "\(numbers.count) SSTables" : numbers.joined(separator: ",")
       return "L\(level){\(text)}"
     }
     return Bar(
@@ -121,13 +82,21 @@ extension LSMTreeSnapshot {
         + "  −\(counted(job.droppedVersionCount, "version"))", role: .accent)
   }
 
-  private var jobNotes: [String] {
-    guard let due else { return [] }
-    return ["due  \(due.reason.words)"]
-  }
-
-  private var readNote: String? {
-    lastRead.steps.isEmpty ? nil : "read \(lastRead.words)"
+  private var notes: [FigureNote] {
+    var notes: [FigureNote] = []
+    if tableCount == 0, flushing == nil {
+      notes.append(.init("L0", FigureText(" no SSTables yet; \\flush writes one", .dim)))
+    }
+    if let due {
+      notes.append(.init("due", FigureText("a compaction, because \(due.reason.words)", .warning)))
+    }
+    if !readSources.isEmpty {
+      let steps = readSources.map { FigureText($0.text, $0.isRead ? .accent : .dim) }
+      notes.append(.init("read", FigureText(joining: steps, separator: " → ")))
+    } else if !lastRead.steps.isEmpty {
+      notes.append(.init("read", FigureText(lastRead.words)))
+    }
+    return notes
   }
 
   /// What reads cost comes before what is still to come.
@@ -135,8 +104,8 @@ extension LSMTreeSnapshot {
     guard let place else { return nil }
     if !isMerged {
       return Claim(
-        "a lookup asks the memtable and up to \(counted(readAmplification, "table")); "
-          + "\\compact makes them one",
+        "a read searches the memtable and up to \(counted(readAmplification, "SSTable")); "
+          + "\\compact merges them",
         shownBy: [
           Experiment.Step(.housekeeping(.compact(oneStep: false))),
           place.look("isMerged", of: "lsm", due: true),
@@ -147,7 +116,7 @@ extension LSMTreeSnapshot {
     return Claim(
       memtable.entryCount == 0
         ? "the memtable is empty: \\flush has nothing to write"
-        : "\\flush makes a table of what is in memory",
+        : "\\flush writes the memtable to an SSTable",
       shownBy: [
         Experiment.Step(.housekeeping(.flush)),
         place.look("memtable.entryCount", of: "lsm", due: 0),
@@ -155,16 +124,28 @@ extension LSMTreeSnapshot {
   }
 }
 
+extension LSMTreeSnapshot.MemtableState {
+  /// How full the memtable is.
+  /// - Parameter unit: the owner's word for an entry.
+  public func bar(_ label: String, unit: String) -> Bar {
+    let fraction = min(1, Double(sizeBytes) / Double(max(1, sizeBytesMax)))
+    var text = "\(ByteText.size(sizeBytes)) of \(ByteText.size(sizeBytesMax))"
+    text += "  \(counted(entryCount, unit))"
+    if tombstoneCount > 0 { text += "  \(tombstoneCount) ✝" }
+    return Bar(label, fraction: fraction, text: text, role: fraction >= 0.9 ? .warning : .accent)
+  }
+}
+
 extension CompactionPlan.Reason {
   /// Why, in words.
   public var words: String {
     switch self {
-    case .level0Count(let count): "level 0 has \(counted(count, "table"))"
+    case .level0Count(let count): "level 0 has \(counted(count, "SSTable"))"
     case .levelSize(let level, let size, let bound):
       "level \(level) has \(ByteText.size(size)) of \(ByteText.size(bound))"
-    case .likeSize(let count): "\(count) runs are of like size"
-    case .closedWindow: "a window of time is over"
-    case .demanded: "it was asked for"
+    case .likeSize(let count): "\(count) SSTables are similar in size"
+    case .closedWindow: "a time window has closed"
+    case .demanded: "it was requested"
     }
   }
 }

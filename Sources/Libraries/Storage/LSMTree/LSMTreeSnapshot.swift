@@ -42,6 +42,15 @@ public struct LSMTreeSnapshot: Snapshot {
     public var sizeBytes: Int { tables.reduce(0) { $0 + $1.sizeBytes } }
   }
 
+  /// A memtable or SSTable that a read searched or ruled out.
+  public struct ReadSource: Equatable, Sendable {
+    /// With the outcome: `#3 bloom ✗`.
+    public var text: String
+    public var isRead: Bool
+
+    public init(_ text: String, isRead: Bool) { (self.text, self.isRead) = (text, isRead) }
+  }
+
   /// What the block cache holds.
   public struct CacheState: Equatable, Sendable {
     public var sizeBytes: Int
@@ -73,6 +82,10 @@ public struct LSMTreeSnapshot: Snapshot {
   public var place: ViewPlace?
   /// The bounds of all tables as an engine writes them, so that the drawing needs no engine.
   public var keyTexts: [[UInt8]: String]
+  /// Shorter texts for the same bounds, if the owner has them.
+  public var boundLabels: [[UInt8]: String] = [:]
+  /// For an owner that reads with iterators: the sources of its last read, newest first.
+  public var readSources: [ReadSource] = []
 
   public var tableCount: Int { levels.reduce(0) { $0 + $1.tables.count } }
 }
@@ -112,7 +125,7 @@ extension LSMTree {
       keyTexts: Dictionary(bounds.map { ($0, write($0)) }) { first, _ in first })
   }
 
-  private func state(_ memtable: Memtable, _ sizeMax: Int) -> LSMTreeSnapshot.MemtableState {
+  func state(_ memtable: Memtable, _ sizeMax: Int) -> LSMTreeSnapshot.MemtableState {
     let bounds = memtable.keyBounds
     return LSMTreeSnapshot.MemtableState(
       sizeBytes: memtable.sizeBytes, sizeBytesMax: sizeMax, isFull: memtable.sizeBytes >= sizeMax,

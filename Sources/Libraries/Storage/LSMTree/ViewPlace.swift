@@ -21,6 +21,18 @@ public struct ViewPlace: Equatable, Sendable {
     self.write = write
   }
 
+  /// The keys of the views of a tree.
+  public var keys: [Figure.Key] {
+    func view(_ name: String) -> String {
+      (["\\view \(family).\(name)"] + arguments).joined(separator: " ")
+    }
+    return [
+      .init("f", "flush", "\\flush"), .init("c", "compact", "\\compact"),
+      .init("F", "replay flush", view("flush")),
+      .init("C", "replay compaction", view("compaction")),
+    ]
+  }
+
   /// Looks at a value of one of the views.
   func look(_ value: String, of view: String, due: some CustomStringConvertible) -> Experiment.Step
   {
@@ -38,11 +50,11 @@ extension LSMTreeSnapshot.MemtableState {
     let left = sizeBytesMax - sizeBytes
     guard left > 0 else {
       return Claim(
-        "the memtable is full: the next write begins another and flushes it",
+        "the memtable is full: the next write starts a new one and flushes this one",
         shownBy: [look(true), statement(1), look(false)])
     }
     return Claim(
-      "the memtable is flushed after \(ByteText.size(left)) more",
+      "the memtable will be flushed after another \(ByteText.size(left))",
       shownBy: [statement(left), look(true), statement(1), look(false)])
   }
 }

@@ -42,6 +42,8 @@ final class DynamoReplica: Replica {
   /// A replica that forgot one of its writes would use the same dot for another.
   var syncsEveryWrite: Bool { true }
 
+  func sizeBytes(of table: UInt32) -> Int { tree.sizeBytes }
+
   func sync() throws(EngineError) {
     do throws(StorageError) { try tree.sync() } catch { throw error.engineError }
   }

@@ -82,6 +82,11 @@ extension StorageNode {
   /// The size of its SSTables. As in Cassandra, memtables and the commit log do not count.
   package var load: String {
     let levels = core.store.sortedTrees.flatMap { $0.tree.snapshot(subject: "").levels }
-    return MemtableSnapshot.size(levels.reduce(0) { $0 + $1.sizeBytes })
+    let bytes = levels.reduce(0) { $0 + $1.sizeBytes }
+    return switch bytes {
+    case ..<1024: "\(bytes) B"
+    case ..<(1 << 20): "\(Math.format(Double(bytes) / 1024, decimals: 1)) KiB"
+    default: "\(Math.format(Double(bytes) / 1_048_576, decimals: 1)) MiB"
+    }
   }
 }

@@ -185,6 +185,7 @@ package final class StorageNode {
     (trace.partitionCount, trace.lastPartition) = (partition == nil ? partitionCount : 1, partition)
     (trace.rowCount, trace.resultCount) = (rowCount, rowCount)
     for iterator in iterators { trace.add(iterator.counters, iterator.tableNumbers) }
+    trace.mergeCount = core.store.trees[table]?.mergeCount ?? 0
     (core.lastRead, core.lastTableID) = (trace, table)
   }
 

@@ -28,6 +28,23 @@ struct KeyWriter {
     return text + " " + columnText(id, path: Array(key[(offset + 2)...]))
   }
 
+  /// A key without its column: `7:2024-01-01`.
+  func rowText(of key: [UInt8]) -> String {
+    guard let place = CellPlace(key, table) else { return text(of: key) }
+    let partition = partitionText(place.partition)
+    return place.clustering.isEmpty ? partition : "\(partition):\(clusteringText(place.clustering))"
+  }
+
+  /// The value of a stored cell; empty for a row marker, a set element or an index entry.
+  func valueText(key: [UInt8], cell: [UInt8]) -> String {
+    guard let header = StoredCell.Header(cell) else { return "" }
+    if case .tombstone = header.kind { return "✝ tombstone" }
+    guard let place = CellPlace(key, table), place.columnID != StorageKey.markerID else {
+      return ""
+    }
+    return PartitionSnapshot.text(place, cell, header, table)
+  }
+
   func partitionText(_ partition: PartitionKey) -> String {
     zip(partition.values, table.partitionColumns).map { Self.short($1.type.literal($0)) }
       .joined(separator: ",")

@@ -19,26 +19,34 @@ struct MemtableSnapshot: Snapshot {
   var unsyncedRecordCount: Int
   /// The end of the log that a power cut would leave.
   var durableLSN: UInt64
+  /// The table that was used last, and the newest writes in its memtable, newest first.
+  var currentTable: String?
+  var newestWrites: [MemtableWrite]
+  /// Nil unless the view shows a table.
+  var currentPlace: ViewPlace? { tables.first { $0.table == currentTable }?.place }
 
+  /// The current table comes first, and the other tables follow its writes.
   func figure() -> Figure {
-    let bars = tables.prefix(Self.tablesShownMax).map { table in
-      let memtable = table.memtable
-      let fraction = min(1, Double(memtable.sizeBytes) / Double(max(1, memtable.sizeBytesMax)))
-      var text = "\(Self.size(memtable.sizeBytes)) of \(Self.size(memtable.sizeBytesMax))"
-      text += "  \(counted(memtable.entryCount, "cell"))"
-      if memtable.tombstoneCount > 0 { text += "  \(memtable.tombstoneCount) ✝" }
-      if table.isFlushing { text += "  one is being flushed" }
-      if !table.bounds.isEmpty { text += "  \(table.bounds)" }
-      return Bar(
-        table.table, fraction: fraction, text: text, role: fraction > 0.9 ? .warning : .plain)
+    func bar(_ table: TableState) -> Bar {
+      var bar = table.memtable.bar(table.table, unit: "cell")
+      if table.isFlushing { bar.text += "  flushing the previous one" }
+      return bar
     }
-    let more = tables.count - bars.count
+    var parts: [Figure] = [.bars(tables.filter { $0.table == currentTable }.map(bar))]
+    if newestWrites.isEmpty {
+      let text = tables.isEmpty ? NoTableSnapshot.advice : "The memtable is empty."
+      parts.append(.notes([.init("", FigureText(text, .dim))]))
+    } else {
+      parts.append(.table(MemtableWrite.table(of: newestWrites)))
+    }
+    let others = tables.filter { $0.table != currentTable }
+    parts.append(.bars(others.prefix(Self.tablesShownMax).map(bar)))
+    let more = others.count - Self.tablesShownMax
+    if more > 0 { parts.append(.text("… \(counted(more, "more table"))")) }
     return .panel(
       Figure.Panel(
-        title: "memtable", subject: "cql",
-        facts: [counted(tables.count, "table")],
-        body: .stack([.bars(bars)] + (more > 0 ? [.text("… \(counted(more, "more table"))")] : [])),
-        claim: claim))
+        title: "memtable", subject: "cql", facts: [counted(tables.count, "table")],
+        body: .stack(parts), claim: claim, keys: currentPlace?.keys ?? []))
   }
 
   /// A loss before a flush.
@@ -52,9 +60,10 @@ struct MemtableSnapshot: Snapshot {
     let fullest = tables.indices.max {
       tables[$0].memtable.sizeBytes < tables[$1].memtable.sizeBytes
     }
-    guard let fullest, entryCount > 0 else {
+    guard let fullest else { return nil }
+    guard entryCount > 0 else {
       return Claim(
-        "everything is in sorted tables",
+        "all data is in SSTables",
         afterPowerCut: [.look("entryCount", of: "cql.memtable", due: 0)])
     }
     let isFull = { (due: Bool) in
@@ -65,18 +74,10 @@ struct MemtableSnapshot: Snapshot {
       return claim
     }
     return Claim(
-      "the log holds all of it too; \\flush writes it to sorted tables",
+      "these writes are also in the commit log; \\flush writes them to SSTables",
       shownBy: [
         Experiment.Step(.housekeeping(.flush)), .look("entryCount", of: "cql.memtable", due: 0),
       ])
-  }
-
-  static func size(_ bytes: Int) -> String {
-    switch bytes {
-    case ..<1024: "\(bytes) B"
-    case ..<(1 << 20): "\(Math.format(Double(bytes) / 1024, decimals: 1)) KiB"
-    default: "\(Math.format(Double(bytes) / 1_048_576, decimals: 1)) MiB"
-    }
   }
 }
 
@@ -96,6 +97,8 @@ extension WideColumnEngine {
     }
     return MemtableSnapshot(
       tables: tables, entryCount: tables.reduce(0) { $0 + $1.memtable.entryCount },
-      unsyncedRecordCount: store.log.log.unsyncedRecordCount, durableLSN: store.log.log.durableLSN)
+      unsyncedRecordCount: store.log.log.unsyncedRecordCount, durableLSN: store.log.log.durableLSN,
+      currentTable: lastUsedTree?.table.qualifiedName,
+      newestWrites: lastUsedTree.map { MemtableWrite.newest(in: $0.tree, keyWriter($0)) } ?? [])
   }
 }

@@ -35,45 +35,44 @@ struct ReadPathSnapshot: Snapshot {
     let rows = sources.map {
       FigureTable.Row([$0.name, $0.verdict], role: $0.isRead ? .plain : .dim)
     }
-    let partitions = counted(partitionCount, "partition")
-    let counts = [
-      "\(partitions), \(counted(rowCount, "row")) put together, \(filteredCount) left out "
-        + "by filters,"
-        + " \(resultCount) shown",
-      "stepped over \(counted(tombstoneCount, "✝ tombstone")), "
-        + "\(counted(coveredCount, "cell")) under deletions,"
-        + " \(counted(olderVersionCount, "older version"))",
+    let read = "\(counted(rowCount, "row")) of \(counted(partitionCount, "partition"))"
+    let skipped = [
+      counted(tombstoneCount, "✝ tombstone"), counted(coveredCount, "deleted cell"),
+      counted(olderVersionCount, "older version"),
+    ]
+    let counts: [FigureNote] = [
+      .init("read", "\(read); \(filteredCount) filtered out, \(resultCount) returned"),
+      .init("skipped", FigureText(skipped.joined(separator: ", "))),
     ]
     return .panel(
       Figure.Panel(
         title: "readpath", subject: table,
         facts: ["\(counted(blocksFromDisk, "block")) from disk", "\(blocksFromCache) cached"],
-        body: .stack(
-          [
-            .text("found by \(access)"),
-            .table(FigureTable([.init("source"), .init("what it had to do")], rows: rows)),
-          ] + counts.map { .text($0) }), claim: claim))
+        body: .stack([
+          .text("access: \(access)"),
+          .table(FigureTable([.init("source"), .init("result")], rows: rows)), .notes(counts),
+        ]), claim: claim))
   }
 
   /// What can be done about the cost, if anything; else what it was.
   var claim: Claim? {
     if !again.isEmpty, coveredCount > 0 {
-      let cells = counted(coveredCount, "cell")
+      let cells = counted(coveredCount, "deleted cell")
       return Claim(
-        "\(cost); it stepped over \(cells) under deletions, which \\compact drops",
+        "\(cost); it skipped \(cells), which \\compact drops",
         shownBy: [Experiment.Step(.housekeeping(.compact(oneStep: false)))] + again + [
           .look("coveredCount", of: "cql.readpath", due: 0)
         ])
     }
-    if filteredCount > resultCount * 10 {
+    if filteredCount > max(0, rowCount - filteredCount) * 10 {
       return Claim(
-        "\(cost); \(counted(filteredCount, "row was", "rows were")) read only to be left "
+        "\(cost); \(counted(filteredCount, "row was", "rows were")) read only to be filtered "
           + "out: an index would help",
         .observation)
     }
     if !again.isEmpty, blocksFromDisk > 0, blocksFromDisk <= Self.cachedBlocksMax {
       return Claim(
-        "\(cost); the next time nothing comes from the disk, as blocks are cached",
+        "\(cost); a repeated read would be served from the block cache",
         shownBy: again + again + [.look("blocksFromDisk", of: "cql.readpath", due: 0)])
     }
     return Claim(cost, .observation)
@@ -83,10 +82,10 @@ struct ReadPathSnapshot: Snapshot {
     let blocks = blocksFromDisk + blocksFromCache
     let cost =
       blocks == 0
-      ? "answered from memory" : "this read cost \(counted(blocks, "block"))"
+      ? "this read used only memory" : "this read cost \(counted(blocks, "block"))"
     guard bloomNegativeCount > 0 else { return cost }
-    let tables = counted(bloomNegativeCount, "table")
-    return "\(cost); bloom filters spared it \(tables)"
+    let tables = counted(bloomNegativeCount, "SSTable")
+    return "\(cost); Bloom filters ruled out \(tables)"
   }
 }
 
@@ -94,7 +93,7 @@ extension WideColumnEngine {
   /// Puts a trace into words, looking at the trees as they are now.
   func explain(_ trace: ReadTrace) -> ReadPathSnapshot {
     ReadPathSnapshot(
-      table: trace.table, access: trace.access, partitionCount: trace.partitionCount,
+      table: trace.table, access: trace.accessText, partitionCount: trace.partitionCount,
       rowCount: trace.rowCount, filteredCount: trace.filteredCount,
       resultCount: trace.resultCount, sources: sources(of: trace),
       blocksFromDisk: trace.counters.blocksFromDisk,
@@ -119,7 +118,7 @@ extension WideColumnEngine {
         let verdict =
           if let filter, trace.partitionCount == 1, !isRead {
             filter.isInRange
-              ? "bloom filter ✗: the partition is not there" : "its keys are others"
+              ? "bloom filter ✗: the partition is not there" : "outside its key range"
           } else if isRead, trace.partitionCount == 1, filter?.probes.isEmpty == false {
             "bloom filter ✓: read"
           } else { isRead ? "read" : "not touched" }

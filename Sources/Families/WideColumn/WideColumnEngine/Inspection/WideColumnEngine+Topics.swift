@@ -5,25 +5,31 @@ import Storage
 extension WideColumnEngine {
   var topics: [Topic] {
     [
-      Topic("cql.lsm", "levels, key ranges, compaction, amplification", syntax: "[TABLE]"),
-      Topic("cql.memtable", "what is in memory, and when it goes to disk"),
-      Topic("cql.sstable", "a sorted table down to the bytes", syntax: "FILE [BLOCK]"),
-      Topic("cql.bloom", "what the filters say of a partition", syntax: "KEY [TABLE]"),
-      Topic("cql.wal", "the commit log: records, what is synced, what a power cut would lose"),
-      Topic(
-        "cql.partition", "cells, timestamps, time to live, tombstones", syntax: "KEY [TABLE]"),
-      Topic("cql.readpath", "what the last read touched"),
-      Topic("cql.recovery", "what the last opening found on the disk, and what it cut off"),
+      Topic("cql.lsm", "SSTable levels, key ranges and amplification", syntax: "[TABLE]", pane: 3),
+      Topic("cql.memtable", "how full each memtable is, and the newest writes", pane: 2),
+      Topic("cql.flush", "the last flush, step by step", syntax: "[TABLE]"),
+      Topic("cql.compaction", "the last compaction, step by step", syntax: "[TABLE]"),
+      Topic("cql.sstable", "the blocks and bytes of an SSTable", syntax: "FILE [BLOCK]"),
+      Topic("cql.bloom", "each Bloom filter's result for a partition", syntax: "KEY [TABLE]"),
+      Topic("cql.wal", "the commit log: its records, and which of them are synced", pane: 1),
+      Topic("cql.partition", "cells, timestamps, TTLs and tombstones", syntax: "KEY [TABLE]"),
+      Topic("cql.readpath", "the memtable and SSTables that the last read searched"),
+      Topic("cql.recovery", "the commit log replay at the last startup"),
     ]
   }
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     switch topic {
     case "cql.lsm":
+      if arguments.isEmpty, store.trees.isEmpty { return NoTableSnapshot() }
+      return lsmSnapshot(try tree(arguments, at: 0))
+    case "cql.flush", "cql.compaction":
       let tree = try tree(arguments, at: 0)
-      return tree.tree.snapshot(
-        subject: "cql:\(tree.table.qualifiedName)", place: place(of: tree),
-        memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: keyWriter(tree).keyText)
+      let writer = keyWriter(tree)
+      return tree.tree.mergeSnapshot(
+        topic == "cql.flush" ? .flush : .compaction, subject: "cql:\(tree.table.qualifiedName)",
+        place: place(of: tree), keyText: writer.keyText, boundText: writer.rowText,
+        valueText: writer.valueText)
     case "cql.memtable": return memtableSnapshot()
     case "cql.sstable": return try tableSnapshot(arguments)
     case "cql.bloom":
@@ -48,7 +54,8 @@ extension WideColumnEngine {
 
   func arguments(of topic: String, after words: [String]) -> [String] {
     switch (topic, words.count) {
-    case ("cql.lsm", 0), ("cql.bloom", 1), ("cql.partition", 1):
+    case ("cql.lsm", 0), ("cql.flush", 0), ("cql.compaction", 0), ("cql.bloom", 1),
+      ("cql.partition", 1):
       store.sortedTrees.map(\.table.qualifiedName)
     case ("cql.sstable", 0):
       store.sortedTrees.flatMap { tree in
@@ -72,10 +79,13 @@ extension WideColumnEngine {
       keyText: keyWriter(tree).keyText)
   }
 
+  /// The tree of the table that was read or written last.
+  var lastUsedTree: TableTree? { store.trees[lastTableID] ?? store.sortedTrees.first }
+
   /// The tree of a named table; without a name, of the one that was last written or read.
   private func tree(_ arguments: [String], at index: Int) throws(EngineError) -> TableTree {
     guard index < arguments.count else {
-      if let tree = store.trees[lastTableID] ?? store.sortedTrees.first { return tree }
+      if let lastUsedTree { return lastUsedTree }
       throw EngineError("view", .reference, "there are no tables yet", hint: "CREATE TABLE …")
     }
     let name = arguments[index]

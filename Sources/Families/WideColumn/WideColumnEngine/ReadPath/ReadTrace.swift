@@ -10,6 +10,10 @@ final class ReadTrace {
   var table = ""
   /// How partitions were found: `1 partition by its key`, `all partitions`, `index v_idx`.
   var access = ""
+  /// The read has not reached the last partition that `access` names, as when LIMIT stops it.
+  var isPartial = false
+  /// The table's ``TableTree/mergeCount`` at the time of the read.
+  var mergeCount = 0
   var partitionCount = 0
   /// Rows put together from cells.
   var rowCount = 0
@@ -21,11 +25,20 @@ final class ReadTrace {
   var tableID: UInt32 = 0
   /// Sorted tables that were not ruled out.
   var tableNumbers: Set<UInt64> = []
-  /// Where the last partition lies.
+  /// The prefix of the last partition that was looked up. A scan uses no Bloom filters and has none.
   var lastPartition: [UInt8]?
 }
 
 extension ReadTrace {
+  static let fullScan = "all partitions"
+
+  /// How the partitions were found, and whether the read stopped early.
+  var accessText: String {
+    guard isPartial else { return access }
+    let planned = access == Self.fullScan ? "a scan in token order" : access
+    return "\(planned), stopped after \(counted(partitionCount, "partition"))"
+  }
+
   /// What runs the same statement in another session; empty if that can't be done.
   var again: [Experiment.Step] {
     guard let statement else { return [] }

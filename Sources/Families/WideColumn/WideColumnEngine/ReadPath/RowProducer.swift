@@ -56,6 +56,7 @@ final class RowProducer {
     } else if let keys = try plan.restrictions.partitionKeys() {
       source = .keys(keys, next: 0)
       trace.access = keys.count == 1 ? "1 partition by its key" : "\(keys.count) partitions by key"
+      trace.isPartial = !keys.isEmpty
     } else if plan.restrictions.usesIndex, let chosen = plan.restrictions.chosenIndex {
       source = .index(try IndexReader(chosen.index, chosen.restriction, table, engine))
       trace.access = "index \(chosen.index.name)"
@@ -68,9 +69,13 @@ final class RowProducer {
       }
       source = .scan(scanner, lastPrefix: nil)
       trace.access =
-        plan.restrictions.token == nil ? "all partitions" : "partitions by their tokens"
+        plan.restrictions.token == nil ? ReadTrace.fullScan : "partitions by their tokens"
+      trace.isPartial = true
     }
-    if let state { try resume(after: state) }
+    if let state {
+      try resume(after: state)
+      if trace.access == ReadTrace.fullScan { trace.access = "a scan that continues the last page" }
+    }
   }
 
   /// Rows of the present partition that passed.
@@ -104,6 +109,7 @@ final class RowProducer {
       if case .virtual = source { return try nextVirtual() }
       guard current != nil else {
         guard try enterNextPartition() else {
+          if case .scan = source { trace.isPartial = false }
           finish()
           return nil
         }
@@ -123,7 +129,7 @@ final class RowProducer {
   }
 
   /// The last row was shown: what is still open is counted.
-  private func finish() {
+  func finish() {
     leavePartition()
     if case .scan(let scanner, _) = source { trace.add(scanner) }
     if case .index(let reader) = source { trace.add(reader.cursor) }
@@ -174,6 +180,7 @@ final class RowProducer {
     case .keys(let keys, let next):
       guard next < keys.count else { return false }
       source = .keys(keys, next: next + 1)
+      trace.isPartial = next + 1 < keys.count
       try enter(keys[next], nil, ranges: try plan.restrictions.rowRanges(in: keys[next].prefix))
       return true
     case .scan(let scanner, let last):
@@ -220,7 +227,7 @@ final class RowProducer {
   ) throws(EngineError) {
     let prefix = key.prefix
     trace.partitionCount += 1
-    trace.lastPartition = prefix
+    if scanner == nil { trace.lastPartition = prefix }
     let cursor: CellCursor
     if let scanner {
       cursor = scanner

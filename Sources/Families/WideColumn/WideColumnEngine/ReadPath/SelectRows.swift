@@ -154,7 +154,10 @@ final class SelectRows: RowSource {
   // MARK: - Groups
 
   private func nextGroup() throws(EngineError) -> [[UInt8]?]? {
-    guard groupCount < plan.limit else { return nil }
+    guard groupCount < plan.limit else {
+      producer.finish()
+      return nil
+    }
     while true {
       guard let first = try nextView() else { return try lastGroup() }
       var group = plan.selection.makeGroup()

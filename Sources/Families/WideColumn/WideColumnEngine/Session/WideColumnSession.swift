@@ -122,7 +122,9 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     trace.keyspace = context.evaluation.keyspace
     last = .read(trace)
     if engine.coordinator == nil { engine.lastRead = trace }
-    engine.lastTableID = plan.table.id
+    if let tree = engine.store.trees[plan.table.id] {
+      (engine.lastTableID, trace.mergeCount) = (plan.table.id, tree.mergeCount)
+    }
     return SelectRows(plan, producer, context: context.evaluation, trace: trace, after: state)
   }
 

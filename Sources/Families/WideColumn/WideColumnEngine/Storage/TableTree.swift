@@ -47,6 +47,9 @@ final class TableTree {
     table = changed
   }
 
+  /// Changes whenever the set of SSTables does.
+  var mergeCount: Int { tree.writeCounters.flushCount + tree.writeCounters.compactionCount }
+
   // MARK: - Writing
 
   /// Does what is due before a write, so that the write itself needs no disk.

@@ -25,6 +25,8 @@ final class CassandraReplica: Replica {
   var syncsEveryWrite: Bool { node.syncsEveryWrite }
   var lastTimestamp: Int64 { node.lastTimestamp }
 
+  func sizeBytes(of table: UInt32) -> Int { node.tree(of: table)?.sizeBytes ?? 0 }
+
   func sync() throws(EngineError) { try node.sync() }
 
   func discard(_ tokens: [ClosedRange<Int64>], of table: UInt32) throws(EngineError) {
@@ -61,7 +63,7 @@ final class CassandraReplica: Replica {
   /// `gc_grace_seconds` is left out, even before a compaction has purged it.
   /// - Parameters:
   ///   - partition: the prefix of the one partition that the ranges are in, for the bloom filters.
-  ///   - isClient: `\view cql.readpath` should show this read.
+  ///   - isClient: `\view cql.readpath` should show this read, and it may fill the block cache.
   func page(
     of table: UInt32, in ranges: [KeyRange], partition: [UInt8]? = nil, isReversed: Bool = false,
     limit: Limit, isClient: Bool = true
@@ -69,6 +71,7 @@ final class CassandraReplica: Replica {
     guard let tree = node.tree(of: table) else { return ReplicaPage() }
     var scan = Scan(node: node, table: table, limit: limit, isReversed: isReversed)
     scan.purgeBeforeMilliseconds = time.nowMilliseconds - tree.tombstoneGraceMilliseconds
+    scan.fillsCache = isClient
     do throws(StorageError) {
       for range in isReversed ? ranges.reversed() : ranges where scan.boundary == nil {
         try scan.read(range, of: tree, filterPrefix: partition.map { Array($0.prefix(9)) })
@@ -109,6 +112,7 @@ private struct Scan {
   let limit: CassandraReplica.Limit
   let isReversed: Bool
   var purgeBeforeMilliseconds: Int64 = 0
+  var fillsCache = true
   private(set) var iterators: [LSMIterator] = []
   private(set) var boundary: [UInt8]?
   /// Rows or partitions, by the limit.
@@ -128,6 +132,7 @@ private struct Scan {
     guard !range.isEmpty else { return }
     var options = ReadOptions(from: range.lower, to: range.upper)
     (options.filterPrefix, options.includesTombstones) = (filterPrefix, true)
+    options.fillsCache = fillsCache
     let iterator = try tree.iterator(options)
     iterators.append(iterator)
     try isReversed ? iterator.seekToLast() : iterator.seekToFirst()

@@ -1,0 +1,66 @@
+/// A finished flush or compaction, kept so that a view can replay it.
+struct MergeRecord: Equatable, Sendable {
+  static let sampleCountMax = 10
+
+  /// What happened to one version of a key.
+  enum Fate: Equatable, Sendable {
+    case written, overwritten, deleted, purged, expired
+
+    /// The fate of a version that was not overwritten, from the counters that placing it changed.
+    init(from before: MergeJob.Progress, to after: MergeJob.Progress) {
+      if after.expiredCount > before.expiredCount {
+        self = .expired
+      } else if after.droppedTombstoneCount > before.droppedTombstoneCount {
+        self = .purged
+      } else {
+        self = after.writtenEntryCount > before.writtenEntryCount ? .written : .deleted
+      }
+    }
+  }
+
+  struct SampledVersion: Equatable, Sendable {
+    /// Nil if it is too large to keep.
+    var value: [UInt8]?
+    var source: EntrySource
+    var fate: Fate
+  }
+
+  /// One key of the input.
+  struct Sample: Equatable, Sendable {
+    private static let versionCountMax = 4
+    private static let valueSizeBytesMax = 512
+
+    var key: [UInt8]
+    var versionCount: Int
+    /// The first few.
+    var versions: [SampledVersion] = []
+    var writtenCount = 0
+
+    mutating func add(_ value: UnsafeRawBufferPointer, from source: EntrySource, _ fate: Fate) {
+      let isWritten = fate == .written || fate == .expired
+      if isWritten { writtenCount += 1 }
+      guard isWritten || versions.count < Self.versionCountMax else { return }
+      let bytes = value.count <= Self.valueSizeBytesMax ? Array(value) : nil
+      versions.append(SampledVersion(value: bytes, source: source, fate: fate))
+    }
+  }
+
+  /// The input of a flush.
+  var memtable: LSMTreeSnapshot.MemtableState?
+  /// The input of a compaction.
+  var plan: CompactionPlan?
+  var outputs: [TableSummary]
+  var progress: MergeJob.Progress
+  /// The first keys, in key order.
+  var samples: [Sample]
+
+  init(_ job: MergeJob, memtable: LSMTreeSnapshot.MemtableState? = nil, plan: CompactionPlan? = nil)
+  {
+    (self.memtable, self.plan, progress, samples) = (memtable, plan, job.progress, job.samples)
+    outputs = job.outputs.map {
+      TableSummary(
+        number: $0.number, level: job.outputLevel, sizeBytes: $0.sizeBytes,
+        properties: $0.properties)
+    }
+  }
+}
