@@ -247,7 +247,8 @@ struct Program {
         guard options.keepsGoing, status == .statementFailed else { return status }
       }
     }
-    let waiting = console.awaitAll()
+    // A picture shows a statement that is still blocked as it is.
+    let waiting = options.picturePath == nil ? console.awaitAll() : .ok
     return waiting == .ok ? worst : waiting
   }
 
