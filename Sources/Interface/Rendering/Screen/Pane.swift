@@ -94,10 +94,12 @@ public final class Pane {
     let known = Set(old.map(content))
     let names = Set(old.compactMap { $0.row?.cells.first })
     let hasTable = new.contains { $0.row != nil }
-    return new.map { line in
+    let marks = new.map { line -> Character? in
       guard line.row != nil || !hasTable, !known.contains(content(line)) else { return nil }
       return line.row?.cells.first.map(names.contains) == false ? "+" : "~"
     }
+    // A drawing that has been replaced as a whole has nothing to point at.
+    return hasTable || marks.count { $0 != nil } * 2 <= marks.count ? marks : new.map { _ in nil }
   }
 
   // Drawing.
@@ -139,7 +141,7 @@ public final class Pane {
   ) {
     if let mark {
       let cells = canvas.cells(of: StyledLine(String(mark), mark == "+" ? .good : .warning))
-      canvas.put(cells, row: row, column: inner.left - 1)
+      canvas.put(cells, row: row, column: inner.left + (line.row?.columns.lowerBound ?? 0) - 1)
     }
     guard let span = line.row?.columns.clamped(to: 0..<inner.columns) else { return }
     let columns = inner.left + span.lowerBound..<inner.left + span.upperBound

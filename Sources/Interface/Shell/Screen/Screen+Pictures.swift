@@ -39,7 +39,7 @@ extension Screen {
       ? palette.painted("(a statement with a password)", as: .dim)
       : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
-    let continuation = String(repeating: ".", count: prompt.count - 2) + "> "
+    let continuation = "...> "
     begin(
       typed,
       shownAs: lines.enumerated().map {
