@@ -25,7 +25,10 @@ final class SearchEngine {
   /// age that matters. Polls before that time are skipped while the state stays the same.
   private var idleLifecycles: (stateNumber: Int, untilMilliseconds: Int64)?
   /// Of all sessions, for views.
-  var lastSearch: SearchSession.LastSearch?
+  var lastSearch: SearchRecord?
+  /// The index and the field that were used last. Views show them by default.
+  var lastIndexUUID: String?
+  var lastFieldName: String?
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -53,6 +56,9 @@ final class SearchEngine {
       return Response(status: 400, ["error": .string(text)])
     }
     let call = Call(self, request, arguments)
+    if let index = arguments["index"].flatMap({ catalog.indices[$0] }) {
+      lastIndexUUID = index.uuid
+    }
     var response: Response
     do throws(SearchFault) { response = try handler(call) } catch {
       if let engineError = error.engineError {

@@ -113,6 +113,8 @@ struct PlanLine: Equatable, Sendable {
   var depth = 0
   /// What it did; nil if the query was not profiled.
   var work: StepWork?
+  /// For a scan, the slot that it fills.
+  var scanSlot: Int?
 }
 
 /// What a step of a plan did.

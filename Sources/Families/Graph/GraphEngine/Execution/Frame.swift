@@ -18,6 +18,14 @@ final class Frame {
     self.context = context
   }
 
+  /// The first node that the row binds.
+  var firstNode: NodeID? {
+    for slot in 0..<slotCount {
+      if case .node(let id) = slots[slot] { return id }
+    }
+    return nil
+  }
+
   deinit {
     slots.deinitialize(count: slotCount)
     slots.deallocate()
@@ -48,6 +56,9 @@ final class QueryContext {
   private(set) var stepCount = 0
   /// By lines of the plan; filled while a query is profiled.
   var work: [StepWork] = []
+  var scans: [ScanProgress] = []
+  /// Where the first traversal started, or else a node of the first result row. Views follow it.
+  var firstUsedNode: UInt32?
   var currentLine = -1
   var countedSteps = 0
   /// What the statement reads; the shell has opened it.

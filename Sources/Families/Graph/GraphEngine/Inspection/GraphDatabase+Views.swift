@@ -4,22 +4,28 @@ import Storage
 extension GraphDatabase {
   var topics: [Topic] {
     [
-      Topic("cypher.graph", "the neighbourhood of a node", syntax: "NODE [DEPTH]"),
-      Topic("cypher.store", "how a node and its relationships are kept", syntax: "NODE"),
-      Topic("cypher.schema", "kinds of nodes, and how they are linked"),
-      Topic("cypher.wal", "the log, and what a power cut would lose"),
+      Topic(
+        "cypher.graph", "the neighborhood of a node",
+        syntax: "[NODE [DEPTH]] [type=TYPE] [to=NODE]", pane: 1),
+      Topic("cypher.store", "how a node and its relationships are stored", syntax: "[NODE]"),
+      Topic(
+        "cypher.schema", "labels, and the relationship types that connect them", syntax: "[all]",
+        pane: 2),
+      Topic("cypher.wal", "the write-ahead log, and what a power failure would lose"),
     ]
   }
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     switch topic {
-    case "cypher.graph":
-      let depth = arguments.count > 1 ? Int(arguments[1]) : 2
-      guard let depth, 1...5 ~= depth else { throw usage("a depth is a number from 1 to 5") }
-      return NeighbourhoodSnapshot(
-        around: try node(arguments.first), depth: depth, in: store, isCommitted: writer == nil)
-    case "cypher.store": return StoreSnapshot(of: try node(arguments.first), in: store)
-    case "cypher.schema": return SchemaSnapshot(store)
+    case "cypher.graph": return try neighborhood(arguments)
+    case "cypher.store":
+      guard let node = try node(arguments.first) else { return EmptyGraphSnapshot(view: "store") }
+      return StoreSnapshot(of: node, in: store)
+    case "cypher.schema":
+      guard arguments.isEmpty || arguments == ["all"] else {
+        throw usage("usage: \\view cypher.schema [all]")
+      }
+      return SchemaSnapshot(store, readsAll: !arguments.isEmpty)
     case "cypher.wal":
       return try log.snapshot(policy: "sync=every commit")
     default: throw EngineError("reference", .reference, "there is no view '\(topic)'")
@@ -28,29 +34,61 @@ extension GraphDatabase {
 
   private func usage(_ message: String) -> EngineError { EngineError("usage", .usage, message) }
 
-  /// A node by its number, or by the value of some property of it: `Ann`.
-  private func node(_ word: String?) throws(EngineError) -> NodeID {
+  private func neighborhood(_ arguments: [String]) throws(EngineError) -> any Snapshot {
+    var options = NeighborhoodSnapshot.Options()
+    var words: [String] = []
+    for word in arguments {
+      if word.hasPrefix("type=") {
+        let type = String(word.dropFirst(5).drop { $0 == ":" })
+        guard store.types.isKnown(type) else {
+          throw EngineError(
+            "reference", .reference, "there is no relationship type '\(type)'",
+            hint: "CALL db.relationshipTypes(); lists the types")
+        }
+        options.type = type
+      } else if word.hasPrefix("to=") {
+        options.target = try node(String(word.dropFirst(3)))?.number
+      } else {
+        words.append(word)
+      }
+    }
+    if words.count > 1 {
+      guard words.count == 2, let depth = Int(words[1]), 1...5 ~= depth else {
+        throw EngineError(
+          "usage", .usage, "the depth must be one number from 1 to 5",
+          hint: "Quote a name with spaces: \\view cypher.graph 'Iris Vale' 2")
+      }
+      options.depth = depth
+    }
+    guard let center = try node(words.first) else { return EmptyGraphSnapshot(view: "graph") }
+    return NeighborhoodSnapshot(around: center, options, in: store, isCommitted: writer == nil)
+  }
+
+  /// A node by its ID, or by the text of any of its properties: `Ann`. Without a word, the node
+  /// that was used last, or else the first one; nil if the graph is empty.
+  private func node(_ word: String?) throws(EngineError) -> NodeID? {
     guard let word else {
-      throw EngineError(
-        "usage", .usage, "which node?",
-        hint: "\\view cypher.graph 0, or the value of a property: \\view cypher.graph Ann")
+      if let lastNode, store.isThere(lastNode) { return lastNode }
+      return store.firstNodes(countMax: 1).first
     }
     if let number = UInt32(word), store.isThere(NodeID(number: number)) {
       return NodeID(number: number)
     }
-    let text = Array(word.utf8)
-    for number in 0..<store.nextNode {
-      let isMeant = store.nodeProperties[number].properties.contains {
-        if case .text(let value) = $0.value { value == text } else { false }
-      }
-      if isMeant { return NodeID(number: UInt32(number)) }
+    guard let node = store.firstNode(withText: Array(word.utf8)) else {
+      throw EngineError(
+        "reference", .reference, "there is no node '\(word)'",
+        hint: "Name a node by its ID, or by the text of one of its properties.")
     }
-    throw EngineError("reference", .reference, "there is no node '\(word)'")
+    return node
   }
 
   func arguments(of topic: String, after words: [String]) -> [String] {
-    guard topic == "cypher.graph" || topic == "cypher.store", words.isEmpty else { return [] }
-    return (0..<min(store.nextNode, 50)).filter { store.isThere(NodeID(number: UInt32($0))) }
-      .map { "\($0)" }
+    guard words.isEmpty else { return [] }
+    switch topic {
+    case "cypher.graph", "cypher.store":
+      return store.firstNodes(countMax: 50).map { "\($0.number)" }
+    case "cypher.schema": return ["all"]
+    default: return []
+    }
   }
 }

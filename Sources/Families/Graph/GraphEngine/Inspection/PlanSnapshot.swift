@@ -4,15 +4,31 @@ import EngineAPI
 struct PlanSnapshot: Snapshot {
   var lines: [PlanLine]
   var query: String
+  /// How far each scan got; nil if the query has not run.
+  var scans: [ScanProgress]?
 
-  private static let scans = ["AllNodesScan", "NodeByLabelScan"]
-
+  /// Describes the first scan whose nodes are filtered.
   var claim: Claim? {
-    let scan = lines.first { Self.scans.contains($0.operation) }
-    guard let scan, lines.contains(where: { $0.operation == "Filter" }) else { return nil }
+    let pair = zip(lines, lines.dropFirst()).first {
+      $0.scanSlot != nil && $1.operation == "Filter"
+    }
+    guard let line = pair?.0 else { return nil }
+    let name = "\(line.operation) \(line.details)"
+    let remedy = line.operation == "AllNodesScan" ? "a label and an index" : "an index"
+    let advice = "\(remedy) can replace a scan if the filter compares a property with a value"
+    guard let scans else {
+      return Claim(
+        "\(name) may have to read every such node; \(advice)",
+        .rule(source: "Neo4j, Cypher Manual, Execution plans"))
+    }
+    guard let scan = scans.first(where: { $0.slot == line.scanSlot }), scan.nodeCount > 0 else {
+      return nil
+    }
+    let total = counted(scan.nodeCount, "node")
     return Claim(
-      "\(scan.operation) \(scan.details) looks at every node that it may be; an index on what is "
-        + "compared would not", .rule(source: "Neo4j, Cypher Manual, Execution plans"))
+      scan.readCount < scan.nodeCount
+        ? "\(name) stopped after \(scan.readCount) of \(total), because the query had enough rows"
+        : "\(name) read \(scan.nodeCount > 1 ? "all " : "")\(total); \(advice)", .observation)
   }
 
   /// With what was counted.
@@ -41,7 +57,8 @@ struct PlanSnapshot: Snapshot {
         title: "plan", subject: query,
         body: .table(
           FigureTable(
-            [.init("step"), .init("on"), .init("rows expected", alignsRight: true)] + counts,
+            [.init("operator"), .init("details"), .init("estimated rows", alignsRight: true)]
+              + counts,
             rows: rows)),
         claim: claim))
   }

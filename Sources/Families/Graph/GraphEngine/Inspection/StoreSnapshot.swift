@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How a node is kept: its labels and properties, and the list of links that a traversal follows.
+/// How a node is stored: its labels, its properties and its adjacency lists.
 struct StoreSnapshot: Snapshot {
   static let linkCountMax = 8
 
@@ -26,8 +26,8 @@ struct StoreSnapshot: Snapshot {
     outgoingCount = store.outgoing[index].links.count
     incomingCount = store.incoming[index].links.count
     let all =
-      store.outgoing[index].links.map { ($0, true) }
-      + store.incoming[index].links.map { ($0, false) }
+      store.outgoing[index].links.prefix(Self.linkCountMax).map { ($0, true) }
+      + store.incoming[index].links.prefix(Self.linkCountMax).map { ($0, false) }
     links = all.prefix(Self.linkCountMax).map { link, isOutgoing in
       Link(
         relationship: link.relationship, type: store.types[link.type], isOutgoing: isOutgoing,
@@ -37,16 +37,17 @@ struct StoreSnapshot: Snapshot {
 
   var claim: Claim? {
     Claim(
-      "a link names the node at its other end, so a step needs no search, however large the graph "
-        + "is",
+      "each entry holds its neighbor's ID, so a hop needs no index lookup (index-free adjacency)",
       .rule(source: "Robinson, Webber, Eifrem: Graph Databases, Native Graph Storage"))
   }
 
   func figure() -> Figure {
     let rows = links.map { link in
-      FigureTable.Row([
-        link.isOutgoing ? "out" : "in", "\(link.relationship)", link.type, "node \(link.neighbour)",
-      ])
+      FigureTable.Row(
+        [
+          "\(link.relationship)", link.isOutgoing ? "out" : "in", link.type,
+          "node \(link.neighbour)",
+        ], item: "\(link.neighbour)")
     }
     let total = outgoingCount + incomingCount
     return .panel(
@@ -54,12 +55,16 @@ struct StoreSnapshot: Snapshot {
         title: "store", subject: "cypher:node \(node)",
         facts: ["\(outgoingCount) out", "\(incomingCount) in"],
         body: .stack([
-          .text("labels      " + (labels.isEmpty ? "none" : labels.joined(separator: ", "))),
-          .text("properties  " + Excerpt.line(of: Array(properties.utf8)[...], lengthMax: 64)),
+          .notes([
+            FigureNote("labels", "\(labels.isEmpty ? "none" : labels.joined(separator: ", "))"),
+            FigureNote(
+              "properties", "\(Excerpt.line(of: Array(properties.utf8)[...], lengthMax: 400))"),
+          ]),
           .table(
             FigureTable(
-              [.init("list"), .init("rel", alignsRight: true), .init("type"), .init("leads to")],
-              rows: rows, omittedCount: total - links.count, omittedWhat: "links")),
-        ]), claim: claim))
+              [.init("rel", alignsRight: true), .init("list"), .init("type"), .init("neighbor")],
+              rows: rows, omittedCount: total - links.count, omittedWhat: "relationships")),
+        ]), claim: claim,
+        keys: [.init("f", "follow", "\\view cypher.store \(Figure.Key.selection)")]))
   }
 }

@@ -58,6 +58,7 @@ struct Expansion {
     rowStage { (frame, next) throws(EngineError) in
       guard case .node(let from) = frame.slots[fromSlot] else { return true }
       guard frame.store.isThere(from) else { return true }
+      frame.context.noteUse(of: from.number)
       if goesOut {
         let links = frame.store.outgoing.base[Int(from.number)].links
         guard try follow(links, frame, skippingLoopsOf: nil, next) else { return false }
@@ -107,6 +108,7 @@ struct Expansion {
       guard case .node(let from) = frame.slots[fromSlot], frame.store.isThere(from) else {
         return true
       }
+      frame.context.noteUse(of: from.number)
       var target: UInt32?
       if isInto {
         guard case .node(let id) = frame.slots[toSlot] else { return true }

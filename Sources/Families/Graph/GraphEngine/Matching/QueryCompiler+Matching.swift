@@ -47,9 +47,12 @@ extension QueryCompiler {
       graph.nodes[index].name.hasPrefix(" ") ? "" : graph.nodes[index].name
     }
     switch step {
-    case .scanAll(let index): addLine("AllNodesScan", "(\(node(index)))", rows)
+    case .scanAll(let index):
+      addLine("AllNodesScan", "(\(node(index)))", rows)
+      plan[plan.count - 1].scanSlot = graph.nodes[index].slot
     case .scanLabel(let index, let label):
       addLine("NodeByLabelScan", "(\(node(index)):\(ValueText.name(label)))", rows)
+      plan[plan.count - 1].scanSlot = graph.nodes[index].slot
     case .seek(let index, let seek):
       addLine("NodeIndexSeek", "(\(node(index))) \(seek.words)", rows)
     case .seekNumber(let index, _): addLine("NodeByIdSeek", "(\(node(index)))", rows)
@@ -132,11 +135,14 @@ extension QueryCompiler {
 
   private func scanAll(_ slot: Int) -> Stage {
     rowStage { (frame, next) throws(EngineError) in
-      var number = 0
+      var (number, readCount) = (0, 0)
+      let nodeCount = frame.store.nodeCount
+      defer { frame.context.noteScan(into: slot, readCount: readCount, of: nodeCount) }
       while number < frame.store.labelSetOfNode.count {
         let id = NodeID(number: UInt32(number))
         number += 1
         guard frame.store.isThere(id) else { continue }
+        readCount += 1
         try frame.context.step()
         frame.slots[slot] = .node(id)
         guard try next(frame) else { return false }
@@ -151,7 +157,10 @@ extension QueryCompiler {
       guard label < store.scans.count else { return true }
       let scan = store.scans[Int(label)]
       let mayBeStale = scan.staleCount > 0
+      var readCount = 0
+      defer { frame.context.noteScan(into: slot, readCount: readCount, of: scan.count) }
       for node in scan.nodes where !mayBeStale || store.hasLabel(label, node) {
+        readCount += 1
         try frame.context.step()
         frame.slots[slot] = .node(NodeID(number: node))
         guard try next(frame) else { return false }

@@ -89,8 +89,6 @@ struct GraphShape {
 
   private(set) var links: [Link] = []
   private(set) var propertyRows: [[GraphValue]] = []
-  /// Nodes by their set of labels.
-  private(set) var counts: [(labels: [String], count: Int)] = []
 
   init(_ store: GraphStore) {
     var kinds: [UInt32: PropertyTally] = [:]
@@ -102,7 +100,6 @@ struct GraphShape {
     let sets = kinds.map { (labels: store.labelNames(of: $0.key), tally: $0.value) }
       .sorted { $0.labels.lexicographicallyPrecedes($1.labels) }
     for (labels, tally) in sets {
-      counts.append((labels, tally.count))
       let kind: [GraphValue] = [
         .text(labels.map { ":`\($0)`" }.joined()), .list(labels.map { .text($0) }),
       ]

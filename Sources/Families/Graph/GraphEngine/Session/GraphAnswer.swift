@@ -69,6 +69,7 @@ final class AnswerRows {
 
   func take(_ frame: Frame) throws(EngineError) -> Bool {
     guard hasColumns else { return true }
+    if sizeBytes == 0, let node = frame.firstNode { frame.context.noteUse(of: node.number) }
     try admit(frame)
     if packer != nil { return try pack(frame) }
     for (index, slot) in slots.enumerated() {

@@ -17,6 +17,8 @@ final class GraphDatabase {
   /// How the planner goes; set by tests.
   var choices = PlannerChoices()
   let plans = PlanCache()
+  /// The node that a query changed or started from last. Views show it by default.
+  var lastNode: NodeID?
 
   struct Wait {
     let session: GraphSession

@@ -11,6 +11,7 @@ final class GraphSession: Session {
   private var files = StatementFiles()
   /// What the steps of the last profiled query did.
   private var work: [StepWork] = []
+  private var scans: [ScanProgress] = []
   /// How a driver wants its answer; nil for people.
   var packedForm: PackStreamWriter.Form?
   /// A driver has said that it only reads.
@@ -136,7 +137,7 @@ final class GraphSession: Session {
       database.environment.budget, choices: database.choices, isProfiling: mode == .profile)
     let compiled = try compiler.query(query)
     let snapshot = PlanSnapshot(
-      lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 60))
+      lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 300))
     if mode == .explain { return outcome(of: snapshot) }
     let plan = PlanCache.Plan(
       compiled, compiler, snapshot, remarks: QueryNotification.all(in: query))
@@ -163,7 +164,8 @@ final class GraphSession: Session {
       try perform(plan, parameters)
     }
     lastPlan = plan.snapshot
-    let profile = mode == .profile ? plan.snapshot.with(work) : nil
+    lastPlan?.scans = scans
+    let profile = mode == .profile ? lastPlan?.with(work) : nil
     if packedForm != nil {
       return answer.packed(
         plan.query, remarks.map { $0.notification(in: text) }, plan: profile)
@@ -196,7 +198,8 @@ final class GraphSession: Session {
     database.store.outgrown.isWalked = true
     defer { database.store.outgrown.isWalked = false }
     let context = makeContext(parameters, transaction)
-    defer { work = context.work }
+    defer { (work, scans) = (context.work, context.scans) }
+    database.store.firstChangedNode = nil
     do throws(EngineError) {
       let answer = try GraphAnswer(of: plan, context, packing: packedForm)
       if transaction.hasChanges {
@@ -207,6 +210,9 @@ final class GraphSession: Session {
         } else {
           database.hold(for: self)
         }
+      }
+      if let node = database.store.firstChangedNode ?? context.firstUsedNode {
+        database.lastNode = NodeID(number: node)
       }
       return answer
     } catch {

@@ -36,6 +36,10 @@ final class GraphStore {
   private(set) var incoming = RawColumn<AdjacencyList>()
   private(set) var nodeProperties = RawColumn<PropertyList>()
   private(set) var nodeCount = 0
+  private(set) var countOfLabelSet = [0]
+  /// The first node that was written, or that gained or lost an outgoing relationship, since this
+  /// was last cleared.
+  var firstChangedNode: UInt32?
 
   // Relationships.
   struct Relationship {
@@ -50,6 +54,8 @@ final class GraphStore {
   private(set) var relationshipProperties = RawColumn<PropertyList>()
   private(set) var relationshipCount = 0
   private(set) var countOfType: [Int] = []
+  /// The self-loops of the nodes that have any.
+  private(set) var loopCounts: [UInt32: Int] = [:]
 
   private(set) var scans: [LabelScan] = []
   var indexes: [PropertyIndex] = []
@@ -91,6 +97,7 @@ final class GraphStore {
     if let number = labelSetNumbers[numbers] { return number }
     let number = UInt32(labelSets.count)
     labelSets.append(numbers)
+    countOfLabelSet.append(0)
     labelSetNumbers[numbers] = number
     return number
   }
@@ -164,6 +171,7 @@ final class GraphStore {
       incoming.append(AdjacencyList())
       nodeProperties.append(PropertyList())
     }
+    if firstChangedNode == nil { firstChangedNode = node.number }
     let old = labelSetOfNode[index]
     if old != Self.deletedMark { removeFromIndexes(node.number, labelSets[Int(old)]) }
     if old == Self.deletedMark { nodeCount += 1 }
@@ -191,6 +199,8 @@ final class GraphStore {
 
   private func moveBetweenScans(_ node: UInt32, from old: UInt32, to new: UInt32) {
     guard old != new else { return }
+    if old != Self.deletedMark { countOfLabelSet[Int(old)] -= 1 }
+    if new != Self.deletedMark { countOfLabelSet[Int(new)] += 1 }
     let before = old == Self.deletedMark ? [] : labelSets[Int(old)]
     let after = new == Self.deletedMark ? [] : labelSets[Int(new)]
     for label in before where !after.contains(label) {
@@ -205,6 +215,7 @@ final class GraphStore {
   ) {
     version &+= 1
     let index = Int(id.number)
+    if firstChangedNode == nil { firstChangedNode = start.number }
     let isNewest = relationships.count <= index
     while relationships.count <= index {
       relationships.append(Relationship(type: 0, start: 0, end: 0, isDeleted: true))
@@ -222,6 +233,7 @@ final class GraphStore {
       relationshipCount += 1
       while countOfType.count <= type { countOfType.append(0) }
       countOfType[Int(type)] += 1
+      if start.number == end.number { loopCounts[start.number, default: 0] += 1 }
     } else {
       removeFromIndexes(id)
     }
@@ -242,6 +254,10 @@ final class GraphStore {
     incoming.base[Int(relationship.end)].remove(relationship: id.number)
     relationshipCount -= 1
     countOfType[Int(relationship.type)] -= 1
+    if relationship.start == relationship.end, let count = loopCounts[relationship.start] {
+      loopCounts[relationship.start] = count > 1 ? count - 1 : nil
+    }
+    if firstChangedNode == nil { firstChangedNode = relationship.start }
   }
 
   /// Gives numbers back that a transaction took and did not keep.

@@ -5,12 +5,7 @@ final class SearchSession: Session {
   let name: String
   let engine: SearchEngine
   /// The last search, for `\why`.
-  private(set) var lastSearch: LastSearch?
-
-  struct LastSearch {
-    var index: String?
-    var query: JSON
-  }
+  private(set) var lastSearch: SearchRecord?
 
   init(name: String, _ engine: SearchEngine) {
     self.name = name
@@ -75,6 +70,6 @@ final class SearchSession: Session {
 
   func why() -> (any Snapshot)? {
     guard let lastSearch else { return nil }
-    return try? ScoreSnapshot(lastSearch, nil, engine)
+    return try? engine.explain(lastSearch, id: nil)
   }
 }

@@ -34,8 +34,10 @@ final class SearchIndex {
   private(set) var readers: [SegmentReader] = []
   /// Takes up what comes; the next refresh makes a segment of it.
   private var builder = SegmentBuilder()
-  /// Some of what the builder holds has been replaced or deleted since.
-  private var hasStaleDocuments = false
+  /// How many of the builder's documents have been replaced or deleted since.
+  private var staleCount = 0
+  /// The document that was written last, for views; nil once it is deleted.
+  private(set) var lastDocument: StoredDocument?
   /// Searches find them until the next refresh; a merge may move them.
   private var pendingDeletions: [StoredDocument] = []
   private var nextSegmentNumber = 0
@@ -166,6 +168,7 @@ final class SearchIndex {
     builder.add(document, analyzed)
     unsavedCount += 1
     retire(documents.put(document))
+    lastDocument = document
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
     noteChange(now)
@@ -224,10 +227,11 @@ final class SearchIndex {
 
   private func retire(_ document: StoredDocument?) {
     guard let document else { return }
+    if document === lastDocument { lastDocument = nil }
     if document.place != nil {
       pendingDeletions.append(document)
     } else if builder.count > 0 {
-      hasStaleDocuments = true
+      staleCount += 1
     }
   }
 
@@ -236,8 +240,8 @@ final class SearchIndex {
     builder.stored.compactMap { $0 }.filter { documents[$0.id] === $0 }
   }
 
-  /// How many documents wait for a refresh, with those that have been replaced since.
-  var waitingCount: Int { builder.rootCount }
+  /// How many current documents wait for a refresh.
+  var unsearchableCount: Int { max(0, builder.rootCount - staleCount) }
 
   // What searches see.
 
@@ -268,8 +272,8 @@ final class SearchIndex {
     var segment = builder.build(number: nextSegmentNumber)
     builder = SegmentBuilder()
     hasOlderWaiting = false
-    if hasStaleDocuments {
-      hasStaleDocuments = false
+    if staleCount > 0 {
+      staleCount = 0
       var reader = SegmentReader(segment)
       for (number, document) in segment.stored.enumerated() {
         if let document, documents[document.id] !== document { reader.delete(UInt32(number)) }

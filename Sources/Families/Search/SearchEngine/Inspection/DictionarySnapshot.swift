@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// The terms of a field as their letters share them, which is how a search for a word with mistakes
-/// walks through them.
+/// The terms of a field as a prefix tree, which is how a fuzzy query traverses them.
 struct DictionarySnapshot: Snapshot {
   static let depthMax = 4
   static let childCountMax = 8
@@ -80,7 +79,7 @@ struct DictionarySnapshot: Snapshot {
 
   var claim: Claim? {
     Claim(
-      "a search with a mistake leaps over all terms behind letters that can't be right",
+      "a fuzzy query skips every subtree whose prefix is already too many edits away",
       .rule(source: "Schulz, Mihov: Fast String Correction with Levenshtein-Automata"))
   }
 

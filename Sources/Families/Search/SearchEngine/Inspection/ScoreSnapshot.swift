@@ -1,27 +1,33 @@
 import DataFormats
 import EngineAPI
 
-/// A score taken apart.
+/// How a document's score is computed. It runs the query again, on the current segments.
 struct ScoreSnapshot: Snapshot {
   var id: String
   var index: String
   var explanation: Explanation
+  var scoring: SearchRecord.Scoring
+  var isSorted: Bool
 
-  /// - Parameter id: of a document; nil for the first that was found.
-  init(_ last: SearchSession.LastSearch, _ id: String?, _ engine: SearchEngine) throws(SearchFault)
-  {
+  /// - Parameter id: of a document; nil for the best one, or for the first hit of a sorted search.
+  init(_ last: SearchRecord, _ id: String?, _ engine: SearchEngine) throws(SearchFault) {
+    (scoring, isSorted) = (last.scoring, last.isSorted)
     let call = Call(
       engine, RESTRequest(method: "GET", address: "/", body: []), [:])
-    let indices = try call.searched(last.index)
+    let indices = try call.searched(last.target)
     let runner = try SearchRunner(
       try SearchRequest(["query": last.query], RequestParameters()), indices, call.context)
-    let (hits, _) = try runner.run(countMax: id == nil ? 1 : .max)
+    let wanted = id ?? (isSorted ? last.hits.first?.document.id : nil)
+    let (hits, _) = try runner.run(countMax: wanted == nil ? 1 : .max)
     func name(_ hit: Hit) -> String {
       runner.targets[hit.target].readers[hit.reader].segment.stored[Int(hit.document)]?.id ?? ""
     }
-    guard let hit = hits.first(where: { id == nil || name($0) == id }) else {
+    guard let hit = hits.first(where: { name($0) == wanted }) ?? (id == nil ? hits.first : nil)
+    else {
       throw .illegalArgument(
-        id == nil ? "the last search found nothing" : "the last search did not find '\(id ?? "")'")
+        id == nil
+          ? "the last query matches no document"
+          : "the last query does not match document '\(id ?? "")'")
     }
     let target = runner.targets[hit.target]
     let reader = target.readers[hit.reader]
@@ -32,16 +38,33 @@ struct ScoreSnapshot: Snapshot {
       PlanRunner(reader: reader, budget: engine.environment.budget))
   }
 
+  /// Whether a term or phrase contributes to this document's score.
+  private static func hasTermScore(_ part: Explanation) -> Bool {
+    part.description.hasPrefix("weight") || part.details.contains(where: hasTermScore)
+  }
+
   var claim: Claim? {
-    Claim(
-      "a rare word counts more than a common one, and in a short text more than in a long one",
+    if isSorted {
+      return Claim("the request set the order of the hits; this score did not", .observation)
+    }
+    if scoring == .custom {
+      return Claim("this query computes its own scores, which are not plain BM25", .observation)
+    }
+    guard Self.hasTermScore(explanation) else {
+      return Claim(
+        "this is a constant score: no term contributes, so BM25 is not used", .observation)
+    }
+    return Claim(
+      "BM25 scores a rare term higher than a common one, and a short text higher than a long one",
       .rule(source: "Robertson, Zaragoza: The Probabilistic Relevance Framework, BM25"))
   }
 
   func figure() -> Figure {
     func tree(_ part: Explanation) -> FigureTree {
       FigureTree(
-        JavaNumber.text(part.value) + "  " + part.description, children: part.details.map(tree))
+        JavaNumber.text(part.value) + "  " + part.description,
+        role: part.description.hasPrefix("weight") ? .accent : .plain,
+        children: part.details.map(tree))
     }
     return .panel(
       Figure.Panel(

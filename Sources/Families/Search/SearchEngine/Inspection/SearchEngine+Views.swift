@@ -4,13 +4,16 @@ import Storage
 extension SearchEngine {
   var topics: [Topic] {
     [
-      Topic("search.index", "terms of a field, and where they are", syntax: "INDEX FIELD"),
-      Topic("search.fst", "terms as their letters share them", syntax: "INDEX FIELD [BEGINNING]"),
-      Topic("search.analyze", "how a text becomes terms", syntax: "ANALYZER TEXT…"),
-      Topic("search.segments", "what an index is made of", syntax: "[INDEX]"),
-      Topic("search.refresh", "changes that no search sees yet"),
-      Topic("search.score", "why the last search gave a document its score", syntax: "[ID]"),
-      Topic("search.translog", "the log, and what a power cut would lose"),
+      Topic(
+        "search.index", "the inverted index of a field, and the scores of the last search",
+        syntax: "[INDEX [FIELD [PREFIX]]]", pane: 1),
+      Topic(
+        "search.fst", "the terms of a field as a prefix tree", syntax: "[INDEX [FIELD [PREFIX]]]"),
+      Topic("search.analyze", "how an analyzer turns text into terms", syntax: "ANALYZER TEXT…"),
+      Topic("search.segments", "the segments of an index", syntax: "[INDEX]", pane: 2),
+      Topic("search.refresh", "changes that are not yet visible to searches"),
+      Topic("search.score", "how the last search scored a document", syntax: "[ID]"),
+      Topic("search.translog", "the transaction log, and what a power failure would lose"),
     ]
   }
 
@@ -18,50 +21,104 @@ extension SearchEngine {
     EngineError("usage", .usage, message, hint: hint)
   }
 
-  private func index(_ name: String?) throws(EngineError) -> SearchIndex {
-    let known = catalog.indices.keys.sorted()
-    guard let name = name ?? (known.count == 1 ? known.first : nil) else {
-      throw usage(
-        "which index?",
-        hint: known.isEmpty ? "PUT /products makes one" : known.joined(separator: ", "))
-    }
+  /// Remembers a search, and makes its index and field the default of views.
+  func record(_ search: SearchRecord) {
+    lastSearch = search
+    if !search.indexUUID.isEmpty { lastIndexUUID = search.indexUUID }
+    let lookup = search.lookups.first { $0.documentFrequency > 0 } ?? search.lookups.first
+    if let lookup { lastFieldName = lookup.field }
+  }
+
+  /// Explains the score of a document, or why a search had no hits.
+  func explain(_ search: SearchRecord, id: String?) throws(SearchFault) -> any Snapshot {
+    guard id == nil, search.matchCount == 0 else { return try ScoreSnapshot(search, id, self) }
+    return NoHitsSnapshot(search, index(uuid: search.indexUUID), now: now)
+  }
+
+  private func index(uuid: String?) -> SearchIndex? {
+    catalog.indices.values.filter { $0.uuid == uuid }.min { $0.name < $1.name }
+  }
+
+  /// The index that was used last, or else the first by name; nil if there is none.
+  private var defaultIndex: SearchIndex? {
+    index(uuid: lastIndexUUID) ?? catalog.indices.values.min { $0.name < $1.name }
+  }
+
+  private func index(named name: String?) throws(EngineError) -> SearchIndex? {
+    guard let name else { return defaultIndex }
     guard let index = catalog.indices[name] else {
       throw EngineError(
         "reference", .reference, "there is no index '\(name)'",
-        hint: NearestName.hint(name, among: known))
+        hint: NearestName.hint(name, among: catalog.indices.keys.sorted()))
     }
     return index
   }
 
+  /// Without a name: the field that was searched last, or else the text field with the most
+  /// words, or else the first keyword field.
+  private func field(named name: String?, of index: SearchIndex) throws(EngineError) -> Field? {
+    guard let name else {
+      let last = lastFieldName.flatMap(index.mapping.field)
+      if let last, last.type.isText || last.type.isKeyword { return last }
+      let fields = index.mapping.fields.values.filter { $0.isIndexed && !$0.name.hasPrefix("_") }
+      var lengths: [String: Int] = [:]
+      for reader in index.readers {
+        for (name, length) in reader.lengths { lengths[name, default: 0] += length.total }
+      }
+      func rank(_ field: Field) -> (Int, String) { (-(lengths[field.name] ?? 0), field.name) }
+      return fields.filter(\.type.isText).min { rank($0) < rank($1) }
+        ?? fields.filter(\.type.isKeyword).min { $0.name < $1.name }
+    }
+    guard let field = index.mapping.field(name) else {
+      throw usage(
+        "index '\(index.name)' has no field '\(name)'",
+        hint: "Its fields include: "
+          + index.mapping.fields.keys.sorted().prefix(8).joined(separator: ", "))
+    }
+    return field
+  }
+
+  /// Never refreshes an index: a view shows pending changes as pending.
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    catalog.refreshDue(now: now, isAsked: true, environment.budget)
     switch topic {
     case "search.index", "search.fst":
-      let index = try index(arguments.first)
-      guard arguments.count > 1, let field = index.mapping.field(arguments[1]) else {
-        throw usage(
-          "which field?", hint: index.mapping.fields.keys.sorted().prefix(8).joined(separator: ", ")
-        )
+      let index = try index(named: arguments.first)
+      guard let index, let field = try field(named: arguments.dropFirst().first, of: index) else {
+        return EmptyIndexSnapshot(view: topic == "search.fst" ? "fst" : "index", index: index?.name)
       }
-      guard topic == "search.fst" else { return TermsSnapshot(index, field) }
-      let beginning = arguments.count > 2 ? arguments[2] : ""
-      return DictionarySnapshot(index, field, beginning: beginning)
+      let prefix = arguments.count > 2 ? arguments[2] : ""
+      guard topic == "search.index" else {
+        return DictionarySnapshot(index, field, beginning: prefix)
+      }
+      guard prefix.isEmpty || field.type.isText || field.type.isKeyword else {
+        throw usage("a prefix needs a text or keyword field")
+      }
+      let search = lastSearch?.indexUUID == index.uuid ? lastSearch : nil
+      return TermsSnapshot(index, field, prefix: prefix, search: search, now: now)
     case "search.analyze":
       guard arguments.count > 1 else {
-        throw usage("which text?", hint: "\\view search.analyze english The quick foxes")
+        throw usage(
+          "an analyzer and a text are required",
+          hint: "\\view search.analyze english The quick foxes")
       }
       do throws(SearchFault) {
-        let analyzer = try AnalysisRegistry().analyzer(arguments[0])
+        let registry =
+          if let index = defaultIndex { index.analysis.registry } else { try AnalysisRegistry() }
         return try AnalysisSnapshot(
-          analyzer, arguments.dropFirst().joined(separator: " "), AnalysisMeter(environment.budget))
+          try registry.analyzer(arguments[0]), arguments.dropFirst().joined(separator: " "),
+          AnalysisMeter(environment.budget))
       } catch { throw usage(error.reason) }
-    case "search.segments": return SegmentsSnapshot(try index(arguments.first))
+    case "search.segments":
+      guard let index = try index(named: arguments.first) else {
+        return EmptyIndexSnapshot(view: "segments")
+      }
+      return SegmentsSnapshot(index, now: now)
     case "search.refresh": return RefreshSnapshot(catalog, now: now)
     case "search.score":
-      guard let last = lastSearch else {
-        throw usage("nothing was searched yet", hint: "GET /_search {\"query\": {\"match\": …}}")
+      guard let lastSearch else {
+        throw usage("no search has run yet", hint: "GET /_search {\"query\": {\"match\": …}}")
       }
-      do throws(SearchFault) { return try ScoreSnapshot(last, arguments.first, self) } catch {
+      do throws(SearchFault) { return try explain(lastSearch, id: arguments.first) } catch {
         throw usage(error.reason)
       }
     case "search.translog", "search.wal":

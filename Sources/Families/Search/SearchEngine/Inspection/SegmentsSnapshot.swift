@@ -17,12 +17,17 @@ struct SegmentsSnapshot: Snapshot {
   var segmentCount: Int
   var mergeCount: Int
   var waitingCount: Int
+  /// In all segments.
+  var deletedCount: Int
+  var pending: RefreshSnapshot.Row
 
-  init(_ index: SearchIndex) {
+  init(_ index: SearchIndex, now: Int64) {
     self.index = index.name
     segmentCount = index.readers.count
     mergeCount = index.mergeCount
-    waitingCount = index.waitingCount
+    pending = RefreshSnapshot.Row(index, now: now)
+    waitingCount = pending.waitingCount
+    deletedCount = index.readers.reduce(0) { $0 + $1.segment.count - $1.live.count }
     rows = index.readers.suffix(Self.countMax).map { reader in
       Row(
         name: "_\(reader.segment.number)", documentCount: reader.live.count,
@@ -32,86 +37,65 @@ struct SegmentsSnapshot: Snapshot {
     }
   }
 
+  /// The keys that change the segments of an index.
+  static func keys(for index: String) -> [Figure.Key] {
+    [
+      .init("r", "refresh", "POST /\(index)/_refresh"),
+      .init("m", "merge", "POST /\(index)/_forcemerge?max_num_segments=1"),
+    ]
+  }
+
   var claim: Claim? {
-    Claim(
-      segmentCount > 1
-        ? "a search asks each of \(segmentCount) segments; ten of a size become one"
-        : "a refresh adds a segment, and changes none that is there",
-      .rule(source: "Lucene, LogMergePolicy"))
+    if let claim = pending.claim { return claim }
+    let words =
+      if deletedCount > 0 {
+        "segments are immutable, so a merge must reclaim the space of "
+          + counted(deletedCount, "deleted document")
+      } else if segmentCount > 1 {
+        "a search visits all \(segmentCount) segments; \(SearchIndex.mergedCount) of a similar "
+          + "size are merged into one"
+      } else {
+        "a refresh writes new documents to a new segment; segments are immutable"
+      }
+    return Claim(words, .rule(source: "Lucene, LogMergePolicy"))
   }
 
   func figure() -> Figure {
-    let lines = rows.map { row in
-      FigureTable.Row([
-        row.name, "\(row.documentCount)", "\(row.deletedCount)", "\(row.termCount)",
-        ByteText.text(row.sizeBytes),
+    let largest = Double(max(1, waitingCount, rows.map(\.documentCount).max() ?? 0))
+    var lines = rows.map { row in
+      FigureTable.Row(styled: [
+        FigureText(row.name), "\(row.documentCount)",
+        "\(row.deletedCount, row.deletedCount > 0 ? .bad : .dim)",
+        .bar(Double(row.documentCount) / largest, columns: 14, .good), "\(row.termCount)",
+        FigureText(ByteText.text(row.sizeBytes)),
       ])
     }
+    if pending.isPending {
+      lines.append(.divider("searchable up to here"))
+      lines.append(
+        FigureTable.Row(
+          styled: [
+            "buffer", "\(waitingCount)", "\(pending.deletionCount)",
+            .bar(Double(waitingCount) / largest, columns: 14, .warning), "", "",
+          ], role: .warning,
+          explanation: "These changes are in the translog. A refresh makes them searchable."))
+    }
+    let headings: [FigureTable.Heading] = [
+      .init("segment", meaning: "an immutable inverted index, written by a refresh or a merge"),
+      .init("docs", alignsRight: true, meaning: "live documents, including nested objects"),
+      .init("deleted", alignsRight: true, meaning: "marked as deleted, and kept until a merge"),
+      .init("", isOptional: true),
+      .init("terms", alignsRight: true, isOptional: true, meaning: "the terms of all fields"),
+      .init("size", alignsRight: true, isOptional: true, meaning: "estimated memory use"),
+    ]
     return .panel(
       Figure.Panel(
         title: "segments", subject: "search:\(index)",
-        facts: [
-          counted(segmentCount, "segment"), counted(mergeCount, "merge"), "\(waitingCount) waiting",
-        ],
+        facts: [counted(segmentCount, "segment"), counted(mergeCount, "merge")],
         body: .table(
           FigureTable(
-            [
-              .init("segment"), .init("docs", alignsRight: true),
-              .init("deleted", alignsRight: true), .init("terms", alignsRight: true),
-              .init("size", alignsRight: true),
-            ], rows: lines, omittedCount: segmentCount - rows.count,
+            headings, rows: lines, omittedCount: segmentCount - rows.count,
             omittedWhat: "older segments")),
-        claim: claim))
-  }
-}
-
-/// Changes that are kept but not found yet.
-struct RefreshSnapshot: Snapshot {
-  struct Row: Equatable {
-    var index: String
-    var waitingCount: Int
-    var deletionCount: Int
-    /// When they are found by themselves; nil if never.
-    var dueMilliseconds: Int64?
-  }
-
-  var rows: [Row]
-
-  init(_ catalog: Catalog, now: Int64) {
-    rows = catalog.indices.values.sorted { $0.name < $1.name }.map { index in
-      Row(
-        index: index.name, waitingCount: index.waitingCount,
-        deletionCount: index.pendingDeletionCount,
-        dueMilliseconds: index.refreshDueMilliseconds.map { max(0, $0 - now) })
-    }
-  }
-
-  var claim: Claim? {
-    guard let first = rows.first(where: { $0.waitingCount > 0 }) else {
-      return Claim("every search sees every document", .observation)
-    }
-    return Claim(
-      "\(counted(first.waitingCount, "document")) of \(first.index) can be read by "
-        + "\(agreeing(first.waitingCount, "its id", "their ids")), and no search "
-        + "finds \(agreeing(first.waitingCount, "it", "them")) yet",
-      .rule(source: "Elasticsearch reference, Near real-time search"))
-  }
-
-  func figure() -> Figure {
-    let lines = rows.map { row in
-      FigureTable.Row([
-        row.index, "\(row.waitingCount)", "\(row.deletionCount)",
-        row.dueMilliseconds.map { "in \($0) ms" } ?? (row.waitingCount > 0 ? "when asked" : ""),
-      ])
-    }
-    return .panel(
-      Figure.Panel(
-        title: "refresh", subject: "search", facts: [],
-        body: .table(
-          FigureTable(
-            [
-              .init("index"), .init("new", alignsRight: true),
-              .init("replaced", alignsRight: true), .init("found"),
-            ], rows: lines)), claim: claim))
+        claim: claim, keys: Self.keys(for: index)))
   }
 }

@@ -1,114 +1,137 @@
 import EngineAPI
 
-/// The terms of a field, with the documents and places that they are in.
+/// The inverted index of a field: terms with their postings, and how the last search used them.
+///
+/// The terms of the last search and of the last document come before others when not all fit. The
+/// work does not grow with the index (``TermReader``).
 struct TermsSnapshot: Snapshot {
   static let termCountMax = 12
-  static let postingCountMax = 4
+  /// Leaves room for the hits of a search.
+  private static let termCountMaxWithQuery = 8
+  private static let segmentCountMax = 5
+
+  struct Posting: Equatable {
+    var id: String
+    var frequency: Int
+    /// The first few, from 0.
+    var positions: [Int]
+  }
 
   struct Term: Equatable {
     var text: String
-    var documentCount: Int
+    var documentCount = 0
     /// `3: 0, 4` is document 3, where it is the first and the fifth word.
-    var places: String
+    var places = ""
+    var postings: [Posting] = []
+    /// The list was too long to leave deleted documents out of `documentCount`.
+    var countsDeleted = false
+    var isQueried = false
+  }
+
+  /// The start of the field in the last document written, and its terms.
+  struct Sample: Equatable {
+    var text: String
+    var terms: [String]
   }
 
   var index: String
   var field: String
+  /// A lower bound unless `isTermCountExact`.
   var termCount: Int
+  var isTermCountExact: Bool
   var segmentCount: Int
+  var documentCount: Int
+  var analyzer: String?
+  var prefix: String
   var terms: [Term] = []
+  /// The newest segments, each with its documents.
+  var segments: [String]
+  var sample: Sample?
+  var query: QuerySummary?
+  var pending: RefreshSnapshot.Row
+  /// A term query on a reopened copy of the index finds exactly these postings.
+  var isProvable: Bool
 
-  init(_ index: SearchIndex, _ field: Field) {
-    self.index = index.name
-    self.field = field.name
-    var all: [[UInt8]: [String]] = [:]
-    var counts: [[UInt8]: Int] = [:]
-    for reader in index.readers {
-      guard let terms = reader.segment.fields[field.name]?.terms else { continue }
-      for number in 0..<terms.count {
-        let bytes = Array(terms[number])
-        for posting in terms.postings(of: number) where reader.live[terms.documents[posting]] {
-          counts[bytes, default: 0] += 1
-          guard all[bytes, default: []].count < Self.postingCountMax else { continue }
-          let root = reader.segment.roots[Int(terms.documents[posting])]
-          let id = reader.segment.stored[Int(root)]?.id ?? "?"
-          let places =
-            terms.hasPositions
-            ? ": " + terms.positions(of: posting).prefix(4).map { "\($0)" }.joined(separator: ", ")
-            : ""
-          all[bytes, default: []].append(id + places)
-        }
+  /// - Parameter search: the last one, if it ran on this index.
+  init(_ index: SearchIndex, _ field: Field, prefix: String, search: SearchRecord?, now: Int64) {
+    var reader = TermReader(index, field)
+    (self.index, self.field, self.prefix) = (index.name, field.name, prefix)
+    (termCount, isTermCountExact) = reader.termCount
+    (segmentCount, documentCount) = (index.readers.count, index.visibleCount)
+    segments = index.readers.suffix(Self.segmentCountMax).map(Self.text)
+    pending = RefreshSnapshot.Row(index, now: now)
+    isProvable =
+      field.type.isText && field.isIndexed && field.nestedPath == nil && !index.hasChanges
+      && !index.hasOlderDocuments && !index.isClosed
+    var written: [[UInt8]] = []
+    if field.type.isText, let analyzer = try? index.analysis.indexAnalyzer(for: field) {
+      self.analyzer = analyzer.name
+      if let (text, isCut) = Self.lastValue(of: field, in: index),
+        let tokens = try? analyzer.tokens(in: text, AnalysisMeter(nil, sizeBytesMax: 1 << 18))
+      {
+        written = tokens.prefix(Self.termCountMax).map(\.bytes)
+        let more = isCut || tokens.count > written.count ? ["…"] : []
+        sample = Sample(
+          text: text + (isCut ? " …" : ""), terms: written.map(field.text(ofTerm:)) + more)
       }
     }
-    termCount = counts.count
-    segmentCount = index.readers.count
-    let shown = counts.sorted {
-      $0.value == $1.value
-        ? $0.key.lexicographicallyPrecedes($1.key) : $0.value > $1.value
-    }.prefix(Self.termCountMax)
-    terms = shown.map { bytes, count in
-      let text = DocumentValues.json(ofTerm: bytes, field).text ?? ""
-      return Term(
-        text: text, documentCount: count, places: (all[bytes] ?? []).joined(separator: "   "))
+    let queried = search?.lookups.filter { $0.field == field.name }.map(\.bytes) ?? []
+    if let search, !queried.isEmpty || search.lookups.isEmpty {
+      query = QuerySummary(search, index)
     }
+    let countMax = query == nil ? Self.termCountMax : Self.termCountMaxWithQuery
+    let start = Array(prefix.utf8)
+    var shown: [(bytes: [UInt8], term: Term)] = []
+    for bytes in queried + written + reader.firstTerms(withPrefix: start, countMax: 2 * countMax)
+    where shown.count < countMax && bytes.starts(with: start) {
+      guard !shown.contains(where: { $0.bytes == bytes }), var term = reader.term(bytes) else {
+        continue
+      }
+      term.isQueried = queried.contains(bytes)
+      shown.append((bytes, term))
+    }
+    terms = shown.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }.map(\.term)
+  }
+
+  /// `_0 {1, 2}`, or `_0 (500 docs)`.
+  private static func text(of reader: SegmentReader) -> String {
+    let segment = reader.segment
+    let ids = segment.stored.prefix(5).enumerated().compactMap { number, document in
+      reader.live[UInt32(number)] ? document?.id : nil
+    }.joined(separator: ", ")
+    return segment.count <= 5 && ids.count <= 24
+      ? "_\(segment.number) {\(ids)}" : "_\(segment.number) (\(counted(reader.rootCount, "doc")))"
+  }
+
+  /// The first words of a field in the document that was written last.
+  private static func lastValue(of field: Field, in index: SearchIndex) -> (String, isCut: Bool)? {
+    guard let source = index.lastDocument?.source, source.count <= 16 << 10,
+      let json = try? JSON(parsing: source)
+    else { return nil }
+    let nested = field.name.split(separator: ".").reduce(json as JSON?) { $0?[String($1)] }
+    guard let text = (json[field.name] ?? nested)?.stringValue else { return nil }
+    let words = text.split(maxSplits: 8, whereSeparator: \.isWhitespace)
+    let start = words.prefix(8).joined(separator: " ")
+    return (String(start.prefix(200)), words.count > 8 || start.count > 200)
   }
 
   var claim: Claim? {
-    Claim(
-      "a search for a word reads its line here, and no document",
-      .rule(source: "Manning, Raghavan, Schütze: Introduction to Information Retrieval, 1.2"))
-  }
-
-  func figure() -> Figure {
-    let rows = terms.map { FigureTable.Row([$0.text, "\($0.documentCount)", $0.places]) }
-    return .panel(
-      Figure.Panel(
-        title: "terms", subject: "search:\(index) \(field)",
-        facts: [counted(termCount, "term"), counted(segmentCount, "segment")],
-        body: .table(
-          FigureTable(
-            [.init("term"), .init("docs", alignsRight: true), .init("document: positions")],
-            rows: rows, omittedCount: termCount - terms.count, omittedWhat: "terms")),
-        claim: claim))
-  }
-}
-
-/// What each part of an analyzer makes of a text.
-struct AnalysisSnapshot: Snapshot {
-  struct Stage: Equatable {
-    var name: String
-    var words: [String]
-  }
-
-  var analyzer: String
-  var text: String
-  var stages: [Stage] = []
-
-  init(_ analyzer: Analyzer, _ text: String, _ meter: AnalysisMeter) throws(SearchFault) {
-    self.analyzer = analyzer.name
-    self.text = text
-    var filtered = FilteredText(Array(text.utf8))
-    for filter in analyzer.characterFilters { filtered = filter.apply(filtered, meter) }
-    var tokens = analyzer.tokenizer.tokens(filtered.bytes, meter)
-    stages.append(Stage(name: analyzer.tokenizer.name, words: tokens.map(\.text)))
-    for filter in analyzer.filters {
-      filter.apply(&tokens, meter)
-      stages.append(Stage(name: filter.name, words: tokens.map(\.text)))
-    }
-    try meter.check()
-  }
-
-  var claim: Claim? {
-    Claim(
-      "only what stands in the last line is found, and words of a search go the same way",
-      .rule(source: "Elasticsearch reference, Text analysis"))
-  }
-
-  func figure() -> Figure {
-    let rows = stages.map { FigureTable.Row([$0.name, $0.words.joined(separator: " · ")]) }
-    return .panel(
-      Figure.Panel(
-        title: "analyze", subject: "search:\(analyzer)", facts: [],
-        body: .table(FigureTable([.init("step"), .init("words")], rows: rows)), claim: claim))
+    if let words = query?.conclusion { return Claim(words, .observation) }
+    guard
+      let term = terms.filter({ !$0.countsDeleted }).max(by: { $0.documentCount < $1.documentCount }
+      )
+    else { return pending.claim }
+    let words =
+      "a search for '\(term.text)' finds \(counted(term.documentCount, "document")) from "
+      + "\(agreeing(term.documentCount, "its posting", "its postings")), without scanning any text"
+    guard isProvable, term.text.utf8.count < 255 else { return Claim(words, .observation) }
+    let body: JSON = ["query": ["term": .object([.init(field, .string(term.text))])]]
+    return Claim(
+      words,
+      shownBy: [
+        .run(
+          "GET /\(index)/_count?filter_path=count \(body.serialized())",
+          due: "{\"count\": \(term.documentCount)}")
+      ])
   }
 }

@@ -22,6 +22,8 @@ final class QueryCompiler {
   var clauseCount = 0
   /// What scores need to know of a field is found out once.
   var fieldWeights: [String: (documentCount: Int, norms: LengthWeights)] = [:]
+  /// The first terms that were looked up, for views.
+  var lookups: [SearchRecord.Lookup] = []
 
   init(_ index: SearchIndex, _ readers: [SegmentReader], _ context: SearchContext) {
     self.index = index

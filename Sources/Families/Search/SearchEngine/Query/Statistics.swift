@@ -38,11 +38,18 @@ extension QueryCompiler {
     return weights
   }
 
+  private func noteLookup(of bytes: [UInt8], in field: Field, frequency: Int, of count: Int) {
+    guard lookups.count < SearchRecord.termCountMax else { return }
+    lookups.append(
+      .init(field: field.name, bytes: bytes, documentFrequency: frequency, documentCount: count))
+  }
+
   /// A term as it counts in scores.
   /// - Parameter frequency: of another term that it is taken for.
   func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
     let (documentCount, norms) = weights(of: field)
     let own = frequency ?? self.frequency(of: bytes, in: field.name)
+    noteLookup(of: bytes, in: field, frequency: own, of: documentCount)
     guard own > 0 else { return .nothing }
     let rarity = LengthWeights.rarity(documentCount: max(documentCount, own), frequency: own)
     return .term(
@@ -57,6 +64,7 @@ extension QueryCompiler {
     for place in places {
       for term in place.terms {
         let own = frequency(of: term, in: field.name)
+        noteLookup(of: term, in: field, frequency: own, of: documentCount)
         rarity += LengthWeights.rarity(documentCount: max(documentCount, own), frequency: own)
       }
     }

@@ -152,6 +152,7 @@ struct DocumentWriter {
       id: id, source: bytes, routing: options.routing, version: version,
       sequenceNumber: index.nextSequenceNumber, ignored: parsed.ignored)
     index.put(document, analyzed, now: call.now)
+    call.engine.lastIndexUUID = index.uuid
     call.note(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,

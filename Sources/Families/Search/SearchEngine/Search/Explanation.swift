@@ -39,7 +39,11 @@ struct Explanation: Equatable {
     case .nested(_, _, let mode, _):
       return Explanation(
         value: score, description: "Score based on child documents, \(mode.rawValue) of them")
-    default: return Explanation(value: score, description: "ConstantScore")
+    case .scored: return Explanation(value: score, description: "function score")
+    case .boosting: return Explanation(value: score, description: "boosting query")
+    case .known: return Explanation(value: score, description: "precomputed score")
+    case .nothing, .filter, .constant:
+      return Explanation(value: score, description: "ConstantScore")
     }
   }
 

@@ -18,13 +18,13 @@ struct SearchAction {
       let cursor = try cursor(id)
       (indices, views) = (cursor.indices, cursor.views)
     }
-    call.engine.lastSearch = SearchSession.LastSearch(
-      index: call.arguments["index"], query: request.query)
-    guard request.isScroll else { return try answer(request, indices, views).json }
+    guard request.isScroll else {
+      return try answer(request, indices, views, isRecorded: true).json
+    }
     let length = try keepAlive(call.parameters["scroll"])
     var cursor = Cursor(
       request: request, indices: indices, views: views, expiresMilliseconds: call.now + length)
-    let (json, count) = try answer(request, indices, views)
+    let (json, count) = try answer(request, indices, views, isRecorded: true)
     cursor.offset = count
     let id = call.engine.cursors.add(cursor)
     return .object([.init("_scroll_id", .string(id))] + json.members)
@@ -73,7 +73,7 @@ struct SearchAction {
 
   private func answer(
     _ request: SearchRequest, _ indices: [ResolvedIndex], _ views: [[SegmentReader]],
-    from offset: Int? = nil
+    from offset: Int? = nil, isRecorded: Bool = false
   ) throws(SearchFault) -> (json: JSON, count: Int) {
     let beginning = call.nanoseconds
     let runner = try SearchRunner(request, indices, call.context, views: views)
@@ -88,6 +88,12 @@ struct SearchAction {
     let page = hits.dropFirst(from).prefix(request.size)
     let shown = page.filter { isThere(indices[$0.target]) }
     let isSorted = request.body["sort"] != nil && !(shown.first?.sort.isEmpty ?? false)
+    if isRecorded {
+      call.engine.record(
+        SearchRecord(
+          target: call.arguments["index"], runner, page: shown,
+          isSorted: isSorted || request.fusion != nil))
+    }
     let writer = HitWriter(runner, request.body, request.parameters)
     var written: [JSON] = []
     for (place, hit) in shown.enumerated() {

@@ -61,6 +61,7 @@ final class Segment {
   /// For objects, which field they are in and their number there.
   let nested: [UInt32: (path: String, offset: Int)]
   let fields: [String: FieldIndex]
+  private let sourceSizeBytes: Int
 
   init(
     number: Int, stored: [StoredDocument?], roots: [UInt32],
@@ -71,6 +72,7 @@ final class Segment {
     self.roots = roots
     self.nested = nested
     self.fields = fields
+    sourceSizeBytes = stored.reduce(0) { $0 + ($1?.source.count ?? 0) }
   }
 
   var count: Int { stored.count }
@@ -85,7 +87,7 @@ final class Segment {
   }()
 
   /// What it takes in memory, about.
-  var sizeBytes: Int { stored.reduce(indexSizeBytes) { $0 + ($1?.source.count ?? 0) } }
+  var sizeBytes: Int { indexSizeBytes + sourceSizeBytes }
 
   /// The same without the documents, which segments share.
   var indexSizeBytes: Int {

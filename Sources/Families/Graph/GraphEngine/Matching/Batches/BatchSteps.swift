@@ -74,6 +74,7 @@ final class BatchExpansion: BatchTarget {
   func take(_ input: MatchBatch, _ frame: Frame) throws(EngineError) -> Bool {
     let store = frame.store
     let from = input[way.from]
+    if input.count > 0 { frame.context.noteUse(of: from[0]) }
     for row in 0..<input.count {
       let node = from[row]
       let target = way.target.map { input[$0][row] }

@@ -139,25 +139,9 @@ extension QueryCompiler {
       }
     }
     switch step {
-    case .scanAll(let node):
-      return start(node) { (frame, take) throws(EngineError) in
-        for number in 0..<frame.store.nextNode {
-          let id = NodeID(number: UInt32(number))
-          if frame.store.isThere(id), !(try take(id.number)) { return false }
-        }
-        return true
-      }
+    case .scanAll(let node): return start(node, Self.scanAll(into: graph.nodes[node].slot))
     case .scanLabel(let node, let label):
-      let label = store.labels.mention(label)
-      return start(node) { (frame, take) throws(EngineError) in
-        guard label < frame.store.scans.count else { return true }
-        let scan = frame.store.scans[Int(label)]
-        let mayBeStale = scan.staleCount > 0
-        for node in scan.nodes where !mayBeStale || frame.store.hasLabel(label, node) {
-          guard try take(node) else { return false }
-        }
-        return true
-      }
+      return start(node, Self.scan(store.labels.mention(label), into: graph.nodes[node].slot))
     case .seek(let node, let seek):
       return start(node, needsRow: true) { (frame, take) throws(EngineError) in
         for number in try seek.find(frame).numbers {
@@ -176,6 +160,35 @@ extension QueryCompiler {
       return expansion(
         graph.edges[edge], from: from, isInto: isInto, input, columns, of: graph, after: used)
     case .ends, .shortest, .filter, .path: return { $0 }
+    }
+  }
+
+  private static func scanAll(into slot: Int) -> BatchStart.Find {
+    { (frame, take) throws(EngineError) in
+      var readCount = 0
+      let nodeCount = frame.store.nodeCount
+      defer { frame.context.noteScan(into: slot, readCount: readCount, of: nodeCount) }
+      for number in 0..<frame.store.nextNode
+      where frame.store.isThere(NodeID(number: UInt32(number))) {
+        readCount &+= 1
+        guard try take(UInt32(number)) else { return false }
+      }
+      return true
+    }
+  }
+
+  private static func scan(_ label: UInt32, into slot: Int) -> BatchStart.Find {
+    { (frame, take) throws(EngineError) in
+      guard label < frame.store.scans.count else { return true }
+      let scan = frame.store.scans[Int(label)]
+      let mayBeStale = scan.staleCount > 0
+      var readCount = 0
+      defer { frame.context.noteScan(into: slot, readCount: readCount, of: scan.count) }
+      for node in scan.nodes where !mayBeStale || frame.store.hasLabel(label, node) {
+        readCount &+= 1
+        guard try take(node) else { return false }
+      }
+      return true
     }
   }
 

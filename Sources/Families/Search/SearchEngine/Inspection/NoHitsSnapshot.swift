@@ -1,0 +1,24 @@
+import EngineAPI
+
+/// `\why` after a search that matched nothing: the terms that it looked up.
+struct NoHitsSnapshot: Snapshot {
+  var index: String?
+  var query: QuerySummary
+  var pending: RefreshSnapshot.Row?
+
+  init(_ search: SearchRecord, _ index: SearchIndex?, now: Int64) {
+    self.index = index?.name
+    query = QuerySummary(search, index)
+    pending = index.map { RefreshSnapshot.Row($0, now: now) }
+  }
+
+  var claim: Claim? { query.conclusion.map { Claim($0, .observation) } }
+
+  func figure() -> Figure {
+    let refresh = pending?.summary.map { [FigureNote("refresh", FigureText($0, .warning))] } ?? []
+    return .panel(
+      Figure.Panel(
+        title: "score", subject: index.map { "search:\($0)" } ?? "search",
+        body: .notes(query.notes + refresh), claim: claim))
+  }
+}

@@ -1,0 +1,71 @@
+import EngineAPI
+
+/// What the views remember of a search. It is small, and keeps no segment alive.
+struct SearchRecord {
+  static let hitCountMax = 3
+  static let termCountMax = 16
+
+  /// A term that the query looked up, with the statistics that BM25 used for it.
+  struct Lookup {
+    var field: String
+    var bytes: [UInt8]
+    var documentFrequency: Int
+    /// The documents that have the field.
+    var documentCount: Int
+  }
+
+  /// Where the scores of a query come from.
+  enum Scoring: String {
+    case constant, bm25
+    /// Functions, scripts, boosting, joins or vector similarity take part.
+    case custom
+  }
+
+  /// The indices as the request named them; nil for all.
+  var target: String?
+  var query: JSON
+  var matchCount: Int
+  /// A `sort` or rank fusion determined the order of the hits.
+  var isSorted: Bool
+  /// The remaining properties describe this index: that of the first hit, or else the first one.
+  var indexUUID = ""
+  var hits: [(document: StoredDocument, score: Float)] = []
+  var lookups: [Lookup] = []
+  /// The terms that can contribute to a score.
+  var terms: [ScoredTerm] = []
+  var scoring = Scoring.constant
+
+  init(target: String?, _ runner: SearchRunner, page: some Collection<Hit>, isSorted: Bool) {
+    self.target = target
+    self.isSorted = isSorted
+    query = runner.request.query
+    matchCount = runner.totalCount
+    guard let number = page.first?.target ?? runner.targets.indices.first else { return }
+    let searched = runner.targets[number]
+    indexUUID = searched.index.uuid
+    lookups = searched.compiler.lookups
+    for hit in page.prefix(Self.hitCountMax) where hit.target == number {
+      guard let document = searched.readers[hit.reader].segment.stored[Int(hit.document)] else {
+        continue
+      }
+      hits.append((document, hit.score))
+    }
+    addScoring(of: searched.plan)
+    if runner.request.body["rescore"] != nil || runner.request.fusion != nil { scoring = .custom }
+  }
+
+  private mutating func addScoring(of plan: Plan) {
+    switch plan {
+    case .all, .nothing, .filter, .constant: break
+    case .term(let term):
+      if scoring == .constant { scoring = .bm25 }
+      if terms.count < Self.termCountMax { terms.append(term) }
+    case .phrase: if scoring == .constant { scoring = .bm25 }
+    case .bool(let plan):
+      for part in plan.must { addScoring(of: part) }
+      for part in plan.should { addScoring(of: part) }
+    case .best(let plans, _): for part in plans { addScoring(of: part) }
+    case .boosting, .scored, .nested, .known: scoring = .custom
+    }
+  }
+}

@@ -1,0 +1,91 @@
+import EngineAPI
+
+/// Reads a field's terms and postings across segments, with a bounded amount of work.
+struct TermReader {
+  private static let postingCountMax = 4
+  /// Up to this many dictionary entries, distinct terms are counted exactly.
+  private static let countedTermsMax = 1000
+
+  private let field: Field
+  private let parts: [(reader: SegmentReader, terms: TermIndex)]
+  /// How many more postings may be checked for deleted documents.
+  private var remainingChecks = 50_000
+
+  init(_ index: SearchIndex, _ field: Field) {
+    self.field = field
+    parts = index.readers.compactMap { reader in
+      reader.segment.fields[field.name].map { (reader, $0.terms) }
+    }
+  }
+
+  /// The number of distinct terms, or a lower bound for a large dictionary.
+  var termCount: (count: Int, isExact: Bool) {
+    guard parts.reduce(0, { $0 + $1.terms.count }) <= Self.countedTermsMax,
+      parts.reduce(0, { $0 + ($1.reader.isWhole ? 0 : $1.terms.documents.count) }) <= 50_000
+    else {
+      return (parts.map(\.terms.count).max() ?? 0, parts.count == 1 && parts[0].reader.isWhole)
+    }
+    var distinct: Set<ArraySlice<UInt8>> = []
+    for (reader, terms) in parts {
+      for number in 0..<terms.count
+      where terms.postings(of: number).contains(where: { reader.live[terms.documents[$0]] }) {
+        distinct.insert(terms[number])
+      }
+    }
+    return (distinct.count, true)
+  }
+
+  /// The first terms with a prefix, in dictionary order.
+  func firstTerms(withPrefix prefix: [UInt8], countMax: Int) -> [[UInt8]] {
+    var ranges = parts.map { $0.terms.terms(withPrefix: prefix) }
+    var found: [[UInt8]] = []
+    while found.count < countMax {
+      let heads = zip(parts, ranges).map { part, range in range.first.map { part.terms[$0] } }
+      guard let least = heads.compactMap({ $0 }).min(by: { $0.lexicographicallyPrecedes($1) })
+      else { break }
+      for index in heads.indices where heads[index] == least { ranges[index].removeFirst() }
+      found.append(Array(least))
+    }
+    return found
+  }
+
+  /// A term with its first postings; nil if no searchable document has it.
+  mutating func term(_ bytes: [UInt8]) -> TermsSnapshot.Term? {
+    var term = TermsSnapshot.Term(text: field.text(ofTerm: bytes))
+    for (reader, terms) in parts {
+      guard let number = terms.find(bytes) else { continue }
+      let postings = terms.postings(of: number)
+      func isLive(_ posting: Int) -> Bool { reader.live[terms.documents[posting]] }
+      if reader.isWhole || postings.count > max(remainingChecks, 16) {
+        term.documentCount += postings.count
+        if !reader.isWhole { term.countsDeleted = true }
+      } else {
+        remainingChecks -= postings.count
+        term.documentCount += postings.count(where: isLive)
+      }
+      for posting in postings.prefix(1000) {
+        guard term.postings.count < Self.postingCountMax else { break }
+        guard isLive(posting) else { continue }
+        let root = reader.segment.roots[Int(terms.documents[posting])]
+        term.postings.append(
+          TermsSnapshot.Posting(
+            id: reader.segment.stored[Int(root)]?.id ?? "?",
+            frequency: terms.frequency(of: posting),
+            positions: terms.hasPositions
+              ? terms.positions(of: posting).prefix(4).map { Int($0) } : []))
+      }
+    }
+    term.places = term.postings.map { posting in
+      let positions = posting.positions.map { "\($0)" }.joined(separator: ", ")
+      return positions.isEmpty ? posting.id : "\(posting.id): \(positions)"
+    }.joined(separator: "   ")
+    return term.documentCount > 0 ? term : nil
+  }
+}
+
+extension Field {
+  /// A term as views show it.
+  func text(ofTerm bytes: [UInt8]) -> String {
+    DocumentValues.json(ofTerm: Array(bytes.prefix(300)), self).text ?? ""
+  }
+}
