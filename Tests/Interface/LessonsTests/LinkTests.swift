@@ -49,6 +49,10 @@ import Workbench
       for way in intention.ways {
         #expect(answer.lines.contains { $0.contains(way.family) }, "\(intention.name)")
       }
+      // Statements and results are wrapped, never cut, and a tab separates no cells.
+      let text = answer.lines.dropFirst().joined().filter { $0 != " " }
+      #expect(!text.contains("\\t") && !text.contains("…"), "\(answer.lines)")
+      for way in intention.ways { #expect(text.contains(way.statement.filter { $0 != " " })) }
     }
     #expect(Intention.named("friends of friends")?.name == "friends")
   }

@@ -43,8 +43,8 @@ struct GuideSnapshot: Snapshot {
     return .stack([
       .table(
         FigureTable(
-          [.init("what you have"), .init("family"), .init("see it"), .init("why")], rows: rows)),
-      .text("\\guide systems compares them, \\guide sql says more of one, \\guide ideas the rest."),
+          [.init("use case"), .init("family"), .init("see it"), .init("why")], rows: rows)),
+      .text("See also \\guide systems, \\guide FAMILY and \\guide ideas."),
     ])
   }
 
@@ -67,8 +67,8 @@ struct GuideSnapshot: Snapshot {
       .table(FigureTable(([""] + Guide.aspects).map { .init($0) }, rows: rows)),
       .text(
         isWhole
-          ? "\\guide sql says where each can be seen, \\guide messages more of the last two."
-          : "° can't be seen here yet. \\guide sql says where the others can."),
+          ? "\\guide FAMILY links to lessons; \\guide messages compares stream and queue."
+          : "° has no lesson or demo here. \\guide FAMILY links to the others."),
     ])
   }
 

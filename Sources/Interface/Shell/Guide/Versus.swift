@@ -4,7 +4,7 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// `\vs`: one wish in every family that can fulfil it, tried on the same sample.
+/// `\vs`: one query in every family that supports it, run on the same sample data.
 struct Versus: Snapshot {
   struct Side: Equatable, Sendable {
     var family: String
@@ -13,15 +13,18 @@ struct Versus: Snapshot {
     var answer: String
     /// What `\why` says of it; empty where it says nothing.
     var work: String
-    /// What the sample takes on the disk.
+    /// The size of the sample on disk.
     var sizeBytes: Int
     var promise: String
+    /// The names of the result's columns; empty if it is not a table.
+    var columns: [String]
+    var rows: [[String]]
   }
 
   var wish: String
   var sides: [Side]
 
-  /// Runs it in databases of its own, all in memory.
+  /// Runs the query in separate, in-memory databases.
   init(_ intention: Intention, families: [Family], budget: StatementBudget) throws(EngineError) {
     wish = intention.wish
     sides = []
@@ -36,18 +39,25 @@ struct Versus: Snapshot {
     let answers = TextBuffer()
     let console = Console(
       workbench: workbench, presentation: Presentation(), output: answers, errors: answers)
-    func run(_ line: String) throws(EngineError) -> String {
+    func run(_ line: String) throws(EngineError) {
       let status = console.runText(line)
       let answer = answers.take()
       guard status == .ok else {
         throw EngineError("vs", .conflict, "\(line): \(answer.prefix { $0 != "\n" })")
       }
-      return answer
     }
     for way in intention.ways where workbench.familyNames.contains(way.family) {
       workbench.switchTo(family: try workbench.familyIndex(named: way.family))
-      for line in ["\\sample \(intention.sample)"] + way.preparation { _ = try run(line) }
-      let answer = try run(way.statement).split(separator: "\n").joined(separator: "; ")
+      for line in ["\\sample \(intention.sample)"] + way.preparation { try run(line) }
+      let statement = Array(way.statement.utf8)
+      let outcome = try workbench.execute(statement.span, in: try workbench.currentSession())
+      try console.renderer.render(outcome, to: answers)
+      let lines = answers.take().split(separator: "\n")
+      var rows = lines.map { line in
+        line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+      }
+      var columns: [String] = []
+      if case .rows = outcome, !rows.isEmpty { columns = rows.removeFirst() }
       let why = workbench.why()
       let work = why?.claim?.words ?? why.map { Self.steps(in: $0.figure()) } ?? ""
       try workbench.settle()
@@ -59,12 +69,13 @@ struct Versus: Snapshot {
       }
       sides.append(
         Side(
-          family: way.family, statement: way.statement, answer: answer, work: work,
-          sizeBytes: sizeBytes, promise: way.promise))
+          family: way.family, statement: way.statement, answer: lines.joined(separator: "; "),
+          work: work,
+          sizeBytes: sizeBytes, promise: way.promise, columns: columns, rows: rows))
     }
   }
 
-  /// The steps of a plan of which nothing else is to be said.
+  /// The steps of a plan that has no conclusion.
   private static func steps(in figure: Figure) -> String {
     switch figure {
     case .panel(let panel): steps(in: panel.body)
@@ -79,26 +90,35 @@ struct Versus: Snapshot {
     }
   }
 
-  var claim: Claim? {
-    Claim(
-      "\(counted(sides.count, "family", "families")) can do it, each in its own way", .observation)
+  func figure() -> Figure {
+    let notes = sides.map(Self.notes).joined(separator: [FigureNote("", "")])
+    return .panel(
+      Figure.Panel(
+        title: "vs", subject: wish, facts: [counted(sides.count, "family", "families")],
+        body: .notes(Array(notes)), claim: nil))
   }
 
-  func figure() -> Figure {
-    let trees = sides.map { side in
-      var lines = ["= \(side.answer)"]
-      if !side.work.isEmpty { lines.append("\\why: \(side.work)") }
-      lines += ["promise: \(side.promise)", "the sample takes \(side.sizeBytes) bytes on the disk"]
-      return Figure.tree(
-        FigureTree("\(side.family)  \(side.statement)", children: lines.map { FigureTree($0) }))
+  private static func notes(of side: Side) -> [FigureNote] {
+    let table = (side.columns.isEmpty ? [] : [side.columns]) + side.rows
+    let result = table.enumerated().map { number, row in
+      let cells = row.enumerated().map { column, cell in
+        let width = table.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
+        let padding = column == row.count - 1 ? 0 : width - cell.count
+        let isHeading = number == 0 && !side.columns.isEmpty
+        return FigureText(cell + String(repeating: " ", count: padding), isHeading ? .dim : .good)
+      }
+      return FigureNote(number == 0 ? "  result" : "", FigureText(joining: cells, separator: " │ "))
     }
-    return .panel(
-      Figure.Panel(title: "vs", subject: wish, body: .stack(trees), claim: claim))
+    return [FigureNote(side.family, FigureText(side.statement, .accent))] + result
+      + (side.work.isEmpty ? [] : [FigureNote("  \\why", FigureText(side.work))]) + [
+        FigureNote("  note", FigureText(side.promise)),
+        FigureNote("  sample", FigureText("\(side.sizeBytes) bytes on disk", .dim)),
+      ]
   }
 }
 
 extension MetaCommand {
-  /// `\vs`: the same wish, family by family.
+  /// `\vs`: the same query, family by family.
   static let versusCommand = MetaCommand(
     name: "vs", group: .session, syntax: "[WISH]",
     summary: "run one query on every family that supports it",
@@ -121,8 +141,8 @@ extension MetaCommand {
     let text = call.arguments.joined(separator: " ")
     guard let intention = Intention.named(text) else {
       throw .usage(
-        "no wish is like '\(text)'",
-        hint: "There are: \(Intention.all.map(\.name).joined(separator: ", ")).")
+        "no predefined query matches '\(text)'",
+        hint: "The queries are: \(Intention.all.map(\.name).joined(separator: ", ")).")
     }
     let budget = call.workbench.budget
     return .view(

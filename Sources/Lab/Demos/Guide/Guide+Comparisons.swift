@@ -26,24 +26,24 @@ extension Guide {
       .init("holds", "tasks", "events", see: .lesson("queue-or-stream")),
       .init("read by", "one worker", "every group", see: .lesson("events-and-groups")),
       .init("order", "per queue", "per partition", see: .lesson("queue-or-stream")),
-      .init("kept", "until it is done", "for days, or ever", see: .lesson("queue-or-stream")),
-      .init("read again", "no", "from any place", see: .lesson("events-and-groups")),
+      .init("kept", "until acked", "retention period", see: .lesson("queue-or-stream")),
+      .init("replay", "no", "from any offset", see: .lesson("events-and-groups")),
       .init(
-        "a reader dies", "it comes back", "its place stays", see: .lesson("task-queue")),
-      .init("good for", "jobs", "news for many", see: .lesson("notifications")),
+        "a reader dies", "redelivery", "its offset is kept", see: .lesson("task-queue")),
+      .init("good for", "jobs", "event fan-out", see: .lesson("notifications")),
     ])
 
   private static let shop = Comparison(
     name: "shop", summary: "an online shop, and who does what",
     titles: ["part", "family", "why"],
     rows: [
-      .init("orders, stock", "sql", "all or nothing", see: .lesson("orders-and-transfers")),
+      .init("orders, stock", "sql", "ACID transactions", see: .lesson("orders-and-transfers")),
       .init("products", "doc", "their fields differ", see: .lesson("documents")),
       .init("baskets", "kv", "keys expire", see: .lesson("strings-and-ttl")),
-      .init("the search box", "search", "finds words", see: .lesson("product-search")),
+      .init("the search box", "search", "full-text search", see: .lesson("product-search")),
       .init(
-        "who follows", "stream", "each at its speed", see: .lesson("changes-that-travel")),
-      .init("old orders", "cql", "much, and in order", see: .lesson("sensor-readings")),
+        "order events", "stream", "independent consumers", see: .lesson("changes-that-travel")),
+      .init("old orders", "cql", "large and time-ordered", see: .lesson("sensor-readings")),
       .init("all of it", "all", "one order", see: .lesson("a-shop-in-five")),
     ])
 
@@ -51,11 +51,11 @@ extension Guide {
     name: "social", summary: "a social network, and who does what",
     titles: ["part", "family", "why"],
     rows: [
-      .init("who follows whom", "cypher", "links are followed", see: .lesson("friends-of-friends")),
-      .init("accounts", "sql", "one per address", see: .lesson("tables-and-constraints")),
+      .init("who follows whom", "cypher", "fast traversals", see: .lesson("friends-of-friends")),
+      .init("accounts", "sql", "unique constraints", see: .lesson("tables-and-constraints")),
       .init("posts, comments", "doc", "read as a whole", see: .lesson("documents")),
-      .init("the first page", "kv", "a list per reader", see: .lesson("notifications")),
-      .init("what people did", "cql", "only appended", see: .lesson("sensor-readings")),
+      .init("feeds", "kv", "a list per reader", see: .lesson("notifications")),
+      .init("activity log", "cql", "append-only", see: .lesson("sensor-readings")),
       .init("events", "stream", "many readers", see: .lesson("events-and-groups")),
       .init("all of it", "all", "one post", see: .lesson("a-social-network")),
     ])

@@ -6,7 +6,7 @@ package struct Intention: Sendable {
     /// Typed first, such as an index that it needs.
     package var preparation: [String] = []
     package var statement: String
-    /// What can be relied on.
+    /// A guarantee or a caveat.
     package var promise: String
   }
 
@@ -36,85 +36,86 @@ package struct Intention: Sendable {
       Way(
         family: "sql",
         statement: "SELECT id, day FROM orders WHERE customer_id = 1 ORDER BY day DESC LIMIT 3;",
-        promise: "all or nothing, also over several tables"),
+        promise: "transactions are atomic, even across tables"),
       Way(
         family: "doc",
         statement: "db.orders.find({customer: \"Ada\"}, {day: 1}).sort({day: -1}).limit(3)",
-        promise: "a document changes whole; several do in a transaction"),
+        promise: "a write to one document is atomic; several documents need a transaction"),
       Way(
         family: "kv", statement: "LRANGE shop:customer:1:orders 0 2",
-        promise: "one command after the other; a second may be lost with the power"),
+        promise: "commands run one at a time; a power failure can lose the last second"),
       Way(
         family: "cql",
         statement: "SELECT id, day FROM shop.orders_by_customer WHERE customer = 1 LIMIT 3;",
-        promise: "as many nodes answer as is said; the table is made for this question"),
+        promise: "consistency is tunable; the table is designed for this one query"),
     ])
 
   private static let top = Intention(
-    name: "top", wish: "the three products that sell best, or the top players of a game",
+    name: "top", wish: "the top three products by sales (a leaderboard)",
     sample: "shop",
     ways: [
       Way(
         family: "kv", statement: "ZRANGE shop:sold 0 2 REV WITHSCORES",
-        promise: "counted while things are sold, so there is nothing left to do"),
+        promise: "the sorted set is updated on every sale, so the read is cheap"),
       Way(
         family: "sql",
         statement: "SELECT name, sum(quantity) FROM order_items JOIN products ON product_id = "
           + "products.id GROUP BY name ORDER BY 2 DESC LIMIT 3;",
-        promise: "counted when asked, over what is true at that moment"),
+        promise: "aggregated at query time, from a consistent snapshot"),
       Way(
         family: "doc",
         statement: "db.orders.aggregate([{$unwind: \"$items\"}, {$group: {_id: \"$items.product\", "
           + "sold: {$sum: \"$items.quantity\"}}}, {$sort: {sold: -1}}, {$limit: 3}])",
-        promise: "counted when asked"),
+        promise: "aggregated at query time"),
       Way(
         family: "cypher",
         statement: "MATCH ()-[b:BOUGHT]->(p) RETURN p.name, sum(b.quantity) AS sold ORDER BY sold "
-          + "DESC LIMIT 3;", promise: "counted when asked"),
+          + "DESC LIMIT 3;", promise: "aggregated at query time"),
     ])
 
   private static let friends = Intention(
-    name: "friends", wish: "friends of friends: whom those follow that Ada follows",
+    name: "friends", wish: "friends of friends: the people two hops from Ada",
     sample: "social",
     ways: [
       Way(
         family: "cypher",
         statement: "MATCH (:Person {name: 'Ada'})-[:FOLLOWS*2]->(p) RETURN DISTINCT p.name "
-          + "ORDER BY p.name;", promise: "one more step is one more number"),
+          + "ORDER BY p.name;", promise: "to go one hop further, change `*2` to `*3`"),
       Way(
         family: "sql",
         statement: "SELECT DISTINCT b.followed FROM follows a JOIN follows b ON b.follower = "
           + "a.followed WHERE a.follower = 'Ada' ORDER BY 1;",
-        promise: "one more step is one more join"),
+        promise: "each additional hop needs another join"),
       Way(
         family: "doc",
         statement: "db.people.aggregate([{$match: {_id: \"Ada\"}}, {$lookup: {from: \"people\", "
           + "localField: \"follows\", foreignField: \"_id\", as: \"known\"}}, "
           + "{$unwind: \"$known\"}, {$unwind: \"$known.follows\"}, "
           + "{$group: {_id: \"$known.follows\"}}, {$sort: {_id: 1}}])",
-        promise: "one more step is one more $lookup"),
+        promise: "each additional hop needs another $lookup"),
       Way(
         family: "kv", preparation: ["SMEMBERS social:follows:Ada"],
         statement: "SUNION social:follows:Cleo social:follows:Dan",
-        promise: "two questions; what changes in between is not seen"),
+        promise: "needs an SMEMBERS first, and the data can change between the two commands"),
     ])
 
   private static let words = Intention(
-    name: "words", wish: "posts about bikes, found by full text whatever the form of the word",
+    name: "words", wish: "full-text search for posts about bikes, in any word form",
     sample: "social",
     ways: [
       Way(
         family: "search",
         statement: "GET /posts/_search?q=text:bikes&size=2&filter_path=hits.hits._source.text",
-        promise: "the best first; what is new is found a second later"),
+        promise: "hits are ranked by relevance; new documents appear after about a second"),
       Way(
         family: "sql",
         statement: "SELECT text FROM posts WHERE to_tsvector('english', text) @@ "
-          + "to_tsquery('english', 'bikes') LIMIT 2;", promise: "found as soon as it is committed"),
+          + "to_tsquery('english', 'bikes') LIMIT 2;",
+        promise: "a row is searchable as soon as it is committed"),
       Way(
         family: "doc", preparation: ["db.posts.createIndex({text: \"text\"})"],
         statement: "db.posts.find({$text: {$search: \"bikes\"}}, {_id: 0, text: 1}).limit(2)",
-        promise: "one such index for each collection"),
+        promise: "a collection can have only one text index"),
     ])
 
   private static let latest = Intention(
@@ -123,39 +124,41 @@ package struct Intention: Sendable {
       Way(
         family: "cql",
         statement: "SELECT at, temperature FROM sensors.readings WHERE room = 'attic' AND day = "
-          + "'2024-03-01' LIMIT 2;", promise: "rows lie in this order, and old ones can expire"),
+          + "'2024-03-01' LIMIT 2;",
+        promise: "rows are stored in this order, and old ones can expire (TTL)"),
       Way(
         family: "kv", statement: "XREVRANGE sensors:attic + - COUNT 2",
-        promise: "all of it is in memory"),
+        promise: "the whole stream must fit in memory"),
       Way(
         family: "sql",
         statement: "SELECT at, temperature FROM readings WHERE sensor_id = 1 ORDER BY at DESC "
-          + "LIMIT 2;", promise: "the primary key has this order"),
+          + "LIMIT 2;", promise: "the primary key index is already in this order"),
       Way(
         family: "doc",
         statement: "db.readings.find({room: \"attic\"}, {_id: 0, at: 1, temperature: 1})"
-          + ".sort({at: -1}).limit(2)", promise: "without an index it reads all of them"),
+          + ".sort({at: -1}).limit(2)", promise: "without an index, it reads every document"),
     ])
 
   private static let job = Intention(
-    name: "job", wish: "a work queue: the next job, which nobody else gets", sample: "shop",
+    name: "job", wish: "a work queue: claim the next job for one worker", sample: "shop",
     ways: [
       Way(
         family: "queue", statement: "get parcels",
-        promise: "comes back if the worker dies before `ack`"),
+        promise: "the job is redelivered if the worker dies before `ack`"),
       Way(
         family: "stream", statement: "poll orders group=workers reset=earliest max=1",
-        promise: "a group reads each partition in order, and can read it again"),
+        promise: "a consumer group reads each partition in order, and can replay it"),
       Way(
         family: "sql",
         statement: "SELECT id FROM orders WHERE status = 'open' ORDER BY id LIMIT 1 "
-          + "FOR UPDATE SKIP LOCKED;", promise: "locked until the transaction ends"),
+          + "FOR UPDATE SKIP LOCKED;", promise: "the row stays locked until the transaction ends"),
       Way(
         family: "kv", statement: "LMOVE shop:customer:1:orders shop:taken RIGHT LEFT",
-        promise: "moved to another list; somebody has to look there for dead workers"),
+        promise: "the job moves to another list; you must requeue the jobs of dead workers"),
       Way(
         family: "doc",
         statement: "db.orders.findOneAndUpdate({status: \"open\"}, {$set: {status: \"taken\"}}, "
-          + "{projection: {status: 1}})", promise: "marked; somebody has to look for dead workers"),
+          + "{projection: {status: 1}})",
+        promise: "the job is marked as taken; you must requeue the jobs of dead workers"),
     ])
 }

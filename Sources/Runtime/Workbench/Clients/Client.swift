@@ -138,7 +138,7 @@ public final class Client {
     // `\clients` shows this, so it ends where a password begins.
     let secret = words.firstIndex { $0.lowercased().hasPrefix("password") }
     let shown = secret.map { words[..<$0] + ["…"] } ?? words[...]
-    return String(shown.joined(separator: " ").prefix(60))
+    return shown.joined(separator: " ")
   }
 
   /// The path that the last statement of the first session took.

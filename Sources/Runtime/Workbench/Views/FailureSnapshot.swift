@@ -2,7 +2,7 @@ import EngineAPI
 
 /// `\why` behind a statement that failed: what it said, and at which place.
 struct FailureSnapshot: Snapshot {
-  private static let excerptLengthMax = 60
+  private static let excerptLengthMax = 400
 
   var statement: String
   var code: String
