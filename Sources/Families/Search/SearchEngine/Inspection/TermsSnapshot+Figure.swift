@@ -53,11 +53,13 @@ extension TermsSnapshot {
     return .table(
       FigureTable(
         headings, rows: terms.map(Self.row), omittedCount: omitted,
-        omittedWhat: isTermCountExact ? "terms" : "terms at least"))
+        omittedWhat: isTermCountExact ? "terms" : "or more other terms"))
   }
 
   private static func row(_ term: Term) -> FigureTable.Row {
-    var postings = term.postings.map { posting -> FigureText in
+    // Generated IDs have 20 characters: fewer of them keep each term on one line.
+    let countMax = term.postings.contains { $0.id.count > 10 } ? 2 : term.postings.count
+    var postings = term.postings.prefix(countMax).map { posting -> FigureText in
       guard !posting.positions.isEmpty else { return FigureText(posting.id) }
       let positions =
         posting.positions.map { "\($0)" }.joined(separator: ",")
