@@ -28,12 +28,17 @@ enum Destination {
 /// A rule of an exchange: messages that match go to a queue, or to another exchange.
 final class Binding {
   /// What tells the bindings of an exchange apart.
-  struct ID: Hashable {
+  struct ID: Hashable, Comparable {
     var kind: String
     var destination: String
     var routingKey: String
     /// The sorted arguments with their types; empty if there are none.
     var arguments: String
+
+    static func < (a: ID, b: ID) -> Bool {
+      (a.destination, a.routingKey, a.arguments, a.kind)
+        < (b.destination, b.routingKey, b.arguments, b.kind)
+    }
   }
 
   unowned let source: Exchange

@@ -8,6 +8,11 @@ extension Broker {
   func deliver(_ message: Message, by route: Route, in host: VirtualHost) throws(EngineError)
     -> Bool
   {
+    if !isRunningErrands, let first = route.queues.first,
+      !route.queues.contains(where: { $0.number == lastUsedQueueNumber })
+    {
+      lastUsedQueueNumber = first.number
+    }
     var isAccepted = true
     for queue in route.queues where !queue.isGone {
       if try !accept(message, in: queue) { isAccepted = false }

@@ -19,6 +19,7 @@ extension Broker {
     if let there = host.queues[plan.name] {
       try checkSame(there, plan, resource, connection)
       touch(there)
+      lastUsedQueueNumber = there.number
       return there
     }
     if let exchange = plan.arguments[field: "x-dead-letter-exchange"] {
@@ -35,6 +36,7 @@ extension Broker {
     // A queue of one connection can't outlive the broker.
     plan.isDurable = plan.isDurable && !plan.isExclusive
     let queue = makeQueue(plan, in: host)
+    lastUsedQueueNumber = queue.number
     if plan.isExclusive {
       queue.owner = connection
       connection.exclusiveQueues.append(queue)
@@ -98,6 +100,7 @@ extension Broker {
   func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
     let queue = try channel.connection.host.queue(try expanded(name, channel))
     try checkOwner(of: queue, channel.connection)
+    lastUsedQueueNumber = queue.number
     return queue
   }
 

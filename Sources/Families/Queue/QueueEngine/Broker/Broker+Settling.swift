@@ -12,6 +12,7 @@ extension Broker {
       queue.unackedCount -= group.count
       queue.unackedSizeBytes -= group.reduce(0) { $0 + $1.entry.sizeBytes }
       guard !queue.isGone else { continue }
+      lastUsedQueueNumber = queue.number
       switch verdict {
       case .acknowledge:
         queue.traffic.note(.acknowledged, at: now, count: group.count)

@@ -22,6 +22,8 @@ final class Broker {
   var sessions = SessionDirectory()
   var queuesByNumber: [UInt64: Queue] = [:]
   var lastQueueNumber: UInt64 = 0
+  /// The queue that views show when they are given no argument.
+  var lastUsedQueueNumber: UInt64 = 0
   /// Messages that wait in exchanges, by number.
   var delayed: [UInt64: DelayedMessage] = [:]
   var lastDelayNumber: UInt64 = 0

@@ -106,11 +106,5 @@ final class Exchange {
     return sorted
   }
 
-  var sortedBindings: [Binding] {
-    bindings.values.sorted { a, b in
-      let (first, second) = (a.id, b.id)
-      return (first.destination, first.routingKey, first.arguments, first.kind)
-        < (second.destination, second.routingKey, second.arguments, second.kind)
-    }
-  }
+  var sortedBindings: [Binding] { bindings.sorted { $0.key < $1.key }.map(\.value) }
 }

@@ -76,8 +76,14 @@ struct UnackedList {
     count = merged.count
   }
 
-  var all: [Delivery] {
-    places.elements.compactMap { if case .held(let delivery) = $0 { delivery } else { nil } }
+  /// The number of deliveries and of the gaps between them.
+  var span: Int { places.count }
+
+  var all: [Delivery] { prefix(span) }
+
+  /// The deliveries in the first part of the ``span``.
+  func prefix(_ spanMax: Int) -> [Delivery] {
+    places.prefix(spanMax).compactMap { if case .held(let delivery) = $0 { delivery } else { nil } }
   }
 
   private mutating func dropGaps() {

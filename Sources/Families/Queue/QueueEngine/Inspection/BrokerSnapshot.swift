@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `\view queue.broker`: exchanges, what is bound to them, and what waits there.
+/// `\view queue.broker`: exchanges, their bindings, and the messages in each queue.
 struct BrokerSnapshot: Snapshot {
-  /// A way from an exchange to a queue, or to another exchange.
+  /// A route from an exchange to a queue, or to another exchange.
   struct Link: Equatable, Sendable {
     var exchange: String
     var kind: String
@@ -10,6 +10,10 @@ struct BrokerSnapshot: Snapshot {
     var destination: String
     /// Nil for an exchange.
     var queue: QueueState?
+    /// What a binding of a headers exchange matches, as JSON.
+    var arguments: String?
+    /// The destination is the alternate exchange.
+    var isAlternate = false
   }
 
   struct QueueState: Equatable, Sendable {
@@ -27,68 +31,66 @@ struct BrokerSnapshot: Snapshot {
   var exchangeCount = 0
   var queueCount = 0
   var messageCount = 0
-  /// An exchange that was published to and has nowhere to go.
+  /// An exchange without bindings.
   var deadEnd: String?
+  /// The queue that the queue view shows.
+  var followedQueue: String?
 
-  init(_ host: VirtualHost) {
+  init(_ host: VirtualHost, following queue: Queue?) {
     self.host = host.name
+    followedQueue = queue?.host === host ? queue?.name : nil
     exchangeCount = host.exchanges.count
     queueCount = host.queues.count
     messageCount = host.queues.values.reduce(0) { $0 + $1.readyCount + $1.unackedCount }
-    for exchange in host.sortedExchanges {
-      for binding in exchange.sortedBindings {
-        var state: QueueState?
-        if case .queue(let queue) = binding.destination { state = QueueState(queue) }
-        add(
-          Link(
-            exchange: exchange.name, kind: exchange.typeName, key: binding.routingKey,
-            destination: binding.destination.name, queue: state))
-      }
-      if exchange.bindings.isEmpty, !exchange.isPredeclared {
-        add(Link(exchange: exchange.name, kind: exchange.typeName, key: "", destination: ""))
-        if deadEnd == nil, exchange.alternate == nil, !exchange.isInternal, !exchange.isDelayed {
-          deadEnd = exchange.name
-        }
-      }
-    }
-    for queue in host.sortedQueues where queue.sources.isEmpty {
-      add(
+    for exchange in host.sortedExchanges { addLinks(of: exchange) }
+    let unbound = host.queues.values.filter(\.sources.isEmpty)
+    linkCount += unbound.count
+    for queue in Self.smallest(room, of: unbound, by: { $0.name < $1.name }) {
+      links.append(
         Link(
           exchange: "", kind: "default", key: queue.name, destination: queue.name,
           queue: QueueState(queue)))
     }
   }
 
-  private mutating func add(_ link: Link) {
+  private var room: Int { Self.linksShownMax - links.count }
+
+  private mutating func addLinks(of exchange: Exchange) {
+    let base = Link(exchange: exchange.name, kind: exchange.typeName, key: "", destination: "")
+    linkCount += exchange.bindings.count
+    for (id, binding) in Self.smallest(room, of: exchange.bindings, by: { $0.key < $1.key }) {
+      var link = base
+      (link.key, link.destination) = (id.routingKey, id.destination)
+      if case .queue(let queue) = binding.destination { link.queue = QueueState(queue) }
+      if exchange.kind == .headers { link.arguments = binding.arguments.json.serialized() }
+      links.append(link)
+    }
+    var last = base
+    if let alternate = exchange.alternate {
+      (last.destination, last.isAlternate) = (alternate, true)
+    } else if !exchange.bindings.isEmpty || exchange.isPredeclared {
+      return
+    } else if deadEnd == nil, !exchange.isInternal, !exchange.isDelayed {
+      deadEnd = exchange.name
+    }
     linkCount += 1
-    if links.count < Self.linksShownMax { links.append(link) }
+    if room > 0 { links.append(last) }
   }
 
-  func figure() -> Figure {
-    let rows = links.map { link in
-      let cells = link.queue.map {
-        ["\($0.readyCount)", "\($0.unackedCount)", "\($0.consumerCount)"]
+  /// The first elements in an order, without sorting the others.
+  private static func smallest<Element>(
+    _ count: Int, of elements: some Sequence<Element>, by isBefore: (Element, Element) -> Bool
+  ) -> [Element] {
+    guard count > 0 else { return [] }
+    var found: [Element] = []
+    for element in elements {
+      if found.count == count {
+        guard isBefore(element, found[count - 1]) else { continue }
+        found.removeLast()
       }
-      let isStuck = link.queue.map { $0.readyCount > 0 && $0.consumerCount == 0 } ?? false
-      return FigureTable.Row(
-        [
-          link.exchange.isEmpty ? "(default)" : "\(link.exchange) (\(link.kind))", link.key,
-          link.queue == nil && !link.destination.isEmpty
-            ? "exchange \(link.destination)"
-            : link.destination.isEmpty ? "nothing" : link.destination,
-        ] + (cells ?? ["", "", ""]), role: isStuck || link.destination.isEmpty ? .warning : .plain)
+      found.insert(element, at: found.firstIndex { isBefore(element, $0) } ?? found.count)
     }
-    return .panel(
-      Figure.Panel(
-        title: "broker", subject: "vhost \(host)",
-        facts: ["exchanges \(exchangeCount)", "queues \(queueCount)", "messages \(messageCount)"],
-        body: .table(
-          FigureTable(
-            [
-              .init("exchange"), .init("key"), .init("to"), .init("ready", alignsRight: true),
-              .init("unacked", alignsRight: true), .init("consumers", alignsRight: true),
-            ], rows: rows, omittedCount: linkCount - links.count, omittedWhat: "bindings")),
-        claim: claim))
+    return found
   }
 
   var claim: Claim? {
@@ -97,7 +99,7 @@ struct BrokerSnapshot: Snapshot {
     if isReachable, let deadEnd {
       let name = QuotedWord.text(of: deadEnd)
       return Claim(
-        "whatever is published to '\(deadEnd)' is lost: nothing is bound to it",
+        "a message published to '\(deadEnd)' is dropped, because the exchange has no bindings",
         shownBy: [
           .run(
             "basic.publish x exchange=\(name) routing_key=any",
@@ -108,8 +110,7 @@ struct BrokerSnapshot: Snapshot {
       link.queue.map { $0.readyCount > 0 && $0.consumerCount == 0 && !$0.isExclusive } ?? false
     }), let state = link.queue {
       let words =
-        "nobody consumes from '\(link.destination)', where \(state.readyCount) "
-        + (state.readyCount == 1 ? "message waits" : "messages wait")
+        "'\(link.destination)' has \(counted(state.readyCount, "ready message")) and no consumer"
       guard isReachable else { return Claim(words, .observation) }
       return Claim(
         words,
@@ -120,8 +121,8 @@ struct BrokerSnapshot: Snapshot {
     }
     return Claim(
       queueCount == 0
-        ? "exchanges keep nothing: without a queue every message is lost"
-        : "a message goes once into each queue that a binding leads to",
+        ? "an exchange does not store messages, so without a queue they are dropped"
+        : "each queue with a matching binding gets one copy of a message",
       .rule(source: "AMQP 0-9-1, 3.1.3"))
   }
 }

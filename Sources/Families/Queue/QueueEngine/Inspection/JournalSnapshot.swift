@@ -59,7 +59,7 @@ struct JournalSnapshot: Snapshot {
     .log(
       subject: "queue",
       facts: [
-        "on disk \(persistentCount)", "in memory alone \(transientCount)", "sync=\(sync)",
+        "on disk \(persistentCount)", "in memory only \(transientCount)", "sync=\(sync)",
       ],
       segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),
@@ -83,7 +83,7 @@ struct JournalSnapshot: Snapshot {
       let more = transientCount > 0 ? " and \(transient)" : ""
       let verb = unsyncedRecordCount == 1 && transientCount == 0 ? "is" : "are"
       return Claim(
-        "if the power fails now, \(records)\(more) \(verb) lost: nobody waited for a confirm",
+        "if the power fails now, \(records)\(more) \(verb) lost: the journal is not synced yet",
         afterPowerCut: [end, gone])
     }
     let kept = Experiment.Step.look("persistentCount", of: "queue.journal", due: persistentCount)
@@ -128,8 +128,7 @@ enum EntryWords {
     switch kind {
     case .message:
       let message = try reader.message()
-      body = String(decoding: message.body.prefix(24), as: UTF8.self)
-      if message.body.count > 24 { body += "…" }
+      body = message.excerpt
       return nil
     case .define, .drop:
       let definition = try reader.definition()
@@ -145,8 +144,8 @@ enum EntryWords {
       return "purge \(name)"
     case .delay:
       _ = (try reader.number(UInt64.self), try reader.number(Int64.self), try reader.text())
-      return "hold back in \(try reader.text()): \(body)"
-    case .release: return "let go message \(try reader.number(UInt64.self))"
+      return "delay in \(try reader.text()): \(body)"
+    case .release: return "release delayed message \(try reader.number(UInt64.self))"
     case .place, .remove, .handOut, .page, .counter:
       let name = name(try reader.number(), broker)
       _ = try reader.byte()
@@ -156,7 +155,7 @@ enum EntryWords {
         _ = (try reader.number(Int64.self), try reader.number(UInt32.self))
         return "\(name) ← \(sequence): \(body)"
       case .remove: return "\(name): \(sequence) is settled"
-      default: return "\(name): \(sequence) is handed out"
+      default: return "\(name): \(sequence) is delivered"
       }
     }
   }

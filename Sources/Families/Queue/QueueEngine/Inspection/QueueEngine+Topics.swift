@@ -6,18 +6,19 @@ extension QueueEngine {
 
   var topics: [Topic] {
     [
-      Topic("queue.broker", "exchanges, bindings and queues as a routing graph", syntax: "[VHOST]"),
       Topic(
-        "queue.queue", "one queue: ready, unacked by consumer, dead letters", syntax: "NAME [VHOST]"
-      ),
-      Topic("queue.journal", "what is on the disk, and what a power cut would lose"),
-      Topic("queue.rates", "what came and went in the last minute"),
+        "queue.broker", "the routes from exchanges to queues", syntax: "[VHOST]", pane: 1),
+      Topic(
+        "queue.queue", "a queue's ready messages, and each consumer's prefetch slots",
+        syntax: "[NAME [VHOST]]", pane: 2),
+      Topic("queue.journal", "the journal, and which records a crash would lose"),
+      Topic("queue.rates", "the message rates of the last minute"),
     ]
   }
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     do throws(EngineError) { return try state(of: topic, arguments) } catch {
-      // Who only looks closes nothing.
+      // A failed view does not close the channel.
       var error = error
       error.scope = nil
       throw error
@@ -25,31 +26,34 @@ extension QueueEngine {
   }
 
   private func state(of topic: String, _ arguments: [String]) throws(EngineError) -> any Snapshot {
-    broker.now = max(broker.now, environment.time.nowMilliseconds)
+    let now = max(broker.now, environment.time.nowMilliseconds)
     switch topic {
-    case "queue.broker": return BrokerSnapshot(try host(arguments.first))
+    case "queue.broker":
+      let queue = followedQueue
+      let host = try host(arguments.first ?? queue?.host.name)
+      return BrokerSnapshot(host, following: queue)
     case "queue.queue":
-      let host = try host(arguments.count > 1 ? arguments[1] : nil)
-      if let name = arguments.first { return try QueueSnapshot(try host.queue(name), broker) }
-      guard let only = host.sortedQueues.first else {
-        throw EngineError(
-          "reference", .reference, "there is no queue yet", hint: "queue.declare tasks")
+      if let name = arguments.first {
+        let host = try host(arguments.count > 1 ? arguments[1] : nil)
+        return try QueueSnapshot(try host.queue(name), broker, now: now)
       }
-      guard host.queues.count == 1 else {
-        throw EngineError(
-          "usage", .usage, "which queue?",
-          hint: "\\view queue.queue \(QuotedWord.text(of: only.name))")
-      }
-      return try QueueSnapshot(only, broker)
+      guard let queue = followedQueue else { return EmptySnapshot() }
+      return try QueueSnapshot(queue, broker, now: now)
     case "queue.journal":
       if let snapshot = JournalSnapshot(self) { return snapshot }
       throw EngineError("reference", .reference, "the journal is not open")
-    case "queue.rates": return RatesSnapshot(broker)
+    case "queue.rates": return RatesSnapshot(broker, now: now)
     default:
       throw EngineError(
         "reference", .reference, "there is no view '\(topic)'",
         hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
+  }
+
+  /// The queue that was used last, or else the newest.
+  private var followedQueue: Queue? {
+    broker.queuesByNumber[broker.lastUsedQueueNumber]
+      ?? broker.queuesByNumber.values.max { $0.number < $1.number }
   }
 
   private func host(_ name: String?) throws(EngineError) -> VirtualHost {

@@ -18,11 +18,11 @@ struct RatesSnapshot: Snapshot {
   var queues: [QueueRates] = []
   var queueCount = 0
 
-  init(_ broker: Broker) {
+  init(_ broker: Broker, now: Int64) {
     var all: [QueueRates] = []
     for host in broker.sortedHosts {
       for queue in host.sortedQueues {
-        let recent = { (event: Traffic.Event) in queue.traffic.recent(event, at: broker.now) }
+        let recent = { (event: Traffic.Event) in queue.traffic.recent(event, at: now) }
         all.append(
           QueueRates(
             name: queue.name, publishedCount: recent(.published).reduce(0, +),
@@ -37,33 +37,33 @@ struct RatesSnapshot: Snapshot {
     queues = Array(all.prefix(Self.queuesShownMax))
   }
 
-  private static func trend(_ counts: [Int]) -> String {
+  static func sparkline(_ counts: [Int]) -> String {
     let steps = Array("▁▂▃▄▅▆▇█")
     let top = max(1, counts.max() ?? 1)
-    return String(counts.map { steps[$0 * (steps.count - 1) / top] })
+    return String(counts.map { steps[(max(0, $0) * (steps.count - 1) + top - 1) / top] })
   }
 
   private static func rate(_ count: Int) -> String {
-    let tenths = (count * 10 + 30) / 60
-    return "\(tenths / 10).\(tenths % 10)"
+    let hundredths = (count * 100 + 30) / 60
+    return "\(hundredths / 100).\(hundredths / 10 % 10)\(hundredths % 10)"
   }
 
   func figure() -> Figure {
     let rows = queues.map { queue in
       FigureTable.Row([
         queue.name, Self.rate(queue.publishedCount), Self.rate(queue.deliveredCount),
-        Self.rate(queue.acknowledgedCount), "\(queue.readyCount)", Self.trend(queue.published),
+        Self.rate(queue.acknowledgedCount), "\(queue.readyCount)", Self.sparkline(queue.published),
       ])
     }
     return .panel(
       Figure.Panel(
-        title: "rates", subject: "queue", facts: ["last minute", "queues \(queueCount)"],
+        title: "rates", subject: "queue", facts: ["last minute", counted(queueCount, "queue")],
         body: .table(
           FigureTable(
             [
               .init("queue"), .init("in/s", alignsRight: true), .init("out/s", alignsRight: true),
               .init("acked/s", alignsRight: true), .init("ready", alignsRight: true),
-              .init("in, by 5 s"),
+              .init("in, per 5 s", isOptional: true),
             ], rows: rows, omittedCount: queueCount - queues.count, omittedWhat: "queues")),
         claim: claim))
   }
@@ -71,12 +71,15 @@ struct RatesSnapshot: Snapshot {
   /// Rates are what has been; a proof can't bring them about again.
   var claim: Claim? {
     guard let growing = queues.first(where: { $0.publishedCount > $0.deliveredCount }) else {
-      return Claim("every queue was emptied as fast as it was filled", .observation)
+      guard queues.contains(where: { $0.publishedCount > 0 }) else { return nil }
+      return Claim(
+        "in the last minute, these queues delivered at least as many messages as they received",
+        .observation)
     }
     let count = growing.publishedCount - growing.deliveredCount
     return Claim(
-      "'\(growing.name)' got \(counted(count, "message")) more in the last minute than it "
-        + "handed out",
+      "'\(growing.name)' received \(counted(count, "more message")) than it delivered in the "
+        + "last minute",
       .observation)
   }
 }

@@ -48,7 +48,7 @@ struct RecoverySnapshot: Snapshot {
           FigureTable(
             [
               .init("durable queue"), .init("messages", alignsRight: true),
-              .init("seen before", alignsRight: true),
+              .init("redelivered", alignsRight: true),
             ], rows: rows, omittedCount: queueCount - rows.count, omittedWhat: "queues")),
         claim: claim))
   }

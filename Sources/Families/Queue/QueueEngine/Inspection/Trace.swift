@@ -15,14 +15,14 @@ struct Trace: Snapshot {
       switch self {
       case .queued(let position):
         position == 1
-          ? "kept, first in line" : "kept, with \(position - 1) in front of it"
+          ? "enqueued at the head" : "enqueued at position \(position)"
       case .handed(let consumer, let session):
-        "handed to consumer \(consumer) of session \(session)"
-      case .fetched: "fetched from its front"
-      case .refused: "refused: the queue is full"
+        "delivered to consumer \(consumer) of session \(session)"
+      case .fetched: "fetched from the head"
+      case .refused: "rejected: the queue is full"
       case .expired: "dropped: its time to live is 0, and no consumer was free"
-      case .droppedHead: "dropped its oldest message, to keep within its bound"
-      case .back(let count): count == 1 ? "took 1 message back" : "took \(count) messages back"
+      case .droppedHead: "dropped its oldest message, to stay within its length limit"
+      case .back(let count): "requeued \(counted(count, "message"))"
       case .deadLettered(let exchange, let reason):
         "sent a dead letter to exchange '\(exchange)': \(reason)"
       }
@@ -48,6 +48,7 @@ struct Trace: Snapshot {
   private var alternates: [(name: String, exchange: String)] = []
   private var origin: (exchange: String, kind: String, key: String)?
   var isConfirmed: Bool?
+  var isUnroutable = false
   /// The end of the journal behind the command; 0 if it wrote nothing.
   private(set) var journalEnd: UInt64 = 0
 
@@ -134,29 +135,38 @@ struct Trace: Snapshot {
   }
 
   var claim: Claim? {
-    if isPublication {
-      if queueCount == 0 {
-        return Claim(
-          "no queue took the message, so it is gone; with mandatory it would have come back",
-          .rule(source: "AMQP 0-9-1, basic.publish"))
-      }
-      if hasHandedOut {
-        return Claim(
-          "a consumer has the message until it settles it, or its channel closes",
-          .rule(source: "RabbitMQ, Consumer Acknowledgements"))
-      }
+    if isPublication { return publicationClaim }
+    guard events.contains(where: { $0.event == .fetched }) else { return nil }
+    return Claim(
+      "a message fetched without no_ack is requeued if the channel closes before the ack",
+      .rule(source: "RabbitMQ, Consumer Acknowledgements"))
+  }
+
+  private var publicationClaim: Claim? {
+    if events.contains(where: { $0.event == .refused }) {
       return Claim(
-        queueCount == 1
-          ? "one queue keeps the message until somebody consumes it"
-          : "\(queueCount) queues keep a copy each, and know nothing of each other",
-        .rule(source: "AMQP 0-9-1, 3.1: queues and exchanges"))
+        "a full queue rejects the message; only publisher confirms report that, with a nack",
+        .rule(source: "RabbitMQ, Queue Length Limit: overflow"))
     }
-    if events.contains(where: { $0.event == .fetched }) {
+    if hasHandedOut {
       return Claim(
-        "what was fetched without no_ack comes back when this channel closes",
+        "unless the consumer uses no_ack, the broker keeps the message until it is acknowledged",
         .rule(source: "RabbitMQ, Consumer Acknowledgements"))
     }
-    return nil
+    // The steps already say what happened to a message that expired or displaced another.
+    let isQueued = events.allSatisfy { if case .queued = $0.event { true } else { false } }
+    guard isQueued else { return nil }
+    if queueCount > 0 {
+      return Claim(
+        queueCount == 1
+          ? "one queue holds the message for a consumer"
+          : "\(queueCount) queues each hold an independent copy of the message",
+        .rule(source: "AMQP 0-9-1, 3.1: queues and exchanges"))
+    }
+    guard isUnroutable else { return nil }
+    return Claim(
+      "a message that matches no queue is dropped, or returned to the publisher if it is mandatory",
+      .rule(source: "AMQP 0-9-1, basic.publish"))
   }
 }
 
@@ -180,15 +190,15 @@ struct RefusalSnapshot: Snapshot {
 
   func figure() -> Figure {
     let rows = [
-      FigureTable.Row(["was closed", scope.map { "the \($0) of session \(session)" } ?? "nothing"]),
-      FigureTable.Row(["messages back in their queues", "\(scope == nil ? 0 : unackedCount)"]),
-      FigureTable.Row(["consumers gone", "\(scope == nil ? 0 : consumerCount)"]),
+      FigureTable.Row(["closed", scope.map { "the \($0) of session \(session)" } ?? "nothing"]),
+      FigureTable.Row(["messages requeued", "\(scope == nil ? 0 : unackedCount)"]),
+      FigureTable.Row(["consumers canceled", "\(scope == nil ? 0 : consumerCount)"]),
     ]
     return .panel(
       Figure.Panel(
         title: "why", subject: "queue",
         body: .stack([
-          .text(message), .table(FigureTable([.init("because of it"), .init("")], rows: rows)),
+          .text(message), .table(FigureTable([.init("effect"), .init("")], rows: rows)),
         ]),
         claim: claim))
   }
@@ -199,6 +209,6 @@ struct RefusalSnapshot: Snapshot {
         "the command never reached the broker", .rule(source: "this prompt checks a command first"))
     }
     return Claim(
-      "the next command opens the \(scope) anew", .rule(source: "AMQP 0-9-1, 4.10: error handling"))
+      "the next command opens a new \(scope)", .rule(source: "AMQP 0-9-1, 4.10: error handling"))
   }
 }

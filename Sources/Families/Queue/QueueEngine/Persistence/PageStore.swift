@@ -112,7 +112,8 @@ final class PageStore {
     return (lastNumber, file, 0)
   }
 
-  func read(_ page: Page) throws(StorageError) -> [QueuedMessage] {
+  /// - Parameter countMax: only this many messages are decoded.
+  func read(_ page: Page, countMax: Int = .max) throws(StorageError) -> [QueuedMessage] {
     let name = Self.name(page.file)
     let bytes = try onDisk { () throws(DiskError) in
       try disk.open(name, create: false).read(at: page.offset, count: page.sizeBytes)
@@ -127,23 +128,30 @@ final class PageStore {
       guard checksum == CRC32C.checksum(body, after: 0) else {
         return .failure(RecordFault(offset: 0, reason: "a page's checksum is wrong"))
       }
-      do throws(RecordFault) { return .success(try Self.entries(body)) } catch {
+      do throws(RecordFault) { return .success(try Self.entries(body, of: page, countMax)) } catch {
         return .failure(error)
       }
     }
     switch result {
-    case .success(let entries):
-      return page.isFiltered ? entries.filter { $0.message.isPersistent } : entries
+    case .success(let entries): return entries
     case .failure(let fault): throw damage(fault.reason)
     }
   }
 
-  private static func entries(_ body: UnsafeRawBufferPointer) throws(RecordFault)
+  private static func entries(_ body: UnsafeRawBufferPointer, of page: Page, _ countMax: Int)
+    throws(RecordFault)
     -> [QueuedMessage]
   {
     var reader = RecordReader(body)
     guard try reader.byte() == format else { throw reader.fault("a page of another format") }
-    return try reader.list(TransientStateReader.entry)
+    let count = try reader.count()
+    var entries: [QueuedMessage] = []
+    entries.reserveCapacity(min(count, countMax))
+    for _ in 0..<count where entries.count < countMax {
+      let entry = try TransientStateReader.entry(&reader)
+      if !page.isFiltered || entry.message.isPersistent { entries.append(entry) }
+    }
+    return entries
   }
 
   /// How many pages are in use, in all files together.

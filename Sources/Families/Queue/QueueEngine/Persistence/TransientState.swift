@@ -89,6 +89,7 @@ struct TransientStateWriter {
       bytes.append(number: timer.due)
       Self.append(timer.duty, to: &bytes)
     }
+    bytes.append(number: broker.lastUsedQueueNumber)
   }
 
   /// Whether the journal does not know of it.
@@ -133,7 +134,7 @@ struct TransientStateWriter {
     bytes.append(number: queue.expiryTimer)
     bytes.append(flag: queue.hasIdleTimer)
     bytes.append(flag: queue.hasHadConsumers)
-    bytes.append(list: queue.traffic.totals) { $0.append(number: $1) }
+    queue.traffic.encode(to: &bytes)
     bytes.append(list: queue.subscribers) { append($1, to: &$0) }
     bytes.append(list: queue.consumers.all) { append(nameOf: $1, to: &$0) }
     bytes.append(optional: queue.activeConsumer) { append(nameOf: $1, to: &$0) }

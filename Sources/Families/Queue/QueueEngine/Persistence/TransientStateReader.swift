@@ -72,6 +72,7 @@ struct TransientStateReader {
     broker.lastQueueNumber = max(broker.lastQueueNumber, numbers[0])
     broker.lastDelayNumber = max(broker.lastDelayNumber, numbers[1])
     broker.lastBlockNumber = numbers[2]
+    broker.lastUsedQueueNumber = try reader.number()
   }
 
   private func queue(_ number: UInt64, _ reader: RecordReader) throws(RecordFault) -> Queue {
@@ -128,8 +129,7 @@ struct TransientStateReader {
     queue.expiryTimer = try reader.number()
     queue.hasIdleTimer = try reader.flag()
     let hasHadConsumers = try reader.flag()
-    queue.traffic.addTotals(
-      try reader.list { (reader) throws(RecordFault) in try reader.number(Int.self) })
+    queue.traffic = try Traffic(&reader)
     for _ in 0..<(try reader.count()) { try readConsumer(of: queue, &reader) }
     queue.hasHadConsumers = hasHadConsumers
     queue.consumers = ConsumerRing()

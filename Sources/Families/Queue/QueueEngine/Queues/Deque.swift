@@ -80,6 +80,11 @@ struct Deque<Element> {
   /// From the front.
   var elements: [Element] { (0..<count).compactMap { ring[slot($0)] } }
 
+  /// The first elements.
+  func prefix(_ countMax: Int) -> [Element] {
+    (0..<min(count, countMax)).compactMap { ring[slot($0)] }
+  }
+
   /// The first index whose element is not before a place, in a ring that is sorted so.
   func partition(where isBefore: (Element) -> Bool) -> Int {
     (0..<count).partitionPoint { ring[slot($0)].map(isBefore) ?? false }

@@ -189,6 +189,20 @@ struct MessageList {
     [.memory(front.elements)] + pages.elements.map { .page($0) } + [.memory(back.elements)]
   }
 
+  /// A view does not read a larger page.
+  private static let previewPageSizeBytesMax = 1 << 20
+
+  /// The first messages, for a view. It changes nothing and reads at most one small page, so it may
+  /// return fewer messages than the list has.
+  func preview(_ countMax: Int, _ store: PageStore) throws(StorageError) -> [QueuedMessage] {
+    let found = front.prefix(countMax)
+    guard let page = pages.first else { return found + back.prefix(countMax - found.count) }
+    guard found.count < countMax, page.sizeBytes <= Self.previewPageSizeBytesMax else {
+      return found
+    }
+    return found + (try store.read(page, countMax: countMax - found.count))
+  }
+
   /// The first messages, without taking them.
   mutating func prefix(_ countMax: Int, _ store: PageStore) throws(StorageError)
     -> [QueuedMessage]

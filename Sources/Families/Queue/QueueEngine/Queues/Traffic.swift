@@ -1,3 +1,5 @@
+import Core
+
 /// How many messages came and went, in all and in the last minute.
 struct Traffic: Equatable, Sendable {
   /// What can happen to a message in a queue.
@@ -9,7 +11,7 @@ struct Traffic: Equatable, Sendable {
   static let slotMilliseconds: Int64 = 5000
   static let slotCount = 12
 
-  private(set) var totals = [Int](repeating: 0, count: Event.allCases.count)
+  private var totals = [Int](repeating: 0, count: Event.allCases.count)
   private var slots = [Int32](repeating: 0, count: Event.allCases.count * slotCount)
   /// The newest slot, counted from 1970.
   private var newestSlot: Int64 = 0
@@ -21,13 +23,6 @@ struct Traffic: Equatable, Sendable {
     if slot != newestSlot { moveOn(to: slot) }
     slots[event.rawValue * Self.slotCount + Int(slot % Int64(Self.slotCount))] &+= Int32(
       truncatingIfNeeded: count)
-  }
-
-  /// Takes up what another broker has counted.
-  mutating func addTotals(_ totals: [Int]) {
-    for (index, count) in totals.enumerated() where index < self.totals.count {
-      self.totals[index] &+= count
-    }
   }
 
   func total(_ event: Event) -> Int { totals[event.rawValue] }
@@ -51,5 +46,22 @@ struct Traffic: Equatable, Sendable {
       }
     }
     newestSlot = slot
+  }
+}
+
+extension Traffic {
+  func encode(to bytes: inout [UInt8]) {
+    for total in totals { bytes.append(number: total) }
+    bytes.append(number: newestSlot)
+    if newestSlot != 0 { for count in slots { bytes.append(number: count) } }
+  }
+
+  init(_ reader: inout RecordReader) throws(RecordFault) {
+    for index in totals.indices { totals[index] = try reader.number() }
+    newestSlot = try reader.number()
+    guard newestSlot >= 0, newestSlot <= .max / Self.slotMilliseconds else {
+      throw reader.fault("a time slot is out of range")
+    }
+    if newestSlot != 0 { for index in slots.indices { slots[index] = try reader.number() } }
   }
 }

@@ -25,6 +25,7 @@ extension Broker {
     let message = try message(request, on: channel)
     trace.begin(message, exchange)
     let route = route(message, from: exchange, in: connection.host)
+    trace.isUnroutable = route.isEmpty
     if channel.transaction != nil {
       channel.transaction?.publications.append(
         .init(message: message, route: route, isMandatory: request.has(.mandatory)))

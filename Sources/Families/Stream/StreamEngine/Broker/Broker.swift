@@ -51,6 +51,7 @@ final class Broker {
   /// Bytes that went to files past the log since the last checkpoint.
   var directSizeBytes = 0
   var recovery = RecoverySnapshot()
+  var focus = ViewFocus()
 
   /// Opens a broker over what the disk holds.
   init(_ environment: Environment) throws(EngineError) {
@@ -108,6 +109,7 @@ final class Broker {
   func register(_ topic: StreamTopic) {
     topics[topic.name] = topic
     topicsByNumber[topic.number] = topic
+    if !topic.isInternal { focus.use(topic: topic.number) }
     nextTopicNumber = max(nextTopicNumber, topic.number + 1)
   }
 

@@ -85,12 +85,20 @@ struct Call {
   }
 
   func topic(_ index: Int = 0) throws(EngineError) -> StreamTopic {
-    try broker.topic(try word(index, "a topic").text)
+    let topic = try broker.topic(try word(index, "a topic").text)
+    broker.focus.use(topic: topic.number)
+    return topic
   }
 
   /// A partition as `orders/0`, or a topic with one partition by its name.
   func partition(_ index: Int = 0) throws(EngineError) -> PartitionLog {
     let text = try word(index, "a partition, as in `orders/0`").text
+    let log = try partition(named: text)
+    broker.focus.use(topic: log.place.topicNumber)
+    return log
+  }
+
+  private func partition(named text: String) throws(EngineError) -> PartitionLog {
     if let topic = broker.topics[text], topic.partitions.count == 1 { return topic.partitions[0] }
     guard let name = TopicPartition(text) else {
       _ = try broker.topic(text)

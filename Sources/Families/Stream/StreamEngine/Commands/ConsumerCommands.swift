@@ -289,13 +289,14 @@ enum ConsumerCommands {
   private static func kill(_ call: Call) throws(EngineError) -> Outcome {
     let consumer = try consumer(call)
     call.engine.die(consumer)
+    call.broker.focus.use(group: consumer.group)
     call.session.consumers[consumer.group] = nil
     call.session.currentGroup = call.session.consumers.keys.min()
     let timeout = consumer.configuration.number(ClientKeys.sessionTimeout)
     return call.done(
       "",
       notices: [
-        "\(consumer.group) gives it up in \(timeout) ms; till then its partitions are not read"
+        "its partitions are not read until its session times out in \(timeout) ms"
       ]
     )
   }

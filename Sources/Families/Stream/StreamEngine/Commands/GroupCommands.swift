@@ -54,6 +54,7 @@ enum GroupCommands {
     guard let group = call.broker.groups[name] else {
       throw .unknownGroup(name, among: call.broker.groups.sorted.map(\.name))
     }
+    call.broker.focus.use(group: name)
     return group
   }
 
@@ -78,11 +79,12 @@ enum GroupCommands {
   }
 
   static func standings(of group: ConsumerGroup, _ broker: Broker) -> [Standing] {
-    group.partitions.compactMap { partition in
+    let owners = group.owners
+    return group.partitions.compactMap { partition in
       broker.existingPartition(partition).map { log in
         Standing(
           partition: partition, committed: group.offsets[partition]?.offset, end: log.endOffset,
-          consumer: group.owner(of: partition))
+          consumer: owners[partition].map { group.members[$0] })
       }
     }
   }
@@ -130,7 +132,7 @@ enum GroupCommands {
         let isDead = missing.contains { !$0.isAlive }
         return call.done(
           "\(group.name) waits for \(names), which "
-            + (isDead ? "is not heard of" : "has to join again"))
+            + (isDead ? "sends no heartbeats" : "has to rejoin"))
       }
       return call.done("\(group.name) is \(group.state.rawValue): there is nothing to do")
     }

@@ -94,6 +94,7 @@ enum ProduceCommands {
     let placements = try call.session.send(
       [StreamSession.Shipment(log: log, messages: [message])], delivery, with: set)
     if isNew { try call.engine.noteChange(of: name) }
+    if call.arguments.option("partition") == nil { call.broker.focus.key = message.key }
     call.session.path = .produced(
       log.name, offset: placements.first?.baseOffset ?? 0, key: message.key,
       isChosen: call.arguments.option("partition") != nil, acks: delivery.acks,

@@ -188,7 +188,7 @@ extension StreamEngine {
     }
     for group in broker.groups.sorted
     where !group.hasDrivers && group.members.contains(where: { $0.topics.contains(topic) }) {
-      try beginRebalance(group, "the partitions of \(topic) have changed")
+      try beginRebalance(group, "the partitions of \(topic) changed")
     }
   }
 }

@@ -51,15 +51,6 @@ final class ConsumerGroup {
     }
   }
 
-  /// An arrangement, for views.
-  struct Rebalance: Equatable, Sendable {
-    var generation: Int32
-    var milliseconds: Int64
-    var cause: String
-    /// Partitions that have another owner than before.
-    var movedCount: Int
-  }
-
   let name: String
   var state = State.empty
   var generation: Int32 = 0
@@ -75,7 +66,7 @@ final class ConsumerGroup {
   private(set) var progress: [TopicPartition: [CommittedOffset]] = [:]
   /// Why the arrangement that is under way began.
   var cause = ""
-  var rebalances = EventLog<Rebalance>(countMax: 8)
+  var history = RebalanceHistory()
 
   static let consumerType = "consumer"
 
@@ -123,9 +114,13 @@ final class ConsumerGroup {
   /// Members that share the partitions out themselves, as one of them tells the others.
   var hasDrivers: Bool { members.contains { $0.driver != nil } }
 
-  /// The owner of a partition.
-  func owner(of partition: TopicPartition) -> Member? {
-    members.first { $0.owned.contains(partition) }
+  /// The owner of each assigned partition, as an index into ``members``.
+  var owners: [TopicPartition: Int] {
+    var owners: [TopicPartition: Int] = [:]
+    for (index, member) in members.enumerated().reversed() {
+      for partition in member.owned { owners[partition] = index }
+    }
+    return owners
   }
 
   var deadline: Int64? { members.compactMap(\.deadline).min() }

@@ -16,6 +16,9 @@ import EngineAPI
 extension StreamEngine {
   var isStepped: Bool { broker.configuration.flag(BrokerKeys.steppedRebalance) }
 
+  /// Why a cooperative group rebalances again after its members have revoked partitions.
+  static let secondRoundCause = "second cooperative round"
+
   /// Makes a consumer a member of its group.
   func join(_ consumer: Consumer, session: StreamSession) throws(EngineError) {
     let group = broker.groups.group(consumer.group)
@@ -45,7 +48,7 @@ extension StreamEngine {
         "The group member's supported protocols are incompatible with those of existing members",
         hint: "`group describe \(group.name)` shows the group's assignor")
     }
-    try beginRebalance(group, "\(session.name) has joined")
+    try beginRebalance(group, "\(session.name) joined")
   }
 
   /// A name that is free in the group: the session's, and some letters.
@@ -71,7 +74,7 @@ extension StreamEngine {
       return die(consumer)
     }
     group.remove(member.id)
-    try beginRebalance(group, "\(member.clientID) has left")
+    try beginRebalance(group, "\(member.clientID) left")
   }
 
   /// A consumer ends without a word.
@@ -88,7 +91,7 @@ extension StreamEngine {
       let dead = group.members.filter { $0.deadline.map { $0 <= now } == true }
       for member in dead { group.remove(member.id) }
       let names = dead.map(\.clientID).joined(separator: ", ")
-      try beginRebalance(group, "nothing was heard of \(names)")
+      try beginRebalance(group, "\(names) timed out")
     }
   }
 
@@ -103,6 +106,7 @@ extension StreamEngine {
 
   func beginRebalance(_ group: ConsumerGroup, _ cause: String) throws(EngineError) {
     broker.noteExpiry(of: group)
+    broker.focus.use(group: group.name)
     group.cause = cause
     group.state = .preparingRebalance
     let now = now
@@ -136,12 +140,12 @@ extension StreamEngine {
   private func rejoin(_ index: Int, in group: ConsumerGroup) throws(EngineError) -> String {
     let member = group.members[index]
     let isCooperative = group.agreedAssignor == Assignor.cooperativeSticky.rawValue
-    let keeps = isCooperative || member.owned.isEmpty
     group.change(index) { $0.hasJoined = true }
-    if keeps { return "\(member.clientID) joins" + (member.owned.isEmpty ? "" : ", and reads on") }
+    if member.owned.isEmpty { return "\(member.clientID) joins" }
+    if isCooperative { return "\(member.clientID) rejoins and keeps its partitions" }
     try revoke(member.owned, from: member, in: group)
     if let index = group.index(of: member.id) { group.change(index) { $0.owned = [] } }
-    return "\(member.clientID) gives up \(Self.text(member.owned)) and joins again"
+    return "\(member.clientID) revokes \(Self.text(member.owned)) and rejoins"
   }
 
   /// A consumer loses partitions: what it has read of them is committed first, if it does so by
@@ -159,7 +163,7 @@ extension StreamEngine {
     guard let first = group.members.first else {
       group.state = .empty
       group.leader = ""
-      try write(group, movedCount: 0)
+      try write(group)
       return "no member is left: generation \(group.generation) is empty"
     }
     let driver = group.members.first { $0.driver != nil }
@@ -171,7 +175,7 @@ extension StreamEngine {
     group.state = .completingRebalance
     for index in group.members.indices { group.change(index) { $0.endJoining(now: now) } }
     hasRegrouped = true
-    return "all have joined generation \(group.generation)"
+    return "all members have joined generation \(group.generation)"
   }
 
   private func shareOut(_ group: ConsumerGroup) throws(EngineError) -> String {
@@ -186,31 +190,26 @@ extension StreamEngine {
       for (member, owned) in before { for partition in owned { held[partition] = member.id } }
     }
     var isWaiting = false
-    var movedCount = 0
     for (member, owned) in before {
       let due = target[member.id] ?? []
       let given = due.filter { held[$0] == nil || held[$0] == member.id }
       isWaiting = isWaiting || given.count < due.count
       let lost = owned.filter { !due.contains($0) }
       if !lost.isEmpty { try revoke(lost, from: member, in: group) }
-      movedCount += lost.count
       if let index = group.index(of: member.id) { group.change(index) { $0.owned = given } }
     }
     group.state = .stable
-    try write(group, movedCount: movedCount)
+    try write(group)
     let leader = group.member(group.leader)?.clientID ?? ""
-    let words = "\(leader) shares out by \(group.assignor)"
+    let words = "\(leader) assigns the partitions with \(group.assignor)"
     guard isWaiting else { return words }
-    try beginRebalance(group, "partitions were given up")
-    return words + "; partitions that change hands are given up, and come with the next generation"
+    try beginRebalance(group, Self.secondRoundCause)
+    return words + "; those that move are revoked now and assigned in the next generation"
   }
 
   /// Writes a group down, so that its generation never falls.
-  func write(_ group: ConsumerGroup, movedCount: Int) throws(EngineError) {
-    group.rebalances.append(
-      ConsumerGroup.Rebalance(
-        generation: group.generation, milliseconds: now, cause: group.cause,
-        movedCount: movedCount))
+  func write(_ group: ConsumerGroup) throws(EngineError) {
+    group.history.record(group.members, generation: group.generation, cause: group.cause, at: now)
     var set = ChangeSet()
     let record = OffsetRecord.group(
       group.name, generation: group.generation, assignor: group.assignor)

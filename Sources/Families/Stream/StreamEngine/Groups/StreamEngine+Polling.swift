@@ -15,6 +15,7 @@ extension StreamEngine {
     let group = broker.groups.group(consumer.group)
     if group.member(consumer.memberID) == nil { try rejoin(consumer, session, group) }
     noteHeartbeat(of: consumer, in: group)
+    broker.focus.use(group: group.name)
     if consumer.commitsByItself, now >= consumer.nextCommit {
       try commitPositions(of: consumer)
       consumer.nextCommit = now.later(
@@ -121,6 +122,7 @@ extension StreamEngine {
     throws(EngineError)
   {
     guard !offsets.isEmpty else { return }
+    broker.focus.use(group: group)
     let messages = offsets.map {
       OffsetRecord.offset(group: group, $0.0, $0.1).message(now: now)
     }

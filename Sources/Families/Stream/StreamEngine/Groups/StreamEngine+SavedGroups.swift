@@ -1,10 +1,13 @@
 import EngineAPI
 
-/// The members of all groups as bytes: an image of the disk does not hold them.
+/// The members of all groups, and the state that only views use, as bytes: an image of the disk
+/// does not hold them.
 extension StreamEngine {
   var savedGroups: [UInt8] {
-    let groups = broker.groups.sorted.filter { !$0.members.isEmpty || $0.state != .empty }
-    guard !groups.isEmpty else { return [] }
+    let groups = broker.groups.sorted.filter {
+      !$0.members.isEmpty || $0.state != .empty || !$0.history.rebalances.isEmpty
+    }
+    guard !groups.isEmpty || broker.focus != ViewFocus() else { return [] }
     var output: [UInt8] = []
     output.append(list: groups) { output, group in
       output.append(text: group.name)
@@ -15,7 +18,9 @@ extension StreamEngine {
       output.append(text: group.leader)
       output.append(text: group.cause)
       output.append(list: group.members) { $1.encode(to: &$0) }
+      group.history.encode(to: &output)
     }
+    broker.focus.encode(to: &output)
     return output
   }
 
@@ -25,6 +30,7 @@ extension StreamEngine {
       var reader = RecordReader(bytes)
       do throws(RecordFault) {
         for _ in 0..<(try reader.count()) { try restoreGroup(&reader) }
+        broker.focus = try ViewFocus(&reader)
         return .success(try reader.finish())
       } catch { return .failure(error) }
     }
@@ -43,6 +49,7 @@ extension StreamEngine {
     group.cause = try reader.text()
     group.setMembers(
       try reader.list { (reader) throws(RecordFault) in try ConsumerGroup.Member(&reader) })
+    group.history = try RebalanceHistory(&reader)
   }
 }
 

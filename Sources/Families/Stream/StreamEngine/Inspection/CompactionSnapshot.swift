@@ -23,27 +23,31 @@ struct CompactionSnapshot: Snapshot {
         text: "\(counted(report.recordCountBefore, "record")) in "
           + counted(closedSegmentCount, "segment")),
       Bar(
-        "stays", fraction: Double(report.recordCountAfter) / Double(before),
-        text: "\(counted(report.recordCountAfter, "record")), \(report.sizeBytesAfter) B"),
+        "kept", fraction: Double(report.recordCountAfter) / Double(before),
+        text: "\(counted(report.recordCountAfter, "record")), \(report.sizeBytesAfter) B",
+        role: .good),
     ]
     let lines = [
       "\(counted(activeRecordCount, "record")) in the active segment "
-        + "\(agreeing(activeRecordCount, "is", "are")) left alone",
-      "\(dirtyPercent) % has not been compacted yet; by itself it begins at \(minDirtyPercent) %, "
-        + "when a segment is full",
+        + "\(agreeing(activeRecordCount, "is", "are")) not compacted",
+      "dirty ratio \(dirtyPercent) %; a compacted topic is cleaned when a segment rolls and the "
+        + "ratio is at least \(minDirtyPercent) %",
     ]
     return .panel(
       Figure.Panel(
         title: "compaction", subject: partition, facts: [policy],
-        body: .stack([.bars(bars)] + lines.map { .text($0) }), claim: claim))
+        body: .stack([.bars(bars)] + lines.map { .text($0) }), claim: claim,
+        keys: [
+          Figure.Key("c", "compact", "log compact \(partition)"),
+          Figure.Key("r", "roll segment", "log roll \(partition)"),
+        ]))
   }
 
   var claim: Claim? {
     Claim(
-      "compacted now, \(report.recordCountAfter) of "
-        + "\(counted(report.recordCountBefore, "record")) "
-        + "\(agreeing(report.recordCountAfter, "stays", "stay")): the "
-        + "newest of each key",
+      "compaction would keep \(report.recordCountAfter) of "
+        + "\(counted(report.recordCountBefore, "record")): it removes a record when a later one "
+        + "has the same key",
       shownBy: [
         .run(
           "log compact \(partition)",
@@ -56,8 +60,8 @@ extension CompactionSnapshot {
   init(_ log: PartitionLog, _ broker: Broker) throws(EngineError) {
     guard log.sizeBytes <= Self.sizeBytesMax else {
       throw .kafka(
-        "view", .limit, "\(log.name) is too large to be tried",
-        hint: "`log compact \(log.name.topic)/\(log.name.partition)` does it")
+        "view", .limit, "\(log.name) is too large for a preview",
+        hint: "`log compact \(log.name.topic)/\(log.name.partition)` compacts it")
     }
     var cleaner = LogCleaner(log, now: broker.now, budget: broker.environment.budget)
     try cleaner.run(begin: { _ in }, { _, _ in })

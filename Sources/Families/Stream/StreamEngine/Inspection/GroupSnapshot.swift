@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// `\view stream.group NAME`: which member reads what, how much is left, and the last rebalances.
+/// `\view stream.group [NAME]`: the assignment and the lag of a consumer group, and its last
+/// rebalances.
 struct GroupSnapshot: Snapshot {
-  static let partitionsShownMax = 8
-  static let rebalancesShownMax = 3
-  /// A trend is the change of the lag within so long.
+  /// Only for these is the log read, to find the age of a record and the trend.
+  static let partitionsShownMax = 16
+  /// A trend is the change of the lag within this time.
   static let trendMilliseconds: Int64 = 60_000
 
   struct Partition: Equatable, Sendable {
@@ -15,15 +16,27 @@ struct GroupSnapshot: Snapshot {
     var lag: Int64?
     /// How the lag has changed in the last minute.
     var trend: Int64?
-    /// How long the oldest unread record has been there.
+    /// The age of the record at the committed offset.
     var oldestMilliseconds: Int64?
+    var start: Int64
+    /// The offset of the consumer's next poll. A driver does not report it.
+    var position: Int64?
+    /// The owner before the last rebalance, or before the one in progress, if it was another.
+    var previousConsumer: String?
+    /// The index of the consumer in ``members``.
+    var member: Int?
   }
 
   struct Member: Equatable, Sendable {
     var session: String
     var partitionCount: Int
-    /// When the group gives it up; nil while it is heard of.
+    /// When its session times out; nil while it sends heartbeats.
     var goneInMilliseconds: Int64?
+    var isLeader: Bool
+    /// The rebalance in progress waits for it.
+    var mustRejoin: Bool
+    /// It is a client of `loupe serve`, and not a session of the prompt.
+    var isDriver: Bool
   }
 
   struct NextRecord: Equatable, Sendable {
@@ -33,45 +46,40 @@ struct GroupSnapshot: Snapshot {
     var record: String
   }
 
+  struct Rebalance: Equatable, Sendable {
+    var generation: Int32
+    var ageMilliseconds: Int64
+    var cause: String
+    /// The first of ``moveCount``.
+    var moves: [RebalanceHistory.Move]
+    var moveCount: Int
+  }
+
   var group: String
   var state: String
   var generation: Int32
   var assignor: String
-  var partitions: [Partition]
+  var partitions: [Partition] = []
   var members: [Member]
+  /// ``history`` as text.
   var rebalances: [String]
   /// Topics that all members have in common; nil if they differ.
   var commonTopics: [String]?
   /// What the next consumer gets first, in a group without members: its topic, and the record as a
-  /// poll gives it.
+  /// poll returns it.
   var next: NextRecord?
-  /// Members without a partition, if one more came.
+  /// Members without a partition, if one more joined.
   var idleCountWithOneMore: Int?
-
-  func figure() -> Figure {
-    let rows = partitions.prefix(Self.partitionsShownMax).map { partition in
-      FigureTable.Row(
-        [
-          partition.name, partition.consumer ?? "–", partition.committed.map { "\($0)" } ?? "–",
-          "\(partition.end)", partition.lag.map { "\($0)" } ?? "–",
-          partition.trend.map { $0 > 0 ? "+\($0)" : "\($0)" } ?? "–",
-          partition.oldestMilliseconds.map(Self.duration) ?? "–",
-        ], role: partition.consumer == nil ? .warning : .plain)
-    }
-    let table = FigureTable(
-      [
-        .init("partition"), .init("read by"), .init("committed", alignsRight: true),
-        .init("end", alignsRight: true), .init("lag", alignsRight: true),
-        .init("in 60 s", alignsRight: true), .init("oldest", alignsRight: true),
-      ], rows: Array(rows), omittedCount: partitions.count - rows.count, omittedWhat: "partitions")
-    return .panel(
-      Figure.Panel(
-        title: "group", subject: group,
-        facts: [state, "generation \(generation)", "by \(assignor)"],
-        body: .stack(
-          [.table(table)] + rebalances.suffix(Self.rebalancesShownMax).map { .text($0) }),
-        claim: claim))
-  }
+  var idleMembers: Int
+  var hasDrivers: Bool
+  /// Oldest first.
+  var history: [Rebalance]
+  /// Why the rebalance in progress began; nil if there is none.
+  var pendingCause: String?
+  /// The topics that a new member would subscribe to.
+  var topics: [String]
+  /// Rebalances wait for `group step`.
+  var isStepped: Bool
 
   static func duration(_ milliseconds: Int64) -> String {
     switch milliseconds {
@@ -82,151 +90,101 @@ struct GroupSnapshot: Snapshot {
     }
   }
 
-  /// A member that is missing comes before one that would be too many. Drivers are in no copy of
-  /// the broker, so nothing can be shown where they take part.
-  var claim: Claim? {
-    if hasDrivers { return nil }
-    if let gone = members.compactMap({ member in
-      member.goneInMilliseconds.map { (member, $0) }
-    }).min(by: { $0.1 < $1.1 }) {
-      let names = gone.0.session
-      return Claim(
-        "nothing is heard of \(names): its partitions are not read for "
-          + Self.duration(gone.1) + " more, then the group does without it",
-        shownBy: [
-          .init(.pass(milliseconds: max(0, gone.1))),
-          .look(
-            "members.count", of: "stream.group", [group],
-            due: members.count { $0.goneInMilliseconds.map { $0 > gone.1 } ?? true }),
-        ])
-    }
-    if let next {
-      return Claim(
-        "the group has no members; the next consumer goes on at offset \(next.offset) of "
-          + next.partition,
-        shownBy: [
-          .run("subscribe \(next.topic) group=\(group)"), .run("poll max=1", due: next.record),
-        ])
-    }
-    guard let commonTopics, let idleCountWithOneMore else { return nil }
-    let words =
-      idleCountWithOneMore == 0
-      ? "one more consumer would take a share"
-      : "with one more consumer, \(idleCountWithOneMore) of \(members.count + 1) would have "
-        + "nothing to read: a partition has one reader in a group"
-    return Claim(
-      words,
-      shownBy: [
-        .run("subscribe \(commonTopics.joined(separator: " ")) group=\(group)", in: "one-more"),
-        .look("idleMembers", of: "stream.group", [group], due: idleCountWithOneMore),
-      ])
+  /// The group's name as a statement needs it.
+  var quotedName: String {
+    guard group.isEmpty || !group.allSatisfy(StreamTopic.isNameLetter) else { return group }
+    return "'" + group.map { $0 == "'" ? #"'\''"# : String($0) }.joined() + "'"
   }
 
-  /// ``idleCount``, where experiments find it.
-  var idleMembers: Int
-  var hasDrivers = false
+  /// The statement that adds a member with the group's assignor.
+  var subscription: String {
+    let isDefault = assignor == Assignor.range.rawValue || Assignor(rawValue: assignor) == nil
+    return "subscribe \(topics.joined(separator: " ")) group=\(quotedName)"
+      + (isDefault ? "" : " \(ClientKeys.assignors.name)=\(assignor)")
+  }
 }
 
 extension GroupSnapshot {
-  init(_ group: ConsumerGroup, _ engine: StreamEngine) throws(EngineError) {
-    let broker = engine.broker
-    let now = engine.now
-    self.group = group.name
-    state = group.state.rawValue
-    generation = group.generation
-    assignor = group.assignor
-    partitions = []
-    for standing in GroupCommands.standings(of: group, broker) {
-      partitions.append(try Self.partition(standing, group, broker, now))
-    }
-    members = group.members.map { member in
-      Member(
-        session: member.clientID, partitionCount: member.owned.count,
-        goneInMilliseconds: member.isAlive ? nil : member.deadline.map { max(0, $0 - now) })
-    }
-    rebalances = group.rebalances.events.map { event in
-      "generation \(event.generation), \(Self.duration(max(0, now - event.milliseconds))) ago: "
-        + event.cause
-        + (event.movedCount > 0 ? ", \(counted(event.movedCount, "partition")) moved" : "")
-    }
-    idleMembers = group.members.count { $0.owned.isEmpty }
-    hasDrivers = group.hasDrivers
-    if group.members.isEmpty, !engine.isStepped { next = try Self.next(group, broker) }
-    let topics = group.members.first?.topics
-    guard let topics, group.state == .stable, !engine.isStepped,
-      group.members.allSatisfy({
-        $0.topics == topics && $0.isAlive && $0.assignors.first == group.assignor
-      }), topics.allSatisfy({ broker.topics[$0] != nil }),
-      !group.members.contains(where: { $0.clientID == "one-more" }),
-      group.assignor == Assignor.range.rawValue
-    else { return }
-    commonTopics = topics
-    let shares = Assignor.range.assignment(
-      of: (group.members.map(\.id) + ["one-more-"]).map { Assignor.Member(id: $0, topics: topics) },
-      partitionCounts: broker.topics.mapValues(\.partitions.count))
-    idleCountWithOneMore = shares.values.count { $0.isEmpty }
+  /// Drivers are in no copy of the broker, so nothing can be tested where they take part.
+  var claim: Claim? {
+    if hasDrivers { return rebalanceClaim }
+    return timeoutClaim ?? rebalanceClaim ?? uncommittedClaim ?? resumeClaim ?? scalingClaim
   }
 
-  /// A consumer with the default settings begins at the end of what was never committed.
-  private static func next(_ group: ConsumerGroup, _ broker: Broker) throws(EngineError)
-    -> NextRecord?
-  {
-    guard let topic = group.offsets.keys.min()?.topic else { return nil }
-    for log in broker.topics[topic]?.partitions ?? [] {
-      guard let committed = group.offsets[log.name]?.offset, committed >= log.startOffset,
-        committed <= log.endOffset
+  private var timeoutClaim: Claim? {
+    let silent = members.compactMap { member in member.goneInMilliseconds.map { (member, $0) } }
+    guard let (member, remaining) = silent.min(by: { $0.1 < $1.1 }) else { return nil }
+    let unread = agreeing(member.partitionCount, "partition is", "partitions are")
+    return Claim(
+      "\(member.session) sends no heartbeats and is removed in \(Self.duration(remaining))"
+        + (member.partitionCount > 0 ? "; until then its \(unread) not read" : ""),
+      shownBy: [
+        .init(.pass(milliseconds: remaining)),
+        .look(
+          "members.count", of: "stream.group", [group],
+          due: members.count { $0.goneInMilliseconds.map { $0 > remaining } ?? true }),
+      ])
+  }
+
+  private var rebalanceClaim: Claim? {
+    guard pendingCause != nil else { return nil }
+    let unassigned = partitions.count { $0.consumer == nil }
+    let source = "KIP-429, eager and cooperative rebalancing"
+    guard unassigned > 0 else {
+      let isCooperative = Assignor(rawValue: assignor)?.isCooperative == true
+      guard members.contains(where: { $0.partitionCount > 0 }) else { return nil }
+      return Claim(
+        isCooperative
+          ? "members keep reading during a cooperative rebalance; only partitions that move pause"
+          : "in an eager rebalance, each member gives up all its partitions before it rejoins",
+        .rule(source: source))
+    }
+    return Claim(
+      "\(unassigned) of \(counted(partitions.count, "partition")) "
+        + "\(agreeing(unassigned, "has", "have")) no consumer while the group rebalances",
+      .rule(source: source))
+  }
+
+  private var uncommittedClaim: Claim? {
+    for (index, partition) in partitions.enumerated() {
+      guard let consumer = partition.consumer, let committed = partition.committed,
+        let position = partition.position, committed >= partition.start, position > committed
       else { continue }
-      let fetched = try log.fetch(
-        from: committed, isCommittedOnly: false, limit: .init(recordCount: 1))
-      guard let message = fetched.messages.first else { continue }
-      guard message.headers.isEmpty,
-        let key = JSON(payload: message.key), let value = JSON(payload: message.value)
-      else { return nil }
-      let record: JSON = [
-        "partition": .int(log.place.partition), "offset": .int(message.offset), "key": key,
-        "value": value, "timestamp": .int(message.timestamp),
-      ]
-      return NextRecord(
-        topic: topic, partition: log.name.description, offset: message.offset,
-        record: record.serialized(spaced: true))
+      return Claim(
+        "if \(consumer) crashes now, \(partition.name) is read again from the committed offset "
+          + "\(committed), although \(consumer) has reached \(position)",
+        shownBy: [
+          .run("consumer kill group=\(quotedName)", in: consumer),
+          .look("partitions.\(index).committed", of: "stream.group", [group], due: committed),
+        ])
     }
     return nil
   }
 
-  private static func partition(
-    _ standing: GroupCommands.Standing, _ group: ConsumerGroup, _ broker: Broker, _ now: Int64
-  ) throws(EngineError) -> Partition {
-    var partition = Partition(
-      name: standing.partition.description, consumer: standing.consumer?.clientID,
-      committed: standing.committed, end: standing.end, lag: standing.lag)
-    guard let log = broker.existingPartition(standing.partition), let committed = standing.committed
-    else { return partition }
-    if committed >= log.startOffset, committed < log.endOffset,
-      let oldest = try log.fetch(
-        from: committed, isCommittedOnly: false, limit: .init(recordCount: 1)
-      ).messages.first
-    {
-      partition.oldestMilliseconds = max(0, now.subtractingClamped(oldest.timestamp))
-    }
-    let past = now - trendMilliseconds
-    if let before = group.progress[standing.partition]?.last(where: {
-      $0.commitMilliseconds <= past
-    }), let lag = standing.lag {
-      let end = try log.find(timestamp: past)?.offset ?? log.endOffset
-      partition.trend = lag - max(0, end.subtractingClamped(before.offset))
-    }
-    return partition
+  private var resumeClaim: Claim? {
+    guard let next else { return nil }
+    return Claim(
+      "the group has no members; the next consumer resumes at offset \(next.offset) of "
+        + next.partition,
+      shownBy: [
+        .run("subscribe \(next.topic) group=\(quotedName)"), .run("poll max=1", due: next.record),
+      ])
   }
-}
 
-extension JSON {
-  /// A key or a value; nil if it is no text.
-  fileprivate init?(payload: [UInt8]?) {
-    guard let payload else {
-      self = .null
-      return
-    }
-    guard let text = String(validating: payload, as: UTF8.self) else { return nil }
-    self = .string(text)
+  private var scalingClaim: Claim? {
+    guard commonTopics != nil, let idleCountWithOneMore else { return nil }
+    let words =
+      idleCountWithOneMore == 0
+      ? "with one more consumer, each of the \(members.count + 1) would have a partition to read"
+      : "with one more consumer, \(idleCountWithOneMore) of \(members.count + 1) would be idle: "
+        + "a partition has only one consumer in a group"
+    return Claim(
+      words,
+      shownBy: [
+        .run(subscription, in: Self.proofSession),
+        .look("idleMembers", of: "stream.group", [group], due: idleCountWithOneMore),
+      ])
   }
+
+  static let proofSession = "one-more"
 }

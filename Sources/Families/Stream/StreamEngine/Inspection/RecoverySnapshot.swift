@@ -12,7 +12,7 @@ struct RecoverySnapshot: Snapshot {
   func figure() -> Figure {
     let lines = [
       checkpointFile.map { "checkpoint \($0)" } ?? "no checkpoint",
-      "then \(counted(log.recordCount, "record")) of the log, \(log.sizeBytes) B",
+      "replayed \(counted(log.recordCount, "WAL record")), \(log.sizeBytes) B",
     ]
     return .panel(
       Figure.Panel(

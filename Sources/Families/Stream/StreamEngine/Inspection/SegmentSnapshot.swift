@@ -32,7 +32,8 @@ struct SegmentSnapshot: Snapshot {
   var claim: Claim? {
     guard !fields.isEmpty else { return nil }
     return Claim(
-      "the head tells offsets, times and producer of all its records: a broker reads no further",
+      "the batch header has the offsets, timestamps and producer ID, so the broker can serve a "
+        + "batch without decoding its records",
       .rule(source: "Kafka's documentation, 5.3.1 Record Batch"))
   }
 }
@@ -68,8 +69,8 @@ extension SegmentSnapshot {
       (4, "crc32c \(Hexadecimal.text(of: header.checksum))"),
       (2, "attributes\(words(of: header.attributes))"),
       (4, "last offset \(header.lastOffset)"),
-      (8, "base time \(InstantText.text(ofMilliseconds: max(0, header.baseTimestamp)))"),
-      (8, "greatest time"), (8, "producer \(header.producerID)"),
+      (8, "base timestamp \(InstantText.text(ofMilliseconds: max(0, header.baseTimestamp)))"),
+      (8, "max timestamp"), (8, "producer \(header.producerID)"),
       (2, "epoch \(header.producerEpoch)"), (4, "sequence \(header.baseSequence)"),
       (4, counted(header.recordCount, "record")),
     ]

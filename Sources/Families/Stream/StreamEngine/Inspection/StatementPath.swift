@@ -24,19 +24,21 @@ enum StatementPath {
         steps: [
           "\(counted(report.recordCountBefore, "record")) read, \(report.recordCountAfter) kept",
           "\(report.sizeBytesBefore) B became \(report.sizeBytesAfter) B",
-          "a record stays if no later one has its key",
+          "a record is kept unless a later one has the same key",
         ])
     }
   }
 
   private func logged(_ record: RecordRing.Entry, _ broker: Broker) -> PathSnapshot {
-    let words = broker.log.payload(at: record.lsn, sizeBytes: record.sizeBytes).map(Change.words)
+    let words = broker.log.payload(at: record.lsn, sizeBytes: record.sizeBytes).map {
+      Change.words(of: $0, broker)
+    }
     let isDurable = record.lsn < broker.log.durableLSN
     return PathSnapshot(
-      title: "one record of the broker's log",
+      title: "one WAL record",
       steps: [
-        "\(words ?? "it is in the files by now") (\(record.sizeBytes) B)",
-        "all of it is on the disk, or none of it",
+        "\(words ?? "already checkpointed") (\(record.sizeBytes) B)",
+        "the record is atomic: recovery applies all of it or none of it",
       ],
       claim: Claim(
         "if the power fails now, this is \(isDurable ? "kept" : "lost")",
@@ -50,17 +52,17 @@ enum StatementPath {
     var steps: [String] = []
     var claim: Claim?
     if isChosen {
-      steps.append("partition \(partition.partition) was asked for")
+      steps.append("partition \(partition.partition) was requested")
     } else if let key {
       let hash = Murmur2.hash(key)
       steps.append(
-        "murmur2 of the key is \(hash); of \(counted(count, "partition")) that is "
-          + "\(partition.partition)")
+        "the key's murmur2 hash is \(hash), which selects partition "
+          + "\(partition.partition) of \(count)")
       if !key.isEmpty, key.allSatisfy({ ASCII.isWord($0) || $0 == 0x2D }) {
         let text = String(decoding: key, as: UTF8.self)
         claim = Claim(
           "every record with the key \(text) goes to partition \(partition.partition), as long as "
-            + "there are \(count)",
+            + "the topic has \(counted(count, "partition"))",
           shownBy: [
             .run(
               "partition \(text) partitions=\(count)",
@@ -69,14 +71,14 @@ enum StatementPath {
       }
     } else {
       steps.append(
-        "without a key, records go to one partition until they are a batch: now to "
+        "records without a key stick to one partition until a batch is full: now partition "
           + "\(partition.partition)")
     }
     steps.append("appended to \(partition) at offset \(offset)")
     steps.append(
       acks == "all" || acks == "-1"
-        ? "acks=all: answered when the broker's log was synced"
-        : "acks=\(acks): answered before it was synced")
+        ? "acks=all: acknowledged after the WAL was synced"
+        : "acks=\(acks): the producer did not wait for the WAL to be synced")
     return PathSnapshot(title: "produce", steps: steps, claim: claim)
   }
 
@@ -84,7 +86,9 @@ enum StatementPath {
     _ name: String, _ records: [(TopicPartition, Int64)], _ session: StreamSession
   ) -> PathSnapshot {
     guard let consumer = session.consumers[name], let group = session.engine.broker.groups[name]
-    else { return PathSnapshot(title: "poll as \(name)", steps: ["it has left the group"]) }
+    else {
+      return PathSnapshot(title: "poll as \(name)", steps: ["the consumer has left the group"])
+    }
     let owned = group.member(consumer.memberID)?.owned ?? []
     var steps = [
       owned.isEmpty
@@ -107,8 +111,8 @@ enum StatementPath {
     }
     steps.append(
       isCommitted
-        ? "all of it is committed"
-        : "not committed yet: a consumer that took over now would read some of it again")
+        ? "all positions are committed"
+        : "not committed yet: a consumer that took over now would not resume at these positions")
     return PathSnapshot(title: "poll as \(name)", steps: steps)
   }
 
@@ -122,7 +126,7 @@ enum StatementPath {
     return PathSnapshot(
       title: "subscribe as \(name)",
       steps: [
-        "generation \(group.generation), shared out by \(group.assignor)"
+        "generation \(group.generation), assigned with \(group.assignor)"
       ] + shares)
   }
 }

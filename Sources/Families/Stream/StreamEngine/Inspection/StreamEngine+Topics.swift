@@ -6,16 +6,16 @@ extension StreamEngine {
   var topics: [Topic] {
     [
       Topic(
-        "stream.topic", "partitions, segments and offsets, and how far groups have read",
-        syntax: "TOPIC"),
+        "stream.topic", "partitions, segments, and each group's committed offsets",
+        syntax: "[TOPIC]", pane: 1),
       Topic(
-        "stream.group", "which member reads which partition, how much is left", syntax: "GROUP"),
-      Topic(
-        "stream.segment", "a batch of a segment, to its bytes", syntax: "FILE [OFFSET]"),
-      Topic("stream.compaction", "what compaction would leave", syntax: "TOPIC/PARTITION"),
-      Topic("stream.transactions", "open transactions, and what waits for them"),
-      Topic("stream.wal", "the broker's log: what a power cut would lose"),
-      Topic("stream.recovery", "what the last opening found on the disk"),
+        "stream.group", "a consumer group's assignment, lag and rebalances", syntax: "[GROUP]",
+        pane: 2),
+      Topic("stream.segment", "the bytes of a record batch", syntax: "FILE [OFFSET]"),
+      Topic("stream.compaction", "what compaction would keep", syntax: "TOPIC/PARTITION"),
+      Topic("stream.transactions", "open transactions, and the offsets that they hold back"),
+      Topic("stream.wal", "the broker's write-ahead log, and which records are on disk"),
+      Topic("stream.recovery", "the result of the last recovery"),
     ]
   }
 
@@ -43,14 +43,8 @@ extension StreamEngine {
 
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     switch topic {
-    case "stream.topic":
-      return TopicSnapshot(try broker.topic(try argument(arguments, topic, "a topic")), broker)
-    case "stream.group":
-      let name = try argument(arguments, topic, "a group")
-      guard let group = broker.groups[name] else {
-        throw .unknownGroup(name, among: broker.groups.sorted.map(\.name))
-      }
-      return try GroupSnapshot(group, self)
+    case "stream.topic": return try topicSnapshot(arguments.first)
+    case "stream.group": return try groupSnapshot(arguments.first)
     case "stream.segment":
       let name = try argument(arguments, topic, "a file, as `log segments` lists them")
       guard let found = segments.first(where: { $0.file == name }) else {
@@ -75,6 +69,26 @@ extension StreamEngine {
     }
   }
 
+  private func topicSnapshot(_ name: String?) throws(EngineError) -> any Snapshot {
+    if let name { return TopicSnapshot(try broker.topic(name), broker) }
+    if let topic = broker.followedTopic { return TopicSnapshot(topic, broker) }
+    return EmptySnapshot(
+      view: "topic", message: "There are no topics yet. Create one:",
+      example: "topic create orders partitions=3")
+  }
+
+  private func groupSnapshot(_ name: String?) throws(EngineError) -> any Snapshot {
+    if let name {
+      if let group = broker.groups[name] { return try GroupSnapshot(group, self) }
+      throw .unknownGroup(name, among: broker.groups.sorted.map(\.name))
+    }
+    if let group = broker.followedGroup { return try GroupSnapshot(group, self) }
+    let topic = broker.followedTopic?.name ?? "orders"
+    return EmptySnapshot(
+      view: "group", message: "There are no consumer groups yet. Subscribe to a topic:",
+      example: "subscribe \(topic) group=billing auto.offset.reset=earliest")
+  }
+
   private func argument(_ arguments: [String], _ topic: String, _ what: String)
     throws(EngineError) -> String
   {
@@ -88,40 +102,40 @@ extension StreamEngine {
         return try broker.log.snapshot(
           subject: "stream", policy: "acks=all is synced", countMax: 8,
           cut: broker.recovery.log.cut,
-          words: Change.words(of:))
+          words: { Change.words(of: $0, broker) })
       } catch { throw .storage(error) }
     }
   }
 }
 
 extension Change {
-  /// What a record of the log does, in a line.
-  static func words(of payload: [UInt8]) -> String {
+  /// Describes a record of the WAL in one line.
+  static func words(of payload: [UInt8], _ broker: Broker) -> String {
     do throws(RecordFault) {
       let changes = try all(in: payload)
-      let first = changes.first?.words ?? "nothing"
-      return changes.count > 1 ? "\(first) and \(changes.count - 1) more" : first
-    } catch { return "can't be read: \(error.reason)" }
+      let shown = changes.prefix(3).map { $0.words(broker) }.joined(separator: "; ")
+      if changes.isEmpty { return "no change" }
+      return changes.count > 3 ? "\(shown); and \(changes.count - 3) more" : shown
+    } catch { return "unreadable: \(error.reason)" }
   }
 
-  private var words: String {
-    switch self {
-    case .topicCreated(let record): "make topic \(record.name)"
-    case .topicDeleted(let number): "delete topic \(number)"
-    case .topicConfigured(let number, _): "settings of topic \(number)"
+  private func words(_ broker: Broker) -> String {
+    func topic(_ number: Int) -> String { broker.topicsByNumber[number]?.name ?? "#\(number)" }
+    func partition(_ place: LogPlace) -> String { "\(topic(place.topicNumber))-\(place.partition)" }
+    return switch self {
+    case .topicCreated(let record): "create topic \(record.name)"
+    case .topicDeleted(let number): "delete topic \(topic(number))"
+    case .topicConfigured(let number, _): "configure topic \(topic(number))"
     case .partitionsAdded(let number, let count):
-      "\(counted(count, "partition")) for topic \(number)"
-    case .brokerConfigured: "settings of the broker"
-    case .appended(let place, let batch):
-      "\(batch.count) B to partition \(place.partition) of topic \(place.topicNumber)"
-    case .rolled(let place, _):
-      "close a segment of partition \(place.partition) of topic \(place.topicNumber)"
-    case .replaced(let place, _):
-      "other segments for partition \(place.partition) of topic \(place.topicNumber)"
-    case .producerSet(_, let producerID, _): "state of producer \(producerID)"
-    case .producerIDs(let next): "producer ids below \(next) are taken"
+      "\(counted(count, "partition")) for topic \(topic(number))"
+    case .brokerConfigured: "configure the broker"
+    case .appended(let place, let batch): "append \(batch.count) B to \(partition(place))"
+    case .rolled(let place, _): "roll a segment of \(partition(place))"
+    case .replaced(let place, _): "replace segments of \(partition(place))"
+    case .producerSet(_, let producerID, _): "set the state of producer \(producerID)"
+    case .producerIDs(let next): "reserve producer IDs below \(next)"
     case .defined(let name, let statement): "\(statement == nil ? "drop" : "define") \(name)"
-    case .restored: "a partition"
+    case .restored: "restore a partition"
     }
   }
 }

@@ -1,13 +1,8 @@
 import EngineAPI
 
-/// `\view stream.topic NAME`: the partitions of a topic, their segments, and how far groups have
-/// read.
+/// `\view stream.topic [NAME]`: the partitions of a topic, their segments, and the committed offset
+/// of each group.
 struct TopicSnapshot: Snapshot {
-  static let partitionsShownMax = 8
-  static let groupsShownMax = 5
-  /// How wide the log of a partition is drawn.
-  private static let logWidth = 24
-
   struct Segment: Equatable, Sendable {
     var baseOffset: Int64
     var endOffset: Int64
@@ -23,61 +18,50 @@ struct TopicSnapshot: Snapshot {
     var segments: [Segment]
   }
 
+  /// The committed offset of a group in one partition.
   struct Reader: Equatable, Sendable {
     var group: String
     var partition: Int
     var committed: Int64
     var lag: Int64
+    /// The member that the partition is assigned to.
+    var consumer: String?
   }
+
+  private static let keyLengthMax = 200
 
   var topic: String
   var isInternal: Bool
   var settings: String
   var partitions: [Partition]
   var readers: [Reader]
+  /// The group that the group view shows. Its offsets are drawn first.
+  var followedGroup: String?
+  /// The partition that was written last.
+  var lastPartition = 0
+  /// The key of the last record, and the partition that it hashes to now.
+  var lastKey: String?
+  var lastKeyPartition: Int?
 
-  func figure() -> Figure {
-    let rows = partitions.prefix(Self.partitionsShownMax).map { partition in
-      FigureTable.Row([
-        "\(partition.number)", "\(partition.start)", Self.drawing(partition), "\(partition.end)",
-        "\(partition.recordCount)", "1 of 1",
-      ])
-    }
-    let table = FigureTable(
-      [
-        .init("P", alignsRight: true), .init("start", alignsRight: true), .init("segments"),
-        .init("end", alignsRight: true), .init("records", alignsRight: true), .init("in sync"),
-      ], rows: Array(rows), omittedCount: partitions.count - rows.count, omittedWhat: "partitions")
-    let readers = readers.prefix(Self.groupsShownMax).map { reader -> Figure in
-      .text(
-        "group \(reader.group) has read \(topic)-\(reader.partition) up to \(reader.committed): "
-          + (reader.lag == 0 ? "all" : "\(reader.lag) to go"))
-    }
-    return .panel(
-      Figure.Panel(
-        title: "topic", subject: topic,
-        facts: [counted(partitions.count, "partition"), settings].filter { !$0.isEmpty },
-        body: .stack([.table(table)] + readers), claim: claim))
-  }
-
-  /// Segments in proportion to their records; the active one is full.
-  private static func drawing(_ partition: Partition) -> String {
-    let total = max(1, partition.end - (partition.segments.first?.baseOffset ?? 0))
-    let shown = partition.segments.suffix(6)
-    let parts = shown.enumerated().map { index, segment in
-      let share = Double(segment.endOffset - segment.baseOffset) / Double(total)
-      let width = max(1, Int(share * Double(logWidth - shown.count)))
-      return String(repeating: index == shown.count - 1 ? "█" : "▒", count: width)
-    }
-    return (partition.segments.count > shown.count ? "…│" : "") + parts.joined(separator: "│")
-  }
-
-  /// Where the next record goes.
+  /// Lost records come before the next offset.
   var claim: Claim? {
-    guard !isInternal, let partition = partitions.first else { return nil }
+    guard !isInternal, partitions.indices.contains(lastPartition) else { return nil }
+    if let reader = readers.first(where: { $0.committed < partitions[$0.partition].start }) {
+      let start = partitions[reader.partition].start
+      return Claim(
+        "group \(reader.group) committed offset \(reader.committed) of \(topic)-"
+          + "\(reader.partition), but the log now starts at \(start): the records in between "
+          + "were deleted",
+        shownBy: [
+          .run(
+            "fetch \(topic)/\(reader.partition) offset=\(reader.committed)",
+            due: "error OffsetOutOfRangeException")
+        ])
+    }
+    let partition = partitions[lastPartition]
     return Claim(
-      "the next record of \(topic)-\(partition.number) gets offset \(partition.end); records are "
-        + "in order within a partition, and not across",
+      "the next record in \(topic)-\(partition.number) gets offset \(partition.end)"
+        + (partitions.count > 1 ? "; records are ordered only within a partition" : ""),
       shownBy: [
         .run(
           "produce \(topic) key=proof partition=\(partition.number) acks=all proof",
@@ -101,15 +85,22 @@ extension TopicSnapshot {
             sizeBytes: $0.summary.sizeBytes)
         })
     }
-    readers = broker.groups.sorted.flatMap { group in
-      group.offsets.filter { $0.key.topic == topic.name }.sorted { $0.key < $1.key }.compactMap {
-        partition, offset in
-        broker.existingPartition(partition).map { log in
+    readers = broker.groups.sorted.filter { $0.reads(topic.name) }.flatMap { group in
+      let owners = group.owners
+      return topic.partitions.compactMap { log in
+        group.offsets[log.name].map { offset in
           Reader(
-            group: group.name, partition: partition.partition, committed: offset.offset,
-            lag: max(0, log.endOffset.subtractingClamped(offset.offset)))
+            group: group.name, partition: log.place.partition, committed: offset.offset,
+            lag: max(0, log.endOffset.subtractingClamped(offset.offset)),
+            consumer: owners[log.name].map { group.members[$0].clientID })
         }
       }
     }
+    followedGroup = broker.followedGroup?.name
+    guard broker.focus.topicNumber == topic.number else { return }
+    lastPartition = broker.focus.partition
+    guard let key = broker.focus.key else { return }
+    lastKey = Excerpt.line(of: key[...], lengthMax: Self.keyLengthMax)
+    lastKeyPartition = Murmur2.partition(of: key, among: partitions.count)
   }
 }

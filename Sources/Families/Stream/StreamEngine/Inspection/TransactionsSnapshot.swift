@@ -30,17 +30,17 @@ struct TransactionsSnapshot: Snapshot {
           item.id, "\(item.producerID)", "\(item.epoch)", item.state,
           item.partitions.joined(separator: " "),
           item.abortedInMilliseconds.map(GroupSnapshot.duration) ?? "–",
-        ], role: item.state == "Ongoing" ? .accent : .plain)
+        ], role: item.state == "Ongoing" ? .warning : .plain)
     }
     let table = FigureTable(
       [
-        .init("transactional id"), .init("producer", alignsRight: true),
-        .init("epoch", alignsRight: true), .init("state"), .init("writes to"),
-        .init("aborted in", alignsRight: true),
+        .init("transactional id"), .init("producer", alignsRight: true, isOptional: true),
+        .init("epoch", alignsRight: true, isOptional: true), .init("state"), .init("partitions"),
+        .init("timeout in", alignsRight: true),
       ], rows: Array(rows), omittedCount: transactions.count - rows.count,
       omittedWhat: "transactional ids")
     let notes = held.prefix(4).map { item -> Figure in
-      .text("\(item.partition): read_committed sees up to \(item.stable), the end is \(item.end)")
+      .text("\(item.partition): last stable offset \(item.stable), log end offset \(item.end)")
     }
     return .panel(
       Figure.Panel(
@@ -52,12 +52,12 @@ struct TransactionsSnapshot: Snapshot {
   var claim: Claim? {
     guard let first = held.first else {
       return Claim(
-        "an open transaction holds back readers of committed records, and no others",
+        "an open transaction holds back only read_committed consumers",
         .rule(source: "KIP-98, last stable offset"))
     }
     return Claim(
-      "a reader of committed records stops at offset \(first.stable) of \(first.partition), also "
-        + "for records behind it that belong to no transaction",
+      "a read_committed consumer stops at offset \(first.stable) of \(first.partition), even if "
+        + "later records belong to no transaction",
       shownBy: [
         .run(
           "log last-stable-offset \(first.partition)", due: #"{"offset": \#(first.stable)}"#)

@@ -21,7 +21,7 @@ extension StreamSession {
         consumer.topics = all.sorted()
         if let known = engine.broker.groups[group], let index = known.index(of: consumer.memberID) {
           known.change(index) { $0.topics = consumer.topics }
-          try engine.beginRebalance(known, "\(name) has subscribed anew")
+          try engine.beginRebalance(known, "\(name) changed its subscription")
         }
       }
       return consumer

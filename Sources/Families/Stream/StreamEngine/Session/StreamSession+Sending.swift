@@ -30,6 +30,7 @@ extension StreamSession {
   ) throws(EngineError) -> [Placement] {
     var set = set
     try demandReplicas(of: shipments, delivery)
+    if let last = shipments.last { engine.broker.focus.write(to: last.log.place) }
     let producer = try identify(delivery, in: &set)
     if self.producer.isInTransaction, let producer {
       try engine.broker.join(shipments.map(\.log.name), of: producer, in: &set)

@@ -141,7 +141,7 @@ enum GroupMessages {
       return [:]
     }
     if !names.isEmpty {
-      try call.engine.beginRebalance(group, "\(names.joined(separator: ", ")) has left")
+      try call.engine.beginRebalance(group, "\(names.joined(separator: ", ")) left")
     }
     return ["members": members]
   }

@@ -39,6 +39,7 @@ enum ProduceMessages {
       try call.checkCompression(of: records, zstdVersion: 7)
       let sent = try SentBatch(records, for: log, now: call.now)
       let placement = try broker.stage(sent, for: log, in: &set, isSynced: acks == -1)
+      broker.focus.write(to: log.place)
       return [
         "offset": .int64(placement.baseOffset), "start": .int64(log.startOffset),
         "append_time": .int64(log.settings.usesAppendTime ? call.now : -1),

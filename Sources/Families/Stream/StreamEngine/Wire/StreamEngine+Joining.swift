@@ -36,7 +36,7 @@ extension StreamEngine {
     if group.state == .preparingRebalance {
       try resume(group)
     } else {
-      try beginRebalance(group, "\(member.clientID) has joined\(old == nil ? "" : " again")")
+      try beginRebalance(group, "\(member.clientID) \(old == nil ? "joined" : "rejoined")")
     }
     return (member.id, old == nil)
   }
@@ -98,19 +98,17 @@ extension StreamEngine {
       }
     }
     // What the disk refuses now, the next step of the group finds.
-    do throws(EngineError) { try beginRebalance(group, "\(name) has gone") } catch {}
+    do throws(EngineError) { try beginRebalance(group, "\(name) disconnected") } catch {}
   }
 
   /// Gives everybody what the leader has worked out.
   /// - Parameter shares: by member, as drivers write it.
   func shareOut(_ shares: [String: [UInt8]], in group: ConsumerGroup) throws(EngineError) {
-    var movedCount = 0
     var isGivenUp = false
     for member in group.members {
       let share = shares[member.id] ?? []
       let owned = ConsumerProtocol.partitions(in: share)
       let lost = member.owned.filter { !owned.contains($0) }
-      movedCount += lost.count
       if member.driver == nil, !lost.isEmpty {
         try revoke(lost, from: member, in: group)
         isGivenUp = true
@@ -123,10 +121,10 @@ extension StreamEngine {
     }
     group.state = .stable
     hasRegrouped = true
-    try write(group, movedCount: movedCount)
+    try write(group)
     // Drivers that lose something join again by themselves.
     if isGivenUp, group.assignor == Assignor.cooperativeSticky.rawValue {
-      try beginRebalance(group, "partitions were given up")
+      try beginRebalance(group, Self.secondRoundCause)
     }
   }
 }
