@@ -115,11 +115,8 @@ extension TopicSnapshot {
       notes.append(FigureNote("not shown", FigureText(omitted.joined(separator: ", "), .dim)))
     }
     if let lastKey, let lastKeyPartition, partitions.count > 1 {
-      notes.append(
-        FigureNote(
-          "key",
-          "'\(lastKey, .accent)' → P\(lastKeyPartition) \("(murmur2 mod \(partitions.count))", .dim)"
-        ))
+      let rule = FigureText("(murmur2 mod \(partitions.count))", .dim)
+      notes.append(FigureNote("key", "'\(lastKey, .accent)' → P\(lastKeyPartition) \(rule)"))
     }
     if !settings.isEmpty {
       let text = settings.split(separator: ",").reduce("") { text, part in
