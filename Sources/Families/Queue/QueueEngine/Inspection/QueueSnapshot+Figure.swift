@@ -13,9 +13,8 @@ extension QueueSnapshot {
   func figure() -> Figure {
     var parts: [Figure] = [.notes([FigureNote("ready", readyLine)])]
     if !holders.isEmpty { parts.append(.table(consumerTable)) }
-    if let messageTable { parts += [.text(""), .table(messageTable)] }
-    let notes = notes
-    if !notes.isEmpty { parts += [.text(""), .notes(notes)] }
+    if let messageTable { parts.append(.table(messageTable)) }
+    parts.append(.notes(notes))
     let type = kind == Queue.Kind.quorum.rawValue ? kind : isDurable ? "durable" : "transient"
     return .panel(
       Figure.Panel(

@@ -18,7 +18,7 @@ extension GroupSnapshot {
       Figure.Panel(
         title: "group", subject: group,
         facts: ["generation \(generation)"] + (hasLag ? ["lag \(lag)"] : []) + [state],
-        body: .stack([.table(table), .text(""), .notes(notes)]), claim: claim, keys: keys,
+        body: .stack([.table(table), .notes(notes)]), claim: claim, keys: keys,
         // A name such as `a` is also a word of the sentences.
         actors: members.prefix(Self.membersShownMax).map(\.session).filter { $0.count > 1 }))
   }

@@ -63,9 +63,10 @@ struct TopicSnapshot: Snapshot {
       "the next record in \(topic)-\(partition.number) gets offset \(partition.end)"
         + (partitions.count > 1 ? "; records are ordered only within a partition" : ""),
       shownBy: [
-        .run(
-          "produce \(topic) key=proof partition=\(partition.number) acks=all proof",
-          due: #"{"partition": \#(partition.number), "offset": \#(partition.end)}"#)
+        .run("produce \(topic) key=proof partition=\(partition.number) acks=all proof"),
+        .look(
+          "partitions.\(partition.number).end", of: "stream.topic", [topic],
+          due: partition.end.later(by: 1)),
       ])
   }
 }
