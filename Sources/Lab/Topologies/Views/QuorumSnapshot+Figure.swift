@@ -58,7 +58,7 @@ extension QuorumSnapshot {
   }
 
   private var notes: [FigureNote] {
-    var notes = [FigureNote("client", FigureText(statement, .dim))]
+    var notes = [FigureNote("request", FigureText(statement, .dim))]
     for round in operations.prefix(Self.listedOperationCountMax) {
       let needs = "\(round.level) needs \(round.requiredCount) of \(round.replicas.count)"
       let sign = round.isSuccessful ? FigureText("✓", .good) : FigureText("✗", .bad)

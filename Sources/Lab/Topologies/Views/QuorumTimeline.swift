@@ -6,6 +6,8 @@ import Simulation
 /// Events are evenly spaced, because a timeout is thousands of times longer than a message.
 struct QuorumTimeline {
   private static let axisLabelCountMax = 4
+  /// As a fraction of the lane.
+  private static let labelRoom = 0.14
 
   private let snapshot: QuorumSnapshot
   /// The events before the client got its response.
@@ -21,7 +23,9 @@ struct QuorumTimeline {
 
   var lanes: [Lane] {
     [axis, client]
-      + snapshot.nodes.map { Lane($0, marks: marks(of: $0), note: outcome(of: $0)) }
+      + snapshot.nodes.map {
+        Lane($0, marks: marks(of: $0), background: .blank, note: outcome(of: $0))
+      }
   }
 
   private func position(_ index: Int) -> Double { Double(index + 1) * step }
@@ -60,7 +64,8 @@ struct QuorumTimeline {
       }
       // An arrow starts at the event that caused it, but leaves room for the previous label.
       let cause = sent > 0 ? snapshot.events[..<index].lastIndex { $0.time <= sent } : nil
-      let start = max(cause.map(position) ?? 0, marks.last.map { $0.end + 0.8 * step } ?? 0)
+      let earliest = marks.last.map { min($0.end + Self.labelRoom, end - 0.2 * step) } ?? 0
+      let start = max(cause.map(position) ?? 0, earliest)
       let isLost = event.role == .bad
       marks.append(
         .init(

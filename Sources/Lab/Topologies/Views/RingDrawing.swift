@@ -14,14 +14,16 @@ struct RingDrawing {
 
   private static func position(of token: Int64) -> Double { Double(token) / 0x1p64 + 0.5 }
 
+  private var keyPosition: Double? { key.map { Self.position(of: $0.token) } }
+
   var figure: Figure {
     let marks = nodes.flatMap { node in node.tokens.map { Mark(Self.position(of: $0), node) } }
       .sorted { $0.position < $1.position }
-    var points = labeled(marks).map { position, node in
+    // The key comes first, so that it stays before a node whose token is in the same cell.
+    var points: [FigureRing.Point] =
+      keyPosition.map { [.init(at: $0, "◆", label: "", role: .accent)] } ?? []
+    points += labeled(marks).map { position, node in
       FigureRing.Point(at: position, node.symbol, label: node.name, role: node.color)
-    }
-    if let key {
-      points.append(.init(at: Self.position(of: key.token), "◆", label: "", role: .accent))
     }
     let upCount = nodes.count { $0.role != .bad }
     var center = replicationFactor.map { [FigureText("RF \($0)", .plain)] } ?? []
@@ -41,12 +43,18 @@ struct RingDrawing {
     }
   }
 
-  /// Of many tokens, those that spread the labels most evenly.
+  /// Of many tokens: the one that owns the key, and those that spread the other nodes' labels most
+  /// evenly.
   private func labeled(_ marks: [Mark]) -> [Mark] {
     guard marks.count > Self.labeledCountMax else { return marks }
-    return nodes.enumerated().compactMap { index, node in
+    let owner = keyPosition.flatMap { key in marks.first { $0.position >= key } ?? marks.first }
+    let ownerIndex = nodes.firstIndex { $0.name == owner?.node.name } ?? 0
+    return nodes.indices.compactMap { offset in
+      let node = nodes[(ownerIndex + offset) % nodes.count]
+      if let owner, offset == 0 { return owner }
+      let wanted = (owner?.position ?? 0) + Double(offset) / Double(nodes.count)
       func distance(_ mark: Mark) -> Double {
-        let gap = abs(mark.position - Double(index) / Double(nodes.count))
+        let gap = abs(mark.position - (wanted < 1 ? wanted : wanted - 1))
         return min(gap, 1 - gap)
       }
       return marks.filter { $0.node.name == node.name }.min { distance($0) < distance($1) }

@@ -25,7 +25,7 @@ final class ReadTrace {
   var tableID: UInt32 = 0
   /// Sorted tables that were not ruled out.
   var tableNumbers: Set<UInt64> = []
-  /// The prefix of the last partition that was looked up. A scan uses no Bloom filters and has none.
+  /// The prefix of the last partition that was looked up; nil for a scan.
   var lastPartition: [UInt8]?
 }
 
