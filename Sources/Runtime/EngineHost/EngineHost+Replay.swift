@@ -50,9 +50,12 @@ extension EngineHost {
   private func replay(_ event: UndoHistory.Event, _ parameters: Parameters) throws(EngineError) {
     let names = journal.sessionNames
     let name = event.session < names.count ? names[event.session] : HostedSession.mainName
+    // Housekeeping lets time act first, as a statement does.
+    if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
     switch event.kind {
     case .statement, .words:
       try replayStatement(event, parameters, in: try sessionForReplay(name))
+    case .open where event.isStep: _ = try? sessionForReplay(name)
     case .open: _ = try sessionForReplay(name)
     case .close:
       if let conversation = existingSession(named: name) { remove(conversation) }
