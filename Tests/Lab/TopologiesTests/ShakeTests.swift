@@ -108,6 +108,14 @@ import WideColumnFamily
     }
   }
 
+  @Test func `a replayed schedule plays its faults, and ends with the report`() throws {
+    let text = "loupe schedule 1\nfamily cql\nduration 1s\nat 300ms stop n2"
+    let report = try Shake.replay(text, among: families, budget)
+    let frames = try #require(report.playback).frames
+    #expect(frames.first { $0.isFault }?.caption == "300 ms: stop n2")
+    #expect(frames.last?.figure == report.figure())
+  }
+
   @Test func `a cluster is freed although a coordinator crashed during a request`() throws {
     let target = try ShakeTarget(["cql"], among: families, budget)
     weak var released: RingCluster?

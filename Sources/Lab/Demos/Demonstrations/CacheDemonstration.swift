@@ -25,7 +25,7 @@ private struct CacheExperiment {
   private func play(_ strategy: CacheStrategy) throws(EngineError) -> CacheRun.Outcome {
     var run = try CacheRun(strategy, databases(), settings.random(for: "clients"))
     return try run.play(
-      settings.count(4000, quick: 500), clientCount: settings[clients],
+      settings.count(4000, quick: 2000), clientCount: settings[clients],
       writePercent: settings[writes])
   }
 
@@ -82,8 +82,8 @@ private struct CacheExperiment {
     let limits = try CacheLimits(settings)
     let (stampedeCount, absentCount) = (try stampede(hasLock: true), try absence(isKept: true))
     let defenses: [[FigureText]] = [
-      ["stampede of 50 clients; a lock", "\(try stampede(hasLock: false))", "\(stampedeCount)"],
-      ["1,000 misses; negative caching", "\(try absence(isKept: false))", "\(absentCount)"],
+      ["stampede of 50 clients (lock)", "\(try stampede(hasLock: false))", "\(stampedeCount)"],
+      ["1,000 misses (negative caching)", "\(try absence(isKept: false))", "\(absentCount)"],
     ]
     // The race needs a reader and a writer, and is likely only under contention.
     let canRace = settings[clients] > 1 && settings[writes] > 0
@@ -95,7 +95,7 @@ private struct CacheExperiment {
       ).only(if: !canRace || isContended),
       Verdict("read- and write-through: no stale read", holds: locked == 0),
       Verdict(
-        "write-behind: loses the unflushed keys", behind.lostCount, expected: behind.unwrittenCount),
+        "write-behind: unflushed keys lost", behind.lostCount, expected: behind.unwrittenCount),
       Verdict("write-through: lost keys", outcome(.writeThrough).lostCount, expected: 0),
       Verdict("stampede with a lock: table reads", stampedeCount, expected: 1),
       Verdict("misses cached for 10 of 60 s: table reads", absentCount, expected: 6),
@@ -105,7 +105,7 @@ private struct CacheExperiment {
         + "prices in sql, with kv as the cache. At the end, the power fails.",
       figures: [
         .results(titles, rows),
-        .results(["table reads: problem; defense", "without", "with"], defenses), limits.figure,
+        .results(["table reads", "unprotected", "protected"], defenses), limits.figure,
       ],
       verdicts: verdicts + limits.verdicts,
       conclusion:

@@ -118,9 +118,10 @@ private struct PoolExperiment {
       ]
     }
     return DemonstrationReport(
-      "\(settings[rate]) requests per second hold a connection for \(milliseconds(secondsPerRequest)) "
-        + "on average, which keeps \(Math.format(load, decimals: 1)) connections busy. A request "
-        + "waits if none is free. The expected values come from the Erlang C formula.",
+      "\(settings[rate]) requests per second hold a connection for "
+        + "\(milliseconds(secondsPerRequest)) on average, which keeps "
+        + "\(Math.format(load, decimals: 1)) connections busy. A request waits if none is free. "
+        + "The expected values come from the Erlang C formula.",
       figures: [
         .table(
           FigureTable(

@@ -2,7 +2,7 @@ import EngineAPI
 
 extension Demonstration {
   /// Where a demo's numbers come from.
-  public enum Source: String, Sendable {
+  public enum Source: String, CaseIterable, Sendable {
     /// Nodes run a protocol and exchange messages over a simulated network.
     case simulation
     /// Statements run on the same engines as at the prompt.
@@ -10,7 +10,7 @@ extension Demonstration {
     /// An algorithm, a formula or random sampling, with no nodes or engines.
     case model
 
-    var title: String {
+    private var title: String {
       switch self {
       case .simulation: "protocol simulation"
       case .engine: "real engine"

@@ -73,17 +73,17 @@ public struct DemonstrationReport: Snapshot {
     return [.text(introduction)] + (parameters.isEmpty ? [] : [.notes([note])]) + [.text("")]
   }
 
-  /// The table of verdicts. It has a column for the source if they do not share one.
+  /// One table of verdicts for each source.
   private var checks: [Figure] {
-    let sources = verdicts.map { $0.source ?? source }
-    guard let first = sources.first else { return [] }
-    let isMixed = sources.contains { $0 != first }
-    let titles = ["", "check", "result", "expected"] + (isMixed ? ["source"] : [])
-    let rows = zip(verdicts, sources).map { verdict, source in
-      FigureTable.Row(styled: verdict.cells + (isMixed ? [FigureText(source.title, .dim)] : []))
+    let others = Demonstration.Source.allCases.filter { $0 != source }
+    let tables = ([source] + others).compactMap { group -> [Figure]? in
+      let rows = verdicts.filter { ($0.source ?? source) == group }.map {
+        FigureTable.Row(styled: $0.cells)
+      }
+      let headings = ["", "check", "result", "expected"].map { FigureTable.Heading($0) }
+      return rows.isEmpty ? nil : [.table(FigureTable(headings, rows: rows)), group.note]
     }
-    let table = Figure.table(FigureTable(titles.map { .init($0) }, rows: rows))
-    return isMixed ? [table] : [table, first.note]
+    return Array(tables.joined(separator: [.text("")]))
   }
 
   private func panel(_ parts: [Figure], claim: Claim? = nil) -> Figure {

@@ -84,18 +84,18 @@ private struct HotKeyExperiment {
     }.mean
     let bars = [
       ("\(settings[shards]) shards", before),
-      ("after \(settings[shards]) splits of the hottest", after),
-      ("and with the hottest key salted", spread),
+      ("after \(settings[shards]) splits", after),
+      ("after salting too", spread),
     ]
     // Splits can isolate the key only if it has clearly more load than an average shard.
     let isDominant = keyShare * Double(settings[shards]) > 1.25
     return DemonstrationReport(
-      "\(Self.keyCount) keys are hashed to \(settings[shards]) shards. The nth key gets 1/n as many "
-        + "requests as the first (Zipf's law). The bars show the hottest shard's load.",
+      "\(Self.keyCount) keys are hashed to \(settings[shards]) shards. The nth key gets 1/n as "
+        + "many requests as the first (Zipf's law). The bars show the hottest shard's load.",
       figures: [.bars(bars.map { Bar($0, fraction: $1, text: $1.percent) })],
       verdicts: [
         Verdict(
-          "50 counters find the 5 hottest keys", holds: hitters.keys(5).sorted() == [0, 1, 2, 3, 4]),
+          "50 counters find the top 5 keys", holds: hitters.keys(5).sorted() == [0, 1, 2, 3, 4]),
         Verdict("splits isolate the hottest key", holds: after < keyShare + 0.005)
           .only(if: isDominant),
         Verdict(

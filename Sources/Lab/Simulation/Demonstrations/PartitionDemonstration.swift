@@ -116,7 +116,8 @@ private struct PartitionExperiment {
         ringAvailability("minority", shares[2], nodeCount: sides[0].count),
         ringAvailability("majority", shares[3], nodeCount: sides[1].count),
         Verdict(
-          "\(ringName): replicas converge", holds: RingSimulation.difference(in: ring.world) == nil),
+          "\(ringName): replicas converge",
+          holds: RingSimulation.difference(in: ring.world) == nil),
       ],
       conclusion: "during the partition, Raft's minority served \(shares[0].percent) of its "
         + "requests; with \(ringName) it served \(shares[2].percent), and clients saw "

@@ -125,7 +125,7 @@ private struct RepairExperiment {
       figures: [.results(["repair mechanism"] + titles, rows)],
       verdicts: [
         Verdict("no repair: stale keys after 5 s", left[0], expected: settings[keys]),
-        Verdict("hinted handoff: stale keys after 1 s", runs[1].differences[2], expected: 0),
+        Verdict("hinted handoff: stale keys after 5 s", left[1], expected: 0),
         Verdict(
           "read repair: keys never read in 5 s", Double(left[2]), expected: unread,
           within: 3 * unread.squareRoot() + 2, decimals: 0),

@@ -94,9 +94,7 @@ private struct ReplicationExperiment {
     var world = world(acknowledgement, seed: settings.seed)
     world.run(until: Ticks.second)
     guard let old = world.leader else { return [] }
-    var recorder = Recorder(title, &world) { node in
-      "\(node.roleDescription), k0=\(node.registers[0] ?? 0), log \(node.log.lastIndex)"
-    }
+    var recorder = Recorder(title, &world) { $0.logDescription }
     for value in 1...3 {
       recorder.ask(old, for: .write(key: 0, value: value), client: "c\(value)", in: &world)
       recorder.run(&world, until: world.now + settings[lag] * 2 / 3)

@@ -33,15 +33,21 @@ extension Recording {
     return moments.map { moment in
       let now = moment.time
       let left = max(start, now - length)
-      let header: FigureText = "\(title, .accent)  \("t=" + Ticks.text(now), .dim)"
+      let header: FigureText = "\(title, .accent)  \("t=" + Self.text(now), .dim)"
       let parts: [Figure] = [
         .notes([FigureNote("", header)]), nodeTable(at: now), .text(""),
         .lanes(lanes(in: left...left + length, at: now)),
       ]
       return Playback.Frame(
-        "\(Ticks.text(now)): \(moment.caption)",
+        "\(Self.text(now)): \(moment.caption)",
         .stack(parts + Self.table(of: messages, at: now)), isFault: moment.rank == .fault)
     }
+  }
+
+  /// Frames are often milliseconds apart, even late in a run.
+  private static func text(_ time: Tick) -> String {
+    guard time >= Ticks.second else { return Ticks.text(time) }
+    return Math.format(Double(time) / Double(Ticks.second), decimals: 3) + " s"
   }
 
   // MARK: - Choosing moments
@@ -59,7 +65,9 @@ extension Recording {
         }
       }
       let candidates = byTime.values.sorted { $0.time < $1.time }
-      let room = rank == .fault ? 5 * limit : max(0, limit - kept.count)
+      // State changes leave some room for responses and messages.
+      let total = rank == .fault ? 5 * limit : rank == .state ? limit * 2 / 3 : limit
+      let room = max(0, total - kept.count)
       let count = min(room, candidates.count)
       for index in 0..<count {
         // Evenly spaced, and always including the last.
@@ -67,14 +75,18 @@ extension Recording {
         kept[moment.time] = moment
       }
     }
+    for response in all where response.rank == .client && kept[response.time]?.rank == .state {
+      kept[response.time]?.caption += "; " + response.caption
+    }
     return kept.values.sorted { $0.time < $1.time }
   }
 
   private var allMoments: [Moment] {
     var moments = lines.map { line in
-      line.kind == .fault
+      let route = line.place.replacing("⇥", with: "→")
+      return line.kind == .fault
         ? Moment(time: line.time, rank: .fault, caption: line.words)
-        : Moment(time: line.time, rank: .message, caption: "\(line.place) \(line.words)")
+        : Moment(time: line.time, rank: .message, caption: "\(route): \(line.words)")
     }
     for change in changes.dropFirst(nodeCount) {
       let caption = "\(Self.name(change.node)): \(change.state.text.plain)"
@@ -156,7 +168,8 @@ extension Recording {
     return lanes + [Lane("", marks: axis, background: .blank)]
   }
 
-  /// A shaded stretch while the node is down, paused or cut off, and a point for each state change.
+  /// A stretch while the node is down, paused or cut off from a majority, and otherwise a point for
+  /// each state change.
   private func marks(of node: Int, in time: ClosedRange<Tick>, _ position: (Tick) -> Double)
     -> [Lane.Mark]
   {
@@ -165,7 +178,7 @@ extension Recording {
       let (start, state) = (own[index].time, own[index].state)
       let end = index + 1 < own.count ? own[index + 1].time : time.upperBound
       guard end >= time.lowerBound else { return nil }
-      guard state.status == .up, state.unreachable.isEmpty else {
+      guard state.status == .up, 2 * state.unreachable.count < nodeCount else {
         return Lane.Mark(
           from: position(start), to: position(end), label: "",
           role: state.status == .down ? .bad : .warning,
@@ -201,9 +214,9 @@ extension Recording {
         : message.isLost ? FigureText("✗ lost", .bad) : FigureText("delivered", .dim)
       let suffix = ", lost"
       let words = message.line.words
-      let text = words.hasSuffix(suffix) ? String(words.dropLast(suffix.count)) : words
+      let content = words.hasSuffix(suffix) ? String(words.dropLast(suffix.count)) : words
       return FigureTable.Row(styled: [
-        message.route, FigureText(text), state, FigureText(Ticks.text(message.sent), .dim),
+        message.route, FigureText(content), state, FigureText(text(message.sent), .dim),
       ])
     }
     let headings: [FigureTable.Heading] = [

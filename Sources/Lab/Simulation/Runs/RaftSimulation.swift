@@ -37,6 +37,18 @@ enum RaftSimulation {
     }
   }
 
+  private static func world(for schedule: Schedule, _ options: RaftOptions) -> World<RaftNode> {
+    let voters = NodeSet(count: schedule.nodeCount)
+    let nodes = (0..<schedule.nodeCount).map { RaftNode(id: $0, voters: voters, options: options) }
+    var world = World(nodes, latency: NetworkProfile.calm.latency, seed: schedule.seed)
+    world.network.set(NetworkProfile(seed: schedule.seed))
+    for node in world.members.indices {
+      world.members[node].disk.latency = .uniform(0, 2 * Ticks.millisecond)
+      world.members[node].disk.liesAboutSyncs = options.defect == .skipsSync
+    }
+    return world
+  }
+
   static func run(_ schedule: Schedule, recording receive: ((Recording) -> Void)? = nil)
     -> SimulationResult
   {
@@ -51,20 +63,12 @@ enum RaftSimulation {
       (options.usesPreVote, options.checksQuorum) = (true, true)
       options.entryCountPerSnapshot = .max
     }
-    let voters = NodeSet(count: schedule.nodeCount)
-    let nodes = (0..<schedule.nodeCount).map { RaftNode(id: $0, voters: voters, options: options) }
-    var world = World(nodes, latency: NetworkProfile.calm.latency, seed: schedule.seed)
-    world.network.set(NetworkProfile(seed: schedule.seed))
-    for node in world.members.indices {
-      world.members[node].disk.latency = .uniform(0, 2 * Ticks.millisecond)
-      world.members[node].disk.liesAboutSyncs = options.defect == .skipsSync
-    }
     var workload = Workload(clientCount: schedule.clientCount)
     // Objects are judged one by one, and a long history of one takes long.
     workload.keyCount = 8
     if changesNodes { workload.changeShare = 0.1 }
     if !isReplicated { workload.swapShare = 0 }
-    var trial = SimulationRun(world, workload, schedule.steps)
+    var trial = SimulationRun(world(for: schedule, options), workload, schedule.steps)
     trial.lastCall = schedule.duration
     trial.start(clientsAfter: 200 * Ticks.millisecond)
     if receive != nil { trial.record("\(schedule.subject)") { $0.roleDescription } }
