@@ -105,6 +105,12 @@ public enum Histories {
     func verdict(_ level: IsolationLevel, _ search: @autoclosure () -> Bool?) -> JSON {
       if isSearched { return json(search()) }
       if hasUnwrittenRead { return false }
+      // The search for cycles ignores real time where it finds one without.
+      if level == .strongSnapshotIsolation, anomalies?.allSatisfy({ $0.kind == .item }) == true,
+        anomalies?.contains(where: { $0.order != .realTime }) == true
+      {
+        return .null
+      }
       return json(anomalies.map { !$0.flatMap(\.broken).contains(where: level.implies) })
     }
     return [

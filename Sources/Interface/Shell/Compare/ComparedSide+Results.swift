@@ -7,28 +7,24 @@ extension ComparedSide {
   /// Wide enough that the renderer shortens nothing.
   private static let unlimitedWidth = 1 << 20
 
-  /// A result as a person reads it. A table that is wider than the column is shown one field per
-  /// line, and the column wraps what is still too long.
-  func lines(of result: RecordedResult, width: Int, like main: Presentation) -> [String] {
-    func lines(_ format: OutputFormat) -> [String] {
-      let buffer = TextBuffer()
-      let presentation = Presentation(
-        format: format, isTerminal: true, width: Self.unlimitedWidth, usesASCII: main.usesASCII)
-      let renderer = Renderer(presentation, interrupt: workbench.interrupt)
-      if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }
-      if let outcome = result.makeOutcome?() { try? renderer.render(outcome, to: buffer) }
-      return buffer.text.split(separator: "\n").map(String.init)
+  /// A result as a person reads it. The column wraps lines that are too long.
+  func lines(of result: RecordedResult, as format: OutputFormat, usesASCII: Bool) -> [String] {
+    let buffer = TextBuffer()
+    let presentation = Presentation(
+      format: format, isTerminal: true, width: Self.unlimitedWidth, usesASCII: usesASCII)
+    let renderer = Renderer(presentation, interrupt: workbench.interrupt)
+    if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }
+    if let outcome = result.makeOutcome?() { try? renderer.render(outcome, to: buffer) }
+    return buffer.text.split(separator: "\n").map { line in
+      // The rule above a record is as long as its longest value, and would wrap.
+      format == .vertical && line.hasPrefix("-[ RECORD ")
+        ? line.prefix { $0 != "]" } + "]-" : String(line)
     }
-    let table = lines([.box, .vertical].contains(main.format) ? main.format : .aligned)
-    guard case .rows? = result.makeOutcome?(),
-      table.contains(where: { TextWidth.columns(of: $0) > width })
-    else { return table }
-    return lines(.vertical)
   }
 
   /// Records the blocked statements that have finished.
   /// - Returns: their results and the messages that have arrived, each after its session's name.
-  func takeEvents(step: Int, width: Int, like main: Presentation) -> [String] {
+  func takeEvents(step: Int, usesASCII: Bool) -> [String] {
     workbench.takeEvents().flatMap { event -> [String] in
       let (session, result): (HostedSession, RecordedResult)
       switch event {
@@ -46,7 +42,7 @@ extension ComparedSide {
           receiver, RecordedResult { .said("\(counted(count, "message")) dropped") }
         )
       }
-      return lines(of: result, width: width, like: main).map { "\(session.label)> \($0)" }
+      return lines(of: result, as: .aligned, usesASCII: usesASCII).map { "\(session.label)> \($0)" }
     }
   }
 

@@ -15,8 +15,9 @@ final class ComparedSide {
   var shownAnomaly: String?
   private let family: Int
   private let check: HistoryCheck
-  /// The setting's statements that change the data, and those that each session needs.
-  private var setup: [SideSetting.Statement] = []
+  /// The newest step of the undo history when the comparison began.
+  private(set) var firstUndoStep: UInt64 = 0
+  /// The setting's statements that each session needs.
   private var sessionSetup: [SideSetting.Statement] = []
   private var checkedRevision = -1
   private var checkedVerdict = ComparisonVerdict()
@@ -38,9 +39,9 @@ final class ComparedSide {
     }
     check = HistoryCheck(
       origin: origin, isSharded: console.workbench.forks(of: family).current == "@sharded")
-    try classify(parsed.statements)
-    history.noteNewest(workbench.newestUndoStep)
-    runSetup()
+    for statement in try classify(parsed.statements) { _ = execute(statement, step: 0) }
+    firstUndoStep = workbench.newestUndoStep
+    history.noteNewest(firstUndoStep)
   }
 
   /// A copy without faults. If the data is in a cluster, all of its replicas take part in reads.
@@ -56,8 +57,12 @@ final class ComparedSide {
   }
 
   /// Tries the statements on a copy, to learn which of them affect only their session.
-  private func classify(_ statements: [SideSetting.Statement]) throws(EngineError) {
-    guard !statements.isEmpty else { return }
+  /// - Returns: the others, which change data.
+  private func classify(_ statements: [SideSetting.Statement]) throws(EngineError) -> [SideSetting
+    .Statement]
+  {
+    guard !statements.isEmpty else { return [] }
+    var setup: [SideSetting.Statement] = []
     let trial = try workbench.copied()
     let session = try trial.currentSession()
     for statement in statements {
@@ -66,10 +71,7 @@ final class ComparedSide {
       let isShared = session.host.engine.changeCount != before && !session.isInTransaction
       if isShared { setup.append(statement) } else { sessionSetup.append(statement) }
     }
-  }
-
-  private func runSetup() {
-    for statement in setup { _ = execute(statement, step: 0) }
+    return setup
   }
 
   /// The verdict on the history so far. It is computed once for each change of the history.
@@ -94,9 +96,7 @@ final class ComparedSide {
 
   /// Brings the history in line with the undo history, after a move through time.
   func followTravel() {
-    guard history.follow(workbench.newestUndoStep) else { return }
-    check.reset()
-    if !setup.isEmpty, history.operations.isEmpty { runSetup() }
+    if history.follow(workbench.newestUndoStep) { check.reset() }
   }
 
   // Running.
@@ -117,11 +117,16 @@ final class ComparedSide {
   private func execute(_ statement: SideSetting.Statement, step: Int) -> RecordedResult {
     let wasInTransaction = workbench.currentSessionIfOpen?.isInTransaction ?? false
     if let session = workbench.currentSessionIfOpen, session.isWaiting {
+      addEmptyUndoStep(named: statement.text)
+      record(.event, statement.text, step: step)
       return RecordedResult { () throws(EngineError) in throw .stillWaiting(session.label) }
     }
-    let bytes = Array(statement.text.utf8)
+    let (bytes, undoStep) = (Array(statement.text.utf8), workbench.newestUndoStep)
     let result = RecordedResult { () throws(EngineError) in
       try workbench.execute(bytes.span, in: try workbench.currentSession(), console.files)
+    }
+    if workbench.currentSessionIfOpen == nil, workbench.newestUndoStep == undoStep {
+      addEmptyUndoStep(named: statement.text)
     }
     // The reference must not get a weaker consistency level.
     var operation = operation(statement.isNamed ? .event : .statement, statement.text, step: step)
@@ -129,6 +134,17 @@ final class ComparedSide {
     history.append(operation)
     if !result.isBlocked { complete(result, in: workbench.currentSessionIfOpen, step: step) }
     return result
+  }
+
+  /// Stands in for a step that only other sides could run, so that all sides go back together.
+  func addEmptyUndoStep(named name: String) {
+    guard let host = try? workbench.host(workbench.currentFamilyIndex),
+      let session = try? host.hostedSession(named: ClusterCommand.sessionName)
+    else { return }
+    workbench.steps.hold(as: Excerpt.line(of: Array(name.utf8)[...], lengthMax: 60))
+    _ = try? host.execute([UInt8]().span, in: session)
+    workbench.steps.release()
+    if !workbench.isReplicated(workbench.currentFamilyIndex) { host.close(session) }
   }
 
   /// Records a command that has run.
@@ -143,7 +159,7 @@ final class ComparedSide {
     RecordedOperation(
       kind: kind, text: text, family: workbench.currentFamilyIndex,
       session: workbench.currentSessionName, time: 0, step: step,
-      undoStep: workbench.newestUndoStep)
+      undoStep: workbench.newestUndoStep, clockMilliseconds: workbench.clock.nowMilliseconds)
   }
 
   /// Completes the newest operation, or the blocked one of a session.
@@ -158,7 +174,7 @@ final class ComparedSide {
 
 extension Workbench {
   /// The number of the step that going back would undo; 0 if there is none.
-  fileprivate var newestUndoStep: UInt64 {
+  var newestUndoStep: UInt64 {
     openHosts.compactMap { $0.journal.undoPath(stepCount: 1, skipsIdle: false)?.undone.first?.step }
       .max() ?? 0
   }

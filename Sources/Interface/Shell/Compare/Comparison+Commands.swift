@@ -54,7 +54,8 @@ extension Comparison {
     case "topology" where call.arguments.isEmpty: return .sides
     case "clock" where call.arguments.isEmpty: return .sides
     case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused
-    case "import", "copy", "sample", "reset", "clock", "close": return .step(.command(line))
+    case "import", "copy", "sample", "reset", "close": return .step(.command(line))
+    case "clock": return .step(.event)
     // A correct system keeps every acknowledged write, as it does in a clean restart.
     case "crash", "restart": return .step(.command("\\restart \(call.rest)"))
     case "skew", "drift": return .step(.command(RecordedOperation.clockFault))
@@ -68,10 +69,20 @@ extension Comparison {
     }
   }
 
+  /// Reverts a move to before the comparison, where a side would lose its setting.
+  private func refuseLeavingTheStart(from undoSteps: [UInt64]) throws(EngineError) {
+    guard sides.contains(where: { $0.workbench.newestUndoStep < $0.firstUndoStep }) else { return }
+    for (side, undoStep) in zip(sides, undoSteps) {
+      while side.workbench.newestUndoStep < undoStep { _ = try side.workbench.redo(in: nil) }
+    }
+    throw .usage("cannot go back to before the start of the comparison")
+  }
+
   private func run(_ line: String, as kind: RecordedOperation.Kind?, at place: Place?)
     throws(EngineError)
   {
     prepareSides()
+    let undoSteps = sides.map(\.workbench.newestUndoStep)
     let results = sides.map { side in
       RecordedResult { () throws(EngineError) in
         let call = try MetaCall(
@@ -85,7 +96,11 @@ extension Comparison {
       throw failure
     }
     let number = kind.map { _ in nextStepNumber }
-    for (side, result) in zip(sides, results) {
+    try refuseLeavingTheStart(from: undoSteps)
+    for (index, (side, result)) in zip(sides, results).enumerated() {
+      if kind != nil, result.failure != nil, side.workbench.newestUndoStep == undoSteps[index] {
+        side.addEmptyUndoStep(named: line)
+      }
       side.followTravel()
       guard let kind, let number else { continue }
       side.record(result.failure == nil ? kind : .event, line, step: number)

@@ -125,13 +125,23 @@ final class Comparison {
   /// - Parameter results: nil for a side that has nothing to show.
   func step(_ line: String, number: Int?, results: [RecordedResult?]) -> Step {
     let presentation = console.presentation
-    // Each column has a rule and a mark before it.
-    let width = presentation.figureWidth / sides.count - 6
-    let own = zip(sides, results).map { side, result in
-      result.map { side.lines(of: $0, width: width, like: presentation) } ?? []
+    func lines(as format: OutputFormat) -> [[String]] {
+      zip(sides, results).map { side, result in
+        result.map { side.lines(of: $0, as: format, usesASCII: presentation.usesASCII) } ?? []
+      }
     }
+    // A rule and a mark take three columns each, and a panel takes one.
+    let width = (presentation.figureWidth + (collected == nil ? 3 : 2)) / sides.count - 6
+    var own = lines(
+      as: [.box, .vertical].contains(presentation.format) ? presentation.format : .aligned)
+    // A table that is too wide is shown with one field per line.
+    let isTooWide = zip(results, own).contains { result, lines in
+      guard case .rows(let rows)? = result?.makeOutcome?() else { return false }
+      return lines.dropFirst(rows.notices.count).contains { TextWidth.columns(of: $0) > width }
+    }
+    if isTooWide { own = lines(as: .vertical) }
     let events = sides.map {
-      $0.takeEvents(step: number ?? $0.history.stepCount, width: width, like: presentation)
+      $0.takeEvents(step: number ?? $0.history.stepCount, usesASCII: presentation.usesASCII)
     }
     return Step(
       number: number, line: line, results: zip(own, events).map { $0 + $1 },

@@ -79,7 +79,8 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     let succeeded = FigureText(
       "\(answeredCount) of \(counted(count, "statement"))",
       answeredCount < count ? .warning : .plain)
-    return notes + [FigureNote("succeeded", succeeded)]
+    // In a narrow column, only labels of equal length stay aligned.
+    return notes + [FigureNote("succeeded   ", succeeded)]
   }
 
   private static func diagram(
@@ -106,7 +107,9 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
           "step \(operation.step)", "\(client) \(operation.line) → \(operation.summary, .accent)")
       })
     // The last fault before the witness is usually its cause.
-    let faults = operations.filter { $0.text.hasPrefix("\\") && $0.time < end }
+    let faults = operations.filter {
+      $0.text.hasPrefix("\\") && $0.words.first != "advance" && $0.time < end
+    }
     let earlier = faults.filter { $0.time < start }.suffix(1)
     diagram.faults = (earlier + faults.filter { $0.time > start }).suffix(faultCountMax).map {
       SpaceTimeDiagram.Fault(time: $0.time, label: String($0.line.dropFirst()))
@@ -118,7 +121,8 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     func label(_ operation: RecordedOperation, isShort: Bool) -> String {
       let verb = String(operation.line.prefix { $0 != " " && $0 != ";" })
       let text = isShort || operation.line.count > 20 ? verb : operation.line
-      let isTag = operation.summary.lowercased().hasPrefix(verb.lowercased())
+      let isTag =
+        operation.summary == "OK" || operation.summary.lowercased().hasPrefix(verb.lowercased())
       return isTag ? text : "\(text) → \(operation.summary)"
     }
     return transaction.operations.map { label($0, isShort: transaction.isExplicit) }

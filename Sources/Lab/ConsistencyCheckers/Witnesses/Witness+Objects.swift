@@ -24,8 +24,7 @@ extension Witness {
       return nil
     }
     let earlier = operations.filter { $0.end ?? .max < culprit.call }
-    let shown = history.model == .register ? earlier.filter { $0.held != nil } : earlier
-    let newest = shown.filter { $0.held != culprit.needed || culprit.needed == nil }
+    let newest = earlier.filter { culprit.isContradicted(by: $0, in: history.model) }
       .max { $0.end ?? 0 < $1.end ?? 0 }
     let source = operations.last {
       $0.call < time && $0.written != nil && $0.written == culprit.needed && $0.end != nil
@@ -42,7 +41,10 @@ extension Witness {
     var explanation =
       "no order of the operations that respects real time explains "
       + "`\(entries[marked.count - 1].detail)`"
-    if newest != nil {
+    let isUnwritten = !operations.contains { $0.call < time && $0.written == culprit.needed }
+    if history.model == .register, isUnwritten, culprit.needed ?? .nothing != .nothing {
+      explanation = "`\(entries[marked.count - 1].detail)` saw a value that no client had written"
+    } else if newest != nil {
       explanation += ", which began after `\(entries[marked.count - 2].detail)` had completed"
     }
     return Witness("not linearizable", explanation, entries)
@@ -80,7 +82,8 @@ extension Witness {
       label += " → \(shortened(parts[4]))"
     }
     return Entry(
-      client: client(parts[0]), label: label, detail: label, start: parts[5].integer ?? 0,
+      client: client(parts[0]), label: label.count > 30 ? name : label, detail: label,
+      start: parts[5].integer ?? 0,
       end: parts[6].integer, isMarked: isMarked)
   }
 }
@@ -106,6 +109,13 @@ extension Operation {
     }
   }
 
-  /// The value that a register holds after it.
-  fileprivate var held: HistoryValue? { written ?? needed }
+  /// Whether an earlier operation left a state from which this one's result is impossible.
+  fileprivate func isContradicted(by earlier: Operation, in model: ObjectModel) -> Bool {
+    switch (model, action, earlier.action) {
+    case (.register, _, _): (earlier.written ?? earlier.needed).map { $0 != needed } ?? false
+    case (.mutex, .acquire, .acquire), (.mutex, .release, .release): true
+    case (.mutex, _, _): false
+    default: !earlier.isRead
+    }
+  }
 }

@@ -17,7 +17,7 @@ extension Witness {
         graph.edges[node].filter { kinds.contains($0.kind) }.map(\.target)
       }
       let cycles = components.cycles.joined().prefix(startCountMax).compactMap {
-        cycle(through: $0, in: graph, kinds)
+        cycle(through: $0, in: graph, kinds).map(shortened(cycle:))
       }
       guard let cycle = cycles.min(by: { $0.count < $1.count }) else { continue }
       let reasons = cycle.indices.map { index in
@@ -122,6 +122,13 @@ extension Witness {
     return Array(sequence(first: last) { $0.source == start ? nil : links[$0.source] }).reversed()
   }
 
+  /// Real-time order is transitive, so the transactions inside a chain of it can be left out.
+  private static func shortened(cycle: [Link]) -> [Link] {
+    cycle.indices.filter {
+      cycle[$0].kind != .realTime || cycle[($0 + cycle.count - 1) % cycle.count].kind != .realTime
+    }.map { cycle[$0] }
+  }
+
   private static func kind(of cycle: [Link]) -> Anomaly.Kind {
     let misses = cycle.indices.filter { cycle[$0].kind == .readWrite }
     switch misses.count {
@@ -150,7 +157,7 @@ extension Witness {
       }
       let outcome = row["type"] == "ok" ? "" : " (\(row["type"]?.text ?? ""))"
       return Entry(
-        client: row["client"].map(client) ?? "T\(index + 1)", label: "T\(index + 1)",
+        client: row["client"].map(client) ?? "client \(index + 1)", label: "T\(index + 1)",
         detail: "T\(index + 1): " + steps.joined(separator: ", ") + outcome,
         start: row["start"]?.integer ?? 0, end: row["end"]?.integer)
     }

@@ -49,7 +49,7 @@ public struct Witness: Equatable, Sendable {
 
   static func shortened(_ value: JSON) -> String {
     let text = value == .null ? "nil" : value.text
-    return text.count > 200 ? text.prefix(100) + " … " + text.suffix(100) : text
+    return text.count > 120 ? text.prefix(20) + " … " + text.suffix(40) : text
   }
 
   static func client(_ name: JSON?) -> String {

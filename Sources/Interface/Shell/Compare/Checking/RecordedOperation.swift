@@ -33,6 +33,8 @@ struct RecordedOperation {
   var step: Int
   /// The newest step in the side's undo history afterward.
   var undoStep: UInt64 = 0
+  /// The reading of the side's own clock, which only `\clock` moves.
+  var clockMilliseconds: Int64
   var wasInTransaction = false
   /// nil while the statement is blocked.
   var completion: Completion?

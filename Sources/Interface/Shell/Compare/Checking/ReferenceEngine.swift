@@ -20,12 +20,13 @@ final class ReferenceEngine {
   private let variant: Int
   private var reseededFamilies: Set<Int> = []
   private var isSkewed = false
+  private var sideClockMilliseconds: Int64
 
   private var workbench: Workbench { console.workbench }
 
   init(from origin: Console, variant: Int) throws(EngineError) {
     console = try origin.copied(output: TextBuffer(), errors: TextBuffer())
-    self.variant = variant
+    (self.variant, sideClockMilliseconds) = (variant, origin.workbench.clock.nowMilliseconds)
   }
 
   /// Increases when data changes.
@@ -84,6 +85,11 @@ final class ReferenceEngine {
         continue
       }
       let hosted = try workbench.hostedSession(family: operation.family, session: session)
+      if operation.clockMilliseconds > sideClockMilliseconds {
+        workbench.switchTo(family: operation.family)
+        try workbench.moveClock(byMilliseconds: operation.clockMilliseconds - sideClockMilliseconds)
+        sideClockMilliseconds = operation.clockMilliseconds
+      }
       // The side ran the statement at some point within the cluster time that it took.
       let elapsed = variant > 0 ? operation.completion?.clusterMilliseconds ?? 0 : 0
       workbench.clock.advance(byMilliseconds: elapsed + Int64(variant) * Self.statementMilliseconds)

@@ -1,0 +1,145 @@
+import Foundation
+import Testing
+
+/// `\compare`: what each side shows, and what the checker says about it.
+@Suite struct CompareTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    var testDescription: String
+    var family: String
+    /// Lines separated by ` / `.
+    var script: String
+    /// For each side: the anomaly, `yes` or `not checked`.
+    var verdicts: [String]
+
+    init(_ name: String, _ family: String, _ script: String, _ verdicts: String...) {
+      (testDescription, self.family, self.script, self.verdicts) = (name, family, script, verdicts)
+    }
+  }
+
+  static let table =
+    "CREATE TABLE t (id int PRIMARY KEY, v int); / INSERT INTO t VALUES (1, 10), (2, 10); / "
+  static let skew =
+    table + "\\compare \"read committed\" vs \"repeatable read\" vs serializable / "
+    + "sql/A BEGIN; / sql/B BEGIN; / sql/A SELECT count(*) FROM t; / "
+    + "sql/B SELECT count(*) FROM t; / sql/A DELETE FROM t WHERE id = 1; / "
+    + "sql/B DELETE FROM t WHERE id = 2; / sql/A COMMIT; / sql/B COMMIT;"
+  static let levels = table + "\\compare \"read committed\" vs \"repeatable read\" / "
+  static let clusters = "\\compare raft vs \"replicas sync\" / "
+  static let partition =
+    "\\compare raft vs \"quorum r=1 w=1\" / SET x 1 / \\partition n1 | n2 n3 / "
+    + "kv@n2 SET x 2 / kv@n1 GET x"
+
+  static let cases: [Case] = [
+    Case("write skew", "sql", skew, "write skew", "write skew", "yes"),
+    Case("going back", "sql", skew + " / \\undo", "yes", "yes", "yes"),
+    Case("going forward", "sql", skew + " / \\undo / \\redo", "write skew", "write skew", "yes"),
+    Case("another ending", "sql", skew + " / \\undo / sql/B ROLLBACK;", "yes", "yes", "yes"),
+    Case(
+      "a blocked update", "sql",
+      levels + "sql/A BEGIN; / sql/B BEGIN; / sql/A SELECT v FROM t; / sql/B SELECT v FROM t; / "
+        + "sql/A UPDATE t SET v = 11; / sql/B UPDATE t SET v = 11; / sql/A COMMIT; / sql/B COMMIT;",
+      "lost update", "yes"),
+    Case(
+      "a changed row", "sql",
+      levels + "\\session A / BEGIN; / SELECT v FROM t; / sql/B UPDATE t SET v = 12; / "
+        + "SELECT v FROM t; / COMMIT;", "non-repeatable read", "yes"),
+    Case(
+      "a new row", "sql",
+      levels + "sql/A / BEGIN; / SELECT v FROM t; / sql/B INSERT INTO t VALUES (3, 3); / "
+        + "SELECT v FROM t; / COMMIT;", "phantom read", "yes"),
+    Case(
+      "interleaved sequence values", "sql",
+      levels + "CREATE SEQUENCE s; / sql/A BEGIN; / sql/A SELECT nextval('s'); / "
+        + "sql/B SELECT nextval('s'); / sql/A SELECT nextval('s'); / sql/A COMMIT;", "yes", "yes"),
+    Case(
+      "clock and randomness", "sql",
+      table + clusters + "SELECT now(), gen_random_uuid(), random() < 0.5 FROM t;", "yes", "yes"),
+    Case("a partition", "kv", partition, "yes", "stale read"),
+    Case(
+      "a timed-out write that takes effect", "kv",
+      "\\compare \"quorum r=2 w=3\" vs raft / SET x 1 / \\partition n1 n2 | n3 / SET x 2 / GET x",
+      "yes", "yes"),
+    Case(
+      "fsync", "kv",
+      "\\compare \"appendfsync always\" vs \"appendfsync no\" / SET a 1 / \\crash / GET a", "yes",
+      "lost write"),
+    Case(
+      "expiry in cluster time", "kv",
+      clusters + "SET a 1 EX 5 / \\advance 10s / GET a / XADD s * a 1 / XRANGE s - +", "yes", "yes"),
+    Case(
+      "a clock that is not undone", "kv",
+      clusters + "SET a 1 EX 50 / SET b 1 / \\clock +60s / \\undo / GET a", "yes", "yes"),
+    Case("random members", "kv", clusters + "SADD s a b / SPOP s / SMEMBERS s", "yes", "yes"),
+    Case("a status command", "kv", clusters + "SET a 1 / WAIT 2 100", "not checked", "not checked"),
+    Case(
+      "generated IDs", "doc", clusters + "db.t.insertOne({at: new Date()}) / db.t.find()", "yes",
+      "yes"),
+    Case(
+      "consistency levels", "cql",
+      "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}; "
+        + "/ USE k; / CREATE TABLE t (a int PRIMARY KEY); / "
+        + "\\compare \"cluster; QUORUM\" vs \"cluster; ONE\" / \\partition n1 | n2 n3 / "
+        + "cql@n2 INSERT INTO t (a) VALUES (1); / cql@n1 SELECT a FROM t WHERE a = 1;", "yes",
+      "stale read"),
+  ]
+
+  private func run(_ script: String, _ family: String, files: [String: String] = [:]) throws
+    -> String
+  {
+    let lines = script.replacingOccurrences(of: " / ", with: "\n") + "\n"
+    return try ScratchHome(files.merging(["s.txt": lines]) { $1 })
+      .run(shell: "loupe run s.txt --keep-going --seed 1 --clock virtual --family \(family)").output
+  }
+
+  @Test(arguments: cases)
+  func `the checker names the anomaly, and only a real one`(example: Case) throws {
+    let output = try run(example.script + " / \\format json / \\compare off", example.family)
+    let line = try #require(output.split(separator: "\n").last)
+    let view = try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any]
+    let sides = (view?["data"] as? [String: Any])?["verdicts"] as? [[String: Any]] ?? []
+    let verdicts = sides.map { side in
+      side["anomaly"] as? String
+        ?? ((side["notChecked"] as? [Any])?.isEmpty == true ? "yes" : "not checked")
+    }
+    #expect(verdicts == example.verdicts, "\(output)")
+  }
+
+  @Test func `the witness has a lane for each client`() throws {
+    let lines = try run(Self.partition + " / \\compare", "kv").split(separator: "\n")
+    #expect(lines.contains { $0.hasPrefix(" n1 ") && $0.contains("✗ GET x → 1") }, "\(lines)")
+    #expect(lines.contains { $0.hasPrefix(" n2 ") && $0.contains("✗ SET x 2") }, "\(lines)")
+  }
+
+  @Test func `the user's data is untouched`() throws {
+    let output = try run(
+      Self.levels + "DELETE FROM t; / DELETE FROM t RETURNING 1 AS x \\gset / \\reset / "
+        + "\\compare off / SELECT sum(v) FROM t;", "sql")
+    #expect(output.hasSuffix("sum\n20\n"), "\(output)")
+  }
+
+  @Test func `a file is read as a script, and its results are whole`() throws {
+    let words = (1...30).map { "word\($0)" }
+    let file = "-- a comment\nSELECT 1,\n  '\(words.joined(separator: " "))' AS v;\n"
+    let output = try run("\\compare raft vs default c.sql", "kv", files: ["c.sql": file])
+    #expect(!output.contains("ERROR") && !output.contains("…"), "\(output)")
+    #expect(output.components(separatedBy: "word30").count == 4, "\(output)")
+  }
+
+  @Test func `sides go back together, and not past the start`() throws {
+    let output = try run(
+      "SET a 0 / \\compare raft vs default / SET a 1 / \\stop n3 / \\undo / GET a / \\rewind 3 / "
+        + "GET a", "kv")
+    #expect(output.contains("before the start of the comparison"), "\(output)")
+    #expect(output.components(separatedBy: "\"1\"").count == 5, "\(output)")
+  }
+
+  @Test(arguments: [
+    ("\\compare raft vs", "usage: \\compare"), ("\\compare off", "no comparison is open"),
+    ("\\compare raft vs nonsense", "cannot apply the setting 'nonsense'"),
+    ("\\compare raft vs raft / \\fork x", "not available during a comparison"),
+    ("\\compare raft vs raft / \\compare raft vs raft", "already open"),
+  ])
+  func `a wrong command is refused`(script: String, message: String) throws {
+    #expect(try run(script, "kv").contains(message))
+  }
+}
