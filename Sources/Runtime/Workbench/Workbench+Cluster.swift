@@ -76,6 +76,11 @@ extension Workbench {
     }
     forgetPlaces()
     switchTo(family: familyIndex)
+    // Opening a session waits for a leader. If completion opened it later, typing would end an
+    // election that the user is watching.
+    if ClusterTime(host.engine)?.isRaft == true {
+      _ = try? host.hostedSession(named: Self.mainSession)
+    }
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }
 
@@ -127,7 +132,7 @@ extension Workbench {
   }
 
   /// The cluster that commands are for: of the current family, or the only one that there is.
-  private func clusterHost() throws(EngineError) -> EngineHost {
+  package func clusterHost() throws(EngineError) -> EngineHost {
     guard !families.isEmpty else { throw .noCluster("FAMILY") }
     try openSavedCluster(currentFamilyIndex)
     if isReplicated(currentFamilyIndex) { return try host(currentFamilyIndex) }

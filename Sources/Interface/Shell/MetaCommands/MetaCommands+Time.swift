@@ -25,13 +25,14 @@ extension MetaCommand {
     },
     MetaCommand(
       name: "redo", group: .time, syntax: "[FAMILY]",
-      summary: "reapply changes reverted by \\undo or \\rewind",
+      summary: "reapply changes reverted by \\undo, \\rewind or \\back",
       details: ["Redo is available until the next change to the family."], argument: .family
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
       let families = try call.workbench.redo(in: call.arguments.isEmpty ? nil : try call.family())
       let names = families.map { call.workbench.families[$0].name }.joined(separator: " and ")
-      return .said("\(names) is as it was before going back")
+      let verb = families.count == 1 ? "is as it was" : "are as they were"
+      return .said("\(names) \(verb) before going back")
     },
     MetaCommand(
       name: "rewind", group: .time, syntax: "N [FAMILY]",
