@@ -54,6 +54,9 @@ import Testing
     Case(
       "clock and randomness", "sql",
       table + clusters + "SELECT now(), gen_random_uuid(), random() < 0.5 FROM t;", "yes", "yes"),
+    Case(
+      "a read between going back and forward", "kv",
+      clusters + "SET a 1 / DEL a / \\back / GET a / \\forward / GET a", "yes", "yes"),
     Case("a partition", "kv", partition, "yes", "stale read"),
     Case(
       "a timed-out write that takes effect", "kv",
@@ -67,7 +70,7 @@ import Testing
       "expiry in cluster time", "kv",
       clusters + "SET a 1 EX 5 / \\advance 10s / GET a / XADD s * a 1 / XRANGE s - +", "yes", "yes"),
     Case(
-      "a clock that is not undone", "kv",
+      "a clock that is restored", "kv",
       clusters + "SET a 1 EX 50 / SET b 1 / \\clock +60s / \\undo / GET a", "yes", "yes"),
     Case("random members", "kv", clusters + "SADD s a b / SPOP s / SMEMBERS s", "yes", "yes"),
     Case("a status command", "kv", clusters + "SET a 1 / WAIT 2 100", "not checked", "not checked"),
@@ -127,10 +130,11 @@ import Testing
 
   @Test func `sides go back together, and not past the start`() throws {
     let output = try run(
-      "SET a 0 / \\compare raft vs default / SET a 1 / \\stop n3 / \\undo / GET a / \\rewind 3 / "
+      "SET a 0 / \\compare raft vs default / SET a 1 / \\stop n3 / \\undo / GET a / \\back 9 / \\back / "
         + "GET a", "kv")
-    #expect(output.contains("before the start of the comparison"), "\(output)")
-    #expect(output.components(separatedBy: "\"1\"").count == 5, "\(output)")
+    #expect(output.contains("this is the start of the comparison"), "\(output)")
+    #expect(output.components(separatedBy: "\"1\"").count == 3, "\(output)")
+    #expect(output.components(separatedBy: "\"0\"").count == 3, "\(output)")
   }
 
   @Test(arguments: [

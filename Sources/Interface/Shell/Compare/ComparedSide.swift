@@ -31,6 +31,8 @@ final class ComparedSide {
     console = try original.copied(output: written, errors: written)
     console.presentation = Presentation(format: .aligned)
     console.watch = Watch()
+    // The screen plays the time of each side.
+    console.player.isDriven = original.openScreen != nil
     console.player = Player(isDriven: original.presentation.hasPrompt, isInLockstep: true)
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     let origin = try Self.reference(for: console)
@@ -169,14 +171,11 @@ final class ComparedSide {
       RecordedOperation.Completion(
         time: 0, step: step, value: result.value, failure: result.failure,
         isInTransaction: session?.isInTransaction ?? false),
-      in: session?.name, clusterMilliseconds: 0)
+      in: session?.name, clusterMilliseconds: console.clusterTimeMilliseconds ?? 0)
   }
 }
 
 extension Workbench {
   /// The number of the step that going back would undo; 0 if there is none.
-  var newestUndoStep: UInt64 {
-    openHosts.compactMap { $0.journal.undoPath(stepCount: 1, skipsIdle: false)?.undone.first?.step }
-      .max() ?? 0
-  }
+  var newestUndoStep: UInt64 { pastSteps(countMax: 1).steps.first?.number ?? 0 }
 }

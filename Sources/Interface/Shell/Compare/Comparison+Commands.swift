@@ -30,11 +30,7 @@ extension Comparison {
       throw .usage(
         "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
       )
-    case .sides:
-      // `\undo` would skip a statement that failed on only one side.
-      let isUndo = name == "undo" && call.arguments.isEmpty
-      let typed = call.isLong ? "\\\(name)+ \(call.rest)" : line
-      try run(isUndo ? "\\rewind 1" : typed, as: nil, at: place)
+    case .sides: try run(try lineForSides(call), as: nil, at: place)
     case .step(let kind): try run(line, as: kind, at: place)
     }
     if name == "close", call.arguments.first ?? address.session == address.session {
@@ -69,13 +65,24 @@ extension Comparison {
     }
   }
 
-  /// Reverts a move to before the comparison, where a side would lose its setting.
-  private func refuseLeavingTheStart(from undoSteps: [UInt64]) throws(EngineError) {
-    guard sides.contains(where: { $0.workbench.newestUndoStep < $0.firstUndoStep }) else { return }
-    for (side, undoStep) in zip(sides, undoSteps) {
-      while side.workbench.newestUndoStep < undoStep { _ = try side.workbench.redo(in: nil) }
+  /// Moves through time by steps, because `\undo` would skip a statement that failed on only one
+  /// side. Going back stops at the start of the comparison, where the settings were applied.
+  private func lineForSides(_ call: MetaCall) throws(EngineError) -> String {
+    let name = call.command.name
+    guard ["undo", "redo", "rewind", "back"].contains(name) else {
+      return "\\\(name)\(call.isLong ? "+" : "") \(call.rest)".trimmed
     }
-    throw .usage("cannot go back to before the start of the comparison")
+    guard let count = call.rest.isEmpty ? 1 : Int(call.rest), count > 0 else {
+      throw .usage("in a comparison, \\\(name) takes only a number of steps")
+    }
+    if name == "redo" { return "\\forward \(count)" }
+    let counts = sides.map { side in
+      side.workbench.pastSteps(countMax: count).steps.count { $0.number > side.firstUndoStep }
+    }
+    guard let possible = counts.min(), possible > 0 else {
+      throw .usage("cannot go back: this is the start of the comparison")
+    }
+    return "\\back \(possible)"
   }
 
   private func run(_ line: String, as kind: RecordedOperation.Kind?, at place: Place?)
@@ -96,7 +103,6 @@ extension Comparison {
       throw failure
     }
     let number = kind.map { _ in nextStepNumber }
-    try refuseLeavingTheStart(from: undoSteps)
     for (index, (side, result)) in zip(sides, results).enumerated() {
       if kind != nil, result.failure != nil, side.workbench.newestUndoStep == undoSteps[index] {
         side.addEmptyUndoStep(named: line)

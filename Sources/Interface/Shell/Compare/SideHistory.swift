@@ -1,8 +1,13 @@
 import EngineAPI
 
-/// The operations of one side. Those that were undone are kept until something new happens.
+/// The operations of one side. Those that were undone are kept, because they can be redone.
 struct SideHistory {
+  private static let branchCountMax = 64
+
   private var all: [RecordedOperation] = []
+  /// Earlier values of `all` that ended in undone operations. A read after going back starts a new
+  /// branch, and `\forward` returns to the old one.
+  private var branches: [(operations: [RecordedOperation], newestUndoStep: UInt64)] = []
   private var appliedCount = 0
   /// The highest step number that the side's undo history has had.
   private var newestUndoStep: UInt64 = 0
@@ -28,7 +33,7 @@ struct SideHistory {
   mutating func noteNewest(_ undoStep: UInt64) { newestUndoStep = max(newestUndoStep, undoStep) }
 
   mutating func append(_ operation: RecordedOperation) {
-    all = operations
+    leaveBranch()
     time += 1
     all.append(operation)
     all[all.count - 1].time = time
@@ -56,14 +61,28 @@ struct SideHistory {
   /// - Returns: whether operations were undone.
   mutating func follow(_ undoStep: UInt64) -> Bool {
     guard undoStep <= newestUndoStep else {
-      // Cluster time has advanced, so the undone operations cannot be redone.
-      (all, newestUndoStep) = (operations, undoStep)
+      // Cluster time has advanced.
+      leaveBranch()
+      newestUndoStep = undoStep
       return false
     }
+    func lastStep(of operations: [RecordedOperation]) -> UInt64 {
+      operations.last { $0.undoStep <= undoStep }?.undoStep ?? 0
+    }
+    let branch = branches.filter { undoStep <= $0.newestUndoStep }.map(\.operations)
+      .max { lastStep(of: $0) < lastStep(of: $1) }
+    var hasLeft = false
+    if let branch, lastStep(of: branch) > lastStep(of: all) { (all, hasLeft) = (branch, true) }
     let count = all.firstIndex { $0.undoStep > undoStep } ?? all.count
-    guard count != appliedCount else { return false }
+    guard hasLeft || count != appliedCount else { return false }
     defer { (appliedCount, revision, clusterMilliseconds) = (count, revision + 1, 0) }
-    return count < appliedCount
+    return hasLeft || count < appliedCount
+  }
+
+  private mutating func leaveBranch() {
+    guard appliedCount < all.count else { return }
+    branches = (branches + [(all, newestUndoStep)]).suffix(Self.branchCountMax)
+    all = operations
   }
 
   /// Whether a session has run a statement since it last connected.
