@@ -31,8 +31,6 @@ final class ComparedSide {
     console = try original.copied(output: written, errors: written)
     console.presentation = Presentation(format: .aligned)
     console.watch = Watch()
-    // The screen plays the time of each side.
-    console.player.isDriven = original.openScreen != nil
     console.player = Player(isDriven: original.presentation.hasPrompt, isInLockstep: true)
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     let origin = try Self.reference(for: console)
