@@ -48,9 +48,10 @@ import Testing
       levels + "sql/A / BEGIN; / SELECT v FROM t; / sql/B INSERT INTO t VALUES (3, 3); / "
         + "SELECT v FROM t; / COMMIT;", "phantom read", "yes"),
     Case(
-      "interleaved sequence values", "sql",
+      "a sequence value that an open transaction took", "sql",
       levels + "CREATE SEQUENCE s; / sql/A BEGIN; / sql/A SELECT nextval('s'); / "
-        + "sql/B SELECT nextval('s'); / sql/A SELECT nextval('s'); / sql/A COMMIT;", "yes", "yes"),
+        + "sql/B SELECT nextval('s'); / sql/A SELECT nextval('s'); / sql/A COMMIT;", "not checked",
+      "not checked"),
     Case(
       "clock and randomness", "sql",
       table + clusters + "SELECT now(), gen_random_uuid(), random() < 0.5 FROM t;", "yes", "yes"),
@@ -123,7 +124,7 @@ import Testing
   @Test func `a file is read as a script, and its results are whole`() throws {
     let words = (1...30).map { "word\($0)" }
     let file = "-- a comment\nSELECT 1,\n  '\(words.joined(separator: " "))' AS v;\n"
-    let output = try run("\\compare raft vs default c.sql", "kv", files: ["c.sql": file])
+    let output = try run("\\compare raft vs default c.sql", "sql", files: ["c.sql": file])
     #expect(!output.contains("ERROR") && !output.contains("…"), "\(output)")
     #expect(output.components(separatedBy: "word30").count == 4, "\(output)")
   }

@@ -50,7 +50,7 @@ extension JepsenHistory {
       ("cas-register", ["read", "write", "cas"], true), ("g-set", ["read", "add"], hasSets),
       ("counter", ["read", "add"], true), ("mutex", ["acquire", "release"], true),
       ("fifo-queue", ["enqueue", "dequeue", "drain"], true),
-      ("kv", ["get", "put", "append"], true),
+      (ObjectModel.texts.rawValue, ["get", "put", "append"], true),
     ]
     if functions.contains("write"), hasSets,
       !calls.contains(where: { $0.function == "write" && $0.argument.elements != nil })
