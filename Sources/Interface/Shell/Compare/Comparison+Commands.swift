@@ -30,11 +30,7 @@ extension Comparison {
       throw .usage(
         "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
       )
-    case .sides:
-      // `\undo` would skip a statement that failed on only one side.
-      let isUndo = name == "undo" && call.arguments.isEmpty
-      let typed = call.isLong ? "\\\(name)+ \(call.rest)" : line
-      try run(isUndo ? "\\rewind 1" : typed, as: nil, at: place)
+    case .sides: try run(try lineForSides(call), as: nil, at: place)
     case .step(let kind): try run(line, as: kind, at: place)
     }
     if name == "close", call.arguments.first ?? address.session == address.session {
@@ -54,7 +50,8 @@ extension Comparison {
     case "topology" where call.arguments.isEmpty: return .sides
     case "clock" where call.arguments.isEmpty: return .sides
     case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused
-    case "import", "copy", "sample", "reset", "clock", "close": return .step(.command(line))
+    case "import", "copy", "sample", "reset", "close": return .step(.command(line))
+    case "clock": return .step(.event)
     // A correct system keeps every acknowledged write, as it does in a clean restart.
     case "crash", "restart": return .step(.command("\\restart \(call.rest)"))
     case "skew", "drift": return .step(.command(RecordedOperation.clockFault))
@@ -68,10 +65,31 @@ extension Comparison {
     }
   }
 
+  /// Moves through time by steps, because `\undo` would skip a statement that failed on only one
+  /// side. Going back stops at the start of the comparison, where the settings were applied.
+  private func lineForSides(_ call: MetaCall) throws(EngineError) -> String {
+    let name = call.command.name
+    guard ["undo", "redo", "rewind", "back"].contains(name) else {
+      return "\\\(name)\(call.isLong ? "+" : "") \(call.rest)".trimmed
+    }
+    guard let count = call.rest.isEmpty ? 1 : Int(call.rest), count > 0 else {
+      throw .usage("in a comparison, \\\(name) takes only a number of steps")
+    }
+    if name == "redo" { return "\\forward \(count)" }
+    let counts = sides.map { side in
+      side.workbench.pastSteps(countMax: count).steps.count { $0.number > side.firstUndoStep }
+    }
+    guard let possible = counts.min(), possible > 0 else {
+      throw .usage("cannot go back: this is the start of the comparison")
+    }
+    return "\\back \(possible)"
+  }
+
   private func run(_ line: String, as kind: RecordedOperation.Kind?, at place: Place?)
     throws(EngineError)
   {
     prepareSides()
+    let undoSteps = sides.map(\.workbench.newestUndoStep)
     let results = sides.map { side in
       RecordedResult { () throws(EngineError) in
         let call = try MetaCall(
@@ -85,7 +103,10 @@ extension Comparison {
       throw failure
     }
     let number = kind.map { _ in nextStepNumber }
-    for (side, result) in zip(sides, results) {
+    for (index, (side, result)) in zip(sides, results).enumerated() {
+      if kind != nil, result.failure != nil, side.workbench.newestUndoStep == undoSteps[index] {
+        side.addEmptyUndoStep(named: line)
+      }
       side.followTravel()
       guard let kind, let number else { continue }
       side.record(result.failure == nil ? kind : .event, line, step: number)
