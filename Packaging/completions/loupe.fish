@@ -38,6 +38,7 @@ complete -c loupe -l update -d 'With test: write the answers that come'
 complete -c loupe -l junit -r -d 'With test: write the results as JUnit does'
 complete -c loupe -l pace -x -a human -d 'With run: play a lesson so that one can follow'
 complete -c loupe -l cast -r -d 'With run: record a lesson as an asciicast'
+complete -c loupe -l explain -d 'With histories: draw the witness of a violation'
 complete -c loupe -l check -d 'With demo: status 4 if something came out otherwise'
 complete -c loupe -l workload -x -d 'With maelstrom: what the node is asked for' \
     -a 'echo unique-ids broadcast g-set g-counter pn-counter lin-kv txn-list-append txn-rw-register kafka'

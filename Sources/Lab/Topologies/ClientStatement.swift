@@ -8,7 +8,7 @@ package struct ClientStatement: Sendable {
     case request(any Request)
   }
 
-  private static let labelLengthMax = 40
+  private static let labelLengthMax = 160
 
   private let content: Content
   /// Its beginning, on one line.

@@ -92,7 +92,7 @@ enum Usage {
              loupe learn [LESSON]           follow a lesson; alone lists them
              loupe test LESSON…             compare lessons with what comes out
              loupe histories FILE…          judge what clients saw of a system
-             loupe demo [NAME]              see what distributed systems do; alone lists
+             loupe demo [NAME] [KEY=VALUE]… run a distributed-systems demo, or list them
              loupe maelstrom --workload …   be a node that Maelstrom tries out
              loupe pipe [OPTION]…           JSON lines in and out
 

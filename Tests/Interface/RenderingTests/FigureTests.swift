@@ -88,19 +88,6 @@ private let figures: [(Figure, String)] = [
     """
   ),
   (
-    .ring([
-      Arc(from: 0, to: 0.25, label: "n1"), Arc(from: 0.25, to: 0.9, label: "n2"),
-      Arc(from: 0.9, to: 0, label: "n1"), Arc(from: 0.95, to: 0.951, label: "n3"),
-    ]),
-    """
-    0              1/4              1/2              3/4               1
-    ├───────n1───────┬────────────────────n2─────────────────────┬─n1──┤
-    n1 ▕████████················▏  35.0 %  2 arcs
-    n2 ▕████████████████········▏  65.0 %  1 arc
-    n3 ▕█·······················▏   0.1 %  1 arc
-    """
-  ),
-  (
     .table(
       FigureTable(
         [
@@ -224,11 +211,6 @@ private let figures: [(Figure, String)] = [
           }
           return Lane(name, marks: marks)
         })
-    case 4:
-      return .ring(
-        Gen.array(&random, countMax: 4) { random in
-          Arc(from: place(&random), to: place(&random), label: text(&random))
-        })
     case 5:
       return .page(
         BytePage(
@@ -245,11 +227,14 @@ private let figures: [(Figure, String)] = [
     case 7:
       return .notes(
         Gen.array(&random, countMax: 3) { FigureNote(text(&$0), FigureText(text(&$0))) })
-    case 8:
+    case 4, 8:
+      let arcs = Gen.array(&random, countMax: 4) { random in
+        Arc(from: place(&random), to: place(&random), label: text(&random))
+      }
       let points = Gen.array(&random, countMax: 9) { random in
         FigureRing.Point(at: place(&random), "●", label: text(&random), role: .good)
       }
-      return .circle(FigureRing(arcs: [], points: points, center: [FigureText(text(&random))]))
+      return .circle(FigureRing(arcs: arcs, points: points, center: [FigureText(text(&random))]))
     case 9: return .beside(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
     case 10: return .columns(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
     case 11: return .stack(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })

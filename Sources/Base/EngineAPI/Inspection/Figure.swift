@@ -6,7 +6,6 @@ public indirect enum Figure: Equatable, Sendable {
   case tree(FigureTree)
   case layers(LayeredTree)
   case lanes([Lane])
-  case ring([Arc])
   case page(BytePage)
   case bars([Bar])
   /// One under the other.
@@ -80,11 +79,13 @@ public indirect enum Figure: Equatable, Sendable {
     case actor1, actor2, actor3, actor4, actor5, actor6
 
     /// The color of a node or session. It depends only on the name, so it is the same in every
-    /// view: `n1`, `c1` and `A` have the first, and `n2`, `c2` and `B` the second.
+    /// view: `n1`, `c1` and `A` have the first, and `n2`, `c2` and `B` the second. `main` has the
+    /// last.
     public static func actor(_ name: String) -> Role {
       let roles: [Role] = [.actor1, .actor2, .actor3, .actor4, .actor5, .actor6]
       let digits = String(name.reversed().prefix { $0.isASCII && $0.isNumber }.prefix(6).reversed())
-      let number = Int(digits) ?? Int(name.utf8.first ?? 1) % 32
+      let sum = name.utf8.reduce(0) { $0 + Int($1) }
+      let number = Int(digits) ?? (name.count == 1 ? sum % 32 : sum + 5)
       return roles[(number + roles.count - 1) % roles.count]
     }
   }

@@ -36,6 +36,8 @@ private struct CircleDrawing {
   private var tracks: [Track]
   /// The columns in each row that a symbol or label has taken.
   private var taken: [Set<Int>]
+  /// The columns that the circle spans in each row.
+  private var outlines: [Int: ClosedRange<Int>] = [:]
 
   init(rows: Int, margin: Int) {
     (self.rows, self.margin) = (rows, margin)
@@ -61,6 +63,8 @@ private struct CircleDrawing {
     for step in 0..<stepCount {
       let position = (Double(step) + 0.5) / Double(stepCount)
       let (x, y) = dot(at: position)
+      let outline = outlines[y / 4] ?? x / 2...x / 2
+      outlines[y / 4] = min(outline.lowerBound, x / 2)...max(outline.upperBound, x / 2)
       let known = dots[y / 4][x / 2]
       dots[y / 4][x / 2] |= bits[x % 2][y % 4]
       guard dots[y / 4][x / 2] != known else { continue }
@@ -91,8 +95,10 @@ private struct CircleDrawing {
   mutating func label(_ text: String, beside cell: Cell, _ role: Figure.Role) {
     let count = min(margin - 1, TextWidth.columns(of: text))
     guard count > 0 else { return }
+    let outline = outlines[cell.row] ?? cell.column...cell.column
     var start: Cell = (
-      cell.row, cell.column < middle.column ? cell.column - count - 1 : cell.column + 2
+      cell.row,
+      cell.column < middle.column ? outline.lowerBound - count - 1 : outline.upperBound + 2
     )
     if cell.row == 1 || cell.row == rows {
       start = (cell.row == 1 ? 0 : rows + 1, cell.column - count / 2)

@@ -44,7 +44,6 @@ struct FigureRenderer {
     case .tree(let tree): lines = self.lines(of: tree)
     case .layers(let tree): lines = self.lines(of: tree)
     case .lanes(let lanes): lines = self.lines(of: lanes)
-    case .ring(let arcs): lines = self.lines(of: arcs)
     case .page(let page): lines = self.lines(of: page)
     case .bars(let bars): lines = self.lines(of: bars)
     case .stack(let figures): lines = figures.flatMap { self.lines(of: $0) }

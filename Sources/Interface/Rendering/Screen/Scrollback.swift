@@ -108,20 +108,22 @@ public final class Scrollback: TextOutput {
 }
 
 extension Cell {
-  /// A colored line broken into rows, at blanks where possible.
+  /// A colored line broken into rows, at blanks where possible. Rows after the first are indented.
   static func rows(of line: String, columns: Int) -> [[Cell]] {
     var rest = cells(of: line)[...]
     var rows: [[Cell]] = []
-    while rest.count > columns, columns > 1 {
-      var end = rest.startIndex + columns
+    var indent: [Cell] = []
+    while indent.count + rest.count > columns, columns > 1 {
+      var end = rest.startIndex + columns - indent.count
       if rest[end].width == 0 { end -= 1 }
       let blank = rest[rest.startIndex + columns / 2...end].lastIndex {
         $0.character == " " && $0.width == 1
       }
-      rows.append(Array(rest[..<(blank ?? end)]))
+      rows.append(indent + rest[..<(blank ?? end)])
       rest = rest[(blank.map { $0 + 1 } ?? end)...]
+      if columns > 16 { indent = [Cell(), Cell()] }
     }
-    return rows + [Array(rest)]
+    return rest.isEmpty && !rows.isEmpty ? rows : rows + [indent + rest]
   }
 }
 

@@ -179,11 +179,12 @@ final class Comparison {
       return
     }
     // A script does not echo its statements.
-    var parts = (place == nil ? [] : [step.heading]) + [body ?? step.columns]
+    var parts = (place == nil || console.echo != nil ? [] : [step.heading]) + [body ?? step.columns]
     for (index, verdict) in snapshot.verdicts.enumerated() where known[index] == nil {
       guard let violation = verdict.violation else { continue }
+      let hint = console.screen?.isOpen == true ? "" : " (\\compare shows the witness)"
       let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
-      parts.append(.notes([FigureNote("", "\(name) \("(\\compare shows the witness)", .dim)")]))
+      parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
     console.renderer.render(.stack(parts), to: console.target)
   }

@@ -26,7 +26,7 @@ extension Console {
 
   /// Nil without a cluster.
   var clusterTimeMilliseconds: Int64? {
-    workbench.clusterTime.map { Int64($0.now / Ticks.millisecond) }
+    workbench.clusterTime.map { Int64(($0.now + Ticks.millisecond / 2) / Ticks.millisecond) }
   }
 
   // Playbacks.

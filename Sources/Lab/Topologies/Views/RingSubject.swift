@@ -36,7 +36,7 @@ struct RingSubject {
 
   func keyText(of partition: PartitionData) -> String {
     let text = inspection.keyText(of: partition, in: cluster)
-    return text.count > 32 ? text.prefix(31) + "…" : text
+    return text.count > 120 ? text.prefix(119) + "…" : text
   }
 
   /// The outcome of a read at each level; empty if the node accepts no clients.

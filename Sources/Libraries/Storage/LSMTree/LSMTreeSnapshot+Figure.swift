@@ -87,6 +87,9 @@ extension LSMTreeSnapshot {
     if tableCount == 0, flushing == nil {
       notes.append(.init("L0", FigureText(" no SSTables yet; \\flush writes one", .dim)))
     }
+    if tableCount > 0, !boundLabels.isEmpty {
+      notes.append(.init("order", FigureText("partitions are sorted by token, not by key", .dim)))
+    }
     if let due {
       notes.append(.init("due", FigureText("a compaction, because \(due.reason.words)", .warning)))
     }

@@ -33,7 +33,7 @@ extension UndoHistory {
 
     private static func shortened(_ text: String) -> String {
       let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
-      return line.count > 60 ? "\(line.prefix(59))…" : line
+      return line.count > 160 ? "\(line.prefix(159))…" : line
     }
   }
 

@@ -240,6 +240,6 @@ private struct StatisticsReader {
     var context = session.evaluation
     let bytes = (try? TextForm.printed(value, as: type, &context)) ?? Array("…".utf8)
     let text = String(decoding: bytes, as: UTF8.self)
-    return text.count > 24 ? text.prefix(23) + "…" : text
+    return text.count > 120 ? text.prefix(119) + "…" : text
   }
 }

@@ -160,6 +160,6 @@ extension PartitionSnapshot {
           ? type.fields[CellPath.fieldIndex(of: place.path)].type.literal(value) : ""
       case let type: type.literal(value)
       }
-    return text.count > 24 ? text.prefix(23) + "…" : text
+    return text.count > 120 ? text.prefix(119) + "…" : text
   }
 }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// `\why` behind a statement that was refused: what refused it, and what would let it through.
 struct RefusalSnapshot: Snapshot {
-  private static let excerptLengthMax = 70
+  private static let excerptLengthMax = 400
 
   var session: String
   var statement: String
