@@ -26,12 +26,12 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     case (.light, .warning): "1;38;5;130"
     case (.light, .bad): "38;5;160"
     case (.light, .accent): "1;38;5;25"
-    case (_, .actor1): actorParameters[0]
-    case (_, .actor2): actorParameters[1]
-    case (_, .actor3): actorParameters[2]
-    case (_, .actor4): actorParameters[3]
-    case (_, .actor5): actorParameters[4]
-    case (_, .actor6): actorParameters[5]
+    case (_, .participant1): participantParameters[0]
+    case (_, .participant2): participantParameters[1]
+    case (_, .participant3): participantParameters[2]
+    case (_, .participant4): participantParameters[3]
+    case (_, .participant5): participantParameters[4]
+    case (_, .participant6): participantParameters[5]
     }
   }
 
@@ -45,7 +45,7 @@ public enum ResultPalette: String, CaseIterable, Sendable {
   }
 
   /// Nodes and sessions are never red or green, which mean bad and good.
-  private var actorParameters: [String] {
+  private var participantParameters: [String] {
     switch self {
     case .none, .neutral: ["94", "35", "1;33", "36", "95", "1;34"]
     case .dark: ["38;5;75", "38;5;212", "38;5;215", "38;5;80", "38;5;141", "38;5;187"]

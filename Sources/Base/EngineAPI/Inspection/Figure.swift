@@ -36,12 +36,12 @@ public indirect enum Figure: Equatable, Sendable {
     /// The keys that work while the view's pane has the focus.
     public var keys: [Key]
     /// Names of nodes, sessions or consumers. Each gets its color wherever it appears as a word.
-    public var actors: [String]
+    public var participants: [String]
 
     /// - Parameter claim: what the snapshot says; nil if the view only lists.
     public init(
       title: String, subject: String, facts: [String] = [], body: Figure, claim: Claim?,
-      keys: [Key] = [], actors: [String] = []
+      keys: [Key] = [], participants: [String] = []
     ) {
       self.title = title
       self.subject = subject
@@ -49,7 +49,7 @@ public indirect enum Figure: Equatable, Sendable {
       self.body = body
       consequence = claim?.words ?? ""
       self.keys = keys
-      self.actors = actors
+      self.participants = participants
     }
   }
 
@@ -76,13 +76,15 @@ public indirect enum Figure: Equatable, Sendable {
   /// What a piece of text means. Color only repeats what a symbol or a word already says.
   public enum Role: String, Sendable, CaseIterable {
     case plain, good, warning, bad, dim, accent
-    case actor1, actor2, actor3, actor4, actor5, actor6
+    case participant1, participant2, participant3, participant4, participant5, participant6
 
     /// The color of a node or session. It depends only on the name, so it is the same in every
     /// view: `n1`, `c1` and `A` have the first, and `n2`, `c2` and `B` the second. `main` has the
     /// last.
-    public static func actor(_ name: String) -> Role {
-      let roles: [Role] = [.actor1, .actor2, .actor3, .actor4, .actor5, .actor6]
+    public static func participant(_ name: String) -> Role {
+      let roles: [Role] = [
+        .participant1, .participant2, .participant3, .participant4, .participant5, .participant6,
+      ]
       let digits = String(name.reversed().prefix { $0.isASCII && $0.isNumber }.prefix(6).reversed())
       let sum = name.utf8.reduce(0) { $0 + Int($1) }
       let number = Int(digits) ?? (name.count == 1 ? sum % 32 : sum + 5)

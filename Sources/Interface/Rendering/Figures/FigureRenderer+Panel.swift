@@ -20,8 +20,8 @@ extension FigureRenderer {
   }
 
   private func colored(_ lines: [StyledLine], _ panel: Figure.Panel) -> [StyledLine] {
-    let actors = Set(panel.actors)
-    return actors.isEmpty ? lines : lines.map { $0.coloring(actors: actors) }
+    let participants = Set(panel.participants)
+    return participants.isEmpty ? lines : lines.map { $0.coloring(participants: participants) }
   }
 
   private func title(of panel: Figure.Panel) -> StyledLine {

@@ -37,14 +37,14 @@ extension StyledLine {
   }
 
   /// The line with each of the names in its own color, wherever it is a whole word in plain text.
-  func coloring(actors: Set<String>) -> StyledLine {
+  func coloring(participants: Set<String>) -> StyledLine {
     rewritten { piece, line in
       guard piece.role == .plain else { return line.append(piece.text, piece.role) }
       var (before, word) = ("", "")
       func endWord() {
-        if actors.contains(word) {
+        if participants.contains(word) {
           line.append(before)
-          line.append(word, .actor(word))
+          line.append(word, .participant(word))
           before = ""
         } else {
           before += word

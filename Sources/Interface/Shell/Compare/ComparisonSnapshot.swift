@@ -25,7 +25,7 @@ struct ComparisonSnapshot: Snapshot, CustomReflectable {
 
     var heading: Figure {
       var text = FigureText(number.map { "\($0) " } ?? "", .dim)
-      if !client.isEmpty { text.append("\(client)> ", .actor(client)) }
+      if !client.isEmpty { text.append("\(client)> ", .participant(client)) }
       text.append(line, line.hasPrefix("\\") ? .warning : .accent)
       return .notes([FigureNote("", text)])
     }

@@ -102,7 +102,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
     var diagram = SpaceTimeDiagram(
       intervals,
       notes: steps.sorted { $0.time < $1.time }.map { operation in
-        let client = FigureText(operation.client + ">", .actor(operation.client))
+        let client = FigureText(operation.client + ">", .participant(operation.client))
         return FigureNote(
           "step \(operation.step)", "\(client) \(operation.line) → \(operation.summary, .accent)")
       })

@@ -100,7 +100,7 @@ extension Screen {
   private func frame(ofColumn index: Int) -> (title: FigureText, facts: [String]) {
     guard index < columns.count else { return (lessonLines == nil ? "prompt" : "lesson", []) }
     let column = columns[index]
-    var title = FigureText("session \(column.name)", .actor(column.name))
+    var title = FigureText("session \(column.name)", .participant(column.name))
     if column.isWaiting {
       title.append(blockers[column.label].map { " waits for \($0)" } ?? " waits", .warning)
     }

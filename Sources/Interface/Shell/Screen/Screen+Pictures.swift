@@ -62,7 +62,8 @@ extension Screen {
       offset = end
     }
     let roles: [Token.Kind: Figure.Role] = [
-      .keyword: .actor1, .function: .actor5, .string: .good, .number: .actor3, .comment: .dim,
+      .keyword: .participant1, .function: .participant5, .string: .good, .number: .participant3,
+      .comment: .dim,
     ]
     for token in assistant.tokens(in: text) {
       add(upTo: token.range.lowerBound, .plain)

@@ -30,7 +30,7 @@ extension ShardedDatabase {
           return FigureText(rows.map { $0[0] ?? "" }.joined(separator: ", "))
         }
         let mark = event.shards.contains(shard) ? FigureText("● contacted", .accent) : "·"
-        return .init(styled: [FigureText(name, .actor(name)), mark] + contents)
+        return .init(styled: [FigureText(name, .participant(name)), mark] + contents)
       })
     let values = event.rows.map { $0.map { $0 ?? "NULL" }.joined(separator: " ") }
     let result: FigureText =

@@ -11,7 +11,7 @@ extension FleetSimulation {
       let share = Double(silence ?? 0) / Double(options.timeout)
       let role: Figure.Role = share > 1 ? .bad : share > 0.4 ? .warning : .good
       return FigureTable.Row(styled: [
-        FigureText(name, .actor(name)), state(of: machine), "\(machine.configuration.epoch)",
+        FigureText(name, .participant(name)), state(of: machine), "\(machine.configuration.epoch)",
         data(of: machine),
         "\(FigureText.bar(share, columns: 10, role)) \(Ticks.text(silence ?? 0))",
       ])

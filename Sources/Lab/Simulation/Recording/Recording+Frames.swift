@@ -107,7 +107,7 @@ extension Recording {
   private static func name(_ node: Int) -> String { "n\(node + 1)" }
 
   private static func label(_ node: Int) -> FigureText {
-    FigureText(name(node), .actor(name(node)))
+    FigureText(name(node), .participant(name(node)))
   }
 
   /// In a large cluster, the first nodes and the last.
@@ -186,7 +186,7 @@ extension Recording {
       }
       guard index > 0, start >= time.lowerBound else { return nil }
       return Lane.Mark(
-        from: position(start), to: position(start), label: "", role: .actor(Self.name(node)))
+        from: position(start), to: position(start), label: "", role: .participant(Self.name(node)))
     }
   }
 

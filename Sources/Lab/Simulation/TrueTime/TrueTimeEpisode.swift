@@ -76,7 +76,7 @@ struct TrueTimeEpisode {
       if isFaulty { note.append(", beyond ε", .bad) }
       let mark = Lane.Mark(
         from: position(earliest), to: position(latest), label: "",
-        role: isFaulty ? .bad : member.node.pending.isEmpty ? .actor(name) : .warning,
+        role: isFaulty ? .bad : member.node.pending.isEmpty ? .participant(name) : .warning,
         shape: .range)
       return Lane(name, marks: [mark], note: note)
     }

@@ -80,6 +80,6 @@ struct CommitsSnapshot: Snapshot {
           .init("x", "stop node", "\\stop ", isDraft: true),
           .init("s", "start", "\\start ", isDraft: true), .wait,
         ],
-        actors: records.flatMap(\.parts).map { "n\($0.node + 1)" }))
+        participants: records.flatMap(\.parts).map { "n\($0.node + 1)" }))
   }
 }

@@ -171,7 +171,7 @@ struct DivergenceSnapshot: Snapshot {
       Figure.Panel(
         title: "replicas", subject: subject, facts: [fact], body: .stack(parts), claim: claim,
         keys: [.init("k", "key", "\\view replicas ", isDraft: true), .wait],
-        actors: partitions.flatMap(\.versions).map(\.node)))
+        participants: partitions.flatMap(\.versions).map(\.node)))
   }
 
   private var versionTable: Figure {

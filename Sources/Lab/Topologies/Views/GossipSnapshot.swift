@@ -118,7 +118,7 @@ struct GossipSnapshot: Snapshot {
         title: "gossip", subject: family + (selected.map { "@\($0)" } ?? ""),
         facts: ["a node is marked down when phi > \(Int(Gossiper.phiMax))"],
         body: observer.map(details) ?? matrix, claim: claim,
-        keys: Figure.Key.nodeFaults + [.wait], actors: observers.map(\.name)))
+        keys: Figure.Key.nodeFaults + [.wait], participants: observers.map(\.name)))
   }
 
   private static func text(phi: Double) -> String {

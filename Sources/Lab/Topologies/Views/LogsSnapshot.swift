@@ -80,6 +80,6 @@ struct LogsSnapshot: Snapshot {
         title: "replication", subject: family, facts: ["number = term", "(n) = not committed"],
         body: .table(table), claim: claim,
         keys: [.init("x", "stop", "\\stop n", isDraft: true), .init("h", "heal", "\\heal")],
-        actors: nodes))
+        participants: nodes))
   }
 }

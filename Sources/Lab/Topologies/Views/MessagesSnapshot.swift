@@ -46,7 +46,9 @@ struct MessagesSnapshot: Snapshot {
           FigureText(line.words, line.role),
         ])
     }
-    let actors = Set(lines.flatMap { $0.place.split(separator: " ") }).filter { $0.hasPrefix("n") }
+    let participants = Set(lines.flatMap { $0.place.split(separator: " ") }).filter {
+      $0.hasPrefix("n")
+    }
     return .panel(
       Figure.Panel(
         title: "messages", subject: family, facts: ["last statement"],
@@ -54,7 +56,7 @@ struct MessagesSnapshot: Snapshot {
           FigureTable(
             [.init("time", alignsRight: true), .init("nodes"), .init("event")], rows: rows,
             omittedCount: omittedCount, omittedWhat: "more events")), claim: claim,
-        actors: actors.sorted().map(String.init)))
+        participants: participants.sorted().map(String.init)))
   }
 }
 

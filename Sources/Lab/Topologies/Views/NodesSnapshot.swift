@@ -137,7 +137,7 @@ struct NodesSnapshot: Snapshot {
       Figure.Panel(
         title: "nodes", subject: family, facts: [topology, "t=\(time)"],
         body: .table(FigureTable(headings, rows: tableRows)), claim: claim, keys: Self.keys,
-        actors: rows.map(\.name)))
+        participants: rows.map(\.name)))
   }
 }
 

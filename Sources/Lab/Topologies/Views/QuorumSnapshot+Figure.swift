@@ -46,7 +46,7 @@ extension QuorumSnapshot {
       Figure.Panel(
         title: "quorum", subject: family, facts: ["coordinator \(coordinator)"] + quorumFacts,
         body: .stack([.lanes(QuorumTimeline(self).lanes), .notes(notes)]), claim: claim,
-        keys: keys, actors: nodes))
+        keys: keys, participants: nodes))
   }
 
   private var quorumFacts: [String] {

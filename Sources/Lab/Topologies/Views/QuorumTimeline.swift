@@ -70,7 +70,8 @@ struct QuorumTimeline {
       marks.append(
         .init(
           from: start, to: end, label: isLost ? "lost" : event.label,
-          role: event.role == .plain ? .actor(node) : event.role, shape: isLost ? .lost : .arrow))
+          role: event.role == .plain ? .participant(node) : event.role,
+          shape: isLost ? .lost : .arrow))
     }
     return marks
   }

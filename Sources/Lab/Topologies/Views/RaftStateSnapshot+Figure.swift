@@ -20,7 +20,7 @@ extension RaftStateSnapshot {
     return .panel(
       Figure.Panel(
         title: "raft", subject: family, facts: facts, body: .stack(parts), claim: claim,
-        keys: keys, actors: nodes.map(\.name)))
+        keys: keys, participants: nodes.map(\.name)))
   }
 
   // Nodes.
@@ -141,7 +141,7 @@ extension RaftStateSnapshot {
 
   private func wire(of message: Message) -> FigureText {
     let behind = min(Self.wireColumns - 1, Int(message.progress * Double(Self.wireColumns)))
-    var text = FigureText(String(repeating: "▸", count: behind) + "●", .actor(message.sender))
+    var text = FigureText(String(repeating: "▸", count: behind) + "●", .participant(message.sender))
     text.append(String(repeating: "·", count: Self.wireColumns - 1 - behind), .dim)
     if message.isUndeliverable { text.append("╳", .bad) }
     return text

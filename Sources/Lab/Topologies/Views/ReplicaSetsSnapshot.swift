@@ -140,7 +140,7 @@ struct ReplicaSetsSnapshot: Snapshot {
       Figure.Panel(
         title: "nodes", subject: family, facts: [topology],
         body: .stack([table] + notes.map { .text($0) }), claim: claim,
-        keys: Figure.Key.nodeFaults + [.addNode, .wait], actors: nodes))
+        keys: Figure.Key.nodeFaults + [.addNode, .wait], participants: nodes))
   }
 
   /// `n1 n4-n9`.

@@ -64,7 +64,7 @@ struct RingDrawing {
 
 extension RingSnapshot.Node {
   var symbol: Character { role == .bad ? "○" : "●" }
-  var color: Figure.Role { role == .bad ? .bad : .actor(name) }
+  var color: Figure.Role { role == .bad ? .bad : .participant(name) }
 }
 
 extension Figure.Key {

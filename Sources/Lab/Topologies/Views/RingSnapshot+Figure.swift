@@ -51,7 +51,7 @@ extension RingSnapshot {
       Figure.Panel(
         title: "ring", subject: subject, facts: facts,
         body: .stack([.beside([circle.figure, .stack([nodeTable] + levels)]), .notes(notes)]),
-        claim: claim, keys: keys, actors: nodes.map(\.name)))
+        claim: claim, keys: keys, participants: nodes.map(\.name)))
   }
 
   // MARK: - Nodes
@@ -69,7 +69,7 @@ extension RingSnapshot {
 
   private var basicColumns: [Column] {
     var columns: [Column] = [
-      (.init("node"), { FigureText($0.name, .actor($0.name)) }), (.init("state"), Self.state),
+      (.init("node"), { FigureText($0.name, .participant($0.name)) }), (.init("state"), Self.state),
       (
         .init("owns", alignsRight: true, meaning: "the share of all tokens that it replicates"),
         { FigureText($0.ownership) }
@@ -163,7 +163,7 @@ extension RingSnapshot {
     let replicas = key.replicas.map { replica -> FigureText in
       let hints = replica.hintHolders.isEmpty ? [] : ["hint on \(replica.hintHolders.inProse)"]
       let remarks = (replica.state == "up" ? [] : [replica.state]) + hints
-      let name = FigureText(replica.name, .actor(replica.name))
+      let name = FigureText(replica.name, .participant(replica.name))
       guard !remarks.isEmpty else { return name }
       return "\(name) \("(\(remarks.joined(separator: ", ")))", .warning)"
     }

@@ -46,6 +46,6 @@ struct RouteSnapshot: Snapshot {
             FigureTable(
               [.init("shard"), .init("was asked for"), .init("rows moved", alignsRight: true)],
               rows: rows, omittedCount: visits.count - rows.count, omittedWhat: "more")),
-        ]), claim: claim, actors: visits.map { "n\($0.node + 1)" }))
+        ]), claim: claim, participants: visits.map { "n\($0.node + 1)" }))
   }
 }

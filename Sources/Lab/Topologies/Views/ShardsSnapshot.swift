@@ -85,7 +85,7 @@ struct ShardsSnapshot: Snapshot {
       Figure.Panel(
         title: countsRows ? "nodes" : "shards", subject: family, facts: [topology, "t=\(time)"],
         body: .table(FigureTable(headings, rows: rows.map(tableRow))), claim: claim, keys: keys,
-        actors: rows.map(\.name)))
+        participants: rows.map(\.name)))
   }
 
   private func tableRow(_ row: Row) -> FigureTable.Row {
@@ -95,7 +95,7 @@ struct ShardsSnapshot: Snapshot {
       FigureText(row.name), FigureText(row.state, role), FigureText(row.has),
       FigureText("\(row.requestCount)"),
       FigureText(isIdle ? "" : row.share.percent, isHot(row) ? .warning : .plain),
-      isIdle ? "" : .bar(row.share, columns: 10, isHot(row) ? .warning : .actor(row.name)),
+      isIdle ? "" : .bar(row.share, columns: 10, isHot(row) ? .warning : .participant(row.name)),
     ]
     if countsRows { cells.insert(FigureText(row.rowCount.map { "\($0)" } ?? ""), at: 3) }
     return .init(styled: cells, item: row.name)

@@ -53,6 +53,6 @@ struct SplitsSnapshot: Snapshot {
               .init("pause", alignsRight: true),
             ], rows: rows)), claim: claim,
         keys: [.init("d", "split", "\\split ", isDraft: true), .wait],
-        actors: splits.flatMap { ["n\($0.source + 1)", "n\($0.target + 1)"] }))
+        participants: splits.flatMap { ["n\($0.source + 1)", "n\($0.target + 1)"] }))
   }
 }

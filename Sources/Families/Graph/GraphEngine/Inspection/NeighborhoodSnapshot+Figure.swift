@@ -55,7 +55,7 @@ extension NeighborhoodSnapshot {
     for (index, branch) in branches.enumerated() {
       let isLast = index == branches.count - 1 && omittedCount == 0
       var text = FigureText(indent + (isLast ? "└" : "├") + (branch.isOutgoing ? "─" : "◀─"), .dim)
-      text.append(branch.type, .actor(branch.type))
+      text.append(branch.type, .participant(branch.type))
       text.append(branch.property.map { " " + $0 } ?? "", .dim)
       text.append(branch.isOutgoing ? "─▶ " : "─ ", .dim)
       text.append(branch.node + (branch.isKnown ? " ↺" : ""), branch.isKnown ? .dim : .plain)

@@ -22,7 +22,7 @@ extension QueueSnapshot {
         facts: [type, "ready \(readyCount)", "unacked \(unackedCount)"], body: .stack(parts),
         claim: claim, keys: keys,
         // A name such as `a` is also a word of the sentences.
-        actors: holders.prefix(Self.holdersShownMax).map(\.session).filter { $0.count > 1 }))
+        participants: holders.prefix(Self.holdersShownMax).map(\.session).filter { $0.count > 1 }))
   }
 
   private static func label(of entry: Entry, _ role: Figure.Role) -> FigureText {
@@ -46,7 +46,7 @@ extension QueueSnapshot {
   private var consumerTable: FigureTable {
     let rows = holders.prefix(Self.holdersShownMax).map { holder in
       let isUnlimited = holder.prefetchCount == 0 || holder.isAutomatic
-      var name = FigureText(holder.session, .actor(holder.session))
+      var name = FigureText(holder.session, .participant(holder.session))
       if !holder.consumer.hasPrefix("amq.ctag"), !["", holder.session].contains(holder.consumer) {
         name.append(" \(holder.consumer)", .dim)
       }
@@ -70,9 +70,9 @@ extension QueueSnapshot {
 
   private static func slots(of holder: Holder) -> FigureText {
     if holder.isAutomatic { return FigureText("–", .dim) }
-    var texts = holder.held.map { label(of: $0, .actor(holder.session)) }
+    var texts = holder.held.map { label(of: $0, .participant(holder.session)) }
     if holder.heldCount > texts.count {
-      texts.append(FigureText("+\(holder.heldCount - texts.count)", .actor(holder.session)))
+      texts.append(FigureText("+\(holder.heldCount - texts.count)", .participant(holder.session)))
     }
     let free = max(0, holder.prefetchCount - holder.heldCount)
     texts += repeatElement(FigureText("·", .dim), count: min(free, slotsShownMax))
@@ -129,7 +129,8 @@ extension QueueSnapshot {
     if entry.deliveryCount > 0 {
       sentences.append("It was requeued \(counted(entry.deliveryCount, "time")).")
     }
-    var state: FigureText = session.map { "unacked \($0, .actor($0))" } ?? "\("ready", .accent)"
+    var state: FigureText =
+      session.map { "unacked \($0, .participant($0))" } ?? "\("ready", .accent)"
     if entry.deliveryCount > 0 { state.append(" ↺\(entry.deliveryCount)", .warning) }
     return FigureTable.Row(
       styled: [

@@ -78,7 +78,7 @@ struct LocksSnapshot: Snapshot {
         keys: [
           .init("s", "switch to session", "\\session {}"),
           .init("x", "close session", "\\close {}", isDraft: true),
-        ], actors: waits.sessions))
+        ], participants: waits.sessions))
   }
 
   private static func state(of row: Row, _ waiting: [Row]) -> FigureText {

@@ -76,7 +76,7 @@ struct TransactionsSnapshot: Snapshot {
       Figure.Panel(
         title: "transactions", subject: "sql", facts: ["next T\(nextID)", "\(rows.count) open"],
         body: rows.isEmpty ? .text("No transaction is open.") : .table(table), claim: claim,
-        actors: shown.indices.map { rows[$0].session }))
+        participants: shown.indices.map { rows[$0].session }))
   }
 
   private func words(for row: Row) -> String {

@@ -20,7 +20,7 @@ extension VersionsSnapshot {
           .init("l", "begin at level", "BEGIN ISOLATION LEVEL ", isDraft: true),
           .init("u", "update", "UPDATE \(reach.typedName) SET ", isDraft: true),
           .init("V", "vacuum", "VACUUM \(reach.typedName);"),
-        ], actors: shown.map(\.session)))
+        ], participants: shown.map(\.session)))
   }
 
   /// If not all sessions fit, those in a transaction are preferred.
@@ -67,7 +67,7 @@ extension VersionsSnapshot {
   private static func cell(_ version: Version, _ viewer: Viewer) -> FigureText {
     guard viewer.sees.contains(version.number) else { return FigureText("·", .dim) }
     let words = version.xmin == viewer.transaction ? "◉ own" : "◉ sees"
-    return FigureText(words, .actor(viewer.session))
+    return FigureText(words, .participant(viewer.session))
   }
 
   private static func explanation(_ version: Version) -> String {

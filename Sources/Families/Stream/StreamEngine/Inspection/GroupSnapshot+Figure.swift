@@ -20,7 +20,7 @@ extension GroupSnapshot {
         facts: ["generation \(generation)"] + (hasLag ? ["lag \(lag)"] : []) + [state],
         body: .stack([.table(table), .notes(notes)]), claim: claim, keys: keys,
         // A name such as `a` is also a word of the sentences.
-        actors: members.prefix(Self.membersShownMax).map(\.session).filter { $0.count > 1 }))
+        participants: members.prefix(Self.membersShownMax).map(\.session).filter { $0.count > 1 }))
   }
 
   // MARK: - Partitions
@@ -81,7 +81,9 @@ extension GroupSnapshot {
     return text
   }
 
-  private static func name(_ session: String) -> FigureText { FigureText(session, .actor(session)) }
+  private static func name(_ session: String) -> FigureText {
+    FigureText(session, .participant(session))
+  }
 
   /// The pointer reaches an end of the bar only if the offset is at that end of the log.
   private static func progress(of partition: Partition) -> FigureText {
@@ -99,7 +101,7 @@ extension GroupSnapshot {
     let pointer = cell(position)
     let offset = partition.committed ?? partition.start
     let committed = offset < position ? max(0, min(cell(offset), pointer - 1)) : pointer
-    let role = partition.consumer.map(Figure.Role.actor) ?? .dim
+    let role = partition.consumer.map(Figure.Role.participant) ?? .dim
     var text = FigureText(String(repeating: "━", count: committed), role)
     text.append(String(repeating: "▒", count: pointer - committed), .warning)
     text.append("▲", role)
@@ -143,7 +145,8 @@ extension GroupSnapshot {
       if let remaining = member.goneInMilliseconds {
         return "\(name) \("✗ times out in \(Self.duration(remaining))", .bad)"
       }
-      var text: FigureText = "\(name) \(member.mustRejoin ? "○" : "●", .actor(member.session))"
+      var text: FigureText =
+        "\(name) \(member.mustRejoin ? "○" : "●", .participant(member.session))"
       if member.isLeader { text.append(" leader", .dim) }
       if member.partitionCount == 0, pendingCause == nil { text.append(" idle", .warning) }
       return text

@@ -90,7 +90,7 @@ extension TopicSnapshot {
     -> Lane
   {
     let isLost = reader.committed < partition.start
-    let role = reader.consumer.map(Figure.Role.actor) ?? .plain
+    let role = reader.consumer.map(Figure.Role.participant) ?? .plain
     var note = FigureText("lag \(reader.lag)", isLost ? .bad : reader.lag > 0 ? .warning : .good)
     if let consumer = reader.consumer { note.append(" \(consumer)", role) }
     let position = scale(reader.committed)
