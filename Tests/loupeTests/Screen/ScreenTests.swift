@@ -102,9 +102,12 @@ import Testing
 
   @Test func `a demo plays with the time keys`() throws {
     let terminal = try start("--panes")
-    try terminal.type("\\demo clocks\r", until: "step 1 of")
+    terminal.send("\u{1B}")
+    terminal.settle(quietMilliseconds: 1000)
+    try terminal.type("PING\r", until: "PONG")
+    try terminal.type("\\demo clocks\r", until: "Esc close")
     try terminal.type(Self.right, until: "step 2 of")
-    try terminal.type("SET a 1\r", until: "step 1 of 1")
+    try terminal.type("SET a 1\r", until: "keyspace")
   }
 
   @Test func `a lesson keeps its text and its goal beside the panes`() throws {

@@ -10,7 +10,10 @@ extension LineEditor {
   func offer(_ event: InputDecoder.Event) -> Unicode.Scalar?? {
     guard let surface = openSurface, let key = screenKey(for: event) else { return nil }
     switch surface.respond(to: key, isLineEmpty: buffer.scalars.isEmpty) {
-    case .ignored: return nil
+    case .ignored:
+      // Esc is often pressed once too often to leave a pane, and must not eat the next key.
+      let isLoneEscape = event == .scalar("\u{1B}") && !decoder.isPartial && !decoder.escapeIsKey
+      return isLoneEscape ? .some(nil) : nil
     case .handled: return .some(nil)
     case .draft(let text): return postpone(.replacement(EditBuffer(text)))
     case .run(let command, let isSilent):

@@ -49,7 +49,7 @@ extension FigureRenderer {
       }
       if height != nil {
         rowLines[0].row = StyledLine.Row(
-          cells: row.cells, item: row.item,
+          headings: headings.map(\.title), cells: row.cells, item: row.item,
           explanation: row.explanation ?? explanation(of: cells, headings),
           columns: 0..<max(1, tableWidth))
       }

@@ -113,10 +113,7 @@ public final class Pane {
     let pinned = !fits && drawing.conclusion.count * 3 <= inner.rows ? drawing.conclusion : []
     let lines = pinned.isEmpty ? drawing.body + drawing.conclusion : drawing.body
     shown = (inner.rows - pinned.count, inner.top)
-    if followsChange, selection == nil, let first = drawing.marks.firstIndex(of: "+") {
-      reveal(drawing.marks.lastIndex(of: "+") ?? first)
-      reveal(first)
-    }
+    if followsChange, selection == nil { revealNewRows(of: drawing) }
     followsChange = false
     top = max(0, min(top, lines.count - shown.count))
     let below = lines.count - top - shown.count
@@ -133,6 +130,15 @@ public final class Pane {
       let isSelected = isFocused && top + offset == selection
       decorate(line, drawing.marks[top + offset], isSelected, row: row, inner, on: &canvas)
     }
+  }
+
+  /// Only the first table is followed, so that details below never scroll it out of view.
+  private func revealNewRows(of drawing: Drawing) {
+    let headings = drawing.body.lazy.compactMap(\.row).first?.headings
+    let added = drawing.body.indices.filter {
+      drawing.marks[$0] == "+" && drawing.body[$0].row?.headings == headings
+    }
+    for line in added.suffix(1) + added.prefix(1) { reveal(line) }
   }
 
   private func decorate(
@@ -162,6 +168,9 @@ public final class Pane {
     guard let body = drawing?.body else { return [] }
     return body.indices.filter { body[$0].row != nil }
   }
+
+  /// Whether the figure has a table.
+  public var hasRows: Bool { !selectable.isEmpty }
 
   /// What the selected row gives a key to act on, and what Enter says about it.
   public var selectedRow: (item: String?, explanation: String)? {

@@ -18,6 +18,9 @@ public final class Scrollback: TextOutput {
   private var sizeBytes = 0
   private var unfinished: [UInt8] = []
   private var droppedCount = 0
+  private var entryStart = 0
+  /// The last statement's result was too tall to be drawn from its start.
+  public private(set) var hidesEntryStart = false
   /// How many rows the view has been scrolled up from the end.
   public private(set) var offset = 0
   /// The labels of the sessions that have columns: `sql/A`.
@@ -58,11 +61,14 @@ public final class Scrollback: TextOutput {
     sizeBytes = lines.reduce(0) { $0 + $1.text.utf8.count }
   }
 
+  /// Marks the start of a statement.
+  public func beginEntry() { entryStart = droppedCount + lines.count }
+
   /// Removes all lines and returns them.
   @discardableResult
   public func take() -> [String] {
     if !unfinished.isEmpty { write("\n") }
-    defer { (lines, sizeBytes, droppedCount, cache, offset) = ([], 0, 0, nil, 0) }
+    defer { (lines, sizeBytes, droppedCount, entryStart, cache, offset) = ([], 0, 0, 0, nil, 0) }
     let note = droppedCount > 0 ? ["(\(counted(droppedCount, "earlier line")) not kept)"] : []
     return note + lines.map(\.text)
   }
@@ -82,6 +88,7 @@ public final class Scrollback: TextOutput {
     guard let first = areas.first, first.rows > 0, first.columns > 1 else { return 0 }
     let rows = rows(count: offset + first.rows, columns: areas.map(\.columns).min() ?? 2)
     offset = max(0, min(offset, rows.count - first.rows))
+    hidesEntryStart = droppedCount + lines.count - entryStart > first.rows + 1
     let shown = rows.dropFirst(offset).prefix(first.rows).reversed()
     for (index, row) in shown.enumerated() {
       let area = areas[min(row.column, areas.count - 1)]
@@ -112,6 +119,11 @@ extension Cell {
   static func rows(of line: String, columns: Int) -> [[Cell]] {
     var rest = cells(of: line)[...]
     var rows: [[Cell]] = []
+    // A table or a comparison that was laid out for a wider window would be garbled by wrapping.
+    if rest.count > columns, columns > 1, rest.contains(where: { "│─".contains($0.character) }) {
+      let end = rest[columns - 1].width == 0 ? columns - 2 : columns - 1
+      return [rest[..<end] + cells(of: "…")]
+    }
     var indent: [Cell] = []
     while indent.count + rest.count > columns, columns > 1 {
       var end = rest.startIndex + columns - indent.count

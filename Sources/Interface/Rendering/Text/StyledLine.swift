@@ -9,6 +9,8 @@ struct StyledLine: Equatable {
 
   /// The table row that a line shows, which can be selected in a pane.
   struct Row: Equatable {
+    /// The headings, which tell the tables of a figure apart.
+    var headings: [String]
     var cells: [String]
     var item: String?
     var explanation: String

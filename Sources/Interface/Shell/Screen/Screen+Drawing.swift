@@ -92,9 +92,14 @@ extension Screen {
       let (title, facts) = frame(ofColumn: index)
       canvas.box(
         drawn.transcripts[index], title: title, facts: facts,
-        footer: scrollback.offset > 0 ? "↓ \(scrollback.offset) more" : "",
+        footer: scrollNote,
         isFocused: focus == nil && index == current)
     }
+  }
+
+  private var scrollNote: String {
+    if scrollback.offset > 0 { return "↓ \(scrollback.offset) more" }
+    return scrollback.hidesEntryStart ? "PgUp shows the start" : ""
   }
 
   private func frame(ofColumn index: Int) -> (title: FigureText, facts: [String]) {

@@ -23,7 +23,9 @@ extension Screen {
 
   private var promptHints: [Hint] {
     var hints: [Hint] = []
-    if console.playback != nil { hints += [playHint, ("←→", "back, forward"), ("+-", "speed")] }
+    if console.playback != nil {
+      hints += [playHint, ("←→", "back, forward"), ("+-", "speed"), ("Esc", "close")]
+    }
     if columns.count > 1 { hints.append(("Tab", "next session")) }
     hints.append(("Ctrl-O", "focus panes"))
     if mode == .comparison { hints.append(("\\compare off", "end")) }

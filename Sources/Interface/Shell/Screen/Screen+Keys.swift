@@ -35,6 +35,10 @@ extension Screen {
     case .tab where columns.count > 1, .backTab where columns.count > 1:
       let current = columns.firstIndex(where: \.isCurrent) ?? -1
       return enterColumn((current + (key == .tab ? 1 : columns.count - 1)) % columns.count)
+    case .escape where console.playback != nil:
+      console.unloadPlayback()
+      refresh()
+      return .handled
     // A playback changes no data, so its keys are safe at the prompt.
     case .left, .right, .character(" "), .character("+"), .character("-"), .character("."):
       return console.playback == nil ? .ignored : timeCommand(for: key) ?? .ignored
@@ -106,7 +110,10 @@ extension Screen {
 
   private func explainSelection(of pane: Pane) {
     guard let row = pane.selectedRow else {
-      notice = "Select a row with the up and down arrows, then press Enter."
+      notice =
+        pane.hasRows
+        ? "Select a row with the up and down arrows, then press Enter."
+        : "This pane has no rows to explain."
       return
     }
     isZoomed = false

@@ -71,7 +71,7 @@ public final class Screen {
   var followedFamilyIndex: Int?
   /// A statement has run since the last refresh, so changes are highlighted anew.
   var startsStep = false
-  /// The typed command changes a cluster, whose nodes the panes show already.
+  /// The typed command changes a cluster, whose nodes the default panes show already.
   private var runsClusterCommand = false
   /// Where things were drawn last, for the mouse.
   var drawn = ScreenLayout()
@@ -153,6 +153,7 @@ public final class Screen {
     let typed = text.trimmed
     scrollback.session =
       scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? console.workbench.currentLabel
+    scrollback.beginEntry()
     for line in lines { scrollback.append(line) }
     let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
     let command = MetaCommand.named(String(name))?.name ?? ""
@@ -178,8 +179,7 @@ public final class Screen {
     else { return false }
     // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
     let needsFigure = lessonLines != nil || console.recorder?.form == .lesson
-    if name == "nodes", runsClusterCommand, !needsFigure, let claim = snapshot.claim {
-      console.renderer.render(.text(claim.words), to: console.output)
+    if name == "nodes", runsClusterCommand, !needsFigure, console.watch.views.isEmpty {
       return true
     }
     guard let playback = snapshot.playback, playback.frames.count > 1 else { return false }

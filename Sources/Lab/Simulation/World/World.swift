@@ -99,7 +99,11 @@ package struct World<Node: NodeLogic>: Sendable {
     }
     now = event.time
     eventCount += 1
-    if eventCount & 4095 == 0, Simulating.interrupt?.isSet == true { events = EventHeap() }
+    // Once interrupted, no event is delivered, however many the caller goes on to schedule.
+    if eventCount & 1023 == 1, Simulating.interrupt?.isSet == true {
+      (events, eventCount) = (EventHeap(), eventCount - 1)
+      return nil
+    }
     trace.mix(event)
     switch event.kind {
     case .wake: return .wake(Int(event.slot))

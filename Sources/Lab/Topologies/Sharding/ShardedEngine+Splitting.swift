@@ -90,8 +90,8 @@ extension ShardedEngine {
     // All before it stays: there has to be something.
     guard let middle, let first = points.first, let last = points.last, first < last else {
       throw .cluster(
-        "n\(source + 1) has one key or none: there is nothing to part",
-        hint: "A key that is too hot has to become several: key#1, key#2 …")
+        "n\(source + 1) has fewer than two shard keys, so it cannot be split",
+        hint: "To spread a hot key, salt it: key#1, key#2, …")
     }
     return .from(middle > first ? middle : points.first { $0 > first } ?? last)
   }

@@ -108,7 +108,7 @@ extension ShardedEngine {
   private func commit(
     _ client: ShardClient, _ transaction: ShardClient.Transaction, at nodes: [Int]
   ) throws(EngineError) -> [String] {
-    let checks = ask(nodes, "is all as it has to be?", for: client) { (node) throws(EngineError) in
+    let checks = ask(nodes, "pre-commit check", for: client) { (node) throws(EngineError) in
       try router.prepareCommit(in: try session(of: client, at: node))
       try settle(node)
     }

@@ -73,6 +73,11 @@ extension Workbench {
   /// unless they name one.
   /// - Throws: `usage` for a word like `@x` that can be neither a node nor an argument.
   package func arguments(_ typed: [String], of found: FoundTopic) throws(EngineError) -> [String] {
+    if found.topic.syntax.isEmpty, typed.last?.hasPrefix("@") == true,
+      !isReplicated(found.familyIndex)
+    {
+      throw .noCluster(families[found.familyIndex].name)
+    }
     guard isNodeView(found.topic.name, of: found.familyIndex),
       NodeViews.nodeName(in: typed) == nil
     else { return typed }

@@ -78,7 +78,7 @@ struct KeyWriter {
 
   /// A column with the part of it that a path names.
   func columnText(_ id: UInt16, path: [UInt8]) -> String {
-    guard id != StorageKey.markerID else { return "·" }
+    guard id != StorageKey.markerID else { return "(row marker)" }
     guard let slot = table.slot(ofID: id) else { return "(dropped)" }
     let column = table.columns[slot]
     guard !path.isEmpty else { return column.name }
