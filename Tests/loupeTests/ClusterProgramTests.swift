@@ -41,6 +41,15 @@ import Testing
     #expect(reports[0] == reports[1])
   }
 
+  @Test func `state that only views use does not keep a family from being sharded`() throws {
+    let lines = [
+      "topic create orders", "produce orders hello", "subscribe orders group=g", "unsubscribe",
+      "\\topology sharded", "consume orders from=beginning",
+    ]
+    let output = try run(["--family", "stream"] + lines.flatMap { ["-c", $0] })
+    #expect(output.contains("hello"), "\(output)")
+  }
+
   @Test func `maelstrom is answered line by line`() throws {
     let questions = [
       #"{"type": "init", "msg_id": 1, "node_id": "n1", "node_ids": ["n1"]}"#,

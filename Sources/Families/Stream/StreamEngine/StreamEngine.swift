@@ -139,6 +139,8 @@ extension StreamEngine {
   /// The members of groups are in memory only: a process that ends takes its consumers with it.
   var preamble: [String]? {
     let state = savedGroups
-    return state.isEmpty ? [] : ["\(StateCommand.name) \(Hexadecimal.text(of: state))"]
+    let hasMembers = broker.groups.sorted.contains { !$0.members.isEmpty || $0.state != .empty }
+    let name = hasMembers ? StateCommand.name : StateCommand.viewsName
+    return state.isEmpty ? [] : ["\(name) \(Hexadecimal.text(of: state))"]
   }
 }

@@ -13,7 +13,7 @@ struct CommandTable: Sendable {
     let groups: [[Command]] = [
       TopicCommands.all, ProduceCommands.all, ConsumeCommands.all, ConsumerCommands.all,
       GroupCommands.all, TransactionCommands.all, LogCommands.all, SettingCommands.all,
-      PerformanceCommands.all, [StateCommand.command],
+      PerformanceCommands.all, StateCommand.commands,
     ]
     commands = groups.flatMap { $0 }
     indexes = Dictionary(

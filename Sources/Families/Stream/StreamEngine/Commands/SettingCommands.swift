@@ -41,17 +41,22 @@ enum SettingCommands {
   }
 }
 
-/// Takes up the members of groups when a copy of the engine is made. It is not typed.
+/// Restores what only memory holds when a copy of the engine is made. Users do not type it.
 enum StateCommand {
   static let name = "restore-groups"
+  /// The same command for a state without group members, which only views use. A topology that
+  /// cannot restore the state may skip this one.
+  static let viewsName = "restore-views"
 
-  static let command = Command(
-    name: name, summary: "", group: "", wordCount: 1...1, isHidden: true,
-    run: { (call) throws(EngineError) in
-      guard let bytes = Hexadecimal.bytes(of: try call.word(0, "a state").bytes) else {
-        throw .usage("a state is made of hexadecimal digits")
-      }
-      try call.engine.restoreGroups(bytes)
-      return call.done("")
-    })
+  static let commands = [name, viewsName].map { name in
+    Command(
+      name: name, summary: "", group: "", wordCount: 1...1, isHidden: true,
+      run: { (call) throws(EngineError) in
+        guard let bytes = Hexadecimal.bytes(of: try call.word(0, "a state").bytes) else {
+          throw .usage("a state is made of hexadecimal digits")
+        }
+        try call.engine.restoreGroups(bytes)
+        return call.done("")
+      })
+  }
 }

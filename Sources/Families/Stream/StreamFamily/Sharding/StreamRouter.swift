@@ -31,6 +31,7 @@ final class StreamRouter: ShardRouter {
     }
     let command = try describe(statement, cluster)
     let kind = String((command.name ?? "").prefix { $0 != "." })
+    if kind == "restore-views" { return .tag("", notices: []) }
     if kind == "produce" { return try produce(command, statement, client, cluster) }
     if Self.ofPartition.contains(kind) || Self.anywhere.contains(kind)
       || kind == "consume" && command.optionNames.contains("partition")
