@@ -50,6 +50,25 @@ import Testing
     #expect(output.contains("hello"), "\(output)")
   }
 
+  @Test(arguments: [
+    ["CREATE TABLE t (a int);", "x\\undo"], ["CREATE TABLE t (a int);", "x\\restart"],
+    ["\\topology sharded", "CREATE TABLE t (a int PRIMARY KEY);", "cc;", "\\stop n1", "\\why"],
+  ])
+  func `a session whose engine is gone is not used`(lines: [String]) throws {
+    let output = try ScratchHome().run(lines: lines + ["\\echo alive"], ["--family", "sql"])
+    #expect(output.hasSuffix("alive\n"), "\(output)")
+  }
+
+  @Test func `a compared file works in a folder, and its settings end with it`() throws {
+    let home = try ScratchHome([
+      "g.txt": "GET a\n\\set v 2\n\\o leak.txt\n\\watch wal\n\\fork try\n\\quit\n"
+    ])
+    let lines = ["SET a 1", "\\set v 1", "\\compare raft vs raft g.txt", "\\echo v=:v"]
+    let output = try home.run(lines: lines, ["data", "--format", "jsonl"])
+    #expect(output.contains(#""answers":["1","1"]"#) && output.hasSuffix("v=1\n"), "\(output)")
+    #expect(!output.contains("ERROR"), "\(output)")
+  }
+
   @Test func `maelstrom is answered line by line`() throws {
     let questions = [
       #"{"type": "init", "msg_id": 1, "node_id": "n1", "node_ids": ["n1"]}"#,

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 
 /// Owns the engines of all families in one process, with their sessions, forks and clock.
 ///
@@ -307,6 +308,8 @@ public final class Workbench {
   package func copied() throws(EngineError) -> Workbench {
     try expectOwnEngine(currentFamilyIndex)
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
+    var options = options
+    options.keepsJournal = true
     let copy = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: now), budget: budget,
       options: options)
@@ -315,11 +318,11 @@ public final class Workbench {
     for (index, host) in openHostsByFamily {
       var name = Self.mainFork
       if isReplicated(index), let source = slots[index].clusterSource {
-        let copied = try source.copied(as: copy.recipe(for: source.family, on: copy.disks))
+        let copied = try self.copied(source, for: copy)
         copy.slots[index].add(copied, named: name)
         name = slots[index].currentName
       }
-      let copied = try host.copied(as: copy.recipe(for: host.family, on: copy.disks))
+      let copied = try self.copied(host, for: copy)
       if let cluster = slots[index].cluster, cluster.name == name {
         copy.slots[index].addCluster(copied, on: cluster.topology)
       } else {
@@ -333,6 +336,15 @@ public final class Workbench {
     copy.flows = flows
     copy.switchTo(family: currentFamilyIndex, session: currentSessionName)
     return copy
+  }
+
+  /// Without a journal, a copy starts from the files. That needs no open transaction, and a cluster
+  /// comes up without its faults.
+  private func copied(_ host: EngineHost, for copy: Workbench) throws(EngineError) -> EngineHost {
+    let recipe = copy.recipe(for: host.family, on: copy.disks)
+    guard !options.keepsJournal else { return try host.copied(as: recipe) }
+    return try Topology.isReplicated(host.engine)
+      ? host.restarted(on: MemoryDisk(), as: recipe) : host.moved(to: MemoryDisk(), as: recipe)
   }
 
   // Forks.

@@ -23,10 +23,11 @@ import Testing
 
   @Test func `a picture has statements, results and errors as text, but no password`() throws {
     let home = try ScratchHome([
-      "s.sql": "SELECT '<b>&' AS x;\nCREATE ROLE ann PASSWORD 'tiger';\nSELECT missing;\n"
+      "s.sql":
+        "SELECT '<b>&' AS x;\nCREATE ROLE ann PASSWORD 'tiger';\n\\timeline\n\\back\nSELECT missing;\n"
     ])
     let result = try home.run(["run", "s.sql", "--svg", "s.svg"])
-    #expect(result.status == 1 && result.output.hasPrefix("s.sql:3: ERROR"), "\(result)")
+    #expect(result.status == 1 && result.output.hasPrefix("s.sql:5: ERROR"), "\(result)")
     let svg = try #require(home.text(of: "s.svg"))
     #expect(svg.contains("'&lt;b&gt;&amp;'") && svg.contains("does not exist"))
     #expect(!svg.contains("tiger") && !svg.contains("<b>"))

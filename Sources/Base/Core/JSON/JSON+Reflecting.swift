@@ -33,6 +33,13 @@ extension JSON {
         Member($1.label ?? String($0), JSON(reflecting: $1.value))
       }
       return .object(members)
+    case .dictionary:
+      // Swift's own description, in an order that is the same in every process.
+      let entries = mirror.children.map { entry in
+        Mirror(reflecting: entry.value).children.map { String(reflecting: $0.value) }
+          .joined(separator: ": ")
+      }
+      return .string("[\(entries.isEmpty ? ":" : entries.sorted().joined(separator: ", "))]")
     default: return .string(String(describing: value))
     }
   }

@@ -70,7 +70,7 @@ struct FigureRenderer {
     _ text: String, _ role: Figure.Role = .plain, hanging indentation: Int = 0
   ) -> [StyledLine] {
     VisibleText.lines(ArraySlice(text.utf8)).flatMap {
-      StyledLine($0, role).wrapped(to: width, hanging: indentation)
+      StyledLine($0, role).wrapped(to: width, hanging: indentation + $0.prefix { $0 == " " }.count)
     }
   }
 }

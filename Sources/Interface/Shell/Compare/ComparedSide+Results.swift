@@ -22,6 +22,15 @@ extension ComparedSide {
     }
   }
 
+  /// A result as a pipe gets it, with `; ` between its lines.
+  func answer(of result: RecordedResult) -> String {
+    let (buffer, renderer) = (TextBuffer(), Renderer(Presentation()))
+    if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }
+    if let outcome = result.makeOutcome?() { try? renderer.render(outcome, to: buffer) }
+    return buffer.text.split(separator: "\n").filter { !$0.hasPrefix("HINT") }.joined(
+      separator: "; ")
+  }
+
   /// Records the blocked statements that have finished.
   /// - Returns: their results and the messages that have arrived, each after its session's name.
   func takeEvents(step: Int, usesASCII: Bool) -> [String] {

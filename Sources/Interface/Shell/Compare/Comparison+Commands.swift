@@ -24,7 +24,8 @@ extension Comparison {
       return true
     }
     let line = call.rest.isEmpty ? "\\\(name)" : "\\\(name) \(call.rest)"
-    switch Self.destination(of: call, line) {
+    // Typed, `\watch` would show nothing; the panes do its job.
+    switch name == "watch" && collected == nil ? .refused : Self.destination(of: call, line) {
     case .console: return false
     case .refused:
       throw .usage(
@@ -45,8 +46,9 @@ extension Comparison {
       "screenshot", "session":
       return .console
     case "set" where call.arguments.first == "AUTOCOMMIT": return .refused
-    case "record", "learn", "last", "watch", "fork", "fault": return .refused
-    case "nodes", "sessions", "step": return .sides
+    case "record", "learn", "last": return .refused
+    case "fork" where !call.arguments.isEmpty: return .step(.command(line))
+    case "nodes", "sessions", "step", "fault": return .sides
     case "topology" where call.arguments.isEmpty: return .sides
     case "clock" where call.arguments.isEmpty: return .sides
     case "copy" where call.arguments.contains { $0.lowercased() == "to" }: return .refused

@@ -146,7 +146,8 @@ final class Comparison {
     return Step(
       number: number, line: line, results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
-      isDifferent: events.contains { $0 != events[0] })
+      isDifferent: events.contains { $0 != events[0] },
+      answers: zip(sides, results).map { side, result in result.map(side.answer(of:)) ?? "" })
   }
 
   // Showing.

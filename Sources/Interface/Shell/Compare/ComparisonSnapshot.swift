@@ -14,10 +14,12 @@ struct ComparisonSnapshot: Snapshot, CustomReflectable {
     var failures: [Bool]
     /// The recorded values differ.
     var isDifferent = false
+    /// Each side's result as a pipe gets it, on one line: the form that `--json` has.
+    var answers: [String] = []
 
     var customMirror: Mirror {
       let members: KeyValuePairs<String, Any> = [
-        "line": line, "answers": results.map { $0.joined(separator: "; ") }, "session": client,
+        "line": line, "answers": answers, "session": client,
         "isDifferent": isDifferent,
       ]
       return Mirror(self, children: members, displayStyle: .struct)

@@ -85,7 +85,7 @@ struct Versus: Snapshot {
         row.cells.first.map { $0.drop { $0 == " " } }
       }.joined(separator: ", ")
     case .tree(let tree):
-      ([tree.label] + tree.children.map { steps(in: .tree($0)) }).joined(separator: ", ")
+      ([tree.label] + tree.children.map { steps(in: .tree($0)) }).joined(separator: "; ")
     default: ""
     }
   }

@@ -86,8 +86,14 @@ private enum CompareCommand {
     let head = try console.openScript(path).readAll()
     let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
     let (keepsGoing, recorder) = (console.keepsGoing, console.recorder.take())
+    // The file runs on copies, so its settings, and `\quit`, end with it.
+    let saved = (console.variables, console.redirection, console.presentation, console.showsTiming)
     defer {
       (console.keepsGoing, console.recorder) = (keepsGoing, recorder)
+      if console.redirection !== saved.1 { _ = console.endRedirection() }
+      (console.variables, console.redirection, console.presentation, console.showsTiming) = saved
+      console.isQuitting = false
+      console.screen?.fitPresentation()
       workbench.switchTo(family: family, session: session)
     }
     if console.picksFamilyByExtension,

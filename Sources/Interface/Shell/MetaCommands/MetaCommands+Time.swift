@@ -21,7 +21,8 @@ extension MetaCommand {
       try call.expect(0...1)
       let family = call.arguments.isEmpty ? nil : try call.family()
       let undone = try call.workbench.undo(in: family)
-      return .said("undone: \(undone.map(call.workbench.name(of:)).joined(separator: "; "))")
+      let names = undone.map(call.workbench.name(of:)).map(call.workbench.hidingPassword)
+      return .said("undone: \(names.joined(separator: "; "))")
     },
     MetaCommand(
       name: "redo", group: .time, syntax: "[FAMILY]",
@@ -44,7 +45,8 @@ extension MetaCommand {
       let family = try call.family(at: 1)
       let undone = try call.workbench.rewind(family, stepCount: count)
       let steps = counted(undone.count, "step")
-      return .said("went back \(steps), to before: \(undone.last?.description ?? "")")
+      let text = call.workbench.hidingPassword(undone.last?.description ?? "")
+      return .said("went back \(steps), to before: \(text)")
     },
     MetaCommand(
       name: "fork", group: .time, syntax: "[NAME | drop NAME]",

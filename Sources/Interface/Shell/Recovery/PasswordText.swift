@@ -5,6 +5,8 @@ import Workbench
 /// Recognizes a password in a statement or command of any family, also in one that is mistyped or
 /// sent to the wrong family. A column that is only named `password` is none.
 enum PasswordText {
+  static let placeholder = "(a statement with a password)"
+
   private static let endings = ["password", "passwd", "pwd", "passphrase", "apikey", "api_key"]
   /// In statements with one of these words, a password can stand apart from the word `password`.
   private static let distantWords = ["insert", "merge", "role", "user"]
@@ -65,7 +67,18 @@ extension Session {
 }
 
 extension Workbench {
-  /// The same for typed lines, each of which may be a command or be addressed to any family.
+  /// A past statement as it may be shown again. It may be of any family, so each session that is
+  /// open is asked, and none is opened.
+  func hidingPassword(_ text: String) -> String {
+    let sessions = spokenHosts.compactMap(\.hostedSessions.first?.session)
+    let rest = String(text.drop { $0 != " " }.dropFirst())
+    let isSensitive = [text, rest].contains { text in
+      PasswordText.isIn(text) || sessions.contains { $0.hasPassword(in: text) }
+    }
+    return isSensitive ? PasswordText.placeholder : text
+  }
+
+  /// Whether typed lines have a password. Each may be a command or be addressed to any family.
   func hasPassword(inLines text: String) -> Bool {
     if PasswordText.isIn(text) { return true }
     var session: (any Session)?

@@ -97,9 +97,16 @@ extension Screen {
       }
       command = command.replacing(Figure.Key.selection, with: item)
     }
+    // A name in the data must not be able to start a second statement.
+    guard !command.unicodeScalars.contains(where: { $0.properties.generalCategory == .control })
+    else {
+      notice = "The name has a control character, so this key cannot type it."
+      return .handled
+    }
     let workbench = console.workbench
     if index < slots.count, let family = slots[index].familyIndex,
-      family != workbench.currentFamilyIndex
+      family != workbench.currentFamilyIndex,
+      !command.hasPrefix(workbench.familyNames[family] + "/")
     {
       command = "\(workbench.families[family].name) \(command)"
     }

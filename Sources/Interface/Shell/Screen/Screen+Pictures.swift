@@ -36,7 +36,7 @@ extension Screen {
     // A picture is made to be shared.
     let shown =
       assistant.isSensitive(typed)
-      ? palette.painted("(a statement with a password)", as: .dim)
+      ? palette.painted(PasswordText.placeholder, as: .dim)
       : Self.colored(typed, from: prefix.utf8.count, assistant, palette)
     let lines = shown.split(separator: "\n", omittingEmptySubsequences: false)
     let continuation = "...> "

@@ -249,9 +249,11 @@ public struct ScriptRunner {
 
   /// Runs the statements of a line, and the lines after it that the last of them needs.
   private mutating func runStatements(of conversation: HostedSession, _ lineEnd: Int) -> Bool {
-    var windowEnd = lineEnd
+    var (conversation, windowEnd) = (conversation, lineEnd)
     var extensionCount = 0
     while reader.start < windowEnd {
+      // A command within the line, such as `\undo`, may have replaced the engine.
+      if !conversation.isOpen, !reopen(&conversation) { return note(.statementFailed) }
       let isAtEnd = reader.isAtEnd && windowEnd == reader.end
       // An input that was cut short ends within a statement, not behind one.
       if isAtEnd, console.workbench.interrupt.isSet {
@@ -306,6 +308,21 @@ public struct ScriptRunner {
       }
     }
     return true
+  }
+
+  /// - Returns: false if the session cannot be opened. Then the rest of the line is skipped.
+  private mutating func reopen(_ conversation: inout HostedSession) -> Bool {
+    let workbench = console.workbench
+    do throws(EngineError) {
+      conversation = try workbench.hostedSession(
+        family: try workbench.familyIndex(named: conversation.host.family.name),
+        session: conversation.name)
+      return true
+    } catch {
+      console.report(error, in: "", at: place)
+      reader.consume(to: reader.nextLineEnd() ?? reader.end)
+      return false
+    }
   }
 
   /// - Returns: false if there is more than blanks.

@@ -14,10 +14,14 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
       let count = TimelineSnapshot.entryCountMax
+      var timeline =
+        call.console?.timeline(entryCountMax: count)
+        ?? Timeline(call.workbench, entryCountMax: count)
+      for index in timeline.entries.indices {
+        timeline.entries[index].text = call.workbench.hidingPassword(timeline.entries[index].text)
+      }
       let snapshot = TimelineSnapshot(
-        subject: call.console?.playback?.playback.title ?? "all families",
-        timeline: call.console?.timeline(entryCountMax: count)
-          ?? Timeline(call.workbench, entryCountMax: count))
+        subject: call.console?.playback?.playback.title ?? "all families", timeline: timeline)
       return .view(name: "timeline", snapshot)
     },
     MetaCommand(
@@ -82,7 +86,7 @@ enum TimelineCommand {
       try isForward
       ? call.workbench.goForward(stepCount: count) : call.workbench.goBack(stepCount: count)
     let (direction, side) = isForward ? ("forward", "after") : ("back", "before")
-    let text = steps.last?.text.trimmed ?? ""
+    let text = call.workbench.hidingPassword(steps.last?.text.trimmed ?? "")
     return .said("went \(direction) \(counted(steps.count, "step")), to \(side): \(text)")
   }
 

@@ -281,7 +281,7 @@ package struct CommitNode: NodeLogic {
 
   package static func words(for message: Message) -> String {
     switch message {
-    case .prepare(let transaction, _, _): "can you commit T\(transaction)?"
+    case .prepare(let transaction, _, _): "prepare T\(transaction)"
     case .vote(let transaction, let isYes): "T\(transaction): \(isYes ? "yes" : "no")"
     case .decision(let transaction, .committed): "commit T\(transaction)"
     case .decision(let transaction, .aborted): "abort T\(transaction)"

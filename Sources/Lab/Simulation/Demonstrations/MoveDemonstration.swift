@@ -68,7 +68,8 @@ private struct MoveExperiment {
     let whole = Double(quiet.copying + quiet.pause)
     let phases = [("copy and catch up", quiet.copying), ("cutover, no shard serves", quiet.pause)]
     let bars = phases.map { Bar($0, fraction: Double($1) / whole, text: Ticks.text($1)) }
-    let witness = unfenced.witness.map { [Figure.text("without fencing: \($0)")] } ?? []
+    let witness =
+      unfenced.witness.map { [Figure.text("Without fencing, the checker finds \($0)")] } ?? []
     return DemonstrationReport(
       "A shard moves its keys to another while four clients read and write. The source, the "
         + "target and the directory each crash after the migration's \(quiet.steps.count) steps.",

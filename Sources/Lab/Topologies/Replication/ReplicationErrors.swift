@@ -136,8 +136,8 @@ package struct ReplicationErrors: Sendable {
   /// The shard that sees a transaction through is gone.
   func undecided(_ family: String, coordinator: Int) -> EngineError {
     EngineError(
-      inDoubtCode, .conflict, "it is open whether the transaction has happened",
-      hint: "n\(coordinator + 1) sees it through, and is down. Its locks stay until it is back: "
+      inDoubtCode, .conflict, "transaction outcome unknown (in doubt)",
+      hint: "The coordinator, n\(coordinator + 1), is down. The locks are held until it returns: "
         + "\\view \(family).transactions, \\start n\(coordinator + 1).")
   }
 }

@@ -6,9 +6,11 @@ final class ShardedSession: Session {
   let name: String
   private let cluster: ShardedEngine
   private let client: ShardClient
-  /// A session at some shard, whose engine may be gone: it reads statements' ends and serves the
+  /// A session at some shard, which may have stopped: it reads statements' ends and serves the
   /// prompt.
   private var reader: any Session
+  /// A session does not own its engine, so this keeps that of a stopped shard alive.
+  private var readerEngine: (any Engine)?
 
   init(_ name: String, of cluster: ShardedEngine) throws(EngineError) {
     (self.name, self.cluster) = (name, cluster)
@@ -22,6 +24,7 @@ final class ShardedSession: Session {
     }
     reader =
       if let own = client.routerSession { own } else { try cluster.session(of: client, at: home) }
+    readerEngine = cluster.shards[home].running?.engine
   }
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
@@ -53,7 +56,7 @@ final class ShardedSession: Session {
     guard let node = client.route.nodes.first ?? cluster.serving.first,
       let session = cluster.shards[node].running?.sessions[name]
     else { return }
-    reader = session
+    (reader, readerEngine) = (session, cluster.shards[node].running?.engine)
   }
 
   func cancelWait() { cluster.stopWaits(of: name) }

@@ -18,6 +18,8 @@ struct LogsSnapshot: Snapshot {
   var omittedCount: Int
   /// Entries that some node has and no node has committed.
   var openCount: Int
+  /// Nodes with an entry that differs from the committed one at its index.
+  var divergedNodes: [String]
 
   init(_ engine: ReplicatedEngine) {
     let members = engine.present.nodes.map { engine.world.members[$0].node }
@@ -26,7 +28,15 @@ struct LogsSnapshot: Snapshot {
     let last = members.map(\.log.lastIndex).max() ?? 0
     let first = max(1, last - Self.entryCountMax + 1)
     omittedCount = first - 1
-    openCount = max(0, last - (members.map(\.commitIndex).max() ?? 0))
+    let commitIndex = members.map(\.commitIndex).max() ?? 0
+    openCount = max(0, last - commitIndex)
+    divergedNodes = zip(nodes, members).filter { _, node in
+      let index = min(node.log.lastIndex, commitIndex)
+      guard let entry = engine.committed[index], let term = node.log.term(at: index) else {
+        return false
+      }
+      return entry.term != term
+    }.map(\.0)
     rows =
       last < first
       ? []
@@ -55,7 +65,12 @@ struct LogsSnapshot: Snapshot {
   }
 
   var claim: Claim? {
-    Claim(
+    if !divergedNodes.isEmpty {
+      return Claim(
+        "the leader will overwrite the conflicting entries on "
+          + divergedNodes.joined(separator: " and "), .observation)
+    }
+    return Claim(
       openCount == 0
         ? "every entry is committed, so a failover loses nothing"
         : "\(counted(openCount, "entry is", "entries are")) not committed, so a failover may "

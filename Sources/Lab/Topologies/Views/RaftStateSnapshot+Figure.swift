@@ -41,7 +41,7 @@ extension RaftStateSnapshot {
         "election timer",
         meaning: "the time until it starts an election; a message from the leader resets it"),
       .init(
-        title, isOptional: true,
+        title,
         meaning: "the term of each entry; in parentheses until the node knows it is committed"),
       .init(
         "commit", alignsRight: true, isOptional: true,
