@@ -249,8 +249,7 @@ public struct ScriptRunner {
 
   /// Runs the statements of a line, and the lines after it that the last of them needs.
   private mutating func runStatements(of conversation: HostedSession, _ lineEnd: Int) -> Bool {
-    var (conversation, windowEnd) = (conversation, lineEnd)
-    var extensionCount = 0
+    var (conversation, windowEnd, extensionCount) = (conversation, lineEnd, 0)
     while reader.start < windowEnd {
       // A command within the line, such as `\undo`, may have replaced the engine.
       if !conversation.isOpen, !reopen(&conversation) { return note(.statementFailed) }
