@@ -65,7 +65,7 @@ import Testing
     ])
     let lines = ["SET a 1", "\\set v 1", "\\compare raft vs raft g.txt", "\\echo v=:v"]
     let output = try home.run(lines: lines, ["data", "--format", "jsonl"])
-    #expect(output.contains(#""answers":["1","1"]"#) && output.hasSuffix("v=1\n"), "\(output)")
+    #expect(output.contains(#""answers": ["1", "1"]"#) && output.hasSuffix("v=1\n"), "\(output)")
     #expect(!output.contains("ERROR"), "\(output)")
   }
 

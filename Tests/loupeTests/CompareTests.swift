@@ -141,7 +141,7 @@ import Testing
   @Test(arguments: [
     ("\\compare raft vs", "usage: \\compare"), ("\\compare off", "no comparison is open"),
     ("\\compare raft vs nonsense", "cannot apply the setting 'nonsense'"),
-    ("\\compare raft vs raft / \\fork x", "not available during a comparison"),
+    ("\\compare raft vs raft / \\last", "not available during a comparison"),
     ("\\compare raft vs raft / \\compare raft vs raft", "already open"),
   ])
   func `a wrong command is refused`(script: String, message: String) throws {

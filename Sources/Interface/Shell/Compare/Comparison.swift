@@ -147,7 +147,10 @@ final class Comparison {
       number: number, line: line, results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
       isDifferent: events.contains { $0 != events[0] },
-      answers: zip(sides, results).map { side, result in result.map(side.answer(of:)) ?? "" })
+      answers: zip(sides, results).map { side, result in
+        guard let result, result.failure != nil || !line.hasPrefix("\\") else { return "" }
+        return side.answer(of: result)
+      })
   }
 
   // Showing.

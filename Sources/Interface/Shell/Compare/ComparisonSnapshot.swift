@@ -14,7 +14,7 @@ struct ComparisonSnapshot: Snapshot, CustomReflectable {
     var failures: [Bool]
     /// The recorded values differ.
     var isDifferent = false
-    /// Each side's result as a pipe gets it, on one line: the form that `--json` has.
+    /// For `--json`: each side's result as a pipe gets it. Empty for a command that succeeded.
     var answers: [String] = []
 
     var customMirror: Mirror {
