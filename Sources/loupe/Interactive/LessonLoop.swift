@@ -44,7 +44,11 @@ struct LessonLoop {
     page.attach = { terminal?.screen.attach($0) }
     terminal?.firstLines = { page.shownLines }
     terminal?.screen.lessonLines = []
+    // Each step starts with an empty transcript, so the user's own is put aside.
+    output.flush()
+    let earlierLines = terminal?.screen.scrollback.take() ?? []
     defer {
+      for line in earlierLines { output.write(line + "\n") }
       terminal?.firstLines = { [] }
       terminal?.screen.attach(console)
       terminal?.screen.lessonLines = nil

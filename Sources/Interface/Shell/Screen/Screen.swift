@@ -157,8 +157,12 @@ public final class Screen {
     for line in lines { scrollback.append(line) }
     let name = typed.hasPrefix("\\") ? typed.dropFirst().prefix { !$0.isWhitespace } : ""
     let command = MetaCommand.named(String(name))?.name ?? ""
-    runsClusterCommand = command == "topology" || MetaCommand.named(command)?.group == .faults
-    guard !typed.isEmpty, !Self.screenCommands.contains(command) else { return }
+    runsClusterCommand =
+      command == "topology" && typed.contains(" ") || MetaCommand.named(command)?.group == .faults
+    // In a lesson, Enter by itself runs the page's next statements.
+    guard !typed.isEmpty || lessonLines != nil, !Self.screenCommands.contains(command) else {
+      return
+    }
     (startsStep, followedFamilyIndex) = (true, nil)
     if !Self.timeCommands.contains(command) { console.unloadPlayback() }
   }
@@ -179,9 +183,10 @@ public final class Screen {
     else { return false }
     // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
     let needsFigure = lessonLines != nil || console.recorder?.form == .lesson
-    if name == "nodes", runsClusterCommand, !needsFigure, console.watch.views.isEmpty {
-      return true
-    }
+    let workbench = console.workbench
+    let showsNodes =
+      console.watch.views.isEmpty && workbench.isReplicated(workbench.currentFamilyIndex)
+    if name == "nodes", runsClusterCommand, showsNodes, !needsFigure { return true }
     guard let playback = snapshot.playback, playback.frames.count > 1 else { return false }
     console.load(playback)
     guard !needsFigure else { return false }
