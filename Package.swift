@@ -300,10 +300,7 @@ let testTargets: [Target] = [
   tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
   tests(
     of: "Lab/Topologies",
-    uses: [
-      "DocumentFamily", "KeyValueFamily", "QueueFamily", "SQLFamily", "StreamFamily",
-      "WideColumnFamily",
-    ]),
+    uses: everyFamily),
   tests(of: "Lab/ConsistencyCheckers"),
   tests(of: "Lab/Demos", uses: everyFamily),
   tests(

@@ -21,6 +21,7 @@ package struct ClusterTime {
   package init?(_ engine: any Engine) {
     switch engine {
     case let ring as RingEngine: now = ring.cluster.network.now
+    case let native as NativeEngine: now = native.cluster.network.now
     case let sharded as ShardedEngine: now = sharded.world.now
     case let replicated as ReplicatedEngine:
       let world = replicated.world

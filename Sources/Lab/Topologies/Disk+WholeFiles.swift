@@ -24,7 +24,7 @@ extension Disk {
 
   /// The files whose names start with a prefix, under their names without it. Unlike ``image()``,
   /// this has no size limit: a saved cluster must open however large it has grown.
-  func contents(withPrefix prefix: String = "") throws(DiskError) -> DiskImage {
+  package func contents(withPrefix prefix: String = "") throws(DiskError) -> DiskImage {
     let whole = try? image()
     var contents = DiskImage()
     for name in try names() where name.hasPrefix(prefix) {

@@ -31,6 +31,9 @@ public struct Topology: Equatable, Sendable {
   /// Of `quorum` and `cluster`.
   var ring = RingSettings()
 
+  /// The settings that only a family's ``ClusterSupport`` can check, sorted.
+  private var familySettings: [String] = []
+
   /// Of shards: by what rows are spread.
   var sharding = Sharding()
 
@@ -50,6 +53,10 @@ public struct Topology: Equatable, Sendable {
         hint: "Choose one of: \(known.joined(separator: ", ")), standalone.")
     }
     (self.kind, settings) = (kind, words)
+    if kind == .cluster, (try? RingSettings(parsing: words.dropFirst(), of: name)) == nil {
+      familySettings = words.dropFirst().map { $0.lowercased() }.filter { $0 != "nodes=3" }.sorted()
+      return
+    }
     guard kind != .quorum, kind != .cluster else {
       ring = try RingSettings(parsing: words.dropFirst(), of: name)
       nodeCount = ring.nodeCount
@@ -65,6 +72,8 @@ public struct Topology: Equatable, Sendable {
         Self.nodeCounts.contains(count)
       {
         nodeCount = count
+      } else if kind == .replicas, word.contains("="), !word.hasPrefix("nodes=") {
+        familySettings = (familySettings + [word]).sorted()
       } else {
         throw .cluster(
           "\(name) has no setting '\(word)'",
@@ -127,8 +136,24 @@ public struct Topology: Equatable, Sendable {
       families.filter { $0.support(type) != nil }.map(\.name).sorted()
     }
     var replicated = family
+    if let support = family.support(ClusterSupport.self),
+      kind == .cluster || kind == .replicas && support.servesReplicas
+    {
+      let own = try ClusterSettings(settings, of: family.name, examples: support.settings)
+      _ = try support.nodeCount(own)
+      replicated.open = { (environment) throws(EngineError) in
+        try NativeEngine(family, support, own, on: self, environment)
+      }
+      return replicated
+    }
     switch kind {
     case .raft, .replicas:
+      if let word = familySettings.first {
+        throw .cluster(
+          "\(family.name) replicas has no setting '\(word)'",
+          hint: "nodes=1 to nodes=9; async, semi, majority or sync sets when a write is "
+            + "acknowledged")
+      }
       replicated.open = { (environment) throws(EngineError) in
         try ReplicatedEngine(family, on: self, environment)
       }
@@ -144,6 +169,7 @@ public struct Topology: Equatable, Sendable {
       }
     case .quorum, .cluster:
       let support = try ringSupport(of: family, among: families)
+      _ = try RingSettings(parsing: settings.dropFirst(), of: name)
       replicated.open = { (environment) throws(EngineError) in
         try RingEngine(family, support, on: self, environment)
       }

@@ -1,9 +1,11 @@
 import DocumentFamily
 import EngineAPI
 import EngineHost
+import GraphFamily
 import KeyValueFamily
 import QueueFamily
 import SQLFamily
+import SearchFamily
 import StreamFamily
 import TestKit
 import Testing
@@ -16,6 +18,7 @@ import WideColumnFamily
 @Suite struct ReplicationScriptTests {
   static let families = [
     keyValueFamily, sqlFamily, wideColumnFamily, documentFamily, streamFamily, queueFamily,
+    graphFamily, searchFamily,
   ]
 
   /// Each block begins with `\topology FAMILY …`.

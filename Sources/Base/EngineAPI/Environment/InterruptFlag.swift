@@ -24,10 +24,20 @@ public final class InterruptFlag: Sendable {
   /// The causes in the lowest byte; above them the number of the ``Holder`` that runs.
   private let state = Atomic<UInt64>(0)
   private let holderCount = Atomic<UInt64>(0)
+  private let isDeferred = Atomic<Bool>(false)
 
   public init() {}
 
-  public var isSet: Bool { state.load(ordering: .relaxed) & Self.every != 0 }
+  public var isSet: Bool {
+    state.load(ordering: .relaxed) & Self.every != 0 && !isDeferred.load(ordering: .relaxed)
+  }
+
+  /// Hides the flag from work that must not stop halfway, such as a replica applying its log.
+  /// - Returns: the previous setting, which the caller restores afterward.
+  @discardableResult
+  public func setDeferred(_ isDeferred: Bool) -> Bool {
+    self.isDeferred.exchange(isDeferred, ordering: .relaxed)
+  }
 
   /// Whether no further statement is to begin.
   public var isFinal: Bool { state.load(ordering: .relaxed) & Self.final != 0 }

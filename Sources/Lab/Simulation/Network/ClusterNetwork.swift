@@ -34,6 +34,8 @@ package final class ClusterNetwork {
 
   /// The highest number of nodes, including those that have left.
   package static let nodeCountMax = 32
+  /// After a longer jump of the workbench's clock, the network does not catch up on the remainder.
+  private static let followedMillisecondsMax: Int64 = 120_000
   /// How long a node takes to pass a request to itself.
   private static let localDelay = 50 * Ticks.microsecond
 
@@ -49,7 +51,12 @@ package final class ClusterNetwork {
   /// The statement that messages and timers belong to. A job restores the one that scheduled it.
   package var activity: Activity?
 
+  /// The nodes' ports under `loupe serve`, by node; empty otherwise.
+  package var addresses: [NodeAddress] = []
+
   private let time: any TimeSource
+  /// The workbench's time up to which ``followClock()`` has run the events.
+  private var followedMilliseconds: Int64?
   private var machines = [Machine](repeating: Machine(), count: nodeCountMax)
   private var events = EventHeap()
   private var jobs = SlotTable<Job>()
@@ -83,6 +90,30 @@ package final class ClusterNetwork {
     (microseconds + skewMicroseconds(of: node)) / 1000
   }
 
+  /// Whether events run as the workbench's clock advances, as they must while drivers are served.
+  package var followsClock: Bool {
+    get { followedMilliseconds != nil }
+    set { followedMilliseconds = newValue ? followedMilliseconds ?? time.nowMilliseconds : nil }
+  }
+
+  /// Runs the events for the time that has passed on the workbench's clock since the last call.
+  /// - Parameter afterEvent: runs between events.
+  package func followClock(afterEvent: () -> Void = {}) {
+    guard let last = followedMilliseconds else { return }
+    followedMilliseconds = time.nowMilliseconds
+    let passed = min(max(0, time.nowMilliseconds - last), Self.followedMillisecondsMax)
+    wait(atMost: Int(passed) * Ticks.millisecond) {
+      afterEvent()
+      return false
+    }
+  }
+
+  /// When ``followClock()`` next has an event to run, by the workbench's clock.
+  package var nextDeadlineMilliseconds: Int64? {
+    guard let last = followedMilliseconds, let next = events.first?.time else { return nil }
+    return last + Int64(max(0, next - now) / Ticks.millisecond) + 1
+  }
+
   // MARK: - Messages and timers
 
   /// Sends a message. It can be lost, and with `\duplicate` it can arrive twice.
@@ -104,6 +135,48 @@ package final class ClusterNetwork {
           work: { receive(response) }, activity: activity, node: from, life: life,
           message: (to, verbs.response, now)))
     }
+  }
+
+  /// Calls another node, as over a TCP connection: `handle` runs at most once, and can respond
+  /// later. Unless the caller restarts, `done` runs exactly once, with nil after the timeout.
+  package func call<Response>(
+    _ verbs: (request: String, response: String), from: Int, to: Int, timeout: Tick,
+    handle: @escaping (_ respond: @escaping (Response) -> Void) -> Void,
+    done: @escaping (Response?) -> Void
+  ) {
+    let life = machines[from].life
+    var (isHandled, pending) = (false, Optional(done))
+    func finish(_ response: Response?) { pending.take()?(response) }
+    after(timeout, on: from) { finish(nil) }
+    send(verbs.request, from: from, to: to) { [self] in
+      guard !isHandled else { return }
+      isHandled = true
+      let (caller, calleeLife) = (activity, machines[to].life)
+      handle { [self] response in
+        guard machines[to].life == calleeLife, machines[to].state != .stopped else { return }
+        post(
+          Job(
+            work: { finish(response) }, activity: caller, node: from, life: life,
+            message: (to, verbs.response, now)))
+      }
+    }
+  }
+
+  /// Repeats work until the node stops. Its messages belong to no statement.
+  package func every(_ interval: Tick, on node: Int, _ work: @escaping () -> Void) {
+    let outer = activity
+    activity = nil
+    let life = machines[node].life
+    after(interval, on: node) { [self] in
+      work()
+      if machines[node].life == life { every(interval, on: node, work) }
+    }
+    activity = outer
+  }
+
+  /// Whether messages can pass between two nodes in both directions.
+  package func areLinked(_ one: Int, _ other: Int) -> Bool {
+    !links.isCut(from: one, to: other) && !links.isCut(from: other, to: one)
   }
 
   /// Sets a timer.

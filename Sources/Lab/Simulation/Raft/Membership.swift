@@ -52,7 +52,7 @@ package struct Membership: Equatable, Sendable {
 
   package private(set) var voters = NodeSet()
   private(set) var outgoing = NodeSet()
-  private(set) var learners = NodeSet()
+  package private(set) var learners = NodeSet()
   private(set) var learnersNext = NodeSet()
   /// Whether the leader leaves the joint configuration without being asked.
   private(set) var autoLeave = false
@@ -61,9 +61,10 @@ package struct Membership: Equatable, Sendable {
 
   init() {}
 
-  init(voters: NodeSet) {
-    self.voters = voters
+  init(voters: NodeSet, learners: NodeSet = NodeSet()) {
+    (self.voters, self.learners) = (voters, learners)
     for node in voters.nodes { set(node, Progress(nextIndex: 1)) }
+    for node in learners.nodes { set(node, Progress(nextIndex: 1, isLearner: true)) }
   }
 
   var isJoint: Bool { !outgoing.isEmpty }

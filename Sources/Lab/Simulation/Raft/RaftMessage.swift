@@ -38,6 +38,8 @@ package struct RaftSnapshot: Equatable, Sendable {
   var term: Int
   var membership: Membership
   var registers: Registers
+  /// The state machine of a ``RaftGroup``.
+  var state: [UInt8] = []
 }
 
 /// Persistent state, which is durable before any message that depends on it is sent (Figure 2).

@@ -270,7 +270,7 @@ extension RaftNode {
   // Snapshots.
 
   /// Replaces the applied entries with a snapshot (§7).
-  mutating func takeSnapshot(_ effects: inout Changes) {
+  mutating func takeSnapshot(of state: [UInt8] = [], _ effects: inout Changes) {
     guard let term = log.term(at: lastApplied) else { return }
     // Replication progress is the leader's volatile state and does not belong in a snapshot.
     var membership = membership
@@ -279,7 +279,7 @@ extension RaftNode {
       membership.progress[node] = Progress(nextIndex: 1, isLearner: known.isLearner)
     }
     snapshot = RaftSnapshot(
-      index: lastApplied, term: term, membership: membership, registers: registers)
+      index: lastApplied, term: term, membership: membership, registers: registers, state: state)
     log.compact(to: lastApplied)
     rewriteLog(&effects)
   }

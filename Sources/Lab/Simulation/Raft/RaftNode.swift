@@ -101,7 +101,7 @@ package struct RaftNode: NodeLogic {
     assertInvariants(since: monotonicState)
   }
 
-  private init(id: Int, options: RaftOptions, membership: Membership) {
+  init(id: Int, options: RaftOptions, membership: Membership) {
     self.id = id
     self.options = options
     initialMembership = membership

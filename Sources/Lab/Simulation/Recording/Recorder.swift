@@ -107,7 +107,7 @@ extension Command {
     case .compareAndSet(let key, let from, let to): "CAS k\(key) \(from)→\(to)"
     case .statement(let text): text
     case .change, .endChange: "membership change"
-    case .nothing, .step: "request"
+    case .nothing, .step, .payload: "request"
     }
   }
 }

@@ -11,6 +11,8 @@ package enum Command: Hashable, Sendable {
   case step(Int)
   /// In words that whoever applies it understands.
   case statement(String)
+  /// An entry for the state machine of a ``RaftGroup``.
+  case payload([UInt8])
   /// Other nodes take part.
   case change(MembershipChange)
   /// The end of a change that needed two majorities.
@@ -71,7 +73,7 @@ struct Registers: Equatable, Sendable {
 
   mutating func apply(_ command: Command) -> Answer {
     switch command {
-    case .nothing, .step, .statement, .change, .endChange: return .done
+    case .nothing, .step, .statement, .payload, .change, .endChange: return .done
     case .read(let key): return .value(self[key])
     case .write(let key, let value):
       set(key, value)

@@ -15,7 +15,7 @@ package struct Network: Equatable, Sendable {
   /// What a message from one data centre to another takes besides.
   package var distance: Tick = 0
   /// As a connection does: what is sent first arrives first.
-  var keepsOrder = false
+  package var keepsOrder = false
   /// By `from * nodeCount + to`.
   private var isCut: [Bool]
   private var lastArrivals: [Tick]

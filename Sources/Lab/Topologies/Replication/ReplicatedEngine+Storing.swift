@@ -17,7 +17,7 @@ struct KeptLog: Equatable, Sendable {
 ///     members   the numbers of the nodes, from 1: `[1,3,4]`; missing until one joins or leaves
 ///     …         the engine's files, with all committed and all acknowledged writes
 extension ReplicatedEngine {
-  private static let membersName = "members"
+  static let membersName = "members"
 
   /// - Returns: the engine's files, and the nodes unless they are those of the topology.
   static func stored(on disk: any Disk) throws(EngineError) -> (DiskImage, NodeSet?) {

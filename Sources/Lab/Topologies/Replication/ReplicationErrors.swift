@@ -109,11 +109,18 @@ package struct ReplicationErrors: Sendable {
   // Connections.
 
   /// The node of a client is gone, and a transaction with it.
-  func lostTransaction() -> EngineError {
+  package func lostTransaction() -> EngineError {
     EngineError(
       lostTransactionCode, .conflict,
       "the connection was lost, and the open transaction was rolled back",
       hint: "Retry the transaction. The next statement goes to a running node.")
+  }
+
+  /// A node closed a client's connection before a statement had its result.
+  package func lostConnection(to node: Int) -> EngineError {
+    EngineError(
+      lostTransactionCode, .conflict, "the connection to n\(node + 1) was lost",
+      hint: "The statement may or may not have taken effect. See \\nodes.")
   }
 
   /// The node where a client waited is gone.

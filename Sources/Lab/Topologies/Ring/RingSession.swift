@@ -120,21 +120,3 @@ package final class RingSession: Session {
   package var importExport: (any ImportExportSupport)? { connection.local.importExport }
   package var preparing: (any Preparing)? { connection.local.preparing }
 }
-
-/// Rows that have all been read into memory.
-private final class FetchedRows: RowSource {
-  let columns: [Column]
-  let notices: [String]
-  var tag: String?
-  private var batches: ArraySlice<RowBatch> = []
-
-  init(_ rows: any RowSource, _ budget: StatementBudget) throws(EngineError) {
-    while let batch = try rows.nextBatch() {
-      if !batches.isEmpty { try budget.checkLimits(taking: StatementBudget.batchSizeBytes) }
-      batches.append(batch)
-    }
-    (columns, notices, tag) = (rows.columns, rows.notices, rows.tag)
-  }
-
-  func nextBatch() throws(EngineError) -> RowBatch? { batches.popFirst() }
-}

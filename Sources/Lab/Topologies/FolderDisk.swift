@@ -10,19 +10,19 @@ import EngineAPI
 /// 1. ``crash()`` truncates each file to its last synced size and removes files whose names were
 ///    never synced. Overwrites, renames and removals remain, as on the real disk.
 /// 2. ``crash()`` never touches synced data, so the process can be killed at any point of it.
-final class FolderDisk: Disk {
+package final class FolderDisk: Disk {
   private let disk: any Disk
   private let prefix: String
   /// The files that this instance has opened. All others are durable.
   private var states: [String: SyncState] = [:]
 
-  init(_ prefix: String, of disk: any Disk) { (self.prefix, self.disk) = (prefix, disk) }
+  package init(_ prefix: String, of disk: any Disk) { (self.prefix, self.disk) = (prefix, disk) }
 
-  func names() throws(DiskError) -> [String] {
+  package func names() throws(DiskError) -> [String] {
     try disk.names().filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
   }
 
-  func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
+  package func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
     if let state = states[name] {
       return TrackedFile(try disk.open(prefix + name, create: create), state)
     }
@@ -38,7 +38,7 @@ final class FolderDisk: Disk {
     return TrackedFile(file, state)
   }
 
-  func rename(_ name: String, to newName: String) throws(DiskError) {
+  package func rename(_ name: String, to newName: String) throws(DiskError) {
     try disk.rename(prefix + name, to: prefix + newName)
     let state = states.removeValue(forKey: name)
     // The file may have replaced another one, so a crash must not remove it.
@@ -46,21 +46,21 @@ final class FolderDisk: Disk {
     states[newName] = state
   }
 
-  func remove(_ name: String) throws(DiskError) {
+  package func remove(_ name: String) throws(DiskError) {
     try disk.remove(prefix + name)
     states[name] = nil
   }
 
-  func syncNames() throws(DiskError) {
+  package func syncNames() throws(DiskError) {
     try disk.syncNames()
     for state in states.values { state.isNameSynced = true }
   }
 
-  func image() throws(DiskError) -> DiskImage { try disk.contents(withPrefix: prefix) }
+  package func image() throws(DiskError) -> DiskImage { try disk.contents(withPrefix: prefix) }
 
   /// Not atomic: other nodes have files open, so the files are written one by one. Use it only for
   /// a node that the cluster's stored state does not list.
-  func restore(_ image: DiskImage) throws(DiskError) {
+  package func restore(_ image: DiskImage) throws(DiskError) {
     for name in try names() where image.files[name] == nil { try remove(name) }
     for name in image.files.keys.sorted() {
       guard let content = image.files[name] else { continue }
@@ -72,7 +72,7 @@ final class FolderDisk: Disk {
     try syncNames()
   }
 
-  func crash() throws(DiskError) {
+  package func crash() throws(DiskError) {
     for (name, state) in states.sorted(by: { $0.key < $1.key }) {
       if !state.isNameSynced {
         try remove(name)
@@ -85,7 +85,7 @@ final class FolderDisk: Disk {
     try syncNames()
   }
 
-  func imageAfterCrash() throws(DiskError) -> DiskImage {
+  package func imageAfterCrash() throws(DiskError) -> DiskImage {
     var image = try image()
     for (name, state) in states {
       if state.isNameSynced {

@@ -1,0 +1,69 @@
+import EngineAPI
+import Simulation
+
+/// The words after `\topology FAMILY cluster` or `replicas`. The family gives them meaning.
+package struct ClusterSettings: Equatable, Sendable {
+  /// Whether the topology was named `replicas`.
+  package let isReplicas: Bool
+  /// How many replicas a write waits for by default; nil for the real system's default.
+  package private(set) var mode: Topology.Mode?
+  private var values: [String: String] = [:]
+
+  /// - Parameters:
+  ///   - words: the kind of topology, and then the settings.
+  ///   - examples: one for each known setting besides `nodes=`.
+  init(_ words: [String], of family: String, examples: [String]) throws(EngineError) {
+    isReplicas = words.first == Topology.Kind.replicas.rawValue
+    let names = (["nodes"] + examples.map { String($0.prefix { $0 != "=" }) })
+    let known = names.enumerated().filter { names.firstIndex(of: $1) == $0 }.map(\.element)
+    for word in words.dropFirst().map({ $0.lowercased() }) {
+      let name = String(word.prefix { $0 != "=" })
+      if let mode = Topology.Mode(rawValue: word) {
+        guard self.mode ?? mode == mode else {
+          throw .cluster("choose only one of async, semi, majority and sync")
+        }
+        self.mode = mode
+      } else if known.contains(name), name != word {
+        values[name] = String(word.dropFirst(name.count + 1))
+      } else {
+        throw .cluster(
+          "\(family) \(words.first ?? "") has no setting '\(word)'",
+          hint: "Its settings are \(known.map { $0 + "=" }.joined(separator: ", ")).")
+      }
+    }
+  }
+
+  /// The text after `name=`, in lowercase.
+  package subscript(name: String) -> String? { values[name] }
+
+  /// The value of `nodes=`.
+  package func nodeCount() throws(EngineError) -> Int { try number("nodes", in: 1...9) ?? 3 }
+
+  package func number(_ name: String, in range: ClosedRange<Int>) throws(EngineError) -> Int? {
+    try value(name, "a number from \(range.lowerBound) to \(range.upperBound)") {
+      Int($0).flatMap { range.contains($0) ? $0 : nil }
+    }
+  }
+
+  package func choice(_ name: String, of choices: [String]) throws(EngineError) -> String? {
+    try value(name, choices.joined(separator: " or ")) { choices.contains($0) ? $0 : nil }
+  }
+
+  package func duration(_ name: String) throws(EngineError) -> Tick? {
+    try value(name, "a duration from 10ms to an hour, such as 5s") {
+      Ticks.parse($0).flatMap {
+        (10 * Ticks.millisecond...ClusterCommand.advanceMax).contains($0) ? $0 : nil
+      }
+    }
+  }
+
+  private func value<Value>(_ name: String, _ expected: String, _ parse: (String) -> Value?)
+    throws(EngineError) -> Value?
+  {
+    guard let text = values[name] else { return nil }
+    guard let value = parse(text) else {
+      throw .cluster("'\(name)=\(text)' is not valid: \(name)= takes \(expected)")
+    }
+    return value
+  }
+}

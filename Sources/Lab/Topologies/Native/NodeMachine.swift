@@ -1,0 +1,80 @@
+import EngineAPI
+import Simulation
+
+/// The machine of one node in a ``NativeCluster``: its disk and its clock.
+package final class NodeMachine: TimeSource {
+  private static let generationName = "generation"
+
+  /// From 0.
+  package let id: Int
+  /// All files of the node. `\stop` discards their unsynced writes.
+  package let disk: FolderDisk
+  package internal(set) var hasLeft = false
+  /// Increases when the node closes its clients' connections.
+  package internal(set) var connectionEpoch = 0
+  private var engineEpoch = 0
+  private let network: ClusterNetwork
+  private let stopwatch: any TimeSource
+
+  init(_ id: Int, of disk: any Disk, _ network: ClusterNetwork, stopwatch: any TimeSource) {
+    (self.id, self.network, self.stopwatch) = (id, network, stopwatch)
+    self.disk = FolderDisk("\(ClusterFile.prefix)n\(id + 1)-", of: disk)
+  }
+
+  package var name: String { "n\(id + 1)" }
+  package var nowMilliseconds: Int64 { network.milliseconds(at: id) }
+  package var monotonicNanoseconds: UInt64 { stopwatch.monotonicNanoseconds }
+
+  /// The part of ``disk`` for the node's engine. It refuses writes after the node has stopped, and
+  /// after ``replaceData(with:)`` or ``detachEngines()``.
+  package func dataDisk() throws(EngineError) -> any Disk {
+    let epoch = engineEpoch
+    return EngineDisk(FolderDisk("data\(try generation())-", of: disk)) { [weak self] in
+      self?.engineEpoch == epoch
+    }
+  }
+
+  /// Cuts off the engines that were opened so far from the disk, before another one is opened.
+  package func detachEngines() { engineEpoch += 1 }
+
+  /// What a crash would leave of ``dataDisk()``.
+  func dataAfterCrash() throws(EngineError) -> DiskImage {
+    let prefix = "data\(try generation())-"
+    do throws(DiskError) {
+      let files = try disk.imageAfterCrash().files.filter { $0.key.hasPrefix(prefix) }
+      return DiskImage(
+        files: Dictionary(files.map { (String($0.key.dropFirst(prefix.count)), $0.value) }) { $1 })
+    } catch { throw .device(error) }
+  }
+
+  /// Replaces the files of ``dataDisk()`` atomically and durably, as a base backup or a full
+  /// resynchronization does. The node's engine must be reopened afterward.
+  package func replaceData(with image: DiskImage) throws(EngineError) {
+    let old = try generation()
+    detachEngines()
+    do throws(DiskError) {
+      try FolderDisk("data\(old + 1)-", of: disk).restore(image)
+      try disk.replace(Self.generationName, with: Array("\(old + 1)".utf8))
+      try FolderDisk("data\(old)-", of: disk).restore(DiskImage())
+    } catch { throw .device(error) }
+  }
+
+  private func generation() throws(EngineError) -> Int {
+    guard let bytes = try read(Self.generationName) else { return 0 }
+    guard let number = Int(String(decoding: bytes, as: UTF8.self)) else {
+      throw EngineError(
+        "corruption", .corruption, "the file '\(Self.generationName)' of \(name) is damaged")
+    }
+    return number
+  }
+
+  /// The contents of a small file; nil if there is none.
+  package func read(_ name: String) throws(EngineError) -> [UInt8]? {
+    do throws(DiskError) { return try disk.bytes(of: name) } catch { throw .device(error) }
+  }
+
+  /// Replaces a small file atomically and durably.
+  package func write(_ bytes: [UInt8], to name: String) throws(EngineError) {
+    do throws(DiskError) { try disk.replace(name, with: bytes) } catch { throw .device(error) }
+  }
+}

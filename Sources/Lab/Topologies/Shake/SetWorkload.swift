@@ -1,0 +1,44 @@
+import EngineAPI
+import Simulation
+
+/// The statements with which `\shake` tests a ``NativeCluster``: clients add unique numbers to a
+/// set, and read the whole set.
+///
+/// **Source:** Jepsen's set workload.
+package struct SetWorkload {
+  /// The configuration in one line, such as `3 nodes, w: 1`.
+  package var summary: String
+  /// Runs once in each new cluster.
+  package var schema: [String] = []
+  /// Runs in each new session.
+  package var sessionSetup: [String] = []
+  /// Whether the result of the last statement of an addition acknowledges it.
+  package var isAcknowledged: (Outcome) throws(EngineError) -> Bool = { _ in true }
+  /// Why this configuration can lose an acknowledged write; nil if it must not.
+  package var lossReason: String?
+  /// Why a read can miss a write that was acknowledged earlier; nil if it must not.
+  package var staleReason: String?
+  /// Whether reading removes the numbers, as from a queue. The set is then read only at the end.
+  package var isReadDestructive = false
+  /// Whether a number can be stored twice, because a retry is not idempotent.
+  package var allowsDuplicates = false
+  /// Whether each node can serve the final read, so that the nodes' results can be compared.
+  package var isReadableOnEveryNode = false
+  /// The statements of the final read, if they differ from the others.
+  package var finalRead: [String]?
+  /// How long the cluster takes to replace a failed leader. Faults can last several times as long.
+  let failoverTime: Tick
+  /// The statements that add a number. They run in order, and the first error ends the addition.
+  let add: (Int) -> [String]
+  let read: [String]
+  /// The numbers in the result of the last statement of a read.
+  let values: (Outcome) throws(EngineError) -> [Int]
+
+  package init(
+    summary: String, failoverTime: Tick, add: @escaping (Int) -> [String], read: [String],
+    values: @escaping (Outcome) throws(EngineError) -> [Int]
+  ) {
+    (self.summary, self.failoverTime) = (summary, failoverTime)
+    (self.add, self.read, self.values) = (add, read, values)
+  }
+}
