@@ -17,7 +17,7 @@ import WideColumnFamily
 
   /// Runs schedules without minimizing one. No guarantee of the configuration may be violated.
   private func test(_ subject: String, seeds: Range<UInt64> = 0..<16) throws -> ShakeReport {
-    let target = try ShakeTarget(words(subject), among: families, budget)
+    let target = try RingTarget(words(subject), among: families, budget)
     let report = try Shake.test(target, seeds: seeds, budget.interrupt).report
     #expect(report.breaks.filter(\.isGuaranteed) == [])
     return report
@@ -31,7 +31,7 @@ import WideColumnFamily
 
   @Test func `all guarantees hold at QUORUM, and hints reduce divergence`() throws {
     let report = try test("cql")
-    #expect(report.checks.filter(\.isGuaranteed).map(\.property) == Guarantee.allCases)
+    #expect(report.checks.filter(\.isGuaranteed).map(\.property) == Guarantee.ofRing)
     #expect(report.totals.unavailableCount > 0)
     #expect(report.totals.timeoutCount > 0)
     #expect(report.totals.unansweredCount > 0)
@@ -91,7 +91,7 @@ import WideColumnFamily
   }
 
   @Test(arguments: [
-    ("0 cql", "from 1 to"), ("sql", "no token ring"), ("cqk", "no protocol or family"),
+    ("0 cql", "from 1 to"), ("sql level=one", "no setting"), ("cqk", "no protocol or family"),
     ("cql n=3", "no setting 'n=3'"), ("kv level=one", "no setting"), ("cql skew=2", "skew= takes"),
     ("cql level=any", "level= takes"), ("cql level=one r=1", "not both"), ("cql rf=6", "rf= takes"),
     ("cql nodes=1 level=two", "Cannot achieve"), ("kv merge=siblings", "cannot check"),
@@ -117,7 +117,7 @@ import WideColumnFamily
   }
 
   @Test func `a cluster is freed although a coordinator crashed during a request`() throws {
-    let target = try ShakeTarget(["cql"], among: families, budget)
+    let target = try RingTarget(["cql"], among: families, budget)
     weak var released: RingCluster?
     do {
       let engine = try target.openCluster(seed: 0)

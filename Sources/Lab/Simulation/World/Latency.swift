@@ -43,7 +43,7 @@ extension SeededRandom {
     return (-2 * Math.log(radius)).squareRoot() * Math.cos(2 * .pi * angle)
   }
 
-  mutating func shuffle<Element>(_ elements: inout [Element]) {
+  package mutating func shuffle<Element>(_ elements: inout [Element]) {
     guard elements.count > 1 else { return }
     for place in stride(from: elements.count - 1, to: 0, by: -1) {
       elements.swapAt(place, below(place + 1))

@@ -2,8 +2,14 @@ import EngineAPI
 import Simulation
 
 /// A property that `\shake` checks in each schedule.
-enum Guarantee: String, CaseIterable, Sendable {
+enum Guarantee: String, Sendable {
   case durability, staleness, monotonicity, validity, linearizability, convergence
+  case uniqueness, agreement, recovery
+
+  /// Those that apply to a token ring.
+  static let ofRing: [Guarantee] = [
+    .durability, .staleness, .monotonicity, .validity, .linearizability, .convergence,
+  ]
 
   var title: String {
     switch self {
@@ -13,6 +19,9 @@ enum Guarantee: String, CaseIterable, Sendable {
     case .validity: "refused writes never appear"
     case .linearizability: "compare-and-set is linearizable"
     case .convergence: "replicas converge after repair"
+    case .uniqueness: "no duplicate or unknown values appear"
+    case .agreement: "all nodes agree after healing"
+    case .recovery: "writes and reads work after healing"
     }
   }
 }
@@ -28,7 +37,7 @@ struct Expectations {
   private let readsOverlapWrites: Bool
   private let readsOverlapReads: Bool
 
-  init(of target: ShakeTarget) throws(EngineError) {
+  init(of target: RingTarget) throws(EngineError) {
     let engine = try target.openCluster(seed: 0)
     defer { withExtendedLifetime(engine) {} }
     let (cluster, workload) = (engine.cluster, target.workload)
@@ -41,7 +50,7 @@ struct Expectations {
     }
     let write = try request(.write, of: workload.write(0, 0))
     let read = try request(.read, of: workload.read(0))
-    checked = Guarantee.allCases.filter { $0 != .linearizability || workload.conditional != nil }
+    checked = Guarantee.ofRing.filter { $0 != .linearizability || workload.conditional != nil }
     isDurable = cluster.members.allSatisfy { $0.replica?.syncsEveryWrite == true }
     repairsOnRead = cluster.settings.repairsOnRead
     readsOverlapWrites = Self.alwaysOverlap(read, write, in: cluster)
@@ -88,7 +97,7 @@ struct Expectations {
         case .staleness: disjoint ?? skewed ?? unsynced
         case .monotonicity: disjointReads ?? unrepaired ?? skewed ?? unsynced
         case .linearizability: unsynced
-        case .validity, .convergence: nil
+        default: nil
         }
       return ShakeCheck(property: guarantee, isGuaranteed: reason == nil, reason: reason)
     }

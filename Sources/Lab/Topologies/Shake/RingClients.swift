@@ -29,14 +29,16 @@ final class RingClients {
     (self.cluster, self.workload, start) = (cluster, workload, cluster.network.now)
     idle = cluster.members.map { _ in [[], []] }
     guard workload.conditional != nil else { return }
-    let index = history.begin(nil, on: RingSchedule.conditionalKey, at: 0, isFinal: false, 0)
+    let index = history.begin(nil, on: ClusterSchedule.conditionalKey, at: 0, isFinal: false, 0)
     history.end(index, as: .write(0), 0)
   }
 
   private var now: Tick { cluster.network.now - start }
 
   /// Like a driver, it skips coordinators that are not running.
-  func send(_ kind: RingSchedule.Request.Kind, key: Int, preferring node: Int) throws(EngineError) {
+  func send(_ kind: ClusterSchedule.Request.Kind, key: Int, preferring node: Int)
+    throws(EngineError)
+  {
     let nodes = cluster.members.indices.map { (node + $0) % cluster.members.count }
     guard let coordinator = nodes.first(where: cluster.isRunning) else { return }
     let (text, action) = statement(kind, key: key)
@@ -57,7 +59,7 @@ final class RingClients {
   }
 
   /// - Returns: the text, and its effect unless it is a read. Every write has a new value.
-  private func statement(_ kind: RingSchedule.Request.Kind, key: Int) -> (
+  private func statement(_ kind: ClusterSchedule.Request.Kind, key: Int) -> (
     String, RegisterHistory.Action?
   ) {
     guard kind == .write || kind == .compareAndSet else { return (workload.read(key), nil) }
@@ -82,14 +84,14 @@ final class RingClients {
       return .compareAndSet(from: from, to: to, hasSwapped: isApplied)
     case .read, nil:
       let value = try workload.value(outcome)
-      if key == RingSchedule.conditionalKey, let value { expectedValue = value }
+      if key == ClusterSchedule.conditionalKey, let value { expectedValue = value }
       return .read(found: value)
     }
   }
 
   /// A write that timed out stays indeterminate. So does a compare-and-set that was unavailable,
   /// because an earlier attempt may have proposed its value.
-  private func record(_ error: EngineError, of index: Int, _ kind: RingSchedule.Request.Kind) {
+  private func record(_ error: EngineError, of index: Int, _ kind: ClusterSchedule.Request.Kind) {
     if error.hint?.hasSuffix(RingCluster.notSentNote) == true {
       unavailableCount += 1
       if kind == .write { history.end(index, as: nil, now) }

@@ -73,6 +73,26 @@ struct RingHistory {
     return found
   }
 
+  /// For a recording, with one lane of requests for each coordinator.
+  var operations: [Recording.Operation] {
+    entries.map { entry in
+      let (request, response): (String, String) =
+        switch entry.action {
+        case .write(let value): ("write k\(entry.key)=\(value)", "ok")
+        case .read(let found): ("read k\(entry.key)", found.map { "\($0)" } ?? "no value")
+        case .compareAndSet(let from, let to, let hasSwapped):
+          ("CAS k\(entry.key) \(from)→\(to)", hasSwapped == true ? "applied" : "not applied")
+        case nil: ("request for k\(entry.key)", "failed")
+        }
+      let hasSucceeded = entry.action != nil && entry.end != nil
+      return Recording.Operation(
+        client: "via n\(entry.coordinator + 1)", request: request, start: entry.call.time,
+        end: entry.end?.time ?? entry.call.time,
+        response: hasSucceeded || entry.end != nil ? response : "will fail or time out",
+        hasSucceeded: hasSucceeded)
+    }
+  }
+
   private var linearizabilityViolation: String? {
     let (history, kept) = registers { $0.isConditional }
     switch history.isLinearizable {
@@ -87,7 +107,7 @@ struct RingHistory {
 }
 
 extension RingHistory.Entry {
-  fileprivate var isConditional: Bool { key == RingSchedule.conditionalKey }
+  fileprivate var isConditional: Bool { key == ClusterSchedule.conditionalKey }
   fileprivate var isRead: Bool { if case .read = action { true } else { false } }
 
   fileprivate var value: String {

@@ -7,50 +7,55 @@ struct RingTrial {
   /// The longest wait for gossip and hints, for a repair, or for a final read.
   private static let waitMax = 120 * Ticks.second
 
-  private(set) var totals = ShakeTotals()
-  private(set) var operationCount = 0
-  private(set) var eventCount = 0
-  /// A witness for each violated guarantee.
-  private(set) var violations: [Guarantee: String] = [:]
-  /// The faults, requests and healing, if the run was recorded.
-  private(set) var recording: Recording?
+  private(set) var result = TrialResult()
 
-  init(_ schedule: RingSchedule, on target: ShakeTarget, isRecorded: Bool = false)
+  init(_ schedule: ClusterSchedule, on target: RingTarget, isRecorded: Bool = false)
     throws(EngineError)
   {
     let engine = try target.openCluster(seed: schedule.seed)
     defer { withExtendedLifetime(engine) {} }
     let (cluster, conditional) = (engine.cluster, target.workload.conditional)
     if let conditional {
-      try target.run([conditional.create(RingSchedule.conditionalKey, 0)], in: cluster)
+      try target.run([conditional.create(ClusterSchedule.conditionalKey, 0)], in: cluster)
     }
     for member in cluster.members { try member.sync() }
     let clients = RingClients(cluster, target.workload)
     let requests = schedule.requests(hasConditionals: conditional != nil)
-    let recorder = isRecorded ? RingRecorder("\(target.subject)", cluster) : nil
+    let recorder = isRecorded ? Self.recorder("\(target.subject)", cluster) : nil
     try Self.play(schedule.steps, requests, cluster, clients, recorder)
     try Self.heal(cluster, recorder)
-    recording = recorder?.finish(with: clients.history)
-    totals.unansweredCount = clients.openCount
-    totals.divergentCount = try Self.divergentCount(in: cluster)
+    result.recording = recorder?.finish(with: clients.history.operations)
+    result.totals.unansweredCount = clients.openCount
+    result.totals.divergentCount = try Self.divergentCount(in: cluster)
     try Self.repair(cluster)
     let remainingCount = try Self.divergentCount(in: cluster)
     try Self.readFinalState(cluster, clients)
     if let failure = clients.failure { throw failure }
-    (totals.unavailableCount, totals.timeoutCount) = (
+    (result.totals.unavailableCount, result.totals.timeoutCount) = (
       clients.unavailableCount, clients.timeoutCount
     )
-    (operationCount, eventCount) = (clients.history.entries.count, cluster.network.eventCount)
-    violations = clients.history.violations
+    result.operationCount = clients.history.entries.count
+    result.eventCount = cluster.network.eventCount
+    result.violations = clients.history.violations
     if remainingCount > 0 {
-      violations[.convergence] =
+      result.violations[.convergence] =
         "replicas still differed in \(counted(remainingCount, "partition")) after repair"
     }
   }
 
+  private static func recorder(_ title: String, _ cluster: RingCluster) -> TrialRecorder {
+    let members = cluster.members
+    return TrialRecorder(title, cluster.network, nodeCount: members.count) { node in
+      let hintCount = members.reduce(0) { $0 + members[node].hintCount(for: $1.id) }
+      var text: FigureText = "sees \(cluster.gossip.liveNodes[node].count) of \(members.count) up"
+      if hintCount > 0 { text.append(", " + counted(hintCount, "hint"), .warning) }
+      return text
+    }
+  }
+
   private static func play(
-    _ steps: [Schedule.Step], _ requests: [RingSchedule.Request], _ cluster: RingCluster,
-    _ clients: RingClients, _ recorder: RingRecorder?
+    _ steps: [Schedule.Step], _ requests: [ClusterSchedule.Request], _ cluster: RingCluster,
+    _ clients: RingClients, _ recorder: TrialRecorder?
   ) throws(EngineError) {
     let (start, network) = (cluster.network.now, cluster.network)
     var steps = steps[...]
@@ -71,7 +76,7 @@ struct RingTrial {
   }
 
   /// Ends all faults. Then it waits for requests to time out, and for gossip and hints.
-  private static func heal(_ cluster: RingCluster, _ recorder: RingRecorder?) throws(EngineError) {
+  private static func heal(_ cluster: RingCluster, _ recorder: TrialRecorder?) throws(EngineError) {
     let (network, members) = (cluster.network, cluster.members)
     network.run(until: network.now + 100 * Ticks.millisecond)
     try cluster.apply(.heal)
@@ -121,7 +126,7 @@ struct RingTrial {
     let (network, unansweredCount) = (cluster.network, clients.openCount)
     clients.isFinal = true
     for key in Set(clients.history.entries.map(\.key)).sorted() {
-      let isSerial = key == RingSchedule.conditionalKey
+      let isSerial = key == ClusterSchedule.conditionalKey
       try clients.send(isSerial ? .serialRead : .read, key: key, preferring: 0)
       network.run(until: network.now + waitMax) { clients.openCount == unansweredCount }
     }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// `\shake` and `\replay`. It tests a family's real engines on a token ring, and passes a protocol
+/// `\shake` and `\replay`. It tests a family's real engines in their cluster, and passes a protocol
 /// on to ``Nemesis``.
 package enum Shake {
   /// Settings for completion.
@@ -9,7 +9,8 @@ package enum Shake {
     "level=one", "skew=2s", "commitlog_sync=periodic", "hints=off", "read_repair=off",
   ]
 
-  /// - Parameter current: the engine in use. If it is a ring, it is the default subject.
+  /// - Parameter current: the engine in use. If it is a ring or a native cluster, it is the default
+  ///   subject.
   package static func run(
     _ arguments: [String], among families: [Family], current: (any Engine)?,
     _ budget: StatementBudget
@@ -21,6 +22,8 @@ package enum Shake {
       words =
         [ring.cluster.family.name] + (hasCount ? [] : ["nodes=\(ring.topology.nodeCount)"])
         + settings
+    } else if words.isEmpty, let native = current as? NativeEngine {
+      words = [native.cluster.family.name] + native.topology.settings
     }
     guard let name = words.first, !Nemesis.subjects.contains(name) else {
       return try Nemesis.shake(arguments, seed: 0, budget.interrupt)
@@ -28,7 +31,7 @@ package enum Shake {
     guard families.index(named: name) != nil else {
       throw .cluster("there is no protocol or family '\(name)'", hint: choices(among: families))
     }
-    let target = try ShakeTarget(words, among: families, budget)
+    let target = try target(words, among: families, budget)
     var (report, smallest) = try test(target, seeds: 0..<UInt64(count), budget.interrupt)
     if let guarantee = report.breaks.first?.property, let schedule = smallest[guarantee] {
       let (shortest, _) = Shrinking.shortest(schedule) {
@@ -40,14 +43,33 @@ package enum Shake {
     return report
   }
 
-  /// - Returns: also the schedule with the fewest faults that violates each guarantee.
-  static func test(_ target: ShakeTarget, seeds: Range<UInt64>, _ interrupt: InterruptFlag)
-    throws(EngineError) -> (report: ShakeReport, smallest: [Guarantee: RingSchedule])
+  /// A family that has a ring and another cluster is tested on its ring, unless the second word is
+  /// `cluster` or `replicas`.
+  /// - Parameter words: a family's name, and settings.
+  static func target(_ words: [String], among families: [Family], _ budget: StatementBudget)
+    throws(EngineError) -> any ShakeTarget
   {
-    var report = try emptyReport(on: target, hasSkew: target.skew > 0, isReplay: false)
-    var smallest: [Guarantee: RingSchedule] = [:]
+    let kinds = [Topology.Kind.cluster, .replicas].map(\.rawValue)
+    let family = words.first.flatMap(families.index(named:)).map { families[$0] }
+    var settings = words.dropFirst().map { $0.lowercased() }
+    let hasKind = settings.first.map(kinds.contains) == true
+    if let family, let support = family.support(ClusterSupport.self),
+      hasKind || family.support(ShakeSupport.self) == nil
+    {
+      return try NativeTarget(family, support, (hasKind ? [] : [kinds[0]]) + settings, budget)
+    }
+    if settings.first == kinds[0] { settings.removeFirst() }
+    return try RingTarget(words.prefix(1) + settings, among: families, budget)
+  }
+
+  /// - Returns: also the schedule with the fewest faults that violates each guarantee.
+  static func test(_ target: any ShakeTarget, seeds: Range<UInt64>, _ interrupt: InterruptFlag)
+    throws(EngineError) -> (report: ShakeReport, smallest: [Guarantee: ClusterSchedule])
+  {
+    var report = try emptyReport(on: target, hasSkew: target.hasSkew, isReplay: false)
+    var smallest: [Guarantee: ClusterSchedule] = [:]
     for seed in seeds {
-      let schedule = RingSchedule(for: target, seed: seed)
+      let schedule = target.schedule(seed: seed)
       let trial = try trial(schedule, on: target, interrupt)
       report.add(trial, seed: seed)
       for guarantee in trial.violations.keys
@@ -61,7 +83,7 @@ package enum Shake {
   package static func replay(_ text: String, among families: [Family], _ budget: StatementBudget)
     throws(EngineError) -> any Snapshot
   {
-    guard let (schedule, target) = try RingSchedule.parse(text, among: families, budget) else {
+    guard let (schedule, target) = try ClusterSchedule.parse(text, among: families, budget) else {
       return try Nemesis.replay(text)
     }
     var report = try emptyReport(on: target, hasSkew: schedule.hasSkew, isReplay: true)
@@ -75,26 +97,28 @@ package enum Shake {
 
   /// A hint that lists what can be tested.
   static func choices(among families: [Family]) -> String {
-    let names = families.filter { $0.support(ShakeSupport.self) != nil }.map(\.name).sorted()
+    let names = families.filter {
+      $0.support(ShakeSupport.self) != nil || $0.support(ClusterSupport.self) != nil
+    }.map(\.name).sorted()
     return "Choose one of: \((names + Nemesis.subjects).joined(separator: ", "))."
   }
 
-  private static func emptyReport(on target: ShakeTarget, hasSkew: Bool, isReplay: Bool)
+  private static func emptyReport(on target: any ShakeTarget, hasSkew: Bool, isReplay: Bool)
     throws(EngineError) -> ShakeReport
   {
-    let expectations = try Expectations(of: target)
+    let expectations = try target.expectations(hasSkew: hasSkew)
     return ShakeReport(
       subject: target.subject, configuration: expectations.summary, isReplay: isReplay,
-      checks: expectations.checks(hasSkew: hasSkew))
+      checks: expectations.checks)
   }
 
   private static func trial(
-    _ schedule: RingSchedule, on target: ShakeTarget, _ interrupt: InterruptFlag,
+    _ schedule: ClusterSchedule, on target: any ShakeTarget, _ interrupt: InterruptFlag,
     isRecorded: Bool = false
-  ) throws(EngineError) -> RingTrial {
+  ) throws(EngineError) -> TrialResult {
     guard !interrupt.isSet else { throw .interrupted() }
     let result = Result { () throws(EngineError) in
-      try RingTrial(schedule, on: target, isRecorded: isRecorded)
+      try target.run(schedule, isRecorded: isRecorded)
     }
     guard !interrupt.isSet else { throw .interrupted() }
     return try result.mapError {

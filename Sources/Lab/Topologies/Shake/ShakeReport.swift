@@ -9,12 +9,17 @@ struct ShakeTotals: Equatable, Sendable {
   var unansweredCount = 0
   /// Partitions whose replicas differed after healing and hint delivery, but before repair.
   var divergentCount = 0
+  /// In a cluster with leaders: the requests that got an error, and the acknowledged writes.
+  var failedCount = 0
+  var acknowledgedCount = 0
 
   mutating func add(_ other: ShakeTotals) {
     unavailableCount += other.unavailableCount
     timeoutCount += other.timeoutCount
     unansweredCount += other.unansweredCount
     divergentCount += other.divergentCount
+    failedCount += other.failedCount
+    acknowledgedCount += other.acknowledgedCount
   }
 }
 
@@ -46,7 +51,7 @@ struct ShakeCheck: Equatable, Sendable {
 /// The result of `\shake FAMILY`, and of `\replay` for one of its schedules. It has the properties
 /// of a ``NemesisReport`` too, for programs that read it as JSON.
 struct ShakeReport: Snapshot {
-  let subject: ShakeTarget.Subject
+  let subject: ShakeSubject
   let configuration: String
   let isReplay: Bool
   var checks: [ShakeCheck]
@@ -59,7 +64,7 @@ struct ShakeReport: Snapshot {
   /// The number of schedules in which each kind of failure occurred.
   var occurrences: [String: Int] = [:]
   /// A minimized schedule for the first of ``breaks``, and its violation.
-  var shortest: RingSchedule?
+  var shortest: ClusterSchedule?
   var witness: String?
   /// The run of a replayed schedule.
   var frames: DeferredFrames?
@@ -68,7 +73,7 @@ struct ShakeReport: Snapshot {
     frames.map { Playback(replaying: "\(subject)", $0.compute(), result: figure()) }
   }
 
-  mutating func add(_ trial: RingTrial, seed: UInt64) {
+  mutating func add(_ trial: TrialResult, seed: UInt64) {
     runCount += 1
     operationCount += trial.operationCount
     eventCount += trial.eventCount
@@ -76,6 +81,7 @@ struct ShakeReport: Snapshot {
     for (name, count) in [
       ("a request was unavailable", trial.totals.unavailableCount),
       ("a request timed out", trial.totals.timeoutCount),
+      ("a request failed", trial.totals.failedCount),
       ("replicas differed before repair", trial.totals.divergentCount),
     ] where count > 0 {
       occurrences[name, default: 0] += 1
@@ -103,20 +109,29 @@ struct ShakeReport: Snapshot {
       .observation)
   }
 
+  private var totalsLines: [String] {
+    let requests = counted(operationCount, "request")
+    guard subject.replication == Topology.Kind.quorum.rawValue else {
+      return [
+        "\(requests): \(counted(totals.acknowledgedCount, "write")) acknowledged, "
+          + "\(totals.failedCount) failed, \(totals.unansweredCount) got no response"
+      ]
+    }
+    return [
+      "\(requests): \(totals.unavailableCount) unavailable, \(totals.timeoutCount) timed out, "
+        + "\(totals.unansweredCount) lost their coordinator",
+      "\(counted(totals.divergentCount, "partition")) differed between replicas after healing, "
+        + "before repair",
+    ]
+  }
+
   func figure() -> Figure {
-    var parts: [Figure] = [
-      .text(configuration),
-      .text(
-        "\(counted(operationCount, "request")): \(totals.unavailableCount) unavailable, "
-          + "\(totals.timeoutCount) timed out, \(totals.unansweredCount) lost their coordinator"),
-      .text(
-        "\(counted(totals.divergentCount, "partition")) differed between replicas after healing, "
-          + "before repair"),
+    var parts: [Figure] = ([configuration] + totalsLines).map { .text($0) }
+    parts.append(
       .table(
         FigureTable(
           [.init("check"), .init("guaranteed"), .init("result"), .init("runs", alignsRight: true)],
-          rows: checks.map(\.row))),
-    ]
+          rows: checks.map(\.row))))
     for check in breaks {
       guard let seed = check.firstSeed, let witness = check.witness else { continue }
       parts.append(.text("\"\(check.property.title)\", seed \(seed): \(witness)."))

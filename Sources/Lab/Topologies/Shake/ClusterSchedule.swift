@@ -1,11 +1,11 @@
 import EngineAPI
 import Simulation
 
-/// Everything that determines one run on a ring. Its file has the format of a ``Schedule``, with a
-/// line such as `family cql level=one` in place of the protocol and the number of nodes.
+/// Everything that determines one run on real engines. Its file has the format of a ``Schedule``,
+/// with a line such as `family cql level=one` in place of the protocol and the number of nodes.
 ///
 /// The clients' requests follow from the seed, so they stay the same when faults are removed.
-struct RingSchedule: Shrinkable, Equatable, Sendable {
+struct ClusterSchedule: Shrinkable, Equatable, Sendable {
   /// A request that a client sends at a fixed time, whether or not its earlier ones have finished.
   struct Request {
     enum Kind {
@@ -25,11 +25,11 @@ struct RingSchedule: Shrinkable, Equatable, Sendable {
   private static let clientCountMax = 10
   /// Requests come in bursts, so that they overlap even in a long schedule.
   private static let burstCount = 9
-  private static let burstLength = 8 * Ticks.millisecond
+  static let burstLength = 8 * Ticks.millisecond
   private static let resolution = 100 * Ticks.microsecond
   private static let subjectPrefix = "family "
 
-  var subject: ShakeTarget.Subject
+  var subject: ShakeSubject
   var seed: UInt64
   var nodeCount: Int
   var clientCount: Int
@@ -45,11 +45,11 @@ struct RingSchedule: Shrinkable, Equatable, Sendable {
     }
   }
 
-  private func random(stream: Int) -> SeededRandom {
+  func random(stream: Int) -> SeededRandom {
     SeededRandom(seed: StableHash.hash(UInt64(stream), seed: seed))
   }
 
-  private var bursts: [Tick] {
+  var bursts: [Tick] {
     var random = random(stream: 0)
     let slotCount = duration / Ticks.millisecond + 1
     return (0..<Self.burstCount).map { _ in random.below(slotCount) * Ticks.millisecond }
@@ -80,18 +80,18 @@ struct RingSchedule: Shrinkable, Equatable, Sendable {
   }
 }
 
-// MARK: - Random schedules
+// MARK: - Random schedules for a ring
 
-extension RingSchedule {
+extension ClusterSchedule {
   /// Most faults of ``FaultGenerator`` last less than a second. Stretched 8 times they outlast a
   /// request's timeout, and stretched 60 times they let gossip mark nodes down.
   private static let scales = [1, 1, 8, 60]
   /// A long schedule ends with a partition of this length, so that requests become unavailable.
   private static let outageLength = 30 * Ticks.second
 
-  init(for target: ShakeTarget, seed: UInt64) {
+  init(for target: RingTarget, seed: UInt64) {
     self.init(
-      subject: target.subject, seed: seed, nodeCount: target.topology.nodeCount, clientCount: 4,
+      subject: target.subject, seed: seed, nodeCount: target.nodeCount, clientCount: 4,
       duration: 2 * Ticks.second)
     var random = random(stream: 1)
     let scale = Self.scales[random.below(Self.scales.count)]
@@ -107,17 +107,21 @@ extension RingSchedule {
       all += [.init(start - Self.outageLength, .partition([pair, others]))]
     }
     if random.chance(1, in: 4) {
-      let time = (1 + random.below(duration / Ticks.millisecond)) * Ticks.millisecond
-      all += (0..<nodeCount).map { .init(time, .stop($0)) }
-      all += (0..<nodeCount).map { .init(time + 50 * Ticks.millisecond, .start($0)) }
+      all += powerFailure(at: (1 + random.below(duration / Ticks.millisecond)) * Ticks.millisecond)
     }
     // A network of one node has no links to cut.
     all.removeAll { if case .partition(let groups) = $0.fault { groups.count < 2 } else { false } }
     steps = skews(upTo: target.skew, &random) + all.sorted { $0.time < $1.time }
   }
 
+  /// Crashes all nodes at once, and restarts them.
+  func powerFailure(at time: Tick) -> [Schedule.Step] {
+    (0..<nodeCount).map { .init(time, .stop($0)) }
+      + (0..<nodeCount).map { .init(time + 50 * Ticks.millisecond, .start($0)) }
+  }
+
   /// Crashes or isolates one node in the middle of a burst, which leaves writes half done.
-  private func interruption(at start: Tick, _ random: inout SeededRandom) -> [Schedule.Step] {
+  func interruption(at start: Tick, _ random: inout SeededRandom) -> [Schedule.Step] {
     let node = random.below(nodeCount)
     let slotCount = Self.burstLength / 2 / Self.resolution
     let time = start + random.below(slotCount) * Self.resolution
@@ -136,7 +140,7 @@ extension RingSchedule {
 
 // MARK: - Files
 
-extension RingSchedule {
+extension ClusterSchedule {
   var lines: [String] {
     [
       Schedule.heading, Self.subjectPrefix + subject.description, "seed \(seed)",
@@ -146,7 +150,7 @@ extension RingSchedule {
 
   /// - Returns: nil if the text names no family.
   static func parse(_ text: String, among families: [Family], _ budget: StatementBudget)
-    throws(EngineError) -> (RingSchedule, ShakeTarget)?
+    throws(EngineError) -> (ClusterSchedule, any ShakeTarget)?
   {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     guard let index = lines.firstIndex(where: { $0.hasPrefix(subjectPrefix) }) else { return nil }
@@ -156,13 +160,13 @@ extension RingSchedule {
         hint: "Put settings such as nodes=3 after the family's name.")
     }
     let words = lines[index].split(separator: " ").dropFirst().map(String.init)
-    let target = try ShakeTarget(words, among: families, budget)
-    lines[index] = "nodes \(target.topology.nodeCount)"
+    let target = try Shake.target(words, among: families, budget)
+    lines[index] = "nodes \(target.nodeCount)"
     let read = try Schedule(parsing: lines.joined(separator: "\n"))
     guard read.clientCount <= clientCountMax else {
       throw .cluster("a schedule for a family can have at most \(clientCountMax) clients")
     }
-    let schedule = RingSchedule(
+    let schedule = ClusterSchedule(
       subject: target.subject, seed: read.seed, nodeCount: read.nodeCount,
       clientCount: read.clientCount, duration: read.duration,
       steps: read.steps.sorted { $0.time < $1.time })

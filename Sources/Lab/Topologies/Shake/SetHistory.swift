@@ -1,0 +1,106 @@
+import EngineAPI
+import Simulation
+
+/// The requests of a ``SetWorkload`` and their results, and the checkers for them.
+///
+/// A write that failed or got no response may or may not have taken effect.
+struct SetHistory {
+  struct Entry {
+    /// Nil for a read.
+    let added: Int?
+    /// Nil if the client found the node itself.
+    let node: Int?
+    /// The order among all calls and responses, and the time.
+    let call: (order: Int, time: Tick)
+    /// Nil unless the request succeeded.
+    var end: (order: Int, time: Tick)?
+    var values: [Int] = []
+    var failure: String?
+  }
+
+  private(set) var entries: [Entry] = []
+  private var order = 0
+
+  /// - Returns: the entry's index.
+  mutating func begin(adding value: Int?, at node: Int?, _ now: Tick) -> Int {
+    order += 1
+    entries.append(Entry(added: value, node: node, call: (order, now)))
+    return entries.count - 1
+  }
+
+  mutating func end(_ index: Int, values: [Int], _ now: Tick) {
+    order += 1
+    (entries[index].values, entries[index].end) = (values, (order, now))
+  }
+
+  mutating func fail(_ index: Int, _ error: EngineError) { entries[index].failure = error.message }
+
+  /// Why the last request that did not succeed failed.
+  var lastFailure: String { entries.last { $0.end == nil }?.failure ?? "no response" }
+
+  var totals: ShakeTotals {
+    var totals = ShakeTotals()
+    totals.acknowledgedCount = entries.count { $0.added != nil && $0.end != nil }
+    totals.failedCount = entries.count { $0.failure != nil }
+    totals.unansweredCount = entries.count { $0.end == nil && $0.failure == nil }
+    return totals
+  }
+
+  // MARK: - Checkers
+
+  /// The first write that was acknowledged before a read began, and that the read does not show.
+  private func write(missedBy read: Entry) -> Entry? {
+    let found = Set(read.values)
+    return entries.first { write in
+      guard let value = write.added, let end = write.end else { return false }
+      return end.order < read.call.order && !found.contains(value)
+    }
+  }
+
+  /// A witness for a write that the final read misses.
+  func loss(by finalRead: Int) -> String? {
+    write(missedBy: entries[finalRead]).map { "\($0.acknowledgment), but it is gone after healing" }
+  }
+
+  var staleRead: String? {
+    for read in entries where read.added == nil && read.end != nil {
+      guard let write = write(missedBy: read) else { continue }
+      return "\(write.acknowledgment), but a read\(read.route) at "
+        + "\(Ticks.text(read.call.time)) missed it"
+    }
+    return nil
+  }
+
+  var unexpectedValue: String? {
+    let added = Set(entries.compactMap(\.added))
+    for read in entries {
+      var seen: Set<Int> = []
+      for value in read.values where !added.contains(value) || !seen.insert(value).inserted {
+        return "a read\(read.route) at \(Ticks.text(read.call.time)) returned value \(value)"
+          + (added.contains(value) ? " twice" : ", which no client wrote")
+      }
+    }
+    return nil
+  }
+
+  /// For a recording, with one lane of requests for each node.
+  var operations: [Recording.Operation] {
+    entries.map { entry in
+      let success = entry.added == nil ? counted(entry.values.count, "value") : "ok"
+      return Recording.Operation(
+        client: entry.node.map { "via n\($0 + 1)" } ?? "routed",
+        request: entry.added.map { "add \($0)" } ?? "read", start: entry.call.time,
+        end: entry.end?.time ?? entry.call.time,
+        response: entry.end == nil ? "will fail or time out" : success,
+        hasSucceeded: entry.end != nil)
+    }
+  }
+}
+
+extension SetHistory.Entry {
+  fileprivate var route: String { node.map { " through n\($0 + 1)" } ?? "" }
+
+  fileprivate var acknowledgment: String {
+    "the write of value \(added ?? 0)\(route) was acknowledged at \(Ticks.text(end?.time ?? 0))"
+  }
+}
