@@ -81,7 +81,9 @@ extension SQLRequest {
     switch expression.kind {
     case .subquery, .exists, .arrayQuery: return try constant(for: expression)
     case .inQuery(let operand, let query, let isNegated):
-      let list = try values(of: query, for: []).compactMap(\.first)
+      let list = try values(of: query, for: []).map { row in
+        row.count == 1 ? row[0] : Expression(.row(row, isExplicit: false))
+      }
       if list.isEmpty { return Expression(.literal(.boolean(isNegated))) }
       return Expression(.inList(operand, list, isNegated: isNegated))
     default: return nil
