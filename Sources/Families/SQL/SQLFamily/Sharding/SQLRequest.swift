@@ -60,8 +60,11 @@ struct SQLRequest {
     case .copy(let copy): return try run(copy)
     case .explain(let explain): return try run(explain)
     case .set(let set):
+      if case .transaction(let modes) = set.target {
+        let outcome = try runWhereBegun("SET", includesHome: set.scope == .local)
+        return outcome.noting(isolationWarnings(modes, isBegin: false))
+      }
       if set.scope == .local { return try runWhereBegun("SET", includesHome: true) }
-      if case .transaction = set.target { return try runWhereBegun("SET") }
       if case .variable(let name, _) = set.target { return try runSetting(name.text) }
       return try runSetting(nil)
     case .reset: return try runSetting(nil)

@@ -23,11 +23,16 @@ extension SQLRouter {
         defer { state.isImplicit = false }
         return .tag(
           "BEGIN",
-          notices: state.isImplicit ? [] : ["WARNING:  there is already a transaction in progress"])
+          notices: state.isImplicit
+            ? request.isolationWarnings(modes, isBegin: true)
+            : ["WARNING:  there is already a transaction in progress"]
+              + request.isolationWarnings(modes, isBegin: false))
       }
       try cluster.begin(client, by: request.statement)
       client.route.reason = "each shard begins the transaction when it is first used"
-      return .tag(tag ? "START TRANSACTION" : "BEGIN", notices: [])
+      return .tag(
+        tag ? "START TRANSACTION" : "BEGIN",
+        notices: request.isolationWarnings(modes, isBegin: true))
     case .commit(false), .rollback(false):
       let commits = transaction == .commit(andChain: false)
       let isInBlock = state.transactionState != .none
@@ -128,5 +133,24 @@ extension SQLRouter {
       return
     }
     throw Self.notSerializable
+  }
+}
+
+extension SQLRequest {
+  /// Says what a transaction gets in place of an isolation level that needs one snapshot.
+  /// - Parameter isBegin: whether the session's default level applies if the modes name none.
+  func isolationWarnings(_ modes: [TransactionMode], isBegin: Bool) -> [String] {
+    let named = modes.compactMap { if case .isolation(let level) = $0 { level } else { nil } }
+    let standard = isBegin ? state.setting("default_transaction_isolation") : nil
+    guard cluster.serving.count > 1,
+      let level = named.last ?? standard.flatMap({ IsolationLevel(rawValue: $0.lowercased()) }),
+      level == .repeatableRead || level == .serializable
+    else { return [] }
+    return [
+      "WARNING:  \(level.rawValue.uppercased()) holds only within each shard: a shard takes its "
+        + "own snapshot when the transaction first uses it"
+        + (level == .serializable
+          ? ", and a transaction that writes and uses several shards cannot commit" : "")
+    ]
   }
 }
