@@ -11,20 +11,23 @@ extension MetaCommand {
   private static let topologyCommands: [MetaCommand] = [
     MetaCommand(
       name: "topology", group: .cluster,
-      syntax: "[FAMILY] raft | replicas | quorum | cluster | sharded | standalone …",
+      syntax: "[FAMILY] cluster | replicas | raft | quorum | sharded | standalone …",
       summary: "run a family as a simulated cluster",
       details: [
-        "`raft` replicates a log with the Raft consensus protocol. Failover never loses an "
-          + "acknowledged "
-          + "write.",
-        "`replicas` runs a leader and followers. The replication mode (`async`, `semi`, "
-          + "`majority` or `sync`) determines when a write is acknowledged, unless the "
-          + "statement overrides this with "
-          + "a write concern, acks or WAIT. Reads from a follower can be stale.",
-        "`cluster` runs cql on a token ring, as Cassandra does. Each keyspace's replication "
-          + "factor determines how many nodes store each row, and CONSISTENCY sets how many "
-          + "replicas must respond. For cql, `quorum` is the same as `cluster`; for kv, "
-          + "`quorum` runs a Dynamo-style ring. `\\view ring` shows the ring.",
+        "`cluster` runs the kind of cluster that the real system runs, with its failures and "
+          + "status commands: WAL streaming to standbys (sql), a replica set (doc), Redis Cluster "
+          + "(kv), a token ring (cql), primaries and secondaries (cypher), primary and replica "
+          + "shards (search), replicated partitions (stream), or classic and quorum queues "
+          + "(queue). `nodes=` sets the number of nodes, and an unknown setting lists the others.",
+        "`replicas` is the same as `cluster` for doc, search and stream. For sql it adds "
+          + "automatic failover, and for kv it runs one primary with replicas. For cql, cypher "
+          + "and queue it is Loupe's own design with one leader. `async`, `semi`, `majority` or "
+          + "`sync` sets how many replicas a write waits for by default. Reads from a replica "
+          + "can be stale.",
+        "`raft` runs any family on a Raft log, for comparison. Failover never loses an "
+          + "acknowledged write.",
+        "`quorum` runs a leaderless token ring. For cql it is the same as `cluster`, and for kv "
+          + "it follows Dynamo. `\\view ring` shows the ring.",
         "Ring settings: `tokens=` per node (16), `dcs=`, `racks=`, default levels `r=` and `w=`, "
           + "`hints=off`, `hint_window=60s`, `read_repair=off`. For cql: `commitlog_sync=batch`. "
           + "For kv: `n=` replicas, `sloppy=off`, and `merge=lww`, `siblings` or `crdt`.",
@@ -49,7 +52,8 @@ extension MetaCommand {
           + "lists the faults that you can inject. \\undo and \\rewind also revert faults.",
       ],
       examples: [
-        .init("\\topology sql replicas async", "starts three nodes with asynchronous replication"),
+        .init("\\topology sql cluster", "starts a primary and two asynchronous standbys"),
+        .init("\\topology kv cluster shards=3 replicas=1", "starts a Redis Cluster of six nodes"),
         .init("\\topology cql cluster nodes=5 tokens=1", "starts a ring with one token per node"),
         .init("\\topology kv raft nodes=5", "starts five nodes, which can tolerate two failures"),
         .init(
@@ -115,12 +119,14 @@ extension MetaCommand {
           + "duplicates "
           + "messages while clients read and write. If a guarantee is violated, Loupe prints a "
           + "minimized schedule that reproduces the violation.",
-        "With FAMILY (cql or kv), \\shake tests the real engine on new in-memory token "
-          + "rings; your data is not affected. SETTING can be any ring setting that \\topology "
-          + "accepts. You can also set skew=DURATION, the maximum clock skew between nodes. cql "
-          + "also takes level= and rf=, and defaults to nodes=5 rf=3 level=quorum "
-          + "commitlog_sync=batch. If the current topology is a ring and you omit both FAMILY "
-          + "and PROTOCOL, \\shake uses that ring's family and settings.",
+        "With FAMILY, \\shake tests real engines in new in-memory clusters; your data is not "
+          + "affected. SETTING can be any setting of `\\topology FAMILY cluster`, or a client's "
+          + "setting such as w=1 (doc) or acks=1 (stream). If you omit both FAMILY and PROTOCOL, "
+          + "\\shake tests the current cluster's family and settings.",
+        "For cql, and for kv without `cluster` or `replicas`, the cluster is a token ring. You "
+          + "can then also set skew=DURATION, the maximum clock skew between nodes. cql also "
+          + "takes level= and rf=, and defaults to nodes=5 rf=3 level=quorum "
+          + "commitlog_sync=batch.",
         "With PROTOCOL, \\shake tests a replication protocol on its own, without an engine. "
           + "The protocols are "
           + Nemesis.subjects.joined(separator: ", ")
@@ -128,6 +134,7 @@ extension MetaCommand {
           + "whether the checkers detect it.",
       ],
       examples: [
+        .init("\\shake doc w=1", "finds acknowledged writes that a failover rolled back"),
         .init("\\shake cql", "checks QUORUM and lightweight transactions"),
         .init("\\shake cql level=one", "finds stale reads"),
         .init("\\shake cql skew=2s", "finds writes lost to clock skew"),
