@@ -29,7 +29,9 @@ final class StreamEngine: Engine {
 
   var now: Int64 { environment.time.nowMilliseconds }
 
-  func openSession(named name: String) -> any Session {
+  func openSession(named name: String) -> any Session { newSession(named: name) }
+
+  func newSession(named name: String) -> StreamSession {
     let session = StreamSession(name: name, engine: self)
     sessions.append(session)
     return session
@@ -48,9 +50,31 @@ final class StreamEngine: Engine {
     return nil
   }
 
+  /// Whether this engine keeps the groups. In a cluster the gateway does, if it has a coordinator.
+  var coordinatesGroups: Bool { broker.member == nil && broker.offsetsLog?.isLeader == true }
+
+  private var coordinatesTransactions: Bool {
+    broker.member == nil && broker.transactionsLog?.isLeader == true
+  }
+
+  /// Rebuilds the queries from their definitions, offsets and changelogs.
+  func reloadQueries() {
+    queries = QueryRunner(self)
+    wakeQueries()
+  }
+
+  /// Makes the next ``settleStatement()`` run the queries.
+  func wakeQueries() {
+    if let log = broker.offsetsLog { broker.grown.insert(log.place) }
+  }
+
   /// What follows from a statement, or from time having passed: queries go on, waits end.
   func settleStatement() {
-    if !broker.grown.isEmpty, !broker.definitions.isEmpty { queries.goOn() }
+    if !broker.grown.isEmpty, !broker.definitions.isEmpty, coordinatesGroups,
+      broker.gateway?.needsQueryReload != true
+    {
+      queries.goOn()
+    }
     broker.tidyRolledPartitions()
     if !waits.isEmpty, !broker.grown.isEmpty || hasRegrouped { serveWaits() }
     hasRegrouped = false
@@ -62,8 +86,10 @@ final class StreamEngine: Engine {
 extension StreamEngine {
   func advance() throws(EngineError) {
     guard let deadline = nextDeadlineMilliseconds, deadline <= now else { return }
-    try removeDeadMembers()
-    try broker.abortExpiredTransactions()
+    broker.gateway?.refresh()
+    defer { broker.gateway?.didAdvance() }
+    if coordinatesGroups { try removeDeadMembers() }
+    if coordinatesTransactions { try broker.abortExpiredTransactions() }
     for session in sessions { try session.sendDue() }
     endDueWaits()
     try broker.advanceRetention()
@@ -71,9 +97,9 @@ extension StreamEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    var deadline = broker.groups.deadline
+    var deadline = coordinatesGroups ? broker.groups.deadline : nil
     for other in [
-      broker.transactions.deadline, broker.retentionDeadline, waits.compactMap(\.deadline).min(),
+      coordinatesTransactions ? broker.transactions.deadline : nil, broker.retentionDeadline, waits.compactMap(\.deadline).min(),
       sessions.compactMap(\.producer.deadline).min(),
     ] {
       guard let other else { continue }

@@ -11,6 +11,7 @@ public var streamFamily: Family {
   streamEngineFamily
     .adding { kafkaWire }
     .adding { ReplicationSupport.kafka }
+    .adding { ClusterSupport.kafka }
     .adding { ShardingSupport(assignsPartitions: true) { _ in StreamRouter() } }
     .adding { StreamSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(log: { ChangeTopic(name: $0, source: $1) }) }

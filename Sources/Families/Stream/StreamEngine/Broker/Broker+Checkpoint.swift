@@ -62,7 +62,7 @@ extension Broker {
     do throws(DiskError) {
       try partition.sync()
       if partition.hasNewName {
-        try environment.disk.syncNames()
+        try partition.disk.syncNames()
         partition.hasNewName = false
       }
     } catch { throw .storage(.device(error)) }

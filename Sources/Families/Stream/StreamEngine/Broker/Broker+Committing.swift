@@ -10,6 +10,7 @@ extension Broker {
   /// - Parameter isSynced: false leaves records to the next sync: a power cut may take them back.
   func commit(_ set: ChangeSet, isSynced: Bool = true) throws(EngineError) {
     guard !set.isEmpty else { return }
+    if let gateway { return try gateway.commit(set) }
     var payload: [UInt8] = []
     for change in set.changes { change.encode(to: &payload) }
     do throws(StorageError) {
@@ -63,6 +64,7 @@ extension Broker {
     directSizeBytes += header.sizeBytes
     grown.insert(partition.place)
     if partition.segments[0] === partition.active { noteExpiry(of: partition) }
+    member?.didAppend(to: partition, from: header.baseOffset)
     if directSizeBytes > Self.directSizeBytesMax { checkpointQuietly() }
   }
 
@@ -77,6 +79,7 @@ extension Broker {
       let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
         guard let header = BatchHeader(bytes) else { return .success(()) }
         partition.accept(bytes, header)
+        if let member { return .success(member.didAppend(to: partition, from: header.baseOffset)) }
         do throws(EngineError) { return .success(try note(bytes, header, in: place)) } catch {
           return .failure(error)
         }
@@ -152,12 +155,25 @@ extension Broker {
     groups.removeAll()
     transactions.removeAll()
     for partition in [offsetsLog, transactionsLog] {
-      guard let partition else { continue }
-      try partition.visitBatches(from: partition.startOffset) {
-        (batch, header) throws(EngineError) in
-        try note(batch, header, in: partition.place)
-        return true
+      if let partition { try readInternalTopic(partition) }
+    }
+  }
+
+  func readInternalTopic(_ partition: PartitionLog) throws(EngineError) {
+    try partition.visitBatches(from: partition.startOffset) { (batch, header) throws(EngineError) in
+      try note(batch, header, in: partition.place)
+      return true
+    }
+  }
+
+  /// Applies a batch that another broker has appended to an internal topic.
+  func noteInternal(_ batch: [UInt8], in place: LogPlace) throws(EngineError) {
+    let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
+      guard let header = BatchHeader(bytes) else { return .success(()) }
+      do throws(EngineError) { return .success(try note(bytes, header, in: place)) } catch {
+        return .failure(error)
       }
     }
+    try result.get()
   }
 }

@@ -61,6 +61,7 @@ extension Broker {
   func stage(
     _ outgoing: Outgoing, for partition: PartitionLog, in set: inout ChangeSet
   ) throws(EngineError) -> Placement {
+    try partition.checkLeader()
     let batch = try batch(outgoing, for: partition)
     guard let header = batch.withUnsafeBytes({ BatchHeader($0) }) else {
       throw .corruptRecord("the batch can't be written")
@@ -83,11 +84,20 @@ extension Broker {
   func stage(
     _ batch: [UInt8], _ header: BatchHeader, for partition: PartitionLog, in set: inout ChangeSet
   ) throws(EngineError) {
+    var batch = batch
+    try partition.stamp(&batch)
+    try stageUnchanged(batch, header, for: partition, in: &set)
+  }
+
+  /// Adds a batch that already has its leader epoch.
+  func stageUnchanged(
+    _ batch: [UInt8], _ header: BatchHeader, for partition: PartitionLog, in set: inout ChangeSet
+  ) throws(EngineError) {
     do throws(DiskError) { try partition.prepare() } catch { throw .storage(.device(error)) }
     if partition.needsRoll(adding: batch.count, timestamp: header.maxTimestamp) {
       try seal(partition)
       set.add(.rolled(partition.place, closed: partition.active.summary))
-      rolled.append(partition.place)
+      (partition.replica?.broker?.broker ?? self).rolled.append(partition.place)
     }
     set.add(.appended(partition.place, batch))
   }

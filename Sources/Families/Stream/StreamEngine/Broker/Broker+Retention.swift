@@ -13,9 +13,13 @@ extension Broker {
   /// - Parameter isForAge: false leaves those that are only old, until that is looked at again.
   func applyRetention(to partition: PartitionLog, isForAge: Bool = true) throws(EngineError) {
     let summaries = partition.segments.map(\.summary)
-    let goneCount = max(
+    _ = try owner(of: partition)
+    var goneCount = max(
       countBelowStart(partition, summaries),
       partition.settings.isDeleted ? countExpired(partition, summaries, isForAge) : 0)
+    if let replica = partition.replica {
+      goneCount = min(goneCount, summaries.prefix { $0.endOffset <= replica.highWatermark }.count)
+    }
     guard goneCount > 0 else { return }
     let takesAll = goneCount == summaries.count
     if takesAll { try roll(partition) }
@@ -60,6 +64,7 @@ extension Broker {
 
   /// Closes the active segment, unless it is empty.
   func roll(_ partition: PartitionLog) throws(EngineError) {
+    if let owner = try owner(of: partition) { return try owner.roll(partition) }
     guard partition.active.summary.sizeBytes > 0 else { return }
     try seal(partition)
     var set = ChangeSet()
@@ -73,6 +78,10 @@ extension Broker {
   func replaceSegments(
     of partition: PartitionLog, closed: [SegmentSummary], startOffset: Int64, cleanedOffset: Int64
   ) throws(EngineError) {
+    if let owner = try owner(of: partition) {
+      return try owner.replaceSegments(
+        of: partition, closed: closed, startOffset: startOffset, cleanedOffset: cleanedOffset)
+    }
     do throws(StorageError) { try checkpoint() } catch { throw .storage(error) }
     var set = ChangeSet()
     set.add(
@@ -86,8 +95,10 @@ extension Broker {
   /// Moves the beginning of a partition.
   /// - Parameter offset: -1 for the end.
   func deleteRecords(before offset: Int64, in log: PartitionLog) throws(EngineError) {
-    guard (-1...log.endOffset).contains(offset) else { throw .offsetOutOfRange(offset, in: log) }
-    let start = offset == -1 ? log.endOffset : offset
+    guard (-1...log.highWatermark).contains(offset) else {
+      throw .offsetOutOfRange(offset, in: log)
+    }
+    let start = offset == -1 ? log.highWatermark : offset
     guard start > log.startOffset else { return }
     try replaceSegments(
       of: log, closed: log.list.closed, startOffset: start, cleanedOffset: log.cleanedOffset)
@@ -110,12 +121,12 @@ extension Broker {
   func advanceRetention() throws(EngineError) {
     guard let deadline = retentionDeadline, deadline <= now else { return }
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number })
-    where topic.settings.isDeleted {
+    where topic.settings.isDeleted && gateway == nil {
       for partition in topic.partitions where partition.expiry.map({ $0 < now }) == true {
         try applyRetention(to: partition)
       }
     }
-    try forgetOldGroups()
+    if member == nil, offsetsLog?.isLeader == true { try forgetOldGroups() }
     updateEarliestExpiry()
   }
 
@@ -172,6 +183,10 @@ extension Broker {
     rolled.removeAll()
     for place in places {
       guard let partition = partition(at: place) else { continue }
+      guard partition.highWatermark >= partition.active.summary.baseOffset else {
+        if !rolled.contains(place) { rolled.append(place) }
+        continue
+      }
       do throws(EngineError) {
         if partition.settings.isDeleted { try applyRetention(to: partition, isForAge: false) }
         if partition.settings.isCompacted, partition.dirtyRatio >= partition.settings.minDirtyRatio

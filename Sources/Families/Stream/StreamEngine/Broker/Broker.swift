@@ -36,8 +36,13 @@ final class Broker {
   private(set) var nextProducerID: Int64 = 1000
   /// What streams, tables and queries were made by, in the order of their making.
   private(set) var definitions: [(name: String, statement: String)] = []
-  let groups = GroupTable()
-  let transactions = TransactionTable()
+  /// The brokers of a cluster share both tables with its gateway, and only show them in views.
+  var groups = GroupTable()
+  var transactions = TransactionTable()
+  /// Set if this broker stores nothing itself, and stands for the leaders of a cluster.
+  weak var gateway: ClusterGateway?
+  /// Set if this broker is a node of a cluster.
+  weak var member: ClusterBroker?
   /// Statements that changed something.
   var changeCount = 0
   /// Partitions that have got records since queries and waits last looked.

@@ -52,6 +52,9 @@ struct ChangeSet {
   /// Topics that the set makes, so that it can write to them, too.
   private(set) var newTopics: [Int: StreamTopic] = [:]
 
+  /// In a cluster, where the replicas of the set's new partitions go.
+  var placement = ReplicaPlacement()
+
   var isEmpty: Bool { changes.isEmpty }
 
   /// It holds records, and nothing that later records stand on.

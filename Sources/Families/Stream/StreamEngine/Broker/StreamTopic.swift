@@ -45,8 +45,12 @@ final class StreamTopic {
     var configuration = settings.configuration
     for change in changes { configuration.set(change.name, change.value) }
     settings = TopicSettings(configuration)
-    for log in partitions { log.settings = settings }
+    // A linked log gets its settings from its own broker.
+    for log in partitions where log.disk === disk { log.settings = settings }
   }
+
+  /// Makes a gateway's topic use another log for a partition.
+  func link(_ log: PartitionLog, at index: Int) { partitions[index] = log }
 
   /// What Kafka's tools show as the topic's id: 22 letters.
   var id: String {

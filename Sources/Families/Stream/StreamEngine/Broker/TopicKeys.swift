@@ -43,6 +43,9 @@ enum TopicKeys {
   static let minInSyncReplicas = ConfigurationKey.number(
     "min.insync.replicas", 1, "replicas that must have a record", atLeast: 1
   ).idle
+  static let uncleanElection = ConfigurationKey.flag(
+    "unclean.leader.election.enable", false, "allow an out-of-sync replica to become leader"
+  ).idle
 
   static let all: [ConfigurationKey] = [
     cleanupPolicy, compressionType, deleteRetentionMs,
@@ -57,8 +60,7 @@ enum TopicKeys {
     retentionMs, retentionRecords, segmentBytes,
     .number("segment.index.bytes", 10_485_760, "the size of an index", atLeast: 4).idle,
     .number("segment.jitter.ms", 0, "random jitter for segment rolls").idle, segmentMs,
-    .flag("unclean.leader.election.enable", false, "allow an out-of-sync replica to become leader")
-      .idle,
+    uncleanElection,
   ]
 
   private static func throttled(_ role: String) -> ConfigurationKey {

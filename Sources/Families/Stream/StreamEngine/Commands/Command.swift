@@ -94,6 +94,7 @@ struct Call {
   func partition(_ index: Int = 0) throws(EngineError) -> PartitionLog {
     let text = try word(index, "a partition, as in `orders/0`").text
     let log = try partition(named: text)
+    if let refusal = log.replica?.refusal { throw refusal }
     broker.focus.use(topic: log.place.topicNumber)
     return log
   }

@@ -46,7 +46,8 @@ enum ConsumeCommands {
     let span = StatementPath.Span(
       partition: log.name, start: try call.arguments.number("offset") ?? log.startOffset,
       end: log.endOffset,
-      visibleEnd: try isCommittedOnly(call) ? log.lastStableOffset : log.endOffset)
+      visibleEnd: try isCommittedOnly(call) ? log.lastStableOffset : log.highWatermark,
+ highWatermark: log.highWatermark)
     call.session.path = .read(log.name.topic, [span])
     return .records([["offsets": .array(fetched.messages.map { .number($0.offset) })]])
   }
@@ -132,7 +133,7 @@ enum ConsumeCommands {
     let isCommittedOnly = try isCommittedOnly(call)
     var starts: [Int64] = []
     for log in logs {
-      let start = try choice.offset(in: log, current: log.endOffset)
+      let start = try choice.offset(in: log, current: log.highWatermark)
       guard start >= log.startOffset, start <= log.endOffset else {
         throw .offsetOutOfRange(start, in: log)
       }
@@ -142,15 +143,17 @@ enum ConsumeCommands {
       of: try call.arguments.number("max", as: Int.self, atLeast: 1) ?? Int.max)
     let showsHeaders = try call.arguments.flag("headers")
     return { () throws(EngineError) in
+      for log in logs { _ = try log.readableEnd() }
       call.session.path = .read(
         topic.name,
         zip(logs, starts).map { log, start in
           StatementPath.Span(
             partition: log.name, start: start, end: log.endOffset,
-            visibleEnd: isCommittedOnly ? log.lastStableOffset : log.endOffset)
+            visibleEnd: isCommittedOnly ? log.lastStableOffset : log.highWatermark,
+ highWatermark: log.highWatermark)
         })
       let stretches = zip(logs, starts).compactMap { log, start in
-        let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
+        let end = isCommittedOnly ? log.lastStableOffset : log.highWatermark
         return start < end ? RecordFeed.Stretch(log: log, offset: start, end: end) : nil
       }
       guard !stretches.isEmpty else { return nil }

@@ -270,7 +270,7 @@ enum ConsumerCommands {
     let owned = group?.member(consumer.memberID)?.owned ?? []
     return .records(
       owned.map { partition in
-        let end = call.broker.existingPartition(partition)?.endOffset ?? 0
+        let end = call.broker.existingPartition(partition)?.highWatermark ?? 0
         let position = consumer.positions[partition]
         return [
           "partition": .text(partition.description),

@@ -80,12 +80,13 @@ enum GroupCommands {
     var lag: Int64? { committed.map { max(0, end.subtractingClamped($0)) } }
   }
 
-  static func standings(of group: ConsumerGroup, _ broker: Broker) -> [Standing] {
+  static func standings(of group: ConsumerGroup, _ broker: Broker) throws(EngineError) -> [Standing] {
+    for log in group.partitions.compactMap(broker.existingPartition) { _ = try log.readableEnd() }
     let owners = group.owners
     return group.partitions.compactMap { partition in
       broker.existingPartition(partition).map { log in
         Standing(
-          partition: partition, committed: group.offsets[partition]?.offset, end: log.endOffset,
+          partition: partition, committed: group.offsets[partition]?.offset, end: log.highWatermark,
           consumer: owners[partition].map { group.members[$0] })
       }
     }
@@ -93,7 +94,7 @@ enum GroupCommands {
 
   private static func describe(_ call: Call) throws(EngineError) -> Outcome {
     .records(
-      standings(of: try group(call), call.broker).map { standing in
+      try standings(of: try group(call), call.broker).map { standing in
         [
           "topic": .text(standing.partition.topic),
           "partition": .number(standing.partition.partition),
@@ -183,9 +184,10 @@ enum GroupCommands {
     let choice = try choice(call)
     var offsets: [(TopicPartition, Int64)] = []
     for log in try logs(call, group) {
+      let end = try log.readableEnd()
       let current = group?.offsets[log.name]?.offset
-      let wanted = try choice?.offset(in: log, current: current) ?? current ?? log.endOffset
-      offsets.append((log.name, min(max(wanted, log.startOffset), log.endOffset)))
+      let wanted = try choice?.offset(in: log, current: current) ?? current ?? end
+      offsets.append((log.name, min(max(wanted, log.startOffset), end)))
     }
     if try !call.arguments.flag("dry-run") {
       try call.engine.commitOffsets(offsets, group: name)

@@ -77,7 +77,7 @@ enum LogCommands {
       group: "logs", wordCount: 1...1,
       run: { (call) throws(EngineError) in
         let log = try call.partition()
-        return .records([["low": .number(log.startOffset), "high": .number(log.endOffset)]])
+        return .records([["low": .number(log.startOffset), "high": .number(log.highWatermark)]])
       }),
     Command(
       name: "log.offsets", syntax: "TOPIC/PARTITION",
@@ -220,6 +220,7 @@ enum LogCommands {
     guard let offset = try call.arguments.number("before", as: Int64.self, atLeast: -1) else {
       throw .usage("before=OFFSET is required", syntax: call.command.usage)
     }
+    try log.checkLeader()
     try call.broker.deleteRecords(before: offset, in: log)
     return .records([["low_watermark": .number(log.startOffset)]])
   }

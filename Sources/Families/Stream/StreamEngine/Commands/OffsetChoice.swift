@@ -38,14 +38,15 @@ enum OffsetChoice: Equatable, Sendable {
   /// The offset in a partition.
   /// - Parameter current: where a group stands; shifts count from there.
   func offset(in log: PartitionLog, current: Int64? = nil) throws(EngineError) -> Int64 {
+    let end = try log.readableEnd()
     switch self {
     case .beginning: return log.startOffset
-    case .end: return log.endOffset
+    case .end: return end
     case .offset(let offset): return offset
-    case .time(let time): return try log.find(timestamp: time)?.offset ?? log.endOffset
+    case .time(let time): return try log.find(timestamp: time)?.offset ?? end
     case .shift(let count):
       let (moved, isBeyond) = (current ?? log.startOffset).addingReportingOverflow(count)
-      return isBeyond ? log.endOffset : min(max(moved, log.startOffset), log.endOffset)
+      return isBeyond ? end : min(max(moved, log.startOffset), end)
     }
   }
 

@@ -24,6 +24,8 @@ enum PerformanceCommands {
     let size = try call.arguments.number("size", as: Int.self, atLeast: 1) ?? 100
     guard size <= letterCount else { throw .usage("size must be at most \(letterCount)") }
     let delivery = call.session.delivery(try call.settings(ProduceCommands.settings))
+    try call.session.demandReplicas(
+      of: topic.partitions.map { .init(log: $0, messages: []) }, delivery)
     let start = call.engine.environment.time.monotonicNanoseconds
     try Load(topic: topic, size: size, delivery: delivery, call).run(count)
     return report(count, count * size, since: start, call)
@@ -36,8 +38,10 @@ enum PerformanceCommands {
     let interrupt = call.engine.environment.budget.interrupt
     var (count, size) = (0, 0)
     for log in topic.partitions where left > 0 {
+      let end = try log.readableEnd()
       try log.visitBatches(from: log.startOffset) { (batch, header) throws(EngineError) in
         if interrupt.isSet { throw .interrupted() }
+        if header.baseOffset >= end { return false }
         if header.isControl { return true }
         try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
           while left > 0, let record = try cursor.next() {

@@ -57,12 +57,13 @@ enum TopicCommands {
   }
 
   /// Settings without an effect are named to the user.
-  /// - Parameter isAlone: nobody else has the data.
   static func notices(
-    _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], isAlone: Bool = true
+    _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ call: Call
   ) -> [String] {
-    changes.filter { change in keys.contains { $0.name == change.name && $0.isIdle } }
-      .filter { isAlone || $0.name != TopicKeys.minInSyncReplicas.name }
+    var honored = call.isAlone ? [] : [TopicKeys.minInSyncReplicas.name]
+    if call.broker.gateway != nil { honored.append(TopicKeys.uncleanElection.name) }
+    return changes.filter { change in keys.contains { $0.name == change.name && $0.isIdle } }
+      .filter { !honored.contains($0.name) }
       .map { "\($0.name) is stored but has no effect in Loupe" }
   }
 
@@ -77,17 +78,18 @@ enum TopicCommands {
       try call.arguments.number("partitions", as: Int.self)
       ?? Int(call.broker.configuration.number(BrokerKeys.partitionCount))
     var set = ChangeSet()
+    set.placement.factor = try call.arguments.number(replicationFactor, as: Int.self)
     _ = try call.broker.newTopic(
       name, partitionCount: partitionCount, configuration: changes, in: &set)
     try call.broker.commit(set)
     try call.engine.noteChange(of: name)
     return call.done(
-      "Created topic \(name).", notices: notices(changes, TopicKeys.all, isAlone: call.isAlone))
+      "Created topic \(name).", notices: notices(changes, TopicKeys.all, call))
   }
 
   private static func checkReplicas(_ call: Call) throws(EngineError) {
     let available = call.session.replicaPlaces.all.count
-    guard let count = try call.arguments.number(replicationFactor, as: Int.self),
+    guard call.broker.gateway == nil, let count = try call.arguments.number(replicationFactor, as: Int.self),
       !(1...available).contains(count)
     else { return }
     throw .kafka(
@@ -103,6 +105,10 @@ enum TopicCommands {
 
   private static func describe(_ call: Call) throws(EngineError) -> Outcome {
     let topics = call.arguments.count > 0 ? [try call.topic()] : call.broker.sortedTopics
+    if let gateway = call.broker.gateway {
+      let metadata = gateway.metadata(for: call.session)
+      return .records(topics.flatMap { topic in topic.partitions.map { record(of: $0, topic, metadata) } })
+    }
     return .records(
       topics.flatMap { topic in
         topic.partitions.map { log in
@@ -115,6 +121,23 @@ enum TopicCommands {
           ]
         }
       })
+  }
+
+  /// A partition of a cluster. Offsets and sizes are missing if its log cannot be reached.
+  private static func record(
+    of log: PartitionLog, _ topic: StreamTopic, _ metadata: ClusterMetadata
+  ) -> Record {
+    let state = metadata[log.place] ?? ClusterMetadata.Partition()
+    let configuration = topic.settings.configuration
+    func number(_ value: Int64) -> Value { log.replica?.refusal == nil ? .int64(value) : .null }
+    return [
+      "topic": .text(topic.name), "partition": .number(log.place.partition),
+      "start": number(log.startOffset), "end": number(log.endOffset),
+      "segments": number(Int64(log.segments.count)), "bytes": number(Int64(log.sizeBytes)),
+      "leader": state.leader.map { .number($0 + 1) } ?? .null,
+      "replicas": .text(state.replicas.brokerList), "isr": .text(state.isr.brokerList),
+      "settings": configuration.isEmpty ? .null : .text(configuration.description),
+    ]
   }
 
   private static func alter(_ call: Call) throws(EngineError) -> Outcome {
@@ -134,7 +157,7 @@ enum TopicCommands {
     if call.arguments.option("partitions") != nil { try call.engine.noteChange(of: topic.name) }
     return call.done(
       "Altered topic \(topic.name).",
-      notices: notices(changes, TopicKeys.all, isAlone: call.isAlone))
+      notices: notices(changes, TopicKeys.all, call))
   }
 
   private static func delete(_ call: Call) throws(EngineError) -> Outcome {

@@ -95,6 +95,7 @@ enum TransactionCommands {
       throw .invalidTransactionState(
         "there is no open transaction", hint: "`begin` opens one")
     }
+    try call.broker.transactionsLog?.checkLeader()
     try session.sendWaiting()
     // A transaction in which nothing was written ends without a word to anybody.
     let state = call.broker.transactions.state(ofProducer: identity.id)
@@ -126,6 +127,7 @@ enum TransactionCommands {
       offsets = consumer.positions.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
     let now = call.now
+    try call.broker.joinDurably(call.broker.offsetsLog.map { [$0.name] } ?? [], of: producer)
     try call.broker.sendOffsets(
       offsets.map { ($0.0, CommittedOffset(offset: $0.1, commitMilliseconds: now)) }, group: group,
       of: producer)

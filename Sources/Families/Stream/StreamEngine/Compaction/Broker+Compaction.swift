@@ -5,6 +5,7 @@ import Storage
 extension Broker {
   @discardableResult
   func compact(_ partition: PartitionLog) throws(EngineError) -> LogCleaner.Report {
+    if let owner = try owner(of: partition) { return try owner.compact(partition) }
     var cleaner = LogCleaner(partition, now: now, budget: environment.budget)
     let version = (partition.segments.map(\.summary.version).max() ?? 0) + 1
     let old = partition.segments.dropLast().map(\.summary)

@@ -196,7 +196,7 @@ struct LogCleaner {
       BatchBuilder.Frame(
         baseOffset: header.baseOffset, attributes: attributes, producerID: header.producerID,
         producerEpoch: header.producerEpoch, baseSequence: header.baseSequence,
-        lastOffsetDelta: header.lastOffsetDelta))
+        lastOffsetDelta: header.lastOffsetDelta, leaderEpoch: header.leaderEpoch))
     return Array(builder.bytes)
   }
 }

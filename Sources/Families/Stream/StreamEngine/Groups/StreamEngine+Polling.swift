@@ -12,6 +12,7 @@ extension StreamEngine {
   func poll(_ consumer: Consumer, session: StreamSession, countMax: Int) throws(EngineError)
     -> [Polled]
   {
+    try broker.offsetsLog?.checkLeader()
     let group = broker.groups.group(consumer.group)
     if group.member(consumer.memberID) == nil { try rejoin(consumer, session, group) }
     noteHeartbeat(of: consumer, in: group)
@@ -22,7 +23,7 @@ extension StreamEngine {
         by: consumer.configuration.number(ClientKeys.autoCommitInterval))
     }
     let owned = (group.member(consumer.memberID)?.owned ?? [])
-      .filter { !consumer.paused.contains($0) }
+      .filter { !consumer.paused.contains($0) && !isOffline($0) }
     guard !owned.isEmpty else { return [] }
     try resolvePositions(of: consumer, owned, group)
     var polled: [Polled] = []
@@ -38,6 +39,12 @@ extension StreamEngine {
     }
     consumer.positions = positions
     return polled
+  }
+
+  /// A consumer keeps reading its other partitions while one has no leader.
+  private func isOffline(_ partition: TopicPartition) -> Bool {
+    guard let state = broker.existingPartition(partition)?.replica?.state else { return false }
+    return state.leader == nil && !state.replicas.isEmpty
   }
 
   /// A consumer that the group has given up joins again, unless another one has taken its place.
@@ -64,6 +71,7 @@ extension StreamEngine {
     if reset == "none", !open.isEmpty { throw .noOffset(for: open) }
     for partition in partitions where consumer.positions[partition] == nil {
       let log = try broker.partition(partition)
+      _ = try log.readableEnd()
       consumer.positions[partition] =
         group.offsets[partition]?.offset
         ?? (reset == "earliest" ? log.startOffset : end(of: log, for: consumer))
@@ -73,13 +81,14 @@ extension StreamEngine {
   }
 
   private func end(of log: PartitionLog, for consumer: Consumer) -> Int64 {
-    consumer.isCommittedOnly ? log.lastStableOffset : log.endOffset
+    consumer.isCommittedOnly ? log.lastStableOffset : log.highWatermark
   }
 
   private func fetch(_ partition: TopicPartition, for consumer: Consumer, countMax: Int)
     throws(EngineError) -> PartitionLog.Fetched
   {
     let log = try broker.partition(partition)
+    _ = try log.readableEnd()
     var position = consumer.positions[partition] ?? log.startOffset
     if position < log.startOffset || position > log.endOffset {
       switch consumer.configuration.text(ClientKeys.offsetReset) {
@@ -163,6 +172,8 @@ extension StreamEngine {
   /// Tries the polls that wait, as something has come.
   func serveWaits() {
     for wait in waits {
+      broker.gateway?.current = wait.session
+      defer { broker.gateway?.current = nil }
       let result: Result<Outcome, EngineError>
       do throws(EngineError) {
         guard let outcome = try wait.attempt() else { continue }
@@ -170,6 +181,10 @@ extension StreamEngine {
       } catch { result = .failure(error) }
       finish(wait, result)
     }
+  }
+
+  func failWaits(with error: EngineError) {
+    for wait in waits { finish(wait, .failure(error)) }
   }
 
   func endDueWaits() {

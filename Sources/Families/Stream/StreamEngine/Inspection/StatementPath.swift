@@ -16,18 +16,25 @@ enum StatementPath {
   case compacted(TopicPartition, LogCleaner.Report)
   /// What it changed is the newest record of the broker's log.
   case logged(RecordRing.Entry)
+  /// What it sent to the leaders and the controller of a cluster.
+  case replicated(StatementEffects)
 
   /// The offsets of a partition that a read could return.
   struct Span {
     var partition: TopicPartition
     var start: Int64
     var end: Int64
-    /// The last stable offset under `read_committed`, and otherwise the end.
+    /// The last stable offset under `read_committed`, and otherwise the high watermark.
     var visibleEnd: Int64
+    var highWatermark: Int64
 
     var words: String {
       let held =
-        visibleEnd < end ? "; an open transaction holds back offsets from \(visibleEnd)" : ""
+        visibleEnd >= end
+        ? ""
+        : visibleEnd == highWatermark
+          ? "; offsets from \(visibleEnd) are above the high watermark"
+          : "; an open transaction holds back offsets from \(visibleEnd)"
       if start < visibleEnd {
         return "\(partition): started at offset \(start), and the log ends at \(end)\(held)"
       }
@@ -42,7 +49,8 @@ enum StatementPath {
   func snapshot(of session: StreamSession) -> PathSnapshot {
     switch self {
     case .produced(let partition, let offset, let key, let isChosen, let acks, let count):
-      produced(partition, offset, key, isChosen: isChosen, acks, count)
+      produced(partition, offset, key, isChosen: isChosen, acks, count, session.engine.broker)
+    case .replicated(let effects): replicated(effects)
     case .polled(let group, let records): polled(group, records, session)
     case .read(let topic, let spans):
       PathSnapshot(
@@ -74,6 +82,17 @@ enum StatementPath {
     }
   }
 
+  private func replicated(_ effects: StatementEffects) -> PathSnapshot {
+    var steps = effects.receipts.prefix(Self.partitionsShownMax).map { receipt in
+      "n\(receipt.node + 1) appended \(counted(receipt.offsets.count, "record")) to \(receipt.name) "
+        + "in leader epoch \(receipt.leaderEpoch)"
+    }
+    if !effects.records.isEmpty { steps.append("it sent a metadata change to the controller") }
+    return PathSnapshot(
+      title: "last statement",
+      steps: steps.isEmpty ? ["it appended no records and changed no metadata"] : steps)
+  }
+
   private func logged(_ record: RecordRing.Entry, _ broker: Broker) -> PathSnapshot {
     let words = broker.log.payload(at: record.lsn, sizeBytes: record.sizeBytes).map {
       Change.words(of: $0, broker)
@@ -92,7 +111,7 @@ enum StatementPath {
 
   private func produced(
     _ partition: TopicPartition, _ offset: Int64, _ key: [UInt8]?, isChosen: Bool, _ acks: String,
-    _ count: Int
+    _ count: Int, _ broker: Broker
   ) -> PathSnapshot {
     var steps: [String] = []
     var claim: Claim?
@@ -120,10 +139,13 @@ enum StatementPath {
           + "that is partition \(partition.partition)")
     }
     steps.append("appended to \(partition) at offset \(offset)")
+    let condition =
+      broker.gateway == nil ? "the WAL was synced" : "all in-sync replicas had the record"
+    let awaited = broker.gateway == nil ? "the WAL to be synced" : "the followers"
     steps.append(
       acks == "all" || acks == "-1"
-        ? "acks=all: acknowledged after the WAL was synced"
-        : "acks=\(acks): the producer did not wait for the WAL to be synced")
+        ? "acks=all: acknowledged after \(condition)"
+        : "acks=\(acks): the producer did not wait for \(awaited)")
     return PathSnapshot(title: "produce", steps: steps, claim: claim)
   }
 
@@ -177,6 +199,9 @@ enum StatementPath {
       let position = consumer.positions[partition]
     else { return "not fetched yet" }
     if log.endOffset == log.startOffset { return "the partition is empty" }
+    if position < log.endOffset, position >= log.highWatermark {
+      return "the next record is above the high watermark"
+    }
     if position < log.endOffset {
       return consumer.isCommittedOnly && position >= log.lastStableOffset
         ? "an open transaction holds back read_committed consumers at offset \(position)"

@@ -78,8 +78,9 @@ extension KafkaCLI {
       throw .usage("The offset must be earliest, latest or a number of at least 0, not '\(from)'")
     }
     let isCommittedOnly = settings["isolation.level"] == "read_committed"
+    for log in logs { _ = try log.readableEnd() }
     let stretches = logs.compactMap { log -> RecordFeed.Stretch? in
-      let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
+      let end = isCommittedOnly ? log.lastStableOffset : log.highWatermark
       let start = max(offset, log.startOffset)
       return start < end ? RecordFeed.Stretch(log: log, offset: start, end: end) : nil
     }
@@ -141,6 +142,7 @@ extension KafkaCLI {
   // MARK: - kafka-consumer-groups
 
   func groups() throws(EngineError) -> Outcome {
+    try broker.offsetsLog?.checkLeader()
     switch options.action {
     case "--list": return try listGroups()
     case "--describe": return try describeGroups()
@@ -196,17 +198,21 @@ extension KafkaCLI {
     let groups = try selectedGroups()
     if options.has("--members") { return members(of: groups) }
     if options.has("--state") {
+      let node = broker.gateway?.groupCoordinator ?? 0
+      let address = broker.gateway?.address(node) ?? (host: "localhost", port: 9092)
+      let coordinator = "\(address.host):\(address.port) (\(node + 1))"
       return table(
         ["GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS"],
         groups.map { group in
           [
-            group.name, "localhost:9092 (1)", group.assignor, group.state.rawValue,
+            group.name, coordinator, group.assignor, group.state.rawValue,
             "\(group.members.count)",
           ]
         })
     }
-    let rows = groups.flatMap { group in
-      GroupCommands.standings(of: group, broker).map { standing -> [String?] in
+    var rows: [[String?]] = []
+    for group in groups {
+      rows += try GroupCommands.standings(of: group, broker).map { standing -> [String?] in
         [
           group.name, standing.partition.topic, "\(standing.partition.partition)",
           standing.committed.map { "\($0)" } ?? "-", "\(standing.end)",

@@ -68,6 +68,7 @@ extension KafkaCLI {
   }
 
   private func description(of topic: StreamTopic) -> [String] {
+    if let gateway = broker.gateway { return description(of: topic, in: gateway) }
     let places = session.replicaPlaces
     let configuration = topic.settings.configuration
     func list(_ nodes: [Int]) -> String { nodes.map { "\($0)" }.joined(separator: ",") }
@@ -153,11 +154,12 @@ extension KafkaCLI {
     }
     var result: [String] = []
     for log in topics.flatMap(\.partitions) where numbers?.contains(log.place.partition) != false {
+      let end = try log.readableEnd()
       let offset: Int64 =
         switch time {
-        case -1: log.endOffset
+        case -1: end
         case -2: log.startOffset
-        default: try log.find(timestamp: time)?.offset ?? log.endOffset
+        default: try log.find(timestamp: time)?.offset ?? end
         }
       result.append("\(log.name.topic):\(log.place.partition):\(offset)")
     }

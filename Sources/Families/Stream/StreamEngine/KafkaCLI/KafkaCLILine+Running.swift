@@ -12,6 +12,9 @@ extension KafkaCLILine {
     case .configs: return try shell.configs()
     case .getOffsets, .runClass: return try shell.getOffsets()
     case .transactions: return try shell.transactions()
+    case .leaderElection: return try shell.electLeaders()
+    case .reassignPartitions: return try shell.reassignPartitions()
+    case .metadataQuorum: return try shell.describeQuorum()
     case .dumpLog: return try shell.dumpLog()
     case .producerTest, .consumerTest: return try shell.measure(isProducer: tool == .producerTest)
     case .deleteRecords:

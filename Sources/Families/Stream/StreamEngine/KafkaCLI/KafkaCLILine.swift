@@ -27,6 +27,9 @@ struct KafkaCLILine {
     case transactions = "kafka-transactions"
     case producerTest = "kafka-producer-perf-test"
     case consumerTest = "kafka-consumer-perf-test"
+    case leaderElection = "kafka-leader-election"
+    case reassignPartitions = "kafka-reassign-partitions"
+    case metadataQuorum = "kafka-metadata-quorum"
     case runClass = "kafka-run-class"
     case kcat
     case kafkacat

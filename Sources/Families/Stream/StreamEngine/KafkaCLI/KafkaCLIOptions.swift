@@ -31,7 +31,7 @@ struct KafkaCLIOptions {
           continue
         }
         try addLetters(word.dropFirst(), syntax, &rest)
-      } else if tool == .transactions {
+      } else if tool == .transactions || tool == .metadataQuorum {
         try add(try syntax.option(named: word), nil, &rest)
       } else {
         words.append(word)

@@ -97,17 +97,18 @@ struct KcatLine {
     let isCommittedOnly = level == "read_committed"
     var stretches: [RecordFeed.Stretch] = []
     for log in logs {
+      let last = try log.readableEnd()
       let start: Int64
       if from.hasPrefix("-"), let count = Int64(from) {
-        start = max(log.startOffset, log.endOffset + max(count, -log.endOffset))
+        start = max(log.startOffset, last + max(count, -last))
       } else if from.hasPrefix("s@"), let time = Int64(from.dropFirst(2)) {
-        start = try log.find(timestamp: time)?.offset ?? log.endOffset
+        start = try log.find(timestamp: time)?.offset ?? last
       } else if let choice = OffsetChoice(from, now: session.engine.now) {
         start = max(log.startOffset, try choice.offset(in: log))
       } else {
         throw .usage("-o takes beginning, end, an offset, -N or s@MS, not '\(from)'")
       }
-      let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
+      let end = isCommittedOnly ? log.lastStableOffset : last
       if start < end { stretches.append(RecordFeed.Stretch(log: log, offset: start, end: end)) }
     }
     let feed = RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: try countMax())
@@ -189,6 +190,7 @@ struct KcatLine {
     let topics =
       try value("t").map { (name) throws(EngineError) in [try broker.topic(name)] }
       ?? broker.sortedTopics
+    if let gateway = broker.gateway { return shell.lines(shell.listing(of: topics, in: gateway)) }
     return shell.lines(
       ["Metadata for all topics (from broker 1: localhost:9092/1):", " 1 brokers:"]
         + ["  broker 1 at localhost:9092 (controller)", " \(topics.count) topics:"]
@@ -207,9 +209,10 @@ struct KcatLine {
       throw .usage("-Q takes -t TOPIC:PARTITION:TIMESTAMP")
     }
     let log = try session.engine.broker.partition(TopicPartition(parts[0], partition))
+    let end = try log.readableEnd()
     let offset: Int64 =
       switch time {
-      case -1: log.endOffset
+      case -1: end
       case -2: log.startOffset
       default: try log.find(timestamp: time)?.offset ?? -1
       }

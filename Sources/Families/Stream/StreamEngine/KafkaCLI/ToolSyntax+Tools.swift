@@ -11,6 +11,9 @@ extension KafkaCLILine.Tool {
     case .configs: .configs
     case .getOffsets, .runClass: .getOffsets
     case .deleteRecords: .deleteRecords
+    case .leaderElection: .leaderElection
+    case .reassignPartitions: .reassignPartitions
+    case .metadataQuorum: .metadataQuorum
     case .dumpLog: .dumpLog
     case .transactions: .transactions
     case .producerTest: .producerTest
@@ -98,6 +101,30 @@ extension ToolSyntax {
     unsupported: "--topic-partitions --offsets --help --version")
 
   fileprivate static let deleteRecords = ToolSyntax(common: connection + "--offset-json-file=")
+
+  fileprivate static let leaderElection = ToolSyntax(
+    common: connection + """
+      --admin.config= --election-type= --topic= --partition= --all-topic-partitions
+      --path-to-json-file=
+      """, unsupported: "--help --version",
+    exclusive: [
+      "--topic --all-topic-partitions --path-to-json-file",
+      "--partition --all-topic-partitions --path-to-json-file",
+    ])
+
+  fileprivate static let reassignPartitions = ToolSyntax(
+    // There are no throttles to preserve, and no racks.
+    actions: [
+      "--generate": "--topics-to-move-json-file= --broker-list= --disable-rack-aware",
+      "--execute": "--reassignment-json-file= --additional",
+      "--verify": "--reassignment-json-file= --preserve-throttles",
+      "--cancel": "--reassignment-json-file= --preserve-throttles", "--list": "",
+    ], common: "--bootstrap-server=* --command-config=",
+    unsupported: "--throttle --replica-alter-log-dirs-throttle --timeout --help --version")
+
+  fileprivate static let metadataQuorum = ToolSyntax(
+    actions: ["describe": "--status --replication"], common: connection,
+    unsupported: "--human-readable --help", exclusive: ["--status --replication"])
 
   fileprivate static let dumpLog = ToolSyntax(
     common: "--files= --print-data-log --deep-iteration",

@@ -32,6 +32,18 @@ extension StreamManual {
       syntax: "--entity-type topics --entity-name NAME --describe|--alter [--add-config a=b]",
       summary: "Shows or changes a topic's settings."),
     ManualPage(
+      "kafka-leader-election.sh", group: "pasted lines",
+      syntax:
+        "--election-type preferred|unclean --topic NAME --partition N|--all-topic-partitions",
+      summary: "In a cluster, elects the preferred leader, or any replica of an offline partition."),
+    ManualPage(
+      "kafka-reassign-partitions.sh", group: "pasted lines",
+      syntax: "--generate|--execute|--verify|--cancel|--list [--reassignment-json-file 'JSON']",
+      summary: "In a cluster, moves replicas between brokers. Give the JSON itself, not a file."),
+    ManualPage(
+      "kafka-metadata-quorum.sh", group: "pasted lines", syntax: "describe --status|--replication",
+      summary: "In a cluster, shows the active controller and the lag of the other voters."),
+    ManualPage(
       "kcat", group: "pasted lines", syntax: "-C|-P|-L|-Q -t TOPIC [-o OFFSET] [-c N] [-f FORMAT]",
       summary: "Runs kcat and kafkacat commands. Use `echo … | kcat -P` to send records.",
       examples: [

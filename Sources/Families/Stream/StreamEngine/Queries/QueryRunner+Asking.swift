@@ -66,10 +66,11 @@ extension QueryRunner {
 
   func records(of name: String, isFromBeginning: Bool, limit: Int?) throws(EngineError) -> Outcome {
     let topic = try broker.topic(name)
+    for log in topic.partitions { _ = try log.readableEnd() }
     let stretches = topic.partitions.compactMap { log -> RecordFeed.Stretch? in
-      let start = isFromBeginning ? log.startOffset : log.endOffset
-      return start < log.endOffset
-        ? RecordFeed.Stretch(log: log, offset: start, end: log.endOffset) : nil
+      let start = isFromBeginning ? log.startOffset : log.highWatermark
+      return start < log.highWatermark
+        ? RecordFeed.Stretch(log: log, offset: start, end: log.highWatermark) : nil
     }
     let feed = RecordFeed(stretches, isCommittedOnly: false, countMax: limit ?? Int.max)
     let notices =

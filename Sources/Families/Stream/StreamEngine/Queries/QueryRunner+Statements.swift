@@ -184,10 +184,11 @@ extension QueryRunner {
     let now = broker.now
     let streams = query.plan.sources.filter { !$0.isTable }
     let logs = streams.flatMap { broker.topics[$0.topic]?.partitions ?? [] }
+    for log in logs { _ = try log.readableEnd() }
     let messages = logs.map { log in
       OffsetRecord.offset(
         group: query.group, log.name,
-        CommittedOffset(offset: log.endOffset, commitMilliseconds: now)
+        CommittedOffset(offset: log.highWatermark, commitMilliseconds: now)
       ).message(now: now)
     }
     try broker.stage(messages, for: broker.offsetsLog, in: &set)

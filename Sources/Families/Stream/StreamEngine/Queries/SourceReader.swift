@@ -42,6 +42,7 @@ struct SourceReader {
   mutating func next() throws(EngineError) -> Item? {
     var best: Int?
     for index in cursors.indices {
+      try cursors[index].log.checkLeader()
       if cursors[index].records.isEmpty { try fill(index) }
       guard let record = cursors[index].records.first else { continue }
       guard let other = best, let oldest = cursors[other].records.first else {

@@ -19,6 +19,7 @@ struct BatchBuilder: ~Copyable {
     var baseSequence: Int32 = -1
     /// Where offsets have been taken out behind the last record.
     var lastOffsetDelta: Int32?
+    var leaderEpoch: Int32 = 0
   }
 
   private var base: UnsafeMutableRawPointer
@@ -123,7 +124,7 @@ struct BatchBuilder: ~Copyable {
   mutating func finish(_ frame: Frame) {
     base.store(bigEndian: frame.baseOffset, at: 0)
     base.store(bigEndian: Int32(sizeBytes - BatchHeader.framingSizeBytes), at: 8)
-    base.store(bigEndian: Int32(0), at: 12)
+    base.store(bigEndian: frame.leaderEpoch, at: 12)
     base.storeBytes(of: BatchHeader.magic, toByteOffset: 16, as: UInt8.self)
     base.store(bigEndian: frame.attributes.rawValue, at: 21)
     base.store(bigEndian: frame.lastOffsetDelta ?? max(0, lastOffsetDelta), at: 23)

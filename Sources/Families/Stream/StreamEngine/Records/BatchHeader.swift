@@ -6,7 +6,7 @@ import EngineAPI
 /// | --- | --- | --- |
 /// | 0 | 8 | base offset: that of the first record |
 /// | 8 | 4 | size of all that follows this field |
-/// | 12 | 4 | leader epoch: 0, as there is one broker |
+/// | 12 | 4 | leader epoch: 0 on a single broker |
 /// | 16 | 1 | magic: 2 |
 /// | 17 | 4 | CRC32C of everything from byte 21 on |
 /// | 21 | 2 | ``BatchAttributes`` |
@@ -31,6 +31,7 @@ struct BatchHeader: Equatable, Sendable {
   var baseOffset: Int64
   /// Of the whole batch.
   var sizeBytes: Int
+  var leaderEpoch: Int32
   var checksum: UInt32
   var attributes: BatchAttributes
   var lastOffsetDelta: Int32
@@ -64,6 +65,7 @@ struct BatchHeader: Equatable, Sendable {
     baseOffset = base.bigEndian(at: 0)
     let rest = base.bigEndian(at: 8, as: Int32.self)
     sizeBytes = Int(rest) + Self.framingSizeBytes
+    leaderEpoch = base.bigEndian(at: 12)
     checksum = base.bigEndian(at: 17)
     attributes = BatchAttributes(rawValue: base.bigEndian(at: 21))
     lastOffsetDelta = base.bigEndian(at: 23)

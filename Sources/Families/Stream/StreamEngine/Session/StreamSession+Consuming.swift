@@ -11,6 +11,7 @@ extension StreamSession {
       throw .kafka(
         "InvalidGroupIdException", .usage, "a consumer needs a group", hint: "Add group=NAME.")
     }
+    try engine.broker.offsetsLog?.checkLeader()
     for topic in topics { _ = try engine.broker.topic(topic) }
     if let consumer = consumers[group] {
       consumer.configuration = configuration

@@ -2,7 +2,16 @@ import EngineAPI
 
 extension Call {
   /// Nobody else has the data.
-  var isAlone: Bool { session.replicaPlaces == .single }
+  var isAlone: Bool { session.replicaPlaces == .single && broker.gateway == nil }
+
+  /// Checks that a command about groups or transactions can reach their coordinator.
+  func checkCoordinator() throws(EngineError) {
+    guard broker.gateway != nil else { return }
+    if command.group == "transactions" { try broker.transactionsLog?.checkLeader() }
+    if command.name.hasPrefix("group.") || ["committed", "position"].contains(command.name) {
+      try broker.offsetsLog?.checkLeader()
+    }
+  }
 }
 
 /// `acks` and `min.insync.replicas`, for a cluster that runs this engine.
@@ -10,6 +19,13 @@ extension StreamSession: Replicable {
   /// Says who has to have some records before they are acknowledged.
   /// - Throws: `NotEnoughReplicasException`; then none has been appended.
   func demandReplicas(of shipments: [Shipment], _ delivery: Delivery) throws(EngineError) {
+    if engine.broker.cluster != nil {
+      effects.waitsForReplicas = delivery.isSynced
+      for shipment in shipments {
+        try shipment.log.checkLeader()
+        if delivery.isSynced { try shipment.log.checkInSyncReplicas() }
+      }
+    }
     guard replicaPlaces != .single else { return }
     guard delivery.isSynced else {
       replicationDemand = replicationDemand ?? ReplicationDemand(copies: .nodes(1))

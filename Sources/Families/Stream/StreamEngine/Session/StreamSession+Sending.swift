@@ -33,6 +33,7 @@ extension StreamSession {
     if let last = shipments.last { engine.broker.focus.write(to: last.log.place) }
     let producer = try identify(delivery, in: &set)
     if self.producer.isInTransaction, let producer {
+      try engine.broker.joinDurably(shipments.map(\.log.name), of: producer)
       try engine.broker.join(shipments.map(\.log.name), of: producer, in: &set)
     }
     let size = shipments.reduce(0) { $0 + $1.sizeBytes }
@@ -70,8 +71,17 @@ extension StreamSession {
   ) -> Outgoing {
     Outgoing(
       messages: Array(messages), producer: producer,
-      baseSequence: producer == nil ? -1 : self.producer.sequences[log.place] ?? 0,
+      baseSequence: producer.map { nextSequence(of: $0, in: log) } ?? -1,
       isTransactional: self.producer.isInTransaction, compression: delivery.compression)
+  }
+
+  /// In a cluster the leader's state counts, because a failover can have lost the last batches.
+  private func nextSequence(of identity: ProducerIdentity, in log: PartitionLog) -> Int32 {
+    guard log.replica != nil else { return producer.sequences[log.place] ?? 0 }
+    guard let entry = log.producers.entries[identity.id], entry.epoch == identity.epoch,
+      let last = entry.batches.last
+    else { return 0 }
+    return SequenceNumber.advance(last.lastSequence, by: 1)
   }
 
   private func advance(_ log: PartitionLog, by count: Int, _ producer: ProducerIdentity?) {
@@ -125,7 +135,13 @@ extension StreamSession {
   /// Sends what has waited long enough.
   func sendDue() throws(EngineError) {
     let now = engine.now
-    try sendWaiting { $0.deadline <= now }
+    let before = producer
+    do throws(EngineError) { try sendWaiting { $0.deadline <= now } } catch {
+      guard engine.broker.gateway != nil, error.category == .conflict else { throw error }
+      // The records stay in the buffer until their partitions accept them.
+      producer = before
+      for index in producer.waiting.indices { producer.waiting[index].deadline = now + 1000 }
+    }
   }
 
   /// Sends records that wait.
@@ -155,6 +171,19 @@ extension StreamSession {
 extension Broker {
   /// Appends one of many batches, in a new segment where the active one is full.
   func appendMany(
+    _ batch: UnsafeRawBufferPointer, to partition: PartitionLog, isSynced: Bool
+  ) throws(EngineError) {
+    guard partition.replica != nil else {
+      return try appendUnchanged(batch, to: partition, isSynced: isSynced)
+    }
+    var stamped = Array(batch)
+    try partition.stamp(&stamped)
+    let broker = try owner(of: partition)
+    try (broker ?? self).appendReplicated(stamped, to: partition)
+  }
+
+  /// Appends a batch that already has its leader epoch.
+  func appendUnchanged(
     _ batch: UnsafeRawBufferPointer, to partition: PartitionLog, isSynced: Bool
   ) throws(EngineError) {
     guard let header = BatchHeader(batch) else { return }

@@ -18,6 +18,10 @@ final class StreamSession: Session {
   var replicationDemand: ReplicationDemand?
   var replicaPlaces = ReplicaPlaces.single
   var recordCountFromOtherBrokers = 0
+  /// In a cluster: the broker that it is connected to, if it is connected to one.
+  var node: Int?
+  var isDriver = false
+  var effects = StatementEffects()
 
   init(name: String, engine: StreamEngine) {
     self.name = name
@@ -58,6 +62,7 @@ final class StreamSession: Session {
   /// - Parameter text: the statement as it was typed, if it was.
   func run(_ words: [Word], text: [UInt8] = []) throws(EngineError) -> Outcome {
     let call = try call(words, text: text)
+    try call.checkCoordinator()
     return try call.command.run(call)
   }
 
@@ -88,12 +93,24 @@ final class StreamSession: Session {
     }
     (path, replicationDemand) = (nil, nil)
     let newest = engine.broker.log.newest.last?.lsn
-    let outcome = try work()
+    let outcome = try inCluster(work)
     if path == nil, let record = engine.broker.log.newest.last, record.lsn != newest {
       path = .logged(record)
     }
     if path == nil { path = .unlogged }
     engine.settleStatement()
+    return outcome
+  }
+
+  /// Collects a statement's ``effects`` if the engine is part of a cluster. The cluster follows a
+  /// blocked statement itself, by ``isWaiting`` and the engine's events.
+  private func inCluster(_ work: () throws(EngineError) -> Outcome) throws(EngineError) -> Outcome {
+    guard let cluster = engine.broker.cluster else { return try work() }
+    cluster.begin(self)
+    defer { cluster.end(self) }
+    let outcome = try work()
+    if path == nil { path = .replicated(effects) }
+    if case .blocked = outcome { return .tag("", notices: []) }
     return outcome
   }
 

@@ -27,10 +27,10 @@ extension PartitionLog {
   func fetch(
     from offset: Int64, isCommittedOnly: Bool, limit: FetchLimit = FetchLimit()
   ) throws(EngineError) -> Fetched {
+    let end = try readableEnd(isCommittedOnly: isCommittedOnly)
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
     }
-    let end = isCommittedOnly ? lastStableOffset : endOffset
     var filter = AbortedFilter(isCommittedOnly ? abortedTransactions : [], from: offset)
     var fetched = Fetched(nextOffset: offset)
     guard offset < end, limit.recordCount > 0 else { return fetched }
@@ -62,6 +62,7 @@ extension PartitionLog {
 
   /// The first record that is as late as a timestamp, or later; nil if there is none.
   func find(timestamp: Int64) throws(EngineError) -> (offset: Int64, timestamp: Int64)? {
+    let end = try readableEnd()
     var found: (Int64, Int64)?
     for (number, segment) in segments.enumerated() where segment.summary.maxTimestamp >= timestamp {
       let position = try index(of: segment).position(ofTimestamp: timestamp)
@@ -79,6 +80,7 @@ extension PartitionLog {
       }
       if found != nil { break }
     }
+    guard let found, found.0 < end else { return nil }
     return found
   }
 

@@ -17,8 +17,8 @@ import EngineAPI
 /// 2. A closed segment is durable.
 /// 3. Offsets below ``startOffset`` are not read, whatever the files still hold.
 ///
-/// **Source:** Kafka's `UnifiedLog` and `LocalLog`. **Differs:** one broker, so the high watermark
-/// is the end.
+/// **Source:** Kafka's `UnifiedLog` and `LocalLog`. On a single broker the high watermark is the
+/// end.
 final class PartitionLog {
   let place: LogPlace
   let name: TopicPartition
@@ -45,6 +45,10 @@ final class PartitionLog {
   private var hasRefusedBatch = false
   /// What the file held when the process began has been read.
   var isRecovered = false
+  /// Nil on a single broker.
+  var replica: PartitionReplica?
+  /// The leader epoch of the last batch; nil until it has been read.
+  var knownLastEpoch: Int32?
 
   init(_ place: LogPlace, topic: String, settings: TopicSettings, disk: any Disk) {
     self.place = place
@@ -61,7 +65,7 @@ final class PartitionLog {
   var endOffset: Int64 { active.summary.endOffset }
 
   /// Where a reader of committed records has to stop.
-  var lastStableOffset: Int64 { producers.firstUnstableOffset ?? endOffset }
+  var lastStableOffset: Int64 { min(producers.firstUnstableOffset ?? .max, highWatermark) }
 
   var sizeBytes: Int { segments.reduce(0) { $0 + $1.summary.sizeBytes } }
 
@@ -78,6 +82,7 @@ final class PartitionLog {
     segment.index?.note(
       header, baseOffset: segment.summary.baseOffset, intervalBytes: settings.indexIntervalBytes)
     segment.summary.note(header)
+    knownLastEpoch = header.leaderEpoch
     unflushedCount += Int64(header.recordCount)
     if isWritten {
       segment.writtenSizeBytes += header.sizeBytes
@@ -115,6 +120,15 @@ final class PartitionLog {
 
   func restore(_ transactions: [AbortedTransaction]) { abortedTransactions = transactions }
 
+  /// Takes other segments after a truncation. The buffer must be empty, and the producers' state
+  /// must be read again afterward.
+  func restart(with kept: [LogSegment], startOffset: Int64) {
+    (segments, self.startOffset, knownLastEpoch) = (kept, startOffset, nil)
+    (producers, abortedTransactions) = (ProducerTable(), [])
+    cleanedOffset = max(startOffset, min(cleanedOffset, active.summary.baseOffset))
+    if let replica { replica.highWatermark = max(startOffset, min(replica.highWatermark, endOffset)) }
+  }
+
   /// Forgets everything in front of an offset.
   func moveStart(to offset: Int64) {
     startOffset = max(startOffset, offset)
@@ -149,7 +163,7 @@ final class PartitionLog {
 
   /// Takes out of the active file what does not count. It must be gone for good before anything is
   /// acknowledged that stands at its place.
-  private func cutLeftover() throws(DiskError) {
+  func cutLeftover() throws(DiskError) {
     let segment = active
     guard segment.hasLeftover else { return }
     let file = try openForWriting(segment)

@@ -7,7 +7,8 @@ import EngineAPI
 ///
 /// In Kafka the decision (`PrepareCommit`) is durable before the markers are written, and a
 /// coordinator that takes over writes what is missing. Here decision, markers and end are one
-/// record of the broker's log, so there is never anything missing.
+/// record of the broker's log, so there is never anything missing. A cluster does it as Kafka does
+/// (`ClusterGateway+Transactions`).
 ///
 /// **Source:** KIP-98; Kafka's `TransactionCoordinator`.
 extension Broker {
@@ -35,11 +36,17 @@ extension Broker {
       try commit(set)
       return producer
     }
+    guard !old.isPrepared else { throw .concurrentTransactions }
     var state = old
     var records: [Message] = []
     if old.status == .ongoing {
       state.producerEpoch += 1
       records = try end(&state, isCommit: false, in: &set)
+    }
+    if state.isPrepared {
+      try stage(records, for: transactionsLog, in: &set)
+      try commit(set)
+      throw .concurrentTransactions
     }
     var producer = ProducerIdentity(id: state.producerID, epoch: state.producerEpoch + 1)
     if state.producerEpoch >= Self.epochMax { producer = newProducer(in: &set) }
@@ -69,7 +76,9 @@ extension Broker {
   func join(
     _ partitions: [TopicPartition], of producer: ProducerIdentity, in set: inout ChangeSet
   ) throws(EngineError) {
+    try transactionsLog?.checkLeader()
     guard var state = try transaction(of: producer) else { return }
+    guard !state.isPrepared else { throw .concurrentTransactions }
     let new = partitions.filter { !state.partitions.contains($0) }
     guard state.status != .ongoing || !new.isEmpty else { return }
     if state.status != .ongoing {
@@ -89,6 +98,7 @@ extension Broker {
     if var state = try transaction(of: producer) {
       let done: TransactionState.Status = isCommit ? .completeCommit : .completeAbort
       if state.status == done { return }
+      guard !state.isPrepared else { throw .concurrentTransactions }
       guard state.status == .ongoing else {
         throw .invalidTransactionState(
           "The transaction of '\(state.id)' can't be \(isCommit ? "committed" : "aborted"): it "
@@ -117,6 +127,10 @@ extension Broker {
   private func end(
     _ state: inout TransactionState, isCommit: Bool, in set: inout ChangeSet
   ) throws(EngineError) -> [Message] {
+    if gateway != nil {
+      (state.status, state.updateMilliseconds) = (isCommit ? .prepareCommit : .prepareAbort, now)
+      return [state.message]
+    }
     let producer = ProducerIdentity(id: state.producerID, epoch: state.producerEpoch)
     for name in state.partitions {
       guard let partition = existingPartition(name) else { continue }

@@ -3,7 +3,7 @@ import EngineAPI
 /// What there is: versions, brokers, topics, groups, files.
 enum ClusterMessages {
   static let apiVersionsNumber: Int16 = 18
-  private static let clusterID = "loupe-stream-cluster-0"
+  static let clusterID = "loupe-stream-cluster-0"
   /// No client has asked what it may do.
   private static let broker = "node:i4 host:s port:i4 rack:s?"
 
@@ -62,10 +62,12 @@ enum ClusterMessages {
 
   /// What each message may be. The first one is said to be there in all versions: librdkafka packs
   /// nothing otherwise.
-  static var versions: Value {
+  static var versions: Value { versions(of: DriverMessages.standalone) }
+
+  static func versions(of messages: [DriverMessage]) -> Value {
     [
       "keys": .array(
-        DriverMessages.all.map { message in
+        messages.map { message in
           [
             "key": .number(message.number),
             "min": .number(message.number == 0 ? 0 : message.versions.lowerBound),
@@ -93,11 +95,8 @@ enum ClusterMessages {
   private static func metadata(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let broker = call.broker
     let names = call.request.optionalList("topics") == nil ? nil : call.request.texts("topics")
-    let mayCreate = call.form.version < 4 || call.request.flag("creates")
-    if mayCreate, broker.configuration.flag(BrokerKeys.autoCreate),
-      let missing = names?.filter({ broker.topics[$0] == nil && StreamTopic.isName($0) }),
-      !missing.isEmpty
-    {
+    let missing = topicsToCreate(call)
+    if !missing.isEmpty {
       guard call.isStatement else { return .isChanging }
       try create(missing, call)
     }
@@ -113,7 +112,17 @@ enum ClusterMessages {
     ]
   }
 
-  private static func create(_ names: [String], _ call: DriverCall) throws(EngineError) {
+  /// The topics that a Metadata request creates automatically.
+  static func topicsToCreate(_ call: DriverCall) -> [String] {
+    guard call.form.version < 4 || call.request.flag("creates"),
+      call.broker.configuration.flag(BrokerKeys.autoCreate)
+    else { return [] }
+    return call.request.texts("topics").filter {
+      call.broker.topics[$0] == nil && StreamTopic.isName($0)
+    }
+  }
+
+  static func create(_ names: [String], _ call: DriverCall) throws(EngineError) {
     let count = Int(call.broker.configuration.number(BrokerKeys.partitionCount))
     for name in names {
       var set = ChangeSet()
@@ -143,6 +152,9 @@ enum ClusterMessages {
 
   private static func describeFolders(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let broker = call.broker
+    func isStored(_ log: PartitionLog) -> Bool {
+      broker.member.map { log.replica?.state.replicas.contains($0.node) == true } ?? true
+    }
     func size(_ name: TopicPartition) throws(EngineError) -> Value {
       ["size": .number(try broker.partition(name).sizeBytes)]
     }
@@ -152,7 +164,7 @@ enum ClusterMessages {
       } else {
         .array(
           broker.sortedTopics.map { topic in
-            let partitions = topic.partitions.map { log -> Value in
+            let partitions = topic.partitions.filter(isStored).map { log -> Value in
               ["partition": .number(log.place.partition), "size": .number(log.sizeBytes)]
             }
             return ["name": .text(topic.name), "partitions": .array(partitions)]

@@ -59,7 +59,13 @@ enum DriverMessages {
   static let all: [DriverMessage] = [
     ProduceMessages.all, FetchMessages.all, GroupMessages.all, OffsetMessages.all,
     TransactionMessages.all, TopicMessages.all, ConfigurationMessages.all, ClusterMessages.all,
+    ReplicationMessages.all,
   ].flatMap { $0 }.sorted { $0.number < $1.number }
+
+  /// Those that a single broker serves.
+  static let standalone = all.filter { message in
+    !ReplicationMessages.all.contains { $0.number == message.number }
+  }
 
   private static let byName = Dictionary(
     all.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })

@@ -61,6 +61,7 @@ enum FetchMessages {
     let topics = call.forEachPartition { (name, fields) throws(EngineError) in
       do throws(EngineError) {
         let log = try call.broker.partition(name)
+        try log.checkLeader(epoch: call.form.version < 9 ? -1 : fields.integer("leader_epoch"))
         let offset = fields.integer("offset")
         // A batch that is too large comes all the same, or the consumer would never get past it.
         let batches = try log.batches(
@@ -71,7 +72,7 @@ enum FetchMessages {
         sizeBytes += Int64(batches.bytes.count)
         let aborted: Value? = isCommittedOnly ? log.aborted(from: offset, to: batches.end) : nil
         return [
-          "end": .int64(log.endOffset), "stable": .int64(log.lastStableOffset),
+          "end": .int64(log.highWatermark), "stable": .int64(log.lastStableOffset),
           "start": .int64(log.startOffset), "aborted": aborted ?? .null,
           "records": .bytes(batches.bytes),
         ]
@@ -92,31 +93,43 @@ enum FetchMessages {
     return [
       "topics": call.forEachPartition { (name, fields) throws(EngineError) in
         let log = try call.broker.partition(name)
-        let end = isCommittedOnly ? log.lastStableOffset : log.endOffset
+        try log.checkLeader(epoch: call.form.version < 4 ? -1 : fields.integer("leader_epoch"))
+        func answer(_ offset: Int64, timestamp: Int64 = -1) throws(EngineError) -> Value {
+          let found = log.replica == nil ? 0 : try log.leaderEpoch(at: offset)
+          return [
+            "offset": .int64(offset), "timestamp": .int64(timestamp),
+            "leader_epoch": .number(found ?? log.replica?.state.leaderEpoch ?? 0),
+          ]
+        }
         var time = fields.integer("timestamp")
+        if time == Place.earliest { return try answer(log.startOffset) }
+        let end = try log.readableEnd(isCommittedOnly: isCommittedOnly)
         switch time {
-        case Place.latest: return ["offset": .int64(end), "leader_epoch": 0]
-        case Place.earliest: return ["offset": .int64(log.startOffset), "leader_epoch": 0]
+        case Place.latest: return try answer(end)
         case Place.maxTimestamp: time = log.segments.map(\.summary.maxTimestamp).max() ?? -1
         default: break
         }
         guard time >= 0, let found = try log.find(timestamp: time), found.offset < end else {
           return [:]
         }
-        return [
-          "offset": .int64(found.offset), "timestamp": .int64(found.timestamp), "leader_epoch": 0,
-        ]
+        return try answer(found.offset, timestamp: found.timestamp)
       }
     ]
   }
 
-  /// There has been one leader only, in one epoch.
+  /// A single broker has only epoch 0.
   private static func endOfEpoch(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     [
       "topics": call.forEachPartition { (name, fields) throws(EngineError) in
         let log = try call.broker.partition(name)
-        guard fields.integer("leader_epoch") == 0 else { return [:] }
-        return ["leader_epoch": 0, "end": .int64(log.endOffset)]
+        try log.checkLeader(epoch: fields.integer("current_epoch"))
+        let (epoch, current) = (fields.integer("leader_epoch"), log.replica?.state.leaderEpoch ?? 0)
+        guard (0...Int64(current)).contains(epoch) else { return [:] }
+        if epoch == Int64(current) {
+          return ["leader_epoch": .int64(epoch), "end": .int64(log.endOffset)]
+        }
+        let end = try log.end(ofEpoch: Int32(epoch))
+        return ["leader_epoch": .number(end.epoch), "end": .int64(end.offset)]
       }
     ]
   }
@@ -133,7 +146,7 @@ extension PartitionLog {
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
     }
-    let stop = isCommittedOnly ? lastStableOffset : endOffset
+    let stop = isCommittedOnly ? lastStableOffset : highWatermark
     var (bytes, end) = ([UInt8](), offset)
     guard offset < stop else { return (bytes, end) }
     try visitBatches(from: offset) { batch, header in

@@ -39,13 +39,14 @@ enum ProduceMessages {
       try call.checkCompression(of: records, zstdVersion: 7)
       let sent = try SentBatch(records, for: log, now: call.now)
       let placement = try broker.stage(sent, for: log, in: &set, isSynced: acks == -1)
+      if placement.isDuplicate { try broker.noteDuplicate(placement, in: log) }
       broker.focus.write(to: log.place)
       return [
         "offset": .int64(placement.baseOffset), "start": .int64(log.startOffset),
         "append_time": .int64(log.settings.usesAppendTime ? call.now : -1),
       ]
     }
-    try broker.commit(set, isSynced: acks == -1)
+    try broker.commit(set, isSynced: acks == -1 || broker.member != nil)
     return acks == 0 ? .none : ["topics": answer]
   }
 }

@@ -16,7 +16,13 @@ extension StreamSession {
       return call.sent.refusal(.kafka("UnsupportedVersionException", .unsupported, ""))
     }
     do throws(EngineError) {
-      switch try call.sent.message.run(call) {
+      var routed: DriverAnswer?
+      if let gateway = engine.broker.gateway {
+        gateway.refresh()
+        routed = try ReplicationMessages.answer(call, gateway)
+      }
+      let answer = if let routed { routed } else { try call.sent.message.run(call) }
+      switch answer {
       case .message(let answer): return outcome(call.sent.encoded(answer))
       case .provisional(let answer, let milliseconds):
         return .reply(.array([.integer(milliseconds), .bulk(call.sent.encoded(answer))]))

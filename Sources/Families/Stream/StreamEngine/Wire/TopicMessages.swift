@@ -46,7 +46,7 @@ enum TopicMessages {
     let (broker, assignments) = (call.broker, topic.list("assignments"))
     let replicas = topic.integer("replication")
     let brokerCount = Int64(call.session.replicaPlaces.all.count)
-    guard replicas == -1 || (1...brokerCount).contains(replicas) else {
+    guard replicas == -1 || broker.gateway != nil || (1...brokerCount).contains(replicas) else {
       throw .kafka(
         "InvalidReplicationFactorException", .constraint,
         replicas < 1
@@ -57,16 +57,22 @@ enum TopicMessages {
     let standard = Int(broker.configuration.number(BrokerKeys.partitionCount))
     let changes = try ConfigurationMessages.changes(topic.list("settings"), of: .topic)
     var set = ChangeSet()
+    set.placement = ReplicaPlacement(
+      factor: replicas == -1 ? nil : Int(replicas),
+      assignments: assignments.sorted { $0.partition < $1.partition }.map { $0.nodes("brokers") })
     let made = try broker.newTopic(
       topic.text("name"),
       partitionCount: !assignments.isEmpty ? assignments.count : asked == -1 ? standard : asked,
       configuration: changes.filter { $0.value != nil }, in: &set)
+    try broker.gateway?.validate(set.changes, set.placement)
+    let usual = set.placement.assignments.first?.count ?? broker.gateway?.metadata.defaultFactor
+    let copies = broker.gateway != nil && replicas == -1 ? Int64(usual ?? 1) : max(1, replicas)
     if !call.request.flag("is_trial") {
       try broker.commit(set)
       try call.engine.noteChange(of: made.name)
     }
     return [
-      "count": .number(made.partitions.count), "copies": .int64(max(1, replicas)),
+      "count": .number(made.partitions.count), "copies": .int64(copies),
       "configs": ConfigurationMessages.settings(of: made.settings.configuration, .topic),
     ]
   }
@@ -88,6 +94,7 @@ enum TopicMessages {
     [
       "topics": call.forEachPartition { (name, fields) throws(EngineError) in
         let log = try call.broker.partition(name)
+        try log.checkLeader()
         try call.broker.deleteRecords(before: fields.integer("offset"), in: log)
         return ["start": .int64(log.startOffset)]
       }
@@ -102,6 +109,7 @@ enum TopicMessages {
         try topic.checkGrowth(to: count)
         if call.request.flag("is_trial") { return [:] }
         var set = ChangeSet()
+        set.placement.assignments = fields.list("assignments").map { $0.nodes("brokers") }
         set.add(.partitionsAdded(number: topic.number, count: count))
         try call.broker.commit(set)
         try call.engine.noteChange(of: topic.name)

@@ -28,6 +28,7 @@ final class SchemaRegistry {
       if offset > 0 { (entries, offset) = ([], 0) }
       return
     }
+    try log.checkLeader()
     if log.endOffset < offset { (entries, offset) = ([], 0) }
     while offset < log.lastStableOffset {
       let fetched = try log.fetch(

@@ -1,0 +1,220 @@
+import EngineAPI
+
+/// Records that a leader has appended, and that a client may have to wait for.
+struct AppendReceipt: Equatable {
+  var name: TopicPartition
+  var place: LogPlace
+  var node: Int
+  /// The leader epoch in the records' batches.
+  var leaderEpoch: Int32
+  var offsets: Range<Int64>
+
+  var isInternal: Bool { place.topicNumber < StreamTopic.firstNumber }
+}
+
+/// What must be replicated before a statement is acknowledged.
+package struct StatementEffects {
+  /// Changes for the controller, in order.
+  package internal(set) var records: [MetadataRecord] = []
+  var receipts: [AppendReceipt] = []
+  /// False for `acks=0` and `acks=1`.
+  var waitsForReplicas = true
+
+  /// Whether records were appended to a topic that is not internal.
+  package var hasProduced: Bool { receipts.contains { !$0.isInternal } }
+
+  mutating func add(_ receipt: AppendReceipt) {
+    let index = receipts.lastIndex {
+      $0.place == receipt.place && $0.leaderEpoch == receipt.leaderEpoch
+        && $0.offsets.upperBound == receipt.offsets.lowerBound
+    }
+    guard let index else { return receipts.append(receipt) }
+    receipts[index].offsets = receipts[index].offsets.lowerBound..<receipt.offsets.upperBound
+  }
+}
+
+/// What has become of appended records.
+package enum ReplicationStatus: Equatable {
+  case pending
+  /// The high watermark has passed them.
+  case committed
+  /// A new leader has none of them, so the client can send them again.
+  case lost
+  case failed(EngineError)
+}
+
+/// Sending a statement's changes to the leaders and the controller, and following their fate.
+extension ClusterGateway {
+  /// Appends a set's records at their leaders, and proposes its other changes.
+  /// - Throws: a retriable error if the set writes to a topic that it creates. The topic is then
+  ///   proposed alone, so that the statement succeeds when it runs again.
+  func commit(_ set: ChangeSet) throws(EngineError) {
+    var sets: [Int: ChangeSet] = [:]
+    var changes: [Change] = []
+    for change in set.changes {
+      guard let place = change.place else {
+        changes.append(change)
+        continue
+      }
+      if let topic = set.newTopics[place.topicNumber] {
+        let creations = set.newTopics.values.sorted { $0.number < $1.number }
+        try changeMetadata(creations.map { .topicCreated($0.record) }, set.placement)
+        throw .leaderNotAvailable(TopicPartition(topic.name, place.partition))
+      }
+      guard let log = broker.partition(at: place) else { continue }
+      try log.checkLeader()
+      if let node = log.replica?.broker?.node { sets[node, default: ChangeSet()].add(change) }
+    }
+    try changeMetadata(changes, set.placement)
+    for (node, part) in sets.sorted(by: { $0.key < $1.key }) {
+      try member(node)?.broker.commit(part)
+      for case .appended(let place, let batch) in part.changes
+      where place.topicNumber < StreamTopic.firstNumber {
+        try broker.noteInternal(batch, in: place)
+        if place == broker.transactionsLog?.place { mayHavePreparedTransactions = true }
+      }
+    }
+  }
+
+  /// Throws the error with which the controller would reject some changes.
+  func validate(_ changes: [Change], _ placement: ReplicaPlacement) throws(EngineError) {
+    let added = changes.filter { change in
+      // The name may belong to a topic whose deletion the controller has not committed yet.
+      guard case .topicCreated(let record) = change else { return true }
+      return metadata.topic(named: record.name) == nil
+    }
+    var copy = metadata
+    if let error = copy.apply(.topics(TopicChanges(changes: added, placement: placement))) {
+      throw error
+    }
+  }
+
+  private func changeMetadata(_ all: [Change], _ placement: ReplicaPlacement) throws(EngineError) {
+    var changes: [Change] = []
+    for change in all {
+      guard case .producerIDs(let next) = change else {
+        changes.append(change)
+        continue
+      }
+      broker.reserveProducerIDs(before: next)
+      if next > producerIDLimit { propose(reserveProducerIDs()) }
+    }
+    guard !changes.isEmpty else { return }
+    try validate(changes, placement)
+    propose(.topics(TopicChanges(changes: changes, placement: placement)))
+    for change in changes { applyLocally(change) }
+    link(as: current?.linkedNode)
+  }
+
+  // MARK: - Statements
+
+  func begin(_ session: StreamSession) {
+    refresh()
+    session.effects = StatementEffects()
+    current = session
+    if let node = session.linkedNode { link(as: node) }
+  }
+
+  func end(_ session: StreamSession) {
+    current = nil
+    if session.linkedNode != nil { link(as: nil) }
+    if !session.isDriver { shareFocus() }
+  }
+
+  // MARK: - Acknowledgment
+
+  /// The status of all appends that a statement waits for.
+  /// - Parameter followsLeader: whether the client asks a new leader, or only the broker that took
+  ///   the records.
+  package func status(of effects: StatementEffects, followsLeader: Bool) -> ReplicationStatus {
+    let statuses = effects.receipts.filter { effects.waitsForReplicas || $0.isInternal }.map {
+      status(of: $0, followsLeader: followsLeader)
+    }
+    if statuses.contains(.pending) { return .pending }
+    for case .failed(let error) in statuses { return .failed(error) }
+    guard statuses.contains(.lost) else { return .committed }
+    let isPartial = effects.hasProduced && statuses.contains(.committed)
+    return isPartial ? .failed(.partlyLost) : .lost
+  }
+
+  func status(of receipt: AppendReceipt, followsLeader: Bool = true) -> ReplicationStatus {
+    guard metadata[receipt.place] != nil else { return .committed }
+    let log =
+      followsLeader
+      ? leaderLog(at: receipt.place) : member(receipt.node)?.broker.partition(at: receipt.place)
+    guard let log, let replica = log.replica else { return .pending }
+    let moved: EngineError =
+      receipt.isInternal
+      ? .notCoordinator : .notLeader(of: receipt.name, leader: replica.state.leader)
+    guard replica.isLeader else { return .failed(moved) }
+    if replica.state.leaderEpoch != receipt.leaderEpoch {
+      func has(_ offset: Int64) -> Bool {
+        offset < log.startOffset || (try? log.leaderEpoch(at: offset)) == receipt.leaderEpoch
+      }
+      guard has(receipt.offsets.upperBound - 1) else {
+        guard followsLeader else { return .failed(moved) }
+        return !receipt.isInternal && has(receipt.offsets.lowerBound) ? .failed(.partlyLost) : .lost
+      }
+    }
+    guard replica.highWatermark >= receipt.offsets.upperBound else { return .pending }
+    return replica.isUnderMinISR ? .failed(.notEnoughReplicasAfterAppend) : .committed
+  }
+
+  /// The response to a Produce request, with an error for each partition that is not committed.
+  package func response(to request: KafkaRequest, _ outcome: Outcome, _ effects: StatementEffects)
+    throws(EngineError) -> Outcome
+  {
+    var errors: [TopicPartition: EngineError] = [:]
+    for receipt in effects.receipts where effects.waitsForReplicas {
+      switch status(of: receipt, followsLeader: false) {
+      case .committed: break
+      case .failed(let error): errors[receipt.name] = error
+      case .pending, .lost: errors[receipt.name] = .replicationTimeout
+      }
+    }
+    guard !errors.isEmpty, case .reply(.bulk(let bytes)) = outcome else { return outcome }
+    let topics = try request.decoded(response: bytes).list("topics").map { topic -> Value in
+      let partitions = topic.list("partitions").map { part -> Value in
+        guard let error = errors[TopicPartition(topic.text("name"), part.partition)] else {
+          return part.value
+        }
+        return part.replacing(DriverError.fields(of: error)).value
+      }
+      return ["name": .text(topic.text("name")), "partitions": .array(partitions)]
+    }
+    return .reply(.bulk(request.encoded(["topics": .array(topics)])))
+  }
+}
+
+extension Change {
+  /// The partition whose log it changes; nil for a change of the metadata.
+  fileprivate var place: LogPlace? {
+    switch self {
+    case .appended(let place, _), .rolled(let place, _), .replaced(let place, _),
+      .producerSet(let place, _, _), .restored(let place, _):
+      place
+    default: nil
+    }
+  }
+}
+
+extension Broker {
+  /// The gateway of the cluster that this broker belongs to or stands for.
+  var cluster: ClusterGateway? { gateway ?? member?.gateway }
+
+  /// The broker that stores a log, if this one is a gateway's; otherwise nil.
+  func owner(of log: PartitionLog) throws(EngineError) -> Broker? {
+    guard gateway != nil else { return nil }
+    try log.checkLeader()
+    return log.replica?.broker?.broker
+  }
+
+  /// Makes a repeated request wait until the batch that it duplicates is replicated.
+  func noteDuplicate(_ placement: Placement, in log: PartitionLog) throws(EngineError) {
+    guard let member, let epoch = try log.leaderEpoch(at: placement.lastOffset) else { return }
+    member.gateway.note(
+      AppendReceipt(
+        name: log.name, place: log.place, node: member.node, leaderEpoch: epoch,
+        offsets: placement.baseOffset..<placement.lastOffset + 1))
+  }
+}

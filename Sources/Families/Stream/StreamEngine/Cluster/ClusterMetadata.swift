@@ -1,0 +1,183 @@
+import EngineAPI
+
+/// The state that a cluster's controllers replicate: the brokers, the topics, and the replicas,
+/// leader and in-sync replicas (ISR) of each partition. Nodes are numbered from 0, and a broker's
+/// ID is its node's number plus 1.
+///
+/// Invariants:
+/// 1. The leader is in the ISR, and the ISR is a nonempty subset of the replicas.
+/// 2. A fenced broker leads nothing, and stays in an ISR only as its last member.
+/// 3. Only a leader's request or an unclean election adds a replica to an ISR.
+/// 4. Every change of a partition increases its partition epoch. A change of the leader or the
+///    removal of a replica also increases its leader epoch.
+///
+/// **Source:** Kafka's `ReplicationControlManager` and `PartitionChangeBuilder`.
+package struct ClusterMetadata: Sendable {
+  /// A broker, as the controller knows it.
+  package struct Registration: Equatable, Sendable {
+    /// How often the broker's process has been started.
+    package var incarnation = 0
+    package var isFenced = false
+  }
+
+  /// The assignment and leadership of one partition.
+  package struct Partition: Equatable, Sendable {
+    /// The first one is the preferred leader.
+    package var replicas: [Int] = []
+    package var isr: [Int] = []
+    package var leader: Int?
+    package var leaderEpoch: Int32 = 0
+    var partitionEpoch = 0
+    /// During a reassignment, the replicas before and after it. Otherwise both are empty.
+    var original: [Int] = []
+    var target: [Int] = []
+
+    var isReassigning: Bool { !target.isEmpty }
+    var adding: [Int] { target.filter { !original.contains($0) } }
+    var removing: [Int] { original.filter { !target.contains($0) } }
+    var replicationFactor: Int { isReassigning ? original.count : replicas.count }
+  }
+
+  struct Topic: Sendable {
+    var record: Change.TopicRecord
+    var partitions: [Partition] = []
+
+    var allowsUncleanElection: Bool {
+      record.configuration.contains {
+        $0.name == TopicKeys.uncleanElection.name && $0.value?.lowercased() == "true"
+      }
+    }
+  }
+
+  /// Kafka's default is 1, which no failover could be shown with.
+  static let defaultReplicationFactor = 3
+
+  package internal(set) var brokers: [Int: Registration] = [:]
+  /// By number.
+  var topics: [Int: Topic] = [:]
+  var nextTopicNumber = StreamTopic.firstNumber
+  /// No producer has been given this ID or a higher one.
+  var nextProducerID: Int64 = 0
+  var configuration = Configuration()
+  var definitions: [(name: String, statement: String)] = []
+  /// How many partitions have been placed. It rotates the preferred leaders over the brokers.
+  var placedCount = 0
+
+  /// The metadata of a new cluster that takes over the topics of a single broker.
+  init(_ broker: Broker, nodeCount: Int) {
+    for node in 0..<nodeCount { brokers[node] = Registration() }
+    for topic in broker.topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
+      let partitions = topic.partitions.map { _ in place(replicaCount: defaultFactor) }
+      topics[topic.number] = Topic(record: topic.record, partitions: partitions)
+      if topic.isInternal { placedCount = 0 }
+    }
+    (nextTopicNumber, nextProducerID) = (broker.nextTopicNumber, broker.nextProducerID)
+    (configuration, definitions) = (broker.configuration, broker.definitions)
+  }
+
+  var defaultFactor: Int { min(Self.defaultReplicationFactor, brokers.count) }
+
+  /// The brokers that are registered and not fenced, in order.
+  package var liveBrokers: [Int] { brokers.keys.sorted().filter(isLive) }
+
+  func isLive(_ node: Int) -> Bool { brokers[node]?.isFenced == false }
+
+  var sortedTopics: [Topic] { topics.values.sorted { $0.record.number < $1.record.number } }
+
+  /// All partitions, by topic number.
+  var places: [LogPlace] {
+    sortedTopics.flatMap { topic in
+      topic.partitions.indices.map { LogPlace(topicNumber: topic.record.number, partition: $0) }
+    }
+  }
+
+  func topic(named name: String) -> Topic? { topics.values.first { $0.record.name == name } }
+
+  func name(of place: LogPlace) -> TopicPartition {
+    TopicPartition(topics[place.topicNumber]?.record.name ?? "", place.partition)
+  }
+
+  func place(of name: TopicPartition) throws(EngineError) -> LogPlace {
+    guard let topic = topic(named: name.topic) else {
+      throw .unknownTopic(name.topic, among: sortedTopics.map(\.record.name))
+    }
+    guard topic.partitions.indices.contains(name.partition) else {
+      throw .unknownPartition(name, count: topic.partitions.count)
+    }
+    return LogPlace(topicNumber: topic.record.number, partition: name.partition)
+  }
+
+  subscript(place: LogPlace) -> Partition? {
+    guard let topic = topics[place.topicNumber], topic.partitions.indices.contains(place.partition)
+    else { return nil }
+    return topic.partitions[place.partition]
+  }
+
+  /// Places a new partition round robin. Fenced brokers are used only if there are too few others.
+  mutating func place(replicaCount: Int) -> Partition {
+    let live = liveBrokers
+    let start = placedCount % max(1, live.count)
+    placedCount += 1
+    var nodes = Array(live.dropFirst(start))
+    nodes += live.prefix(start)
+    nodes += brokers.keys.sorted().filter { !isLive($0) }
+    return newPartition(on: Array(nodes.prefix(replicaCount)))
+  }
+
+  func newPartition(on replicas: [Int]) -> Partition {
+    let isr = replicas.filter(isLive)
+    return Partition(replicas: replicas, isr: isr, leader: isr.first)
+  }
+
+  /// Whether a broker is a replica of any partition.
+  package func hasReplicas(on node: Int) -> Bool {
+    topics.values.contains { $0.partitions.contains { $0.replicas.contains(node) } }
+  }
+
+  /// The reassignment that moves every replica off a broker. A partition that is on all brokers
+  /// ends up with one replica fewer.
+  package func evacuation(of node: Int) -> MetadataRecord {
+    var requests: [PartitionRequest] = []
+    for place in places {
+      guard let state = self[place], state.replicas.contains(node) else { continue }
+      let wanted = state.isReassigning ? state.target : state.replicas
+      let free = liveBrokers.filter { $0 != node && !wanted.contains($0) }
+      let spare = free.isEmpty ? nil : free[requests.count % free.count]
+      requests.append(PartitionRequest(place, nodes: wanted.compactMap { $0 == node ? spare : $0 }))
+    }
+    return .reassign(requests)
+  }
+
+  /// The election that returns partitions to their preferred leaders; nil if none can move.
+  package var rebalance: MetadataRecord? {
+    let movable = places.filter { electionError($0, isUnclean: false) == nil }
+    return movable.isEmpty ? nil : .elect(movable.map { PartitionRequest($0) }, isUnclean: false)
+  }
+
+  /// Describes how brokers and partitions have changed, for `\advance`.
+  package func changes(since old: ClusterMetadata) -> [String] {
+    var lines: [String] = []
+    for (node, broker) in brokers.sorted(by: { $0.key < $1.key }) where old.brokers[node] != broker
+    {
+      let isSame = old.brokers[node]?.incarnation == broker.incarnation
+      lines.append("\(broker.isFenced ? "fences" : isSame ? "unfences" : "registers") n\(node + 1)")
+    }
+    for place in places {
+      guard let new = self[place], let before = old[place],
+        new.leader != before.leader || new.isr != before.isr
+      else { continue }
+      let isr = "ISR \(new.isr.map { "n\($0 + 1)" }.joined(separator: " "))"
+      guard let leader = new.leader else {
+        lines.append("\(name(of: place)) is offline, \(isr)")
+        continue
+      }
+      let kind = before.isr.contains(leader) ? "" : " (unclean)"
+      let election =
+        leader == before.leader ? "" : "elects n\(leader + 1)\(kind) in epoch \(new.leaderEpoch), "
+      lines.append("\(name(of: place)): \(election)\(isr)")
+    }
+    let shownMax = 8
+    guard lines.count > shownMax else { return lines }
+    return lines.prefix(shownMax - 1) + ["\(lines.count - shownMax + 1) more partitions change"]
+  }
+}

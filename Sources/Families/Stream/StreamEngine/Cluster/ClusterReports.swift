@@ -1,0 +1,73 @@
+import EngineAPI
+
+/// The controller quorum, as its leader sees it.
+package struct QuorumStatus {
+  var leader: Int
+  var epoch: Int
+  var highWatermark: Int
+  /// Each voter's node and log end offset, in order.
+  var voters: [(node: Int, endOffset: Int)]
+
+  /// Offsets count the entries of the metadata log.
+  package init(leader: Int, epoch: Int, highWatermark: Int, voters: [(node: Int, endOffset: Int)]) {
+    (self.leader, self.epoch, self.highWatermark) = (leader, epoch, highWatermark)
+    self.voters = voters
+  }
+}
+
+/// One partition on all of its brokers, for views.
+package struct PartitionReport {
+  package var name: String
+  package var isInternal: Bool
+  package var state: ClusterMetadata.Partition
+  package var minInSyncCount = 1
+  /// Nil if the leader is not running.
+  package var highWatermark: Int64?
+  /// The log end offset at each replica that is not stopped.
+  package var endOffsets: [Int: Int64] = [:]
+  /// Brokers that have not learned that another one has replaced them as the leader.
+  package var staleLeaders: [Int] = []
+}
+
+extension ClusterGateway {
+  /// The node that coordinates consumer groups, according to the newest metadata.
+  package var groupCoordinator: Int? { metadata[LogPlace(topicNumber: 0, partition: 0)]?.leader }
+
+  /// Describes partitions by topic name, with the internal ones last and only if they are in use.
+  package func reports(of topic: String?, on brokers: [ClusterBroker]) throws(EngineError)
+    -> [PartitionReport]
+  {
+    let topics = if let topic { [try broker.topic(topic)] } else { broker.topicsByNumber.values.map { $0 } }
+    var reports: [PartitionReport] = []
+    for topic in topics.sorted(by: { ($0.isInternal ? 1 : 0, $0.name) < ($1.isInternal ? 1 : 0, $1.name) }) {
+      for linked in topic.partitions {
+        guard let state = metadata[linked.place] else { continue }
+        var report = PartitionReport(
+          name: linked.name.description, isInternal: topic.isInternal, state: state,
+          minInSyncCount: minInSyncCount(of: linked, state))
+        for member in brokers where state.replicas.contains(member.node) {
+          guard let log = member.broker.partition(at: linked.place) else { continue }
+          report.endOffsets[member.node] = log.endOffset
+          guard log.isLeader else { continue }
+          if member.node == state.leader {
+            report.highWatermark = log.highWatermark
+          } else {
+            report.staleLeaders.append(member.node)
+          }
+        }
+        if topics.count == 1 || !topic.isInternal || report.endOffsets.values.contains(where: { $0 > 0 }) {
+          reports.append(report)
+        }
+      }
+    }
+    return reports
+  }
+}
+
+extension [Int] {
+  /// The broker IDs of nodes, as Kafka's tools print them: `1,2,3`.
+  var brokerList: String { map { "\($0 + 1)" }.joined(separator: ",") }
+
+  /// The broker IDs of nodes, for a response.
+  var brokerIDs: Value { .array(map { .number($0 + 1) }) }
+}

@@ -1,0 +1,84 @@
+import EngineAPI
+
+/// One client of a cluster. Its statements run in the ``ClusterGateway``, except for a driver's
+/// requests for records, which run in the engine of the broker that the driver is connected to.
+package final class GatewaySession {
+  /// The producer and the consumers' positions before a statement.
+  package struct Savepoint {
+    fileprivate var producer: Producer
+    fileprivate var positions: [String: [TopicPartition: Int64]]
+  }
+
+  private static let brokerRequests: Set<String> = [
+    "Produce", "Fetch", "ListOffsets", "OffsetForLeaderEpoch", "DeleteRecords", "DescribeLogDirs",
+  ]
+
+  private let gateway: ClusterGateway
+  private let own: StreamSession
+  /// The broker is kept because a session does not retain its engine.
+  private var direct: (broker: ClusterBroker, session: StreamSession)?
+  /// The session of the last statement.
+  private var last: StreamSession
+
+  /// - Parameters:
+  ///   - node: the broker that it is connected to; nil if it finds the leaders itself.
+  ///   - acks: replaces the producer's default.
+  package init(_ name: String, node: Int?, isDriver: Bool, acks: String?, of gateway: ClusterGateway)
+  {
+    self.gateway = gateway
+    own = gateway.stream.newSession(named: name)
+    last = own
+    (own.node, own.isDriver) = (node, isDriver)
+    own.configuration.set(ClientKeys.acks.name, acks)
+  }
+
+  /// The session in the gateway's engine.
+  package var session: any Session { own }
+  /// Whether the last statement waits for records or for a group's other members.
+  package var isWaiting: Bool { own.isWaiting }
+
+  /// The session and engine that run a statement.
+  /// - Parameter request: nil for a command.
+  package func route(_ request: KafkaRequest?, at node: Int) -> (any Session, any Engine) {
+    last = own
+    guard let request, Self.brokerRequests.contains(request.name),
+      let broker = gateway.member(node)
+    else { return (own, gateway.stream) }
+    if direct?.broker !== broker {
+      direct?.session.close()
+      direct = (broker, broker.stream.newSession(named: own.name))
+    }
+    last = direct?.session ?? own
+    last.isDriver = true
+    return (last, broker.stream)
+  }
+
+  /// What the last statement has written.
+  package func takeEffects() -> StatementEffects {
+    defer { last.effects = StatementEffects() }
+    return last.effects
+  }
+
+  /// The state to return to if the next statement must run again.
+  package var savepoint: Savepoint {
+    Savepoint(producer: own.producer, positions: own.consumers.mapValues(\.positions))
+  }
+
+  /// Forgets what the session has produced and consumed since a savepoint.
+  package func rollBack(to savepoint: Savepoint) {
+    own.producer = savepoint.producer
+    for (group, consumer) in own.consumers { consumer.positions = savepoint.positions[group] ?? [:] }
+  }
+
+  /// Ends the client's transaction and group memberships.
+  package func close() {
+    gateway.refresh()
+    own.close()
+    direct?.session.close()
+  }
+}
+
+extension StreamSession {
+  /// The node whose logs the session's commands use; nil for the leaders' logs.
+  var linkedNode: Int? { isDriver ? nil : node }
+}

@@ -1,0 +1,73 @@
+import EngineAPI
+import Simulation
+import StreamEngine
+import Topologies
+
+/// Adding and removing nodes.
+///
+/// **Differs:** the voters of Kafka 3.7's controller quorum are fixed. Here they follow the brokers.
+extension KafkaCluster {
+  /// The new broker registers by itself. It gets replicas only for new or reassigned partitions.
+  func prepareToJoin(_ node: Int) throws(EngineError) {
+    guard controller != nil else { throw .controllerUnavailable }
+    let seed = try cluster.nodes[defaultNode].read(Self.seedName)
+    try cluster.nodes[node].write(seed ?? [], to: Self.seedName)
+  }
+
+  /// Reassigns the node's replicas, unregisters its broker, and removes it from the quorum.
+  func prepareToLeave(_ node: Int) throws(EngineError) {
+    guard let (gateway, quorum) = shared else { return }
+    if let other = cluster.present.first(where: { $0.id != node && !cluster.isRunning($0.id) }) {
+      throw .cluster(
+        "n\(node + 1) cannot leave while \(other.name) is not running",
+        hint: "Run \\start \(other.name) first.")
+    }
+    cluster.wait(atMost: Self.clientTimeout) {
+      cluster.present.allSatisfy { other in
+        other.id == node || gateway.metadata.liveBrokers.contains(other.id) && isVoter(other.id)
+      }
+    }
+    try commitNow(gateway.metadata.evacuation(of: node))
+    guard cluster.wait(atMost: Self.clientTimeout, until: { !gateway.metadata.hasReplicas(on: node) })
+    else {
+      throw .cluster(
+        "n\(node + 1) cannot leave yet, because its partitions are still being reassigned",
+        hint: "kafka-reassign-partitions.sh --list shows them.")
+    }
+    nodes[node]?.isLeaving = true
+    defer { nodes[node]?.isLeaving = false }
+    try commitNow(.unregister(node))
+    for _ in 0..<100 where isVoter(node) {
+      if let controller, controller.id != node {
+        let removal = MembershipChange(removed: NodeSet([node]))
+        quorum.propose(removal, at: controller.id, timeout: Ticks.second) { _ in }
+      } else if controller != nil, let other = cluster.present.first(where: { $0.id != node }) {
+        quorum.transferLeadership(from: node, to: other.id)
+      }
+      cluster.wait(atMost: 50 * Ticks.millisecond) { false }
+    }
+    guard !isVoter(node) else { throw .controllerUnavailable }
+  }
+
+  private func isVoter(_ node: Int) -> Bool {
+    guard let controller else { return true }
+    return shared?.quorum[controller.id]?.membership.members.contains(node) == true
+  }
+
+  private func commitNow(_ record: MetadataRecord) throws(EngineError) {
+    var (isDone, failure) = (false, EngineError?.none)
+    commit(record, via: nil, deadline: network.now + Self.clientTimeout) {
+      (isDone, failure) = (true, $0)
+    }
+    cluster.wait(atMost: 2 * Self.clientTimeout) { isDone }
+    if let failure { throw failure }
+  }
+}
+
+extension EngineError {
+  fileprivate static var controllerUnavailable: EngineError {
+    .cluster(
+      "the nodes cannot change without an active controller",
+      hint: "The controller needs a majority of connected nodes. See \\nodes, \\heal and \\start.")
+  }
+}

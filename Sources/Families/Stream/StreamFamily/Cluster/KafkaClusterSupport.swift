@@ -1,0 +1,47 @@
+import EngineAPI
+import Simulation
+import Topologies
+
+extension ClusterSupport {
+  /// Kafka in KRaft mode, with every node as both a broker and a controller.
+  static var kafka: ClusterSupport {
+    var support = ClusterSupport(
+      port: 9092, nodeCount: { (settings) throws(EngineError) in try settings.nodeCount() },
+      makeModel: { (cluster) throws(EngineError) in KafkaCluster(cluster) })
+    support.servesReplicas = true
+    support.workloadSettings = ["acks=all", "acks=1", "min.insync.replicas=2", "unclean=on"]
+    support.makeWorkload = { (settings) throws(EngineError) in try SetWorkload(kafka: settings) }
+    return support
+  }
+}
+
+extension SetWorkload {
+  /// Producers append numbers to a topic with three partitions, and consumers read all of it.
+  fileprivate init(kafka settings: ClusterSettings) throws(EngineError) {
+    let nodeCount = try settings.nodeCount()
+    let chosenAcks = try settings.choice("acks", of: ["all", "1"])
+    let acks = chosenAcks ?? (settings.mode == .asynchronous ? "1" : "all")
+    let minimum = try settings.number("min.insync.replicas", in: 1...min(3, nodeCount))
+    let isUnclean = try settings.choice("unclean", of: ["on", "off"]) == "on"
+    var options = minimum.map { ["min.insync.replicas=\($0)"] } ?? []
+    if isUnclean { options.append("unclean.leader.election.enable=true") }
+    self.init(
+      summary: ([counted(nodeCount, "broker"), "acks=\(acks)"] + options).joined(separator: ", "),
+      failoverTime: KafkaNode.sessionTimeout + 3 * Ticks.second,
+      add: { ["produce numbers partition=\($0 % 3) acks=\(acks) \($0)"] },
+      read: ["consume numbers from=beginning"],
+      values: { (outcome) throws(EngineError) in
+        guard case .rows(let rows) = outcome,
+          let column = rows.columns.firstIndex(where: { $0.name == "value" })
+        else { return [] }
+        return try rows.cellTexts().compactMap { $0[column].flatMap { Int($0) } }
+      })
+    schema = [(["topic create numbers partitions=3"] + options).joined(separator: " ")]
+    staleReason = "a leader that is cut off serves consumers until it learns of its successor"
+    if acks == "1" {
+      lossReason = "with acks=1, a leader acknowledges a record before any follower has it"
+    } else if isUnclean {
+      lossReason = "an unclean election makes a replica the leader that lacks committed records"
+    }
+  }
+}

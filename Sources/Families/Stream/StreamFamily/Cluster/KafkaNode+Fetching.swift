@@ -1,0 +1,73 @@
+import EngineAPI
+import Simulation
+import StreamEngine
+import Topologies
+
+/// The last fetch that a leader has received from a follower.
+struct ReceivedFetch {
+  /// The follower's incarnation, and the number of the fetch in it.
+  var id: (incarnation: Int, number: Int)
+  /// Nil once it has been answered.
+  var request: ReplicaFetch?
+  var arrivalMilliseconds: Int
+}
+
+/// Long polling between followers and leaders. A leader holds a fetch until it has news. After
+/// `replica.fetch.wait.max.ms` the follower replaces it, which also recovers from a lost message.
+extension KafkaNode {
+  func renewFetches() {
+    for leader in broker.leaders
+    where network.now - (sentFetches[leader]?.time ?? 0) > Self.fetchWait / 2 {
+      sendFetch(to: leader, verb: "heartbeat Fetch")
+    }
+  }
+
+  func sendFetch(to leader: Int, verb: String = "Fetch") {
+    let fetch = model.cluster.attempt(on: id) { () throws(EngineError) in
+      try broker.fetch(from: leader)
+    }
+    guard let request = fetch ?? nil else { return }
+    fetchCount += 1
+    sentFetches[leader] = (fetchCount, network.now)
+    let (follower, fetchID) = (id, (incarnation: incarnation, number: fetchCount))
+    send(verb, to: leader) { node in
+      if let last = node.receivedFetches[follower]?.id, fetchID <= last { return }
+      node.receivedFetches[follower] = ReceivedFetch(
+        id: fetchID, request: request, arrivalMilliseconds: node.network.now / Ticks.millisecond)
+      node.answerFetch(of: follower)
+    }
+  }
+
+  /// Answers the waiting fetches that now have news, and sends new ISR proposals.
+  func sendNews() {
+    while broker.hasNews {
+      broker.hasNews = false
+      for follower in receivedFetches.keys.sorted() { answerFetch(of: follower) }
+      broker.tidy()
+    }
+    if broker.hasNewProposal { sendISRRequest() }
+  }
+
+  private func answerFetch(of follower: Int) {
+    guard let fetch = receivedFetches[follower], let request = fetch.request else { return }
+    let result = model.cluster.attempt(on: id) { () throws(EngineError) in
+      try broker.respond(to: request, arrival: fetch.arrivalMilliseconds)
+    }
+    guard let response = result ?? nil else { return }
+    receivedFetches[follower]?.request = nil
+    let leader = id
+    send(response.hasNoRecords ? "FetchResponse (no records)" : "FetchResponse", to: follower) {
+      guard $0.incarnation == fetch.id.incarnation else { return }
+      $0.receive(response, to: fetch.id.number, from: leader)
+    }
+  }
+
+  private func receive(_ response: ReplicaFetchResponse, to number: Int, from leader: Int) {
+    let result = model.cluster.attempt(on: id) { () throws(EngineError) in
+      try broker.accept(response)
+    }
+    guard let result else { return }
+    for note in result.notes { network.note(note, at: id) }
+    if result.hasProgress || sentFetches[leader]?.number == number { sendFetch(to: leader) }
+  }
+}
