@@ -99,7 +99,8 @@ extension StreamEngine {
   var nextDeadlineMilliseconds: Int64? {
     var deadline = coordinatesGroups ? broker.groups.deadline : nil
     for other in [
-      coordinatesTransactions ? broker.transactions.deadline : nil, broker.retentionDeadline, waits.compactMap(\.deadline).min(),
+      coordinatesTransactions ? broker.transactions.deadline : nil, broker.retentionDeadline,
+      waits.compactMap(\.deadline).min(),
       sessions.compactMap(\.producer.deadline).min(),
     ] {
       guard let other else { continue }

@@ -38,7 +38,9 @@ package struct ReplicaFetchResponse {
 
   /// Whether it carries no more than offsets.
   package var hasNoRecords: Bool {
-    parts.allSatisfy { if case .batches(let batches) = $0.content { batches.isEmpty } else { true } }
+    parts.allSatisfy {
+      if case .batches(let batches) = $0.content { batches.isEmpty } else { true }
+    }
   }
 }
 
@@ -156,7 +158,8 @@ extension ClusterBroker {
   }
 
   private func append(_ batch: [UInt8], to log: PartitionLog) throws(EngineError) {
-    guard let header = batch.withUnsafeBytes({ BatchHeader($0) }), header.baseOffset >= log.endOffset
+    guard let header = batch.withUnsafeBytes({ BatchHeader($0) }),
+      header.baseOffset >= log.endOffset
     else { throw .corruptRecord("a replicated batch overlaps the end of \(log.name)") }
     guard batch.count < Broker.directBatchSizeBytes else {
       return try broker.appendReplicated(batch, to: log)

@@ -16,8 +16,8 @@ extension ClusterGateway {
     guard mayHavePreparedTransactions, let log = broker.transactionsLog, log.isLeader else {
       return
     }
-    for state in broker.transactions.states.values.filter(\.isPrepared).sorted(by: { $0.id < $1.id })
-    {
+    for state in broker.transactions.states.values.filter(\.isPrepared).sorted(by: { $0.id < $1.id }
+    ) {
       var completion = completions[state.id] ?? TransactionCompletion(decisionEnd: log.endOffset)
       // After an error, the next call continues with the markers that are missing.
       let isDone =

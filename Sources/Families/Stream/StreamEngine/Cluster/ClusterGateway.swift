@@ -137,7 +137,11 @@ package final class ClusterGateway {
 
   func propose(_ record: MetadataRecord) {
     proposalCount += 1
-    if let current { current.effects.records.append(record) } else { background.records.append(record) }
+    if let current {
+      current.effects.records.append(record)
+    } else {
+      background.records.append(record)
+    }
   }
 
   // MARK: - Links
@@ -283,7 +287,9 @@ package final class ClusterGateway {
     let topics = broker.topics.values.filter {
       $0.number == 0 || $0.name == SchemaRegistry.topicName || $0.name.hasSuffix("-changelog")
     }
-    return topics.flatMap(\.partitions).allSatisfy { $0.isLeader && $0.highWatermark == $0.endOffset }
+    return topics.flatMap(\.partitions).allSatisfy {
+      $0.isLeader && $0.highWatermark == $0.endOffset
+    }
   }
 
   /// Whether the writes of queries, timers and coordinators are all replicated.

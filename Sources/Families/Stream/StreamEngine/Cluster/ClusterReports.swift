@@ -37,9 +37,12 @@ extension ClusterGateway {
   package func reports(of topic: String?, on brokers: [ClusterBroker]) throws(EngineError)
     -> [PartitionReport]
   {
-    let topics = if let topic { [try broker.topic(topic)] } else { broker.topicsByNumber.values.map { $0 } }
+    let topics =
+      if let topic { [try broker.topic(topic)] } else { broker.topicsByNumber.values.map { $0 } }
     var reports: [PartitionReport] = []
-    for topic in topics.sorted(by: { ($0.isInternal ? 1 : 0, $0.name) < ($1.isInternal ? 1 : 0, $1.name) }) {
+    for topic in topics.sorted(by: {
+      ($0.isInternal ? 1 : 0, $0.name) < ($1.isInternal ? 1 : 0, $1.name)
+    }) {
       for linked in topic.partitions {
         guard let state = metadata[linked.place] else { continue }
         var report = PartitionReport(
@@ -55,7 +58,9 @@ extension ClusterGateway {
             report.staleLeaders.append(member.node)
           }
         }
-        if topics.count == 1 || !topic.isInternal || report.endOffsets.values.contains(where: { $0 > 0 }) {
+        if topics.count == 1 || !topic.isInternal
+          || report.endOffsets.values.contains(where: { $0 > 0 })
+        {
           reports.append(report)
         }
       }

@@ -23,8 +23,9 @@ package final class GatewaySession {
   /// - Parameters:
   ///   - node: the broker that it is connected to; nil if it finds the leaders itself.
   ///   - acks: replaces the producer's default.
-  package init(_ name: String, node: Int?, isDriver: Bool, acks: String?, of gateway: ClusterGateway)
-  {
+  package init(
+    _ name: String, node: Int?, isDriver: Bool, acks: String?, of gateway: ClusterGateway
+  ) {
     self.gateway = gateway
     own = gateway.stream.newSession(named: name)
     last = own
@@ -67,7 +68,9 @@ package final class GatewaySession {
   /// Forgets what the session has produced and consumed since a savepoint.
   package func rollBack(to savepoint: Savepoint) {
     own.producer = savepoint.producer
-    for (group, consumer) in own.consumers { consumer.positions = savepoint.positions[group] ?? [:] }
+    for (group, consumer) in own.consumers {
+      consumer.positions = savepoint.positions[group] ?? [:]
+    }
   }
 
   /// Ends the client's transaction and group memberships.

@@ -47,7 +47,7 @@ enum ConsumeCommands {
       partition: log.name, start: try call.arguments.number("offset") ?? log.startOffset,
       end: log.endOffset,
       visibleEnd: try isCommittedOnly(call) ? log.lastStableOffset : log.highWatermark,
- highWatermark: log.highWatermark)
+      highWatermark: log.highWatermark)
     call.session.path = .read(log.name.topic, [span])
     return .records([["offsets": .array(fetched.messages.map { .number($0.offset) })]])
   }
@@ -150,7 +150,7 @@ enum ConsumeCommands {
           StatementPath.Span(
             partition: log.name, start: start, end: log.endOffset,
             visibleEnd: isCommittedOnly ? log.lastStableOffset : log.highWatermark,
- highWatermark: log.highWatermark)
+            highWatermark: log.highWatermark)
         })
       let stretches = zip(logs, starts).compactMap { log, start in
         let end = isCommittedOnly ? log.lastStableOffset : log.highWatermark

@@ -80,7 +80,8 @@ enum GroupCommands {
     var lag: Int64? { committed.map { max(0, end.subtractingClamped($0)) } }
   }
 
-  static func standings(of group: ConsumerGroup, _ broker: Broker) throws(EngineError) -> [Standing] {
+  static func standings(of group: ConsumerGroup, _ broker: Broker) throws(EngineError) -> [Standing]
+  {
     for log in group.partitions.compactMap(broker.existingPartition) { _ = try log.readableEnd() }
     let owners = group.owners
     return group.partitions.compactMap { partition in

@@ -89,7 +89,8 @@ enum TopicCommands {
 
   private static func checkReplicas(_ call: Call) throws(EngineError) {
     let available = call.session.replicaPlaces.all.count
-    guard call.broker.gateway == nil, let count = try call.arguments.number(replicationFactor, as: Int.self),
+    guard call.broker.gateway == nil,
+      let count = try call.arguments.number(replicationFactor, as: Int.self),
       !(1...available).contains(count)
     else { return }
     throw .kafka(
@@ -107,7 +108,8 @@ enum TopicCommands {
     let topics = call.arguments.count > 0 ? [try call.topic()] : call.broker.sortedTopics
     if let gateway = call.broker.gateway {
       let metadata = gateway.metadata(for: call.session)
-      return .records(topics.flatMap { topic in topic.partitions.map { record(of: $0, topic, metadata) } })
+      return .records(
+        topics.flatMap { topic in topic.partitions.map { record(of: $0, topic, metadata) } })
     }
     return .records(
       topics.flatMap { topic in

@@ -84,8 +84,8 @@ enum StatementPath {
 
   private func replicated(_ effects: StatementEffects) -> PathSnapshot {
     var steps = effects.receipts.prefix(Self.partitionsShownMax).map { receipt in
-      "n\(receipt.node + 1) appended \(counted(receipt.offsets.count, "record")) to \(receipt.name) "
-        + "in leader epoch \(receipt.leaderEpoch)"
+      "n\(receipt.node + 1) appended \(counted(receipt.offsets.count, "record")) to "
+        + "\(receipt.name) in leader epoch \(receipt.leaderEpoch)"
     }
     if !effects.records.isEmpty { steps.append("it sent a metadata change to the controller") }
     return PathSnapshot(

@@ -73,11 +73,13 @@ extension TransactionsSnapshot {
         state: state.status.name, partitions: state.partitions.map(\.description),
         abortedInMilliseconds: state.deadline.map { max(0, $0 - broker.now) })
     }
-    held = broker.sortedTopics.flatMap(\.partitions).filter { $0.lastStableOffset < $0.highWatermark }
-      .map { log in
-        Held(
-          partition: "\(log.name.topic)/\(log.name.partition)", stable: log.lastStableOffset,
-          end: log.endOffset)
-      }
+    held = broker.sortedTopics.flatMap(\.partitions).filter {
+      $0.lastStableOffset < $0.highWatermark
+    }
+    .map { log in
+      Held(
+        partition: "\(log.name.topic)/\(log.name.partition)", stable: log.lastStableOffset,
+        end: log.endOffset)
+    }
   }
 }

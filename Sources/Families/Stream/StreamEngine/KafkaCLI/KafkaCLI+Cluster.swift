@@ -55,7 +55,9 @@ extension KafkaCLI {
       "Metadata for all topics (from broker \(source + 1): \(address(source))/\(source + 1)):",
       " \(live.count) brokers:",
     ]
-    lines += live.map { "  broker \($0 + 1) at \(address($0))\($0 == source ? " (controller)" : "")" }
+    lines += live.map {
+      "  broker \($0 + 1) at \(address($0))\($0 == source ? " (controller)" : "")"
+    }
     lines.append(" \(topics.count) topics:")
     for topic in topics {
       let states = metadata.topics[topic.number]?.partitions ?? []
@@ -81,7 +83,7 @@ extension KafkaCLI {
   }
 
   private func place(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError) -> LogPlace {
-    guard let topic = item["topic"]?.stringValue, let number = item["partition"]?.intValue else {
+    guard let topic = item["topic"]?.stringValue, let number = item["partition"]?.smallInteger else {
       throw .usage(#"each partition needs a "topic" and a "partition""#)
     }
     return try metadata.place(of: TopicPartition(topic, number))
@@ -119,7 +121,9 @@ extension KafkaCLI {
       result.append(
         "Successfully completed leader election (\(type)) for partitions \(names(elected))")
     }
-    if !valid.isEmpty { result.append("Valid replica already elected for partitions \(names(valid))") }
+    if !valid.isEmpty {
+      result.append("Valid replica already elected for partitions \(names(valid))")
+    }
     guard !failures.isEmpty else { return lines(result) }
     var error = EngineError.kafka(
       "AdminCommandFailedException", .conflict, "\(failures.count) replica(s) could not be elected")
@@ -187,14 +191,14 @@ extension KafkaCLI {
     var plan: [PartitionRequest] = []
     for item in try list("partitions", in: "--reassignment-json-file") {
       guard case .array(let brokers)? = item["replicas"], !brokers.isEmpty,
-        brokers.allSatisfy({ $0.intValue.map { $0 >= 0 } == true })
+        brokers.allSatisfy({ $0.smallInteger.map { $0 >= 0 } == true })
       else { throw .usage(#"each partition needs "replicas", a list of broker IDs"#) }
       if case .array(let folders)? = item["log_dirs"],
         folders.contains(where: { $0.stringValue != "any" })
       {
         throw Self.unsupported(#"A broker has one log directory, so "log_dirs" must be "any""#)
       }
-      let nodes = brokers.compactMap(\.intValue).map { $0 - 1 }
+      let nodes = brokers.compactMap(\.smallInteger).map { $0 - 1 }
       plan.append(PartitionRequest(try place(of: item, metadata), nodes: nodes))
     }
     guard !plan.isEmpty, Set(plan.map(\.place)).count == plan.count else {
@@ -259,12 +263,12 @@ extension KafkaCLI {
       let replicas = metadata[place]?.replicas ?? []
       return .object([
         .init("topic", .string(metadata.name(of: place).topic)),
-        .init("partition", .int(place.partition)),
-        .init("replicas", .array(replicas.map { .int($0 + 1) })),
+        .init("partition", .number("\(place.partition)")),
+        .init("replicas", .array(replicas.map { .number("\($0 + 1)") })),
         .init("log_dirs", .array(replicas.map { _ in .string("any") })),
       ])
     }
-    return JSON.object([.init("version", .int(1)), .init("partitions", .array(partitions))])
+    return JSON.object([.init("version", .number("1")), .init("partitions", .array(partitions))])
       .serialized()
   }
 
@@ -282,7 +286,8 @@ extension KafkaCLI {
     }
     let end = quorum.voters.map(\.endOffset).max() ?? 0
     guard options.has("--status") else {
-      let voters = quorum.voters.filter { $0.node == quorum.leader }
+      let voters =
+        quorum.voters.filter { $0.node == quorum.leader }
         + quorum.voters.filter { $0.node != quorum.leader }
       return lines(
         ["NodeId\tLogEndOffset\tLag\tStatus"]
@@ -300,5 +305,12 @@ extension KafkaCLI {
       "CurrentVoters:          [\(quorum.voters.map(\.node).brokerList)]",
       "CurrentObservers:       []",
     ])
+  }
+}
+
+extension JSON {
+  fileprivate var smallInteger: Int? {
+    guard case .number(let digits) = self else { return nil }
+    return Int32(digits).map { Int($0) }
   }
 }

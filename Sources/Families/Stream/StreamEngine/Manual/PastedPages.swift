@@ -35,7 +35,7 @@ extension StreamManual {
       "kafka-leader-election.sh", group: "pasted lines",
       syntax:
         "--election-type preferred|unclean --topic NAME --partition N|--all-topic-partitions",
-      summary: "In a cluster, elects the preferred leader, or any replica of an offline partition."),
+      summary: "In a cluster, elects the preferred leader, or a leader for an offline partition."),
     ManualPage(
       "kafka-reassign-partitions.sh", group: "pasted lines",
       syntax: "--generate|--execute|--verify|--cancel|--list [--reassignment-json-file 'JSON']",

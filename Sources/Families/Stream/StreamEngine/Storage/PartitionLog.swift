@@ -126,7 +126,9 @@ final class PartitionLog {
     (segments, self.startOffset, knownLastEpoch) = (kept, startOffset, nil)
     (producers, abortedTransactions) = (ProducerTable(), [])
     cleanedOffset = max(startOffset, min(cleanedOffset, active.summary.baseOffset))
-    if let replica { replica.highWatermark = max(startOffset, min(replica.highWatermark, endOffset)) }
+    if let replica {
+      replica.highWatermark = max(startOffset, min(replica.highWatermark, endOffset))
+    }
   }
 
   /// Forgets everything in front of an offset.

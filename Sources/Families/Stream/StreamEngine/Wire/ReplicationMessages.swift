@@ -67,7 +67,9 @@ enum ReplicationMessages {
       !coordinates(isTransactional ? call.broker.transactionsLog : call.broker.offsetsLog)
     else { return nil }
     guard name == "DescribeTransactions" else { throw .notCoordinator }
-    return ["transactions": call.forEach("names") { (_) throws(EngineError) in throw .notCoordinator }]
+    return [
+      "transactions": call.forEach("names") { (_) throws(EngineError) in throw .notCoordinator }
+    ]
   }
 
   // MARK: - Discovery
@@ -185,7 +187,8 @@ enum ReplicationMessages {
       }
       if request.nodes.isEmpty, metadata[request.place]?.isReassigning != true {
         throw .kafka(
-          "NoReassignmentInProgressException", .conflict, "No partition reassignment is in progress."
+          "NoReassignmentInProgressException", .conflict,
+          "No partition reassignment is in progress."
         )
       }
       if let error = metadata.reassignmentError(request) { throw error }

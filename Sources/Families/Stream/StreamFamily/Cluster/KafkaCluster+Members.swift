@@ -5,7 +5,7 @@ import Topologies
 
 /// Adding and removing nodes.
 ///
-/// **Differs:** the voters of Kafka 3.7's controller quorum are fixed. Here they follow the brokers.
+/// **Differs:** Kafka 3.7's controller quorum is fixed. Here every broker becomes a voter.
 extension KafkaCluster {
   /// The new broker registers by itself. It gets replicas only for new or reassigned partitions.
   func prepareToJoin(_ node: Int) throws(EngineError) {
@@ -28,7 +28,8 @@ extension KafkaCluster {
       }
     }
     try commitNow(gateway.metadata.evacuation(of: node))
-    guard cluster.wait(atMost: Self.clientTimeout, until: { !gateway.metadata.hasReplicas(on: node) })
+    guard
+      cluster.wait(atMost: Self.clientTimeout, until: { !gateway.metadata.hasReplicas(on: node) })
     else {
       throw .cluster(
         "n\(node + 1) cannot leave yet, because its partitions are still being reassigned",

@@ -35,7 +35,8 @@ extension KafkaCluster {
         role: raft?.isLeader == true ? "broker, controller" : "broker",
         isLeader: raft?.isLeader == true,
         cells: [
-          FigureText(isLive ? "active" : registration == nil ? "none" : "fenced", isLive ? .plain : .warning),
+          FigureText(
+            isLive ? "active" : registration == nil ? "none" : "fenced", isLive ? .plain : .warning),
           FigureText("\(states.count { $0.leader == node })"),
           FigureText("\(inSync) of \(held)", inSync < held ? .warning : .plain),
           FigureText(shared?.gateway.groupCoordinator == node ? "yes" : ""),
@@ -46,7 +47,8 @@ extension KafkaCluster {
     return ClusterStatus(
       configuration: "KRaft" + (cluster.settings.mode.map { ", \($0.rawValue)" } ?? ""),
       headings: [
-        .init("registration", meaning: "the controller fences a broker after 9 s without a heartbeat"),
+        .init(
+          "registration", meaning: "a broker is fenced after 9 s without a heartbeat"),
         .init("leads", alignsRight: true, meaning: "how many partitions the broker leads"),
         .init("in sync", alignsRight: true, meaning: "how many of its replicas are in their ISR"),
         .init("coordinator", isOptional: true, meaning: "whether it coordinates consumer groups"),
@@ -84,7 +86,9 @@ extension KafkaCluster {
   }
 
   var topics: [Topic] {
-    let shared = (shared?.gateway.engine.topics ?? []).filter { Self.gatewayViews.contains($0.name) }
+    let shared = (shared?.gateway.engine.topics ?? []).filter {
+      Self.gatewayViews.contains($0.name)
+    }
     return [
       Topic(
         Self.replicationView, "each partition's leader, ISR, high watermark and log end offsets",
@@ -98,6 +102,7 @@ extension KafkaCluster {
     }
     guard arguments.count <= 1 else { throw .cluster("\(topic) takes at most one topic") }
     let reports = try reports(of: arguments.first)
-    return ReplicationSnapshot(reports, nodes: cluster.present.map(\.id), otherwise: conclusion(reports))
+    return ReplicationSnapshot(
+      reports, nodes: cluster.present.map(\.id), otherwise: conclusion(reports))
   }
 }

@@ -195,8 +195,9 @@ final class KafkaCluster: ClusterModel {
   }
 
   /// Calls `done` with true as soon as a condition holds, or with false after a timeout.
-  func wait(atMost timeout: Tick, until isReady: @escaping () -> Bool, done: @escaping (Bool) -> Void)
-  {
+  func wait(
+    atMost timeout: Tick, until isReady: @escaping () -> Bool, done: @escaping (Bool) -> Void
+  ) {
     guard !isReady() else { return done(true) }
     let waiter = Waiter(isReady, done)
     waiters.append(waiter)
@@ -207,14 +208,19 @@ final class KafkaCluster: ClusterModel {
 
   /// Commits the records of a statement in order.
   /// - Parameter node: the broker that forwards them; nil to find the controller directly.
-  func propose(_ records: [MetadataRecord], via node: Int?, done: @escaping (EngineError?) -> Void) {
+  func propose(_ records: [MetadataRecord], via node: Int?, done: @escaping (EngineError?) -> Void)
+  {
     guard let record = records.first else { return done(nil) }
     commit(record, via: node, deadline: network.now + Self.clientTimeout) { [unowned self] error in
       for _ in 0..<(error == nil ? 1 : records.count) {
         shared?.gateway.endProposal(hasFailed: error != nil)
       }
       shared?.gateway.settle()
-      if let error { done(error) } else { propose(Array(records.dropFirst()), via: node, done: done) }
+      if let error {
+        done(error)
+      } else {
+        propose(Array(records.dropFirst()), via: node, done: done)
+      }
       settle()
     }
   }

@@ -113,7 +113,9 @@ final class KafkaConnection: ClusterConnection {
     }
   }
 
-  private func didRun(_ run: Run, _ result: Result<Outcome, EngineError>, _ effects: StatementEffects) {
+  private func didRun(
+    _ run: Run, _ result: Result<Outcome, EngineError>, _ effects: StatementEffects
+  ) {
     // A topic is created in the background, while the client retries.
     if run.request?.name == "Metadata" { run.pending.finish(result) }
     model.propose(effects.records, via: client.node) { [self] failure in
@@ -155,7 +157,9 @@ final class KafkaConnection: ClusterConnection {
         return run.pending.finish(run.attempts[0].outcome)
       }
       if error == nil { session.rollBack(to: run.savepoint) }
-      guard network.now < run.deadline else { return run.pending.fail(error ?? .replicationTimeout) }
+      guard network.now < run.deadline else {
+        return run.pending.fail(error ?? .replicationTimeout)
+      }
       run.attempts.removeAll { !$0.effects.hasProduced }
       attempt(run)
     }
@@ -167,7 +171,8 @@ final class KafkaConnection: ClusterConnection {
   ) {
     let isProduce = request.name == "Produce"
     let timeout =
-      isProduce ? Int(request.fields.integer("timeout")) * Ticks.millisecond : Self.coordinatorTimeout
+      isProduce
+      ? Int(request.fields.integer("timeout")) * Ticks.millisecond : Self.coordinatorTimeout
     let status = { [gateway] in gateway.status(of: effects, followsLeader: false) }
     let isDecided = { run.pending.isFinished || status() != .pending }
     model.wait(atMost: timeout, until: isDecided) { [gateway] _ in

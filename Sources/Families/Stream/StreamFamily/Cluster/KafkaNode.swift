@@ -66,7 +66,8 @@ final class KafkaNode: RaftStateMachine {
   var isController: Bool { quorum.isReadyLeader(id) }
 
   func start() throws(EngineError) {
-    try quorum.start(id, machine: self, storage: try NodeLog("metadata", on: model.cluster.nodes[id].disk))
+    try quorum.start(
+      id, machine: self, storage: try NodeLog("metadata", on: model.cluster.nodes[id].disk))
     repeating(Self.fetchWait) { node in
       node.renewFetches()
       node.sendISRRequest()
@@ -211,6 +212,7 @@ final class KafkaNode: RaftStateMachine {
     guard isController, let members = quorum[id]?.membership.members,
       let node = metadata.liveBrokers.first(where: { !members.contains($0) })
     else { return }
-    quorum.propose(MembershipChange(voters: NodeSet([node])), at: id, timeout: Ticks.second) { _ in }
+    quorum.propose(MembershipChange(voters: NodeSet([node])), at: id, timeout: Ticks.second) { _ in
+    }
   }
 }
