@@ -6,9 +6,13 @@ extension RaftGroup {
     guard let member = members[node] else { return }
     member.effects.clear()
     (member.effects.now, member.effects.isTold) = (network.now, true)
+    let before = member.node.membership.members
     work(&member.node, &member.effects)
     let effects = member.effects
-    guard store(effects, of: member) else { return }
+    // A member that forgot a committed removal would ask the removed node for its vote forever.
+    if !effects.records.isEmpty || member.node.membership.members != before {
+      guard store(effects, of: member) else { return }
+    }
     for remark in effects.remarks { network.note("\(name): \(remark)", at: node) }
     for change in effects.timers { setTimer(change.timer, after: change.delay, node, member) }
     for outgoing in effects.messages {
@@ -28,7 +32,6 @@ extension RaftGroup {
   }
 
   private func store(_ effects: RaftNode.Changes, of member: Member) -> Bool {
-    guard !effects.records.isEmpty else { return true }
     let record = StoredRaftState.encode(effects.records, commitIndex: member.node.commitIndex)
     do throws(EngineError) {
       if effects.replacesLog {
