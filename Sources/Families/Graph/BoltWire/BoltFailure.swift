@@ -34,11 +34,13 @@ enum BoltFailure {
     "MemoryLimit": "Neo.TransientError.General.MemoryPoolOutOfMemoryError",
     "ProcedureError": "Neo.ClientError.Procedure.ProcedureCallFailed",
     "interrupted": "Neo.ClientError.Transaction.TransactionTerminated",
+    "unreachable": "Neo.TransientError.General.DatabaseUnavailable",
     "unsupported": "Neo.ClientError.Statement.UnsupportedOperationError",
     "VirtualEntity": "Neo.ClientError.Statement.TypeError",
   ]
 
   static func code(of error: EngineError) -> String {
+    if error.code.hasPrefix("Neo.") { return error.code }
     if let found = classes.first(where: { $0.names.contains(error.code) }) {
       return "\(found.prefix).\(error.code)"
     }

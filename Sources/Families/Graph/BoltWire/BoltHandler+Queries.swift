@@ -5,9 +5,6 @@ import Workbench
 
 // Queries and transactions.
 extension BoltHandler {
-  /// One transaction writes at a time. Who has waited so long for another one is told: a program
-  /// with two open transactions would wait for itself for ever.
-  private static let waitLimitMilliseconds: Int64 = 10_000
   /// What may stand for the one database that there is.
   private static let databaseNames: Set<String> = ["", "neo4j", "system"]
 
@@ -20,7 +17,7 @@ extension BoltHandler {
   }
 
   /// The session of the copy that a database's name asks for.
-  private func openSession(_ options: Value) throws(EngineError) -> ClientSession {
+  func openSession(_ options: Value) throws(EngineError) -> ClientSession {
     let text = options["db"]?.string ?? ""
     database = text
     if let refusal = Self.refusal(ofDatabase: text) { throw refusal }
@@ -32,10 +29,12 @@ extension BoltHandler {
     return opened
   }
 
-  private func queryOptions(_ options: Value) -> CypherRequest.Options {
-    CypherRequest.Options(
+  private func queryOptions(_ options: Value) throws(EngineError) -> CypherRequest.Options {
+    var result = CypherRequest.Options(
       isLegacy: isLegacy, usesUTC: usesUTC, isReadOnly: options["mode"]?.string == "r",
       timeout: options["tx_timeout"])
+    if isInCluster() { result.requiredTransactionID = try requiredTransactionID(options) }
+    return result
   }
 
   /// Handles RUN. An invalid parameter fails the query and leaves the connection open.
@@ -49,7 +48,7 @@ extension BoltHandler {
       let session = try openSession(transaction == nil ? options : ["db": .text(database)])
       // What a client has left unread of its last query, it will not ask for.
       if transaction == nil { results = [:] }
-      request.options = transaction ?? queryOptions(options)
+      request.options = if let transaction { transaction } else { try queryOptions(options) }
       session.run(request: request) { [unowned self] answer in
         connection.client.wakeMilliseconds = nil
         switch answer {
@@ -57,9 +56,10 @@ extension BoltHandler {
         case .failure(let error): fail(error)
         }
       }
-      if session.isWaiting {
+      // A cluster has several kinds of waits, and ends each of them itself.
+      if session.isWaiting, !isInCluster() {
         connection.client.wakeMilliseconds =
-          connection.client.nowMilliseconds + Self.waitLimitMilliseconds
+          connection.client.nowMilliseconds + Int64(CypherRequest.lockTimeoutSeconds) * 1000
       }
     } catch {
       fail(error)
@@ -98,11 +98,6 @@ extension BoltHandler {
     succeed(PackStreamWriter.map(result.summary, adding: fields))
   }
 
-  /// Names the changes so far. Nobody has to wait for them, so it is only given back.
-  private var bookmark: [UInt8] {
-    PackStreamWriter.encoded(.text("loupe:\(session?.changeCount ?? 0)"))
-  }
-
   // Transactions.
 
   func begin(_ options: Value) {
@@ -114,12 +109,15 @@ extension BoltHandler {
       }
       let session = try openSession(options)
       results = [:]
-      let statement = Array("BEGIN".utf8)
-      session.run(statement.span) { [unowned self] answer in
+      let parsed = try queryOptions(options)
+      let finish: (ClientSession.Answer) -> Void = { [unowned self] answer in
         if case .failure(let error) = answer { return fail(error) }
-        transaction = queryOptions(options)
+        transaction = parsed
         succeed()
       }
+      if isInCluster() { return session.run(request: CypherRequest.begin(parsed), then: finish) }
+      let statement = Array("BEGIN".utf8)
+      session.run(statement.span, then: finish)
     } catch {
       fail(error)
     }
@@ -155,11 +153,6 @@ extension BoltHandler {
     else { return }
     connection.client.wakeMilliseconds = nil
     session?.cancelWait()
-    fail(
-      EngineError(
-        "LockAcquisitionTimeout", .conflict,
-        "Another transaction has been writing for \(Self.waitLimitMilliseconds / 1000) seconds",
-        hint:
-          "Loupe allows one write transaction at a time. Commit or roll back the other one first."))
+    fail(CypherRequest.lockTimeout)
   }
 }

@@ -144,6 +144,7 @@ final class BoltHandler: ProtocolHandler {
     let address = context["address"]?.string ?? connection.serverAddress
     let name = options["db"]?.string ?? options.string ?? "neo4j"
     if let error = Self.refusal(ofDatabase: name) { return fail(error) }
+    if isInCluster() { return routeInCluster(database: name) }
     let servers = ["WRITE", "READ", "ROUTE"].map { role -> Value in
       ["role": .text(role), "addresses": [.text(address)]]
     }

@@ -20,6 +20,9 @@ struct BoltResult {
 
   var isAtEnd: Bool { place == rows.count }
 
+  /// The encoded rows, starting at the first one's list of values.
+  var firstRow: [UInt8] { Array(rows.dropFirst(4)) }
+
   /// Sends rows.
   /// - Parameters:
   ///   - count: negative for all.

@@ -10,6 +10,7 @@ public var graphFamily: Family {
   graphEngineFamily
     .adding { boltWire }
     .adding { ReplicationSupport.neo4j }
+    .adding { ClusterSupport.neo4j }
     .adding { GraphSample() as any SampleWriter }
     .adding { shellSupport }
     .adding { faultSupport }

@@ -11,6 +11,7 @@ final class PlanCache {
   final class Plan {
     let query: CompiledQuery
     let slotCount: Int
+    let readsServers: Bool
     let snapshot: PlanSnapshot
     let remarks: [QueryNotification]
     fileprivate let statistics: PlanStatistics
@@ -30,6 +31,7 @@ final class PlanCache {
     ) {
       self.query = query
       slotCount = compiler.slotCount
+      readsServers = compiler.readsServers
       statistics = compiler.statistics
       self.snapshot = snapshot
       self.remarks = remarks

@@ -32,6 +32,8 @@ final class QueryCompiler {
   let statistics: PlanStatistics
   /// List and map literals so far: each may nest a value one level deeper.
   var containerCount = 0
+  /// Whether the query reads the status of a cluster's servers.
+  var readsServers = false
 
   init(
     _ store: GraphStore, source: [UInt8], _ meter: StackMeter, _ budget: StatementBudget,

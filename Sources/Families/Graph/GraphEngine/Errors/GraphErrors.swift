@@ -67,6 +67,17 @@ extension EngineError {
     EngineError("unsupported", .unsupported, "\(what) is not supported", at: place?.span)
   }
 
+  static func writeInReadMode() -> EngineError {
+    EngineError(
+      "AccessMode", .usage, "Writing in read access mode not allowed. Attempted write to neo4j")
+  }
+
+  static func databaseNotFound(_ name: String) -> EngineError {
+    EngineError(
+      "DatabaseNotFound", .reference,
+      "Unable to get a routing table for database '\(name)' because this database does not exist")
+  }
+
   static func tooDeep() -> EngineError {
     EngineError("StackOverflow", .limit, "the statement is nested too deeply")
   }

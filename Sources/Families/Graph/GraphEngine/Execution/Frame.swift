@@ -63,6 +63,8 @@ final class QueryContext {
   var countedSteps = 0
   /// What the statement reads; the shell has opened it.
   let files: StatementFiles
+  /// What the servers of a cluster have reported, if the query reads that.
+  var servers: [ServerStatus]?
   /// How deep the statement has gone.
   let meter: StackMeter
 

@@ -9,6 +9,8 @@ struct LastStatement {
   /// The store's version, if the query ran and changed nothing.
   var storeVersion: Int?
   var error: EngineError?
+  /// Whether it is waiting for another session's write transaction.
+  var isBlocked = false
 }
 
 /// `\why` after a statement that has no plan to show.
@@ -30,7 +32,7 @@ extension GraphSession {
     guard var plan = last.plan else {
       let conclusion =
         last.error.map { "the statement failed with \($0.code)" }
-        ?? (database.isWaiting(self)
+        ?? (last.isBlocked
           ? "the statement is waiting for another transaction, because Loupe allows one writer "
             + "at a time" : "this statement did not run a query, so it has no plan")
       return StatementSnapshot(

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A page for each clause.
 enum GraphManual {
-  static let manual = Manual(pages: reading + writing + schema + session)
+  static let manual = Manual(pages: reading + writing + schema + session + cluster)
 
   private static let reading: [ManualPage] = [
     ManualPage(
@@ -146,5 +146,25 @@ enum GraphManual {
       ":play", group: "session", syntax: "movies",
       summary: "Loads a small sample graph."
     ),
+  ]
+
+  private static let cluster: [ManualPage] = [
+    ManualPage(
+      ":access-mode", group: "cluster", syntax: "[read | write]",
+      summary:
+        "Shows or sets the access mode. In read mode, writes are refused, and a cluster sends "
+        + "queries to followers and secondaries.",
+      examples: [.init(":access-mode", "write")]),
+    ManualPage(
+      ":bookmark", group: "cluster", syntax: "[BOOKMARK | none]",
+      summary:
+        "Shows, sets or clears the session's bookmark. A server runs a query only after it has "
+        + "applied the bookmark's transaction. This command is Loupe's own."),
+    ManualPage(
+      "SHOW DATABASES", group: "cluster", syntax: "[YIELD * | column, …] [WHERE …] [RETURN …]",
+      summary: "In a cluster, lists each server's role, status and replication lag."),
+    ManualPage(
+      "SHOW SERVERS", group: "cluster", syntax: "[YIELD * | column, …] [WHERE …] [RETURN …]",
+      summary: "Lists the servers of a cluster with their addresses and health."),
   ]
 }

@@ -178,7 +178,7 @@ extension CypherParser {
 
   // WITH and RETURN.
 
-  private mutating func projection(from start: Int, isReturn: Bool) throws(EngineError)
+  mutating func projection(from start: Int, isReturn: Bool) throws(EngineError)
     -> Projection
   {
     var projection = Projection(isReturn: isReturn, place: place(from: start))

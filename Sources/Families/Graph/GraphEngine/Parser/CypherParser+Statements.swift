@@ -45,6 +45,7 @@ extension CypherParser {
     while take("ALL") || take("RANGE") || take("BUILT") || take("IN") || take("HOME")
       || take("DEFAULT")
     {}
+    if isInCluster, let query = try clusterListing() { return .query(query, .run) }
     for listing in GraphStatement.Listing.allCases {
       let name = String(decoding: text(of: token), as: UTF8.self).lowercased()
       guard

@@ -26,6 +26,7 @@ enum ChangeText {
     case .indexGone(let name): return "index \(name) gone"
     case .constraintGone(let name): return "constraint \(name) gone"
     case .numbers: return "numbers"
+    case .transactionID(let id): return "transaction \(id)"
     }
   }
 

@@ -13,6 +13,7 @@ import EngineAPI
 /// | 4 index, 5 constraint | its definition |
 /// | 6 index gone, 7 constraint gone | its name |
 /// | 8 numbers | the next free node and relationship |
+/// | 9 transaction ID | the last committed transaction; only on the servers of a cluster |
 ///
 /// Integers are varints, names have their length in front. Names stand as text: their numbers are
 /// given out anew each time.
@@ -27,6 +28,7 @@ enum GraphChange: Sendable {
   case indexGone(String)
   case constraintGone(String)
   case numbers(nodes: Int, relationships: Int)
+  case transactionID(Int)
 
   // Writing.
 
@@ -64,6 +66,9 @@ enum GraphChange: Sendable {
       bytes.append(8)
       bytes.append(number: nodes)
       bytes.append(number: relationships)
+    case .transactionID(let id):
+      bytes.append(9)
+      bytes.append(number: id)
     }
   }
 
@@ -132,6 +137,7 @@ enum GraphChange: Sendable {
     case 8:
       let nodes: Int = try reader.number()
       self = .numbers(nodes: nodes, relationships: try reader.number())
+    case 9: self = .transactionID(try reader.number())
     default: throw reader.fault("unknown kind of change")
     }
   }
@@ -205,6 +211,7 @@ extension GraphStore {
       schemaVersion += 1
     case .numbers(let nodes, let relationships):
       reserve(nodes: nodes, relationships: relationships)
+    case .transactionID(let id): transactionID = id
     }
   }
 

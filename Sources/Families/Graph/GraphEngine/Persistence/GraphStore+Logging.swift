@@ -10,20 +10,24 @@ extension GraphStore: LoggedStore {
   }
 
   func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError) {
-    func add(_ change: GraphChange) throws(StorageError) {
-      try snapshot.add { change.append(to: &$0) }
-    }
-    try add(.numbers(nodes: nextNode, relationships: nextRelationship))
+    try encodeAll { (write) throws(StorageError) in try snapshot.add(nil, write) }
+  }
+
+  /// Encodes the changes that build this graph from an empty one, one change per call of `add`.
+  func encodeAll<Failure>(_ add: ((inout [UInt8]) -> Void) throws(Failure) -> Void) throws(Failure)
+  {
+    try add(GraphChange.numbers(nodes: nextNode, relationships: nextRelationship).append)
     for number in 0..<nextNode {
       let id = NodeID(number: UInt32(number))
-      if isThere(id) { try snapshot.add { appendChange(of: id, to: &$0) } }
+      if isThere(id) { try add { appendChange(of: id, to: &$0) } }
     }
     for number in 0..<nextRelationship {
       let id = RelationshipID(number: UInt32(number))
-      if isThere(id) { try snapshot.add { appendChange(of: id, to: &$0) } }
+      if isThere(id) { try add { appendChange(of: id, to: &$0) } }
     }
-    for index in indexes { try add(.index(index.definition)) }
-    for constraint in constraints { try add(.constraint(constraint)) }
+    for index in indexes { try add(GraphChange.index(index.definition).append) }
+    for constraint in constraints { try add(GraphChange.constraint(constraint).append) }
+    if transactionID > 0 { try add(GraphChange.transactionID(transactionID).append) }
   }
 
   var contents: String {

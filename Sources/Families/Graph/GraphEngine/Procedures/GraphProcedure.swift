@@ -31,7 +31,7 @@ extension QueryCompiler {
   func call(_ call: ProcedureCall, in scope: Scope) throws(EngineError)
     -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?)
   {
-    guard let procedure = GraphProcedure.all[call.name] else {
+    guard let procedure = GraphProcedure.all[call.name] ?? clusterProcedure(call.name) else {
       throw .procedure(
         "There is no procedure with the name `\(call.name)` registered for this database instance",
         at: call.place, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
@@ -79,6 +79,13 @@ extension QueryCompiler {
       return hasRows ? wantsMore : try next(frame)
     }
     return ([stage], next, isAlone && hasRows ? columns : nil)
+  }
+
+  private func clusterProcedure(_ name: String) -> GraphProcedure? {
+    let all = GraphProcedure.routingProcedures + ClusterListing.all.map(\.procedure)
+    guard let procedure = all.first(where: { $0.name == name }) else { return nil }
+    readsServers = true
+    return procedure
   }
 
   private func arguments(

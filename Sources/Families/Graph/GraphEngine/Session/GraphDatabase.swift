@@ -19,6 +19,8 @@ final class GraphDatabase {
   let plans = PlanCache()
   /// The node that a query changed or started from last. Views show it by default.
   var lastNode: NodeID?
+  /// Nil unless this is one server's copy of a cluster's database.
+  var replication: ReplicationState?
 
   struct Wait {
     let session: GraphSession
@@ -44,10 +46,10 @@ final class GraphDatabase {
 
   // Writing.
 
-  /// - Returns: the session to wait for; nil if this one may write now.
-  func claim(for session: GraphSession) -> GraphSession? {
-    if let writer, writer !== session { return writer }
-    return nil
+  /// - Returns: the name of the session to wait for; nil if this one may write now.
+  func claim(for session: GraphSession) -> String? {
+    if let writer, writer !== session { return writer.name }
+    return replication?.committer
   }
 
   /// Runs something that must not see what another session has changed and not committed.
@@ -92,18 +94,21 @@ final class GraphDatabase {
   func commit(_ transaction: GraphTransaction) throws(EngineError) {
     try transaction.checkRecordSize(environment.budget)
     guard transaction.hasChanges else { return }
+    if let replication { return replication.prepare(transaction) }
     try write(transaction.record)
     transaction.settle()
   }
 
-  /// Writes changes down, and shortens the log when it is long.
-  func write(_ changes: [GraphChange]) throws(EngineError) {
+  /// Logs schema changes and applies them.
+  func commit(_ changes: [GraphChange]) throws(EngineError) {
     var record: [UInt8] = []
     for change in changes { change.append(to: &record) }
+    if let replication { return replication.prepare(record) }
     try write(record)
+    for change in changes { store.apply(change) }
   }
 
-  private func write(_ record: [UInt8]) throws(EngineError) {
+  func write(_ record: [UInt8]) throws(EngineError) {
     do throws(StorageError) { try log.commit(record) } catch { throw error.engineError }
     changeCount = (changeCount ?? 0) + 1
   }

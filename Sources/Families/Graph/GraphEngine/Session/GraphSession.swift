@@ -16,6 +16,10 @@ final class GraphSession: Session {
   var packedForm: PackStreamWriter.Form?
   /// A driver has said that it only reads.
   var isReadOnly = false
+  /// Set by `:access-mode read`.
+  var isInReadMode = false
+  /// In a cluster, the last transaction that this session has committed or seen.
+  var bookmark = Bookmark(transactionID: 0)
   /// For `\why`.
   private(set) var last: LastStatement?
 
@@ -32,7 +36,7 @@ final class GraphSession: Session {
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     try checkFree()
-    (packedForm, isReadOnly) = (nil, false)
+    (packedForm, isReadOnly) = (nil, isInReadMode)
     var text = statement.withUnsafeBufferPointer { Array($0) }
     files = StatementFiles(takenFrom: &text)
     defer {
@@ -77,6 +81,7 @@ final class GraphSession: Session {
     }
     var parser = try CypherParser(
       text, StackMeter(sizeBytes: database.environment.stackSizeBytes))
+    parser.isInCluster = database.replication != nil
     let statement = try parser.statement()
     if packedForm != nil, [.begin, .commit, .rollBack].contains(statement) {
       throw .syntax(
@@ -129,6 +134,13 @@ final class GraphSession: Session {
     return .tag("ROLLBACK", notices: [])
   }
 
+  /// Rolls back the open transaction, if there is one.
+  func abort() {
+    guard let transaction else { return }
+    transaction.rollBack()
+    end(transaction)
+  }
+
   private func end(_ transaction: GraphTransaction) {
     self.transaction = nil
     database.release(self)
@@ -159,14 +171,12 @@ final class GraphSession: Session {
   private func run(
     _ plan: PlanCache.Plan, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
   ) throws(EngineError) -> Outcome {
-    if isReadOnly, plan.query.isWriting {
-      throw EngineError(
-        "AccessMode", .usage,
-        "Writing in read access mode not allowed. Attempted write to neo4j")
+    if plan.query.isWriting {
+      if isReadOnly { throw .writeInReadMode() }
+      if let wait = try waitToWrite(text, parameters) { return wait }
     }
-    if plan.query.isWriting, let writer = database.claim(for: self) {
-      database.wait(.init(session: self, statement: text, parameters: parameters))
-      return .blocked(waitsFor: writer.name)
+    if plan.readsServers, let replication = database.replication, replication.servers == nil {
+      return .blocked(waitsFor: nil)
     }
     let answer: GraphAnswer
     work = []
@@ -184,6 +194,22 @@ final class GraphSession: Session {
     }
     if let profile { return .plan(profile.figure()) }
     return answer.outcome
+  }
+
+  /// - Returns: nil if this session may write now.
+  private func waitToWrite(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome?
+  {
+    if let refusal = database.replication?.writeRefusal {
+      abort()
+      throw refusal
+    }
+    guard let writer = database.claim(for: self) else { return nil }
+    last?.isBlocked = true
+    // A cluster runs the statement again itself, because the leader can change in the meantime.
+    if database.replication == nil {
+      database.wait(.init(session: self, statement: text, parameters: parameters))
+    }
+    return .blocked(waitsFor: writer)
   }
 
   /// - Parameter random: nil for draws that shift all later ones.
@@ -210,6 +236,7 @@ final class GraphSession: Session {
     database.store.outgrown.isWalked = true
     defer { database.store.outgrown.isWalked = false }
     let context = makeContext(parameters, transaction)
+    if plan.readsServers { context.servers = database.replication?.servers }
     defer { (work, scans) = (context.work, context.scans) }
     database.store.firstChangedNode = nil
     do throws(EngineError) {
@@ -240,10 +267,8 @@ final class GraphSession: Session {
   private func change(_ statement: GraphStatement, _ text: [UInt8], _ parameters: GraphMap)
     throws(EngineError) -> Outcome
   {
-    if let writer = database.claim(for: self) {
-      database.wait(.init(session: self, statement: text, parameters: parameters))
-      return .blocked(waitsFor: writer.name)
-    }
+    if isInReadMode { throw .writeInReadMode() }
+    if let wait = try waitToWrite(text, parameters) { return wait }
     guard transaction?.hasChanges != true else {
       throw EngineError(
         "ForbiddenDueToTransactionType", .usage,
@@ -254,7 +279,10 @@ final class GraphSession: Session {
 
   // The frame.
 
-  func cancelWait() { database.cancelWait(of: self) }
+  func cancelWait() {
+    last?.isBlocked = false
+    database.cancelWait(of: self)
+  }
 
   func close() {
     database.cancelWait(of: self)
@@ -267,8 +295,9 @@ final class GraphSession: Session {
 
   var preamble: [String]? {
     guard transaction == nil else { return nil }
-    return parameters.entries.map {
+    let settings = parameters.entries.map {
       ":param \(ValueText.name($0.name)) => \(ValueText.text(of: $0.value))"
     }
+    return isInReadMode ? settings + [":access-mode read"] : settings
   }
 }

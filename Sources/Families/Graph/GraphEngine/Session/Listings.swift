@@ -49,9 +49,10 @@ enum Listings {
           ]
         })
     case .procedures:
+      let routing = database.replication == nil ? [] : GraphProcedure.routingProcedures
       return Table(
         names: ["name", "description"],
-        values: GraphProcedure.all.values.sorted { $0.name < $1.name }
+        values: (Array(GraphProcedure.all.values) + routing).sorted { $0.name < $1.name }
           .map { [.text($0.name), .text($0.summary)] })
     case .functions:
       let names = GraphFunction.all.values.map(\.name) + Aggregation.names

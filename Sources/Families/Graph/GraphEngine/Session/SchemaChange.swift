@@ -49,8 +49,7 @@ struct SchemaChange {
   }
 
   private func apply(_ changes: [GraphChange], _ effect: Effect) throws(EngineError) -> Effect {
-    try database.write(changes)
-    for change in changes { store.apply(change) }
+    try database.commit(changes)
     return effect
   }
 

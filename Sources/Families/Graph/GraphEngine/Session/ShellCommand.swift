@@ -9,6 +9,10 @@ enum ShellCommand {
   /// `:param name => expression`
   case setParameter(String, [UInt8])
   case use(String)
+  /// `:access-mode [read | write]`
+  case accessMode(String)
+  /// `:bookmark [BOOKMARK | none]`, which is Loupe's own.
+  case bookmark(String)
   case play(String)
   /// What `\export` asks for: a form, and a query or a label.
   case export(GraphWriter.Form, String)
@@ -32,6 +36,8 @@ enum ShellCommand {
     case "schema": self = .schema
     case "params", "param", "set":
       self = Self.parameter(rest)
+    case "access-mode": self = .accessMode(rest.lowercased().filter { !$0.isWhitespace })
+    case "bookmark": self = .bookmark(rest.filter { !$0.isWhitespace && $0 != "'" })
     case "use": self = .use(rest)
     case "play": self = .play(rest)
     case "export":
@@ -75,13 +81,10 @@ extension GraphSession {
       guard !value.isNested(deeperThan: Lists.depthMax) else { throw .tooDeep() }
       parameters.set(name, value)
       return .tag("OK", notices: [])
+    case .accessMode(let mode): return try changeAccessMode(to: mode)
+    case .bookmark(let text): return try changeBookmark(to: text)
     case .use(let name):
-      guard ["neo4j", "system", ""].contains(name) else {
-        throw EngineError(
-          "DatabaseNotFound", .reference,
-          "Unable to get a routing table for database '\(name)' "
-            + "because this database does not exist")
-      }
+      guard ["neo4j", "system", ""].contains(name) else { throw .databaseNotFound(name) }
       return .tag("OK", notices: [])
     case .play(let name):
       guard let graph = BundledGraph(rawValue: name.lowercased()) else {
@@ -96,8 +99,37 @@ extension GraphSession {
     case .help:
       throw EngineError(
         "UnknownCommand", .usage, "there is no such command",
-        hint: "There are :begin, :commit, :rollback, :param, :params, :schema, :use, :play.")
+        hint: "There are :begin, :commit, :rollback, :param, :params, :schema, :use, :play, "
+          + ":access-mode, :bookmark.")
     }
+  }
+
+  private func changeAccessMode(to mode: String) throws(EngineError) -> Outcome {
+    guard !mode.isEmpty else { return .tag(isInReadMode ? "read" : "write", notices: []) }
+    guard mode == "read" || mode == "write" else {
+      throw EngineError("usage", .usage, "usage: :access-mode [read | write]")
+    }
+    guard transaction == nil else {
+      throw EngineError(
+        "usage", .usage, "the access mode cannot change while a transaction is open",
+        hint: "Run :commit or :rollback first.")
+    }
+    isInReadMode = mode == "read"
+    return .tag("OK", notices: [])
+  }
+
+  private func changeBookmark(to text: String) throws(EngineError) -> Outcome {
+    guard database.replication != nil else {
+      throw EngineError(
+        "unsupported", .unsupported, ":bookmark needs a Neo4j cluster",
+        hint: "`\\topology cypher cluster` starts one.")
+    }
+    guard !text.isEmpty else {
+      return .tag(bookmark.transactionID == 0 ? "none" : bookmark.description, notices: [])
+    }
+    bookmark =
+      text.lowercased() == "none" ? Bookmark(transactionID: 0) : try Bookmark(parsing: text)
+    return .tag("OK", notices: [])
   }
 
   /// The value of an expression that needs no row.

@@ -65,6 +65,8 @@ final class GraphStore {
   var schemaVersion = 0
   /// Grows with each change of nodes and relationships.
   private(set) var version = 0
+  /// The number of transactions that a cluster has committed; 0 outside a cluster.
+  var transactionID = 0
   var outgrown = OutgrownLinks()
   /// What the statement that runs has made up.
   var virtual = VirtualGraph()

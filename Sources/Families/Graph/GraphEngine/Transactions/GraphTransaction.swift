@@ -133,6 +133,17 @@ final class GraphTransaction {
     settledCounts = counts
   }
 
+  /// Settles the changes, and returns a transaction that can still roll them back after all later
+  /// changes have been rolled back.
+  func detachChanges() -> GraphTransaction {
+    let detached = GraphTransaction(store)
+    detached.nodesBefore = nodesBefore
+    detached.relationshipsBefore = relationshipsBefore
+    detached.firstNew = firstNew
+    settle()
+    return detached
+  }
+
   // States.
 
   private func state(of id: NodeID) -> NodeState? {
@@ -386,7 +397,7 @@ final class GraphTransaction {
   }
 
   /// Runs something that must not see the changes.
-  func aside<Result>(_ body: () throws(EngineError) -> Result) throws(EngineError) -> Result {
+  func aside<Result, Failure>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
     guard hasChanges else { return try body() }
     let before = statesBefore
     let (nodes, relationships) = exchange(before.nodes, before.relationships)

@@ -9,8 +9,10 @@ package struct CypherRequest: Request {
     var isLegacy = false
     /// Date-times count from UTC although the version is 4.4.
     var usesUTC = false
-    var isReadOnly = false
+    package var isReadOnly = false
     var timeoutMilliseconds: Int64?
+    /// In a cluster, the transaction that the server must have applied before the request runs.
+    package var requiredTransactionID = 0
 
     package init() {}
 
@@ -22,6 +24,8 @@ package struct CypherRequest: Request {
 
   private static let summarySizeBytesMax = 256
 
+  /// Whether this is Bolt's BEGIN message instead of a query.
+  private(set) var beginsTransaction = false
   package let query: [UInt8]
   package var options = Options()
   let parameters: GraphMap
@@ -32,7 +36,20 @@ package struct CypherRequest: Request {
     try self.init(query: try reader.text(), &reader)
   }
 
-  init(storedWords words: [[UInt8]]) throws(EngineError) {
+  /// A query without parameters.
+  package init(_ query: String, options: Options = Options()) {
+    (self.query, self.options) = (Array(query.utf8), options)
+    (parameters, encodedParameters) = (GraphMap(), [])
+  }
+
+  /// Bolt's BEGIN message, whose access mode and bookmarks matter in a cluster.
+  package static func begin(_ options: Options) -> CypherRequest {
+    var request = CypherRequest("BEGIN", options: options)
+    request.beginsTransaction = true
+    return request
+  }
+
+  package init(storedWords words: [[UInt8]]) throws(EngineError) {
     guard let query = words.first else { throw .syntax("Unexpected end of input") }
     var reader = PackStreamReader(words.count > 1 ? words[1] : [])
     try self.init(query: query, &reader)
@@ -41,6 +58,8 @@ package struct CypherRequest: Request {
     options = Options(
       isLegacy: stored["legacy"] == true, usesUTC: stored["utc"] == true,
       isReadOnly: stored["read"] == true, timeout: stored["timeout"])
+    if case .int64(let id)? = stored["after"] { options.requiredTransactionID = Int(id) }
+    beginsTransaction = stored["begin"] == true
   }
 
   private init(query: [UInt8], _ reader: inout PackStreamReader) throws(EngineError) {
@@ -60,9 +79,28 @@ package struct CypherRequest: Request {
   package var storedWords: [[UInt8]] {
     let flags = [
       ("legacy", options.isLegacy), ("utc", options.usesUTC), ("read", options.isReadOnly),
+      ("begin", beginsTransaction),
     ]
     var fields = flags.filter(\.1).map { Value.Field($0.0, true) }
     if let limit = options.timeoutMilliseconds { fields.append(.init("timeout", .int64(limit))) }
+    if options.requiredTransactionID > 0 {
+      fields.append(.init("after", .int64(Int64(options.requiredTransactionID))))
+    }
     return [query, encodedParameters, PackStreamWriter.encoded(.document(fields))]
+  }
+}
+
+extension CypherRequest {
+  /// How long a driver waits for another write transaction. Without a limit, a program with two
+  /// open transactions would wait for itself forever.
+  package static let lockTimeoutSeconds = 10
+
+  /// The error at the end of that wait.
+  package static var lockTimeout: EngineError {
+    EngineError(
+      "LockAcquisitionTimeout", .conflict,
+      "Another transaction has been writing for \(lockTimeoutSeconds) seconds",
+      hint: "Loupe allows one write transaction at a time. Commit or roll back the other one first."
+    )
   }
 }

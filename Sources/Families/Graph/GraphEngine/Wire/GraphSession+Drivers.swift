@@ -12,6 +12,7 @@ extension GraphSession {
       return try execute(words: request.storedWords)
     }
     try checkFree()
+    if request.beginsTransaction { return try begin() }
     let options = request.options
     isReadOnly = options.isReadOnly
     packedForm = .init(

@@ -18,6 +18,8 @@ extension GraphSession: RemoteExecution {
     case .use(let name): return try ask("use", name)
     case .schema: return try relay(query: Array("SHOW INDEXES".utf8), GraphMap(), to: server)
     case .export: throw .onlyHere("writing a graph")
+    case .accessMode: throw .onlyHere(":access-mode")
+    case .bookmark: throw .onlyHere(":bookmark")
     case .play(let name):
       guard let graph = BundledGraph(rawValue: name.lowercased()) else {
         return try run(.play(name))
@@ -29,7 +31,7 @@ extension GraphSession: RemoteExecution {
   }
 
   /// Transactions are messages of the protocol, and no queries.
-  private static func transactionWord(_ text: [UInt8]) -> ShellCommand? {
+  static func transactionWord(_ text: [UInt8]) -> ShellCommand? {
     let word = text.filter { !ASCII.isSpace($0) && $0 != UInt8(ascii: ";") }.map(ASCII.lowercased)
     return ["begin": .begin, "commit": .commit, "rollback": .rollBack][
       String(decoding: word, as: UTF8.self)]

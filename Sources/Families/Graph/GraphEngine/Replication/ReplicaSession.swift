@@ -1,0 +1,85 @@
+import EngineAPI
+
+/// A client's session on one ``GraphReplica``. It prepares commits instead of logging them.
+package final class ReplicaSession {
+  /// What a statement needs next.
+  package enum Step {
+    /// The result can be sent once the commit, if there is one, has been replicated. A failed
+    /// statement has a commit if some of its batches succeeded.
+    case finished(Result<Outcome, EngineError>, GraphCommit?)
+    /// It must run again after this session's transaction has ended.
+    case needsWriteLock(heldBy: String)
+    /// It must run again with the status of all servers.
+    case needsServers
+  }
+
+  package let replica: GraphReplica
+  private let graphSession: GraphSession
+
+  /// - Parameter previous: a session on another replica, whose settings carry over.
+  package init(name: String, on replica: GraphReplica, replacing previous: ReplicaSession? = nil) {
+    self.replica = replica
+    graphSession = GraphSession(name: name, replica.database)
+    guard let old = previous?.graphSession else { return }
+    graphSession.parameters = old.parameters
+    (graphSession.isInReadMode, graphSession.bookmark) = (old.isInReadMode, old.bookmark)
+  }
+
+  package var session: any Session { graphSession }
+  package var isInReadMode: Bool { graphSession.isInReadMode }
+
+  /// Includes an aborted transaction whose error the client has not seen yet.
+  package var isInTransaction: Bool {
+    graphSession.transaction != nil
+      || replica.abortedSessions.contains(ObjectIdentifier(graphSession))
+  }
+
+  /// The transaction ID of the session's bookmark.
+  package var transactionID: Int {
+    get { graphSession.bookmark.transactionID }
+    set { graphSession.bookmark.transactionID = newValue }
+  }
+
+  /// Whether a statement is a shell command that needs no server, such as `:param`.
+  package static func isClientCommand(_ text: [UInt8]) -> Bool {
+    switch ShellCommand(text) {
+    case .parameters, .clearParameters, .setParameter, .use, .accessMode, .bookmark, .help: true
+    case .begin, .commit, .rollBack, .schema, .play, .export, nil: false
+    }
+  }
+
+  /// Whether a statement is `:rollback` or `ROLLBACK`.
+  package static func isRollback(_ text: [UInt8]) -> Bool {
+    if case .rollBack? = ShellCommand(text) ?? GraphSession.transactionWord(text) {
+      true
+    } else {
+      false
+    }
+  }
+
+  /// - Returns: whether the transaction was aborted since the last call.
+  package func takeAbort() -> Bool {
+    let id = ObjectIdentifier(graphSession)
+    defer { replica.abortedSessions.removeAll { $0 == id } }
+    return replica.abortedSessions.contains(id)
+  }
+
+  /// Runs one statement.
+  /// - Parameter writeRefusal: the error for a write; nil on the leader.
+  package func run(
+    writeRefusal: EngineError?, servers: [ServerStatus]?,
+    _ statement: (any Session) throws(EngineError) -> Outcome
+  ) -> Step {
+    (replica.state.writeRefusal, replica.state.servers) = (writeRefusal, servers)
+    let result = Result { () throws(EngineError) in try statement(graphSession) }
+    let commit = replica.state.takeCommit(after: replica.transactionID)
+    guard case .success(.blocked(let writer)) = result else { return .finished(result, commit) }
+    return writer.map { .needsWriteLock(heldBy: $0) } ?? .needsServers
+  }
+
+  /// Rolls back the open transaction, if there is one.
+  package func close() {
+    graphSession.close()
+    _ = takeAbort()
+  }
+}

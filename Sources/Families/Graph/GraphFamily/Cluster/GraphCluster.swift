@@ -1,0 +1,151 @@
+import EngineAPI
+import GraphEngine
+import Simulation
+import Topologies
+
+/// A Neo4j 5 cluster that hosts one database.
+///
+///     leader ──Raft──► followers          primaries: a majority commits each transaction
+///        ▲                 ▲
+///        └──── polling ────┴── secondaries   no vote; they lag by up to one pull interval
+///
+/// A node's disk holds its engine's files and, on a primary, the Raft log of `GraphCommit` values.
+///
+/// **Source:** Neo4j 5 Operations Manual, "Clustering".
+/// **Differs:** there is no `system` database. Every server knows the list of servers.
+final class GraphCluster: ClusterModel {
+  private static let electionTime = 20 * Ticks.millisecond
+
+  unowned let cluster: NativeCluster
+  let settings: GraphClusterSettings
+  let raft: RaftGroup
+  /// The nodes that are running or paused.
+  private(set) var servers: [Int: GraphServer] = [:]
+
+  init(_ cluster: NativeCluster) throws(EngineError) {
+    self.cluster = cluster
+    settings = try GraphClusterSettings(cluster.settings)
+    raft = RaftGroup(
+      "neo4j", on: cluster.network, voters: NodeSet(count: settings.primaryCount),
+      electionTimeout: settings.electionTimeout, heartbeatInterval: settings.heartbeatInterval)
+  }
+
+  var network: ClusterNetwork { cluster.network }
+  var primaries: [Int] { cluster.present.map(\.id).filter(settings.isPrimary) }
+
+  /// The leader, if it is running and connected to a majority. Only clients and views use this.
+  var writer: Int? {
+    guard let leader = raft.leader, raft.isReadyLeader(leader), cluster.isRunning(leader),
+      spareCount(of: leader) >= 0
+    else { return nil }
+    return leader
+  }
+
+  /// How many more voters a leader can lose and still commit.
+  func spareCount(of leader: Int) -> Int {
+    let voters = raft[leader]?.membership.voters.nodes ?? []
+    return voters.count { isReachable($0, from: leader) } - Quorum.size(of: voters.count)
+  }
+
+  func isReachable(_ node: Int, from other: Int) -> Bool {
+    cluster.isRunning(node) && network.areLinked(node, other)
+  }
+
+  // MARK: - Starting and stopping
+
+  func load(_ standalone: DiskImage) throws(EngineError) {
+    for node in cluster.nodes { try node.replaceData(with: standalone) }
+  }
+
+  func start(_ node: Int) throws(EngineError) {
+    let server = try GraphServer(node, of: self)
+    servers[node] = server
+    try server.start()
+  }
+
+  func stop(_ node: Int) {
+    raft.stop(node)
+    servers[node] = nil
+  }
+
+  func bootstrap() throws(EngineError) {
+    // After a restart, a primary with an old term or a short log loses its election.
+    for node in primaries + primaries + primaries where writer == nil {
+      raft.campaign(node)
+      cluster.wait(atMost: Self.electionTime) { writer != nil }
+    }
+    guard let writer, let id = servers[writer]?.replica.transactionID else { return }
+    for node in cluster.present where !settings.isPrimary(node.id) {
+      servers[node.id]?.pull(from: writer)
+    }
+    cluster.wait(atMost: Ticks.second) {
+      primaries.allSatisfy { raft[$0]?.commitIndex == raft[writer]?.commitIndex }
+        && servers.values.allSatisfy { $0.replica.transactionID == id }
+    }
+  }
+
+  // MARK: - Membership
+
+  private func writerForMembershipChange() throws(EngineError) -> GraphServer {
+    guard let writer, let server = servers[writer] else {
+      throw .cluster(
+        "a membership change needs a leader that reaches a majority of the primaries",
+        hint: "See \\nodes, \\heal, \\start and \\advance.")
+    }
+    return server
+  }
+
+  func prepareToJoin(_ node: Int) throws(EngineError) {
+    let copy = try writerForMembershipChange().replica.storeCopy()
+    try openReplica(on: node).apply(copy)
+  }
+
+  func didApply(_ fault: Fault) {
+    guard case .start = fault, let writer else { return }
+    servers[writer]?.addMissingVoter()
+  }
+
+  func prepareToLeave(_ node: Int) throws(EngineError) {
+    guard settings.isPrimary(node) else { return }
+    var leader = try writerForMembershipChange().node
+    let remaining = primaries.filter { $0 != node }
+    let reachable = remaining.filter { isReachable($0, from: leader) }
+    guard reachable.count >= Quorum.size(of: remaining.count) else {
+      throw .cluster("without n\(node + 1), no majority of the primaries would be available")
+    }
+    for successor in reachable where leader == node {
+      raft.transferLeadership(from: node, to: successor)
+      if cluster.wait(atMost: Ticks.second, until: { writer == successor }) { leader = successor }
+    }
+    var verdict: RaftGroup.Verdict?
+    if leader != node {
+      let change = MembershipChange(removed: NodeSet([node]))
+      raft.propose(change, at: leader, timeout: settings.failoverTimeout) { verdict = $0 }
+      cluster.wait(atMost: settings.failoverTimeout) { verdict != nil }
+    }
+    guard case .applied? = verdict else {
+      throw .cluster(
+        "the primaries did not confirm the removal of n\(node + 1)",
+        hint: "See \\nodes, and try again.")
+    }
+  }
+
+  // MARK: - Engines and clients
+
+  func openReplica(on node: Int) throws(EngineError) -> GraphReplica {
+    try GraphReplica(cluster.environment(of: node, disk: try cluster.nodes[node].dataDisk()))
+  }
+
+  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+    let node = client.node ?? defaultNode
+    if let server = servers[node] { return GraphConnection(client, on: server.replica, of: self) }
+    let empty = try GraphReplica(cluster.environment(of: node, disk: MemoryDisk()))
+    return GraphConnection(client, on: empty, of: self)
+  }
+
+  var defaultNode: Int {
+    writer ?? raft.leader ?? servers.keys.min() ?? cluster.present.first?.id ?? 0
+  }
+
+  func engine(of node: Int) -> (any Engine)? { servers[node]?.replica.engine }
+}
