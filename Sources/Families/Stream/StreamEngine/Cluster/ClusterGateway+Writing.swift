@@ -160,6 +160,14 @@ extension ClusterGateway {
     return replica.isUnderMinISR ? .failed(.notEnoughReplicasAfterAppend) : .committed
   }
 
+  /// The error for a command that has stopped waiting for its records to be committed.
+  package func timeoutError(of effects: StatementEffects) -> EngineError {
+    let isUnderMinISR = effects.receipts.contains {
+      leaderLog(at: $0.place)?.replica?.isUnderMinISR == true
+    }
+    return isUnderMinISR ? .notEnoughReplicasAfterAppend : .replicationTimeout
+  }
+
   /// The response to a Produce request, with an error for each partition that is not committed.
   package func response(to request: KafkaRequest, _ outcome: Outcome, _ effects: StatementEffects)
     throws(EngineError) -> Outcome

@@ -49,7 +49,7 @@ package struct ClusterMetadata: Sendable {
     }
   }
 
-  /// Kafka's default is 1, which no failover could be shown with.
+  /// Kafka's default is 1, which allows no failover.
   static let defaultReplicationFactor = 3
 
   package internal(set) var brokers: [Int: Registration] = [:]

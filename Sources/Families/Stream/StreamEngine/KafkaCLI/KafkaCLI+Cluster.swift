@@ -83,7 +83,8 @@ extension KafkaCLI {
   }
 
   private func place(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError) -> LogPlace {
-    guard let topic = item["topic"]?.stringValue, let number = item["partition"]?.smallInteger else {
+    guard let topic = item["topic"]?.stringValue, let number = item["partition"]?.smallInteger
+    else {
       throw .usage(#"each partition needs a "topic" and a "partition""#)
     }
     return try metadata.place(of: TopicPartition(topic, number))

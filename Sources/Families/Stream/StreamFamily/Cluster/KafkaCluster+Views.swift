@@ -65,16 +65,23 @@ extension KafkaCluster {
     if let subject = partitions(where: { $0.state.leader == nil }) {
       return "\(subject) offline until an in-sync replica returns or an unclean election is held"
     }
-    if controller == nil {
+    guard let controller else {
       return "there is no active controller, so no leader or ISR can change until a majority "
         + "of the nodes elects one"
     }
+    let reachable = cluster.present.count { other in
+      cluster.isRunning(other.id) && network.areLinked(controller.id, other.id)
+    }
+    if 2 * reachable <= cluster.present.count {
+      return "the controller, n\(controller.id + 1), has lost its majority, so no leader or ISR "
+        + "can change for now"
+    }
     let live = shared?.gateway.metadata.liveBrokers ?? []
     if let node = live.first(where: { node in
-      !cluster.isRunning(node) || controller.map { network.areLinked($0.id, node) } == false
+      !cluster.isRunning(node) || !network.areLinked(controller.id, node)
     }) {
-      return "the controller cannot reach n\(node + 1), but has not fenced it yet; writes with "
-        + "acks=all wait for it"
+      return "the controller cannot reach n\(node + 1), but has not fenced it yet, so it "
+        + "keeps its roles"
     }
     if let subject = partitions(where: { $0.state.isr.count < $0.minInSyncCount }) {
       return "\(subject) below min.insync.replicas, so writes with acks=all are refused"

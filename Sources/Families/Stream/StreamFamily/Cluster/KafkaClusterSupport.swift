@@ -37,6 +37,9 @@ extension SetWorkload {
         return try rows.cellTexts().compactMap { $0[column].flatMap { Int($0) } }
       })
     schema = [(["topic create numbers partitions=3"] + options).joined(separator: " ")]
+    // A write with acks=all returns when the high watermark has passed all earlier records.
+    finalRead =
+      (0..<3).map { "produce numbers partition=\($0) acks=all end" } + ["consume numbers"]
     staleReason = "a leader that is cut off serves consumers until it learns of its successor"
     if acks == "1" {
       lossReason = "with acks=1, a leader acknowledges a record before any follower has it"

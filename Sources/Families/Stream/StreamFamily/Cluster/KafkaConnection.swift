@@ -146,7 +146,9 @@ final class KafkaConnection: ClusterConnection {
     let isDecided = { run.pending.isFinished || !statuses().contains(.pending) }
     model.wait(atMost: run.deadline - network.now, until: isDecided) { [self] isDecided in
       guard !run.pending.isFinished else { return }
-      guard isDecided else { return run.pending.fail(.replicationTimeout) }
+      if !isDecided, let last = run.attempts.last {
+        return run.pending.fail(gateway.timeoutError(of: last.effects))
+      }
       let statuses = statuses()
       if let index = statuses.firstIndex(of: .committed) {
         let outcome = run.attempts[index].outcome
