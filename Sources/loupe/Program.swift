@@ -11,7 +11,6 @@ import Simulation
 import RemoteClient
 import Rendering
 import Shell
-import TLS
 import Workbench
 
 /// A run of loupe, from the command line to the exit status.
@@ -49,6 +48,11 @@ struct Program {
         MaelstromServer(workload, seed: options.seed ?? Self.randomSeed()), output, errors)
       let status = host.run()
       return (hasLostOutput() ? .cannotOpen : status).rawValue
+    case .control:
+      Signals.install()
+      if let seconds = options.timeoutSeconds { Signals.startTimer(seconds: seconds) }
+      let status = ControlClient(output: output, errors: errors).run(options)
+      return Signals.endingStatus ?? (hasLostOutput() ? .cannotOpen : status).rawValue
     case .shell, .run, .pipe, .serve, .learn, .test: return run(options)
     }
   }
@@ -72,9 +76,10 @@ struct Program {
     warnOfAmbiguousFolder(options)
     Signals.install()
     if let seconds = options.timeoutSeconds { Signals.startTimer(seconds: seconds) }
-    let isInteractive =
-      (options.command == .shell || options.command == .serve && options.program.isEmpty)
-      && options.inputs.isEmpty && TerminalState.isUsed
+    let opensPrompt =
+      options.command == .serve
+      ? options.program.isEmpty : options.command == .shell && options.inputs.isEmpty
+    let isInteractive = opensPrompt && TerminalState.isUsed
     if let message = options.screenConflict(isInteractive: isInteractive) {
       return refuse(message, hint: nil)
     }
@@ -101,13 +106,25 @@ struct Program {
       end(workbench, .cannotOpen)
     }
     if options.command == .pipe { servePipe(workbench) }
-    if let gateway, !isInteractive { serve(gateway, workbench, options) }
-    let console = makeConsole(workbench, options)
+    // The standard output of a server belongs to its program, or to the list of its ports.
+    let isHeadless = gateway != nil && !isInteractive
+    let console = makeConsole(
+      workbench, options, output: isHeadless ? errors : output, errors: errors,
+      files: DirectoryFiles(interrupt: Signals.interrupt))
+    if isHeadless { console.presentation = TerminalState.presentation(of: STDERR_FILENO) }
     do throws(EngineError) {
       if let name = options.format { console.presentation.format = try OutputFormat.named(name) }
     } catch {
       return refuse(error.message, hint: error.hint)
     }
+    if let gateway { prepareToServe(gateway, console, options) }
+    if let gateway, isHeadless { serve(gateway, console, options) }
+    runConsole(console, gateway, options, isInteractive: isInteractive)
+  }
+
+  private func runConsole(
+    _ console: Console, _ gateway: Gateway?, _ options: Arguments, isInteractive: Bool
+  ) -> Never {
     switch options.command {
     case .learn: finish(console, learn(options, console))
     case .test:
@@ -180,10 +197,13 @@ struct Program {
     UInt64.random(in: .min ... .max)
   }
 
-  private func makeConsole(_ workbench: Workbench, _ options: Arguments) -> Console {
+  func makeConsole(
+    _ workbench: Workbench, _ options: Arguments, output: any TextOutput, errors: any TextOutput,
+    files: any FileStore
+  ) -> Console {
     let console = Console(
       workbench: workbench, presentation: TerminalState.presentation(of: STDOUT_FILENO),
-      output: output, errors: errors, files: DirectoryFiles(interrupt: Signals.interrupt),
+      output: output, errors: errors, files: files,
       stopwatch: SystemClock(), timeLimit: Signals.timeLimit)
     console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
     console.keepsGoing = options.keepsGoing
@@ -228,7 +248,7 @@ struct Program {
     return picture?.finish(status) ?? status
   }
 
-  private func play(_ options: Arguments, _ console: Console) -> ExitStatus {
+  func play(_ options: Arguments, _ console: Console) -> ExitStatus {
     let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
     console.familyHints = FamilyHints()
     console.picksFamilyByExtension = options.family == nil
@@ -258,9 +278,10 @@ struct Program {
     case .text(let text): return console.runText(text)
     case .file(let path):
       if LessonPlaces.isLesson(path) {
-        return LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
-          .transcribe(
-            path, castPath: options.castPath, sleep: options.hasHumanPace ? console.sleep : nil)
+        return LessonRunner(
+          with: SandboxConfiguration(of: console), output: console.output, errors: errors
+        ).transcribe(
+          path, castPath: options.castPath, sleep: options.hasHumanPace ? console.sleep : nil)
       }
       do throws(EngineError) {
         if isatty(STDERR_FILENO) == 1, path != "-", options.picturePath == nil {
@@ -300,54 +321,7 @@ struct Program {
     end(workbench, hasLostOutput() || failure != nil ? .cannotOpen : .ok)
   }
 
-  private func openGateway(_ workbench: Workbench, _ options: Arguments) throws(EngineError)
-    -> Gateway
-  {
-    let address = options.listeningAddress
-    if !["127.0.0.1", "::1", "localhost"].contains(address) {
-      errors.write(
-        "loupe: any client of \(address) can read and change everything that no password "
-          + "protects\n")
-    }
-    let tls = try options.certificatePath.map { (path) throws(EngineError) in
-      try TLSContext(certificatePath: path, keyPath: options.keyPath ?? path)
-    }
-    let gateway = Gateway(workbench, host: address, tls: tls)
-    try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
-    errors.write("loupe: \(Gateway.passwordNotice)\n")
-    errors.flush()
-    return gateway
-  }
-
-  /// Serves without a prompt: until the process is asked to end, or a program has.
-  private func serve(_ gateway: Gateway, _ workbench: Workbench, _ options: Arguments) -> Never {
-    guard !options.program.isEmpty else {
-      for line in gateway.summary { output.write(line + "\n") }
-      output.flush()
-      gateway.run()
-      gateway.close()
-      end(workbench, .interrupted)
-    }
-    guard let child = ChildProgram(options.program, variables: gateway.variables) else {
-      errors.write("loupe: \(options.program[0]): \(String(cString: strerror(errno)))\n")
-      end(workbench, .cannotOpen)
-    }
-    Signals.wakeWhenChildEnds()
-    var status: Int32?
-    gateway.run(until: {
-      status = child.endStatus()
-      return status != nil
-    })
-    if status == nil { child.end() }
-    gateway.close()
-    do throws(EngineError) { try workbench.close() } catch {
-      errors.write("loupe: \(error.message)\n")
-    }
-    errors.flush()
-    exit(status ?? Signals.endingStatus ?? ExitStatus.interrupted.rawValue)
-  }
-
-  private func finish(_ console: Console, _ status: ExitStatus) -> Never {
+  func finish(_ console: Console, _ status: ExitStatus) -> Never {
     console.endRecording()
     let hasLostFile = !console.endRedirection() || console.hasLostRecording
     let hasLost = hasLostOutput() || hasLostFile
@@ -366,7 +340,7 @@ struct Program {
 
   /// Closes everything and leaves at once: freeing millions of values one by one would only take
   /// time.
-  private func end(_ workbench: Workbench, _ status: ExitStatus) -> Never {
+  func end(_ workbench: Workbench, _ status: ExitStatus) -> Never {
     var status = status
     do throws(EngineError) { try workbench.close() } catch {
       errors.write("loupe: \(error.message)\n")

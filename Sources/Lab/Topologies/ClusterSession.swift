@@ -77,6 +77,9 @@ final class ClusterSession: Session {
     case "leave": return try leave(words.dropFirst())
     case "split": return try split(words.dropFirst())
     case "merge": return try merge(words.dropFirst())
+    case ServedCluster.commandName[...]:
+      try ServedCluster.run(words, on: engine)
+      return .tag("", notices: [])
     case "stop" where words.count == 4 && words[2] == "when": return try set(words)
     default:
       let fault = try Fault(parsing: bare, nodeCount: engine.nodeCount)

@@ -25,6 +25,13 @@ public final class ClientSocket {
     (descriptor, self.interrupt) = (made, interrupt)
   }
 
+  /// Connects to a Unix socket.
+  public init(toPath path: String, interrupt: InterruptFlag) throws(SocketRefusal) {
+    let made = loupe_connect_local(path)
+    guard made >= 0 else { throw SocketRefusal() }
+    (descriptor, self.interrupt) = (made, interrupt)
+  }
+
   deinit { close(descriptor) }
 
   /// Waits until the system has taken all.

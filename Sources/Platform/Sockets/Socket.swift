@@ -14,6 +14,8 @@ final class Socket {
 
   let id: Int
   let descriptor: Int32
+  /// The port that accepted it.
+  let port: Int
   private let poller: Int32
   /// Set when the client has begun a handshake.
   var tls: TLSSession?
@@ -24,12 +26,14 @@ final class Socket {
   /// Stops the statement that runs for it.
   var interrupt: InterruptFlag.Holder?
   var untakenCount = 0 { didSet { updateInterests() } }
+  /// Nothing is read while its port is paused.
+  var isPaused = false { didSet { updateInterests() } }
   private var unsent: [UInt8] = []
   private var sentCount = 0
   private var interests = (reading: false, writing: false)
 
-  init(id: Int, descriptor: Int32, poller: Int32) {
-    (self.id, self.descriptor, self.poller) = (id, descriptor, poller)
+  init(id: Int, descriptor: Int32, port: Int, poller: Int32) {
+    (self.id, self.descriptor, self.port, self.poller) = (id, descriptor, port, poller)
     updateInterests()
   }
 
@@ -66,7 +70,7 @@ final class Socket {
   }
 
   private func updateInterests() {
-    let wanted = (untakenCount <= Self.inputSizeMax, !unsent.isEmpty)
+    let wanted = (untakenCount <= Self.inputSizeMax && !isPaused, !unsent.isEmpty)
     guard wanted != interests else { return }
     interests = wanted
     loupe_poll_for(poller, descriptor, interests.reading, interests.writing)

@@ -17,6 +17,8 @@ import TLS
 /// So a request is handed from thread to thread only where that is needed: to hear that a client
 /// has gone, or asks for the end of its statement.
 public final class SocketServer: Sendable {
+  /// Stands for the Unix socket where an event names a port.
+  public static let localPort = -1
   /// The deputy takes over when the owner has not looked for so long.
   private static let absenceMicroseconds: UInt32 = 20_000
   private static let readyCountMax = 256
@@ -53,6 +55,16 @@ public final class SocketServer: Sendable {
   /// - Returns: the port.
   public func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
     try table.withLock { (table) throws(SocketRefusal) in try table.listen(on: host, port: port) }
+  }
+
+  /// Listens on a new Unix socket, which only its owner can open.
+  public func listen(atPath path: String) throws(SocketRefusal) {
+    try table.withLock { (table) throws(SocketRefusal) in try table.listen(atPath: path) }
+  }
+
+  /// Changes how a port treats clients. The caller ends the connections of a closed port.
+  public func set(_ mode: PortMode, forPort port: Int) throws(SocketRefusal) {
+    try table.withLock { (table) throws(SocketRefusal) in try table.set(mode, forPort: port) }
   }
 
   /// The owner waits for ``descriptor``, and then reads what has come.

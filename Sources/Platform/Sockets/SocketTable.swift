@@ -10,7 +10,7 @@ import TLS
 /// What happened on the network.
 public enum SocketEvent: Sendable {
   /// - Parameters:
-  ///   - port: the one that was listened on.
+  ///   - port: the one that was listened on, or ``SocketServer/localPort``.
   ///   - address: where the other side is, as `127.0.0.1:51734`.
   ///   - serverAddress: where the other side has found this one.
   case opened(Int, port: Int, address: String, serverAddress: String)
@@ -18,6 +18,15 @@ public enum SocketEvent: Sendable {
   /// Some of what waited has been sent.
   case drained(Int, unsentSizeBytes: Int)
   case closed(Int)
+}
+
+/// How a port treats its clients.
+public enum PortMode: Sendable {
+  case open
+  /// Connections are accepted, but nothing is read from them.
+  case paused
+  /// Connections are refused. The port stays reserved.
+  case closed
 }
 
 /// All ports and connections, and what has happened to them. One thread uses it at a time.
@@ -29,6 +38,11 @@ struct SocketTable {
   private let handleEarly: @Sendable ([UInt8]) -> [UInt8]?
   /// Ports by their descriptors.
   private var listeners: [Int32: Int] = [:]
+  private var hosts: [Int: String] = [:]
+  /// The ports that are not open.
+  private var modes: [Int: PortMode] = [:]
+  /// The descriptors that hold closed ports.
+  private var reservations: [Int: Int32] = [:]
   /// By their descriptors, which are small numbers.
   private var sockets: [Socket?] = []
   private var openedCount = 0
@@ -51,9 +65,44 @@ struct SocketTable {
     let descriptor = loupe_listen(host, Int32(port))
     guard descriptor >= 0 else { throw SocketRefusal() }
     let port = Socket.address(of: descriptor, isOwn: true).port
+    hosts[port] = host
+    addListener(descriptor, port: port)
+    return port
+  }
+
+  mutating func listen(atPath path: String) throws(SocketRefusal) {
+    let descriptor = loupe_listen_local(path)
+    guard descriptor >= 0 else { throw SocketRefusal() }
+    addListener(descriptor, port: SocketServer.localPort)
+  }
+
+  private mutating func addListener(_ descriptor: Int32, port: Int) {
     listeners[descriptor] = port
     loupe_poll_for(poller, descriptor, true, false)
-    return port
+  }
+
+  mutating func set(_ mode: PortMode, forPort port: Int) throws(SocketRefusal) {
+    let old = modes[port] ?? .open
+    guard mode != old, let host = hosts[port] else { return }
+    if old == .closed {
+      try reopen(port, on: host)
+    } else if mode == .closed, let descriptor = listeners.first(where: { $0.value == port })?.key {
+      listeners[descriptor] = nil
+      loupe_poll_for(poller, descriptor, false, false)
+      close(descriptor)
+      let reserved = loupe_reserve(host, Int32(port))
+      if reserved >= 0 { reservations[port] = reserved }
+    }
+    modes[port] = mode == .open ? nil : mode
+    for case let socket? in sockets where socket.port == port { socket.isPaused = mode == .paused }
+  }
+
+  private mutating func reopen(_ port: Int, on host: String) throws(SocketRefusal) {
+    if let reserved = reservations.removeValue(forKey: port) {
+      if loupe_listen_reserved(reserved) == 0 { return addListener(reserved, port: port) }
+      close(reserved)
+    }
+    _ = try listen(on: host, port: port)
   }
 
   /// Does what a descriptor is ready for. It need not be ready any more.
@@ -74,7 +123,11 @@ struct SocketTable {
       openedCount += 1
       let id = openedCount << 32 | Int(descriptor)
       while sockets.count <= descriptor { sockets.append(nil) }
-      sockets[Int(descriptor)] = Socket(id: id, descriptor: descriptor, poller: poller)
+      let socket = Socket(id: id, descriptor: descriptor, port: port, poller: poller)
+      socket.isPaused = modes[port] == .paused
+      // Neither TLS nor an early response applies to the Unix socket.
+      socket.isNew = port != SocketServer.localPort
+      sockets[Int(descriptor)] = socket
       events.append(
         .opened(
           id, port: port, address: Socket.address(of: descriptor, isOwn: false).text,
@@ -134,6 +187,7 @@ struct SocketTable {
 
   mutating func closeAll() {
     for descriptor in listeners.keys { close(descriptor) }
-    (listeners, sockets) = ([:], [])
+    for descriptor in reservations.values { close(descriptor) }
+    (listeners, reservations, hosts, sockets) = ([:], [:], [:], [])
   }
 }

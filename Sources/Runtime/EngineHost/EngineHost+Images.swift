@@ -46,9 +46,7 @@ extension EngineHost {
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
     guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
-      let isTooLong =
-        (journal.segments.last?.bytes.count ?? 0) > UndoHistory.sizeBytesMax
-      if isTooLong || cause != nil {
+      if journal.isOverfull || cause != nil {
         journal.giveUp("a transaction was open for too many statements")
       }
       return

@@ -314,6 +314,8 @@ public final class EngineHost {
     recipe.clock.set(clock)
     journal.record(.advance, isStep: false, by: origin(0, isStep: false))
     try engine.advance()
+    // The timers of a served cluster fill the journal even if no statement ever runs.
+    if journal.isOverfull { takeImage() }
   }
 
   /// Writes the engine's buffers to the disk when no more input is pending.

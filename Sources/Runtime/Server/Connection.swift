@@ -41,6 +41,8 @@ public final class Connection {
   private var unsentSizeBytes = 0
   /// The dialogue waits for the client to read.
   private var isPaused = false
+  /// Its node is paused, so no input is processed and no output is sent.
+  var isFrozen = false
 
   /// - Parameter serverAddress: the client's own one is in `client`.
   init(
@@ -94,12 +96,13 @@ public final class Connection {
 
   /// Processes buffered input until a request has to wait.
   func proceed() {
-    guard !isReceiving, let dialogue else { return }
+    guard !isReceiving, !isFrozen, let dialogue else { return }
     isReceiving = true
     defer { isReceiving = false }
     isReady = false
     // It was given away with the last delivery, and would grow by doubling from a few bytes.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
+    if client.isLost, client.hasLostNode { end() }
     while !isEnding, dialogue.isConcurrent || !client.isWaiting {
       let isFree = dialogue.resume()
       if client.isLost { end() }
@@ -115,7 +118,7 @@ public final class Connection {
 
   /// Lets the protocol handler check whether a delayed response can be sent now.
   func pollPending() {
-    guard client.wakeMilliseconds != nil, !isEnding else { return }
+    guard client.wakeMilliseconds != nil, !isEnding, !isFrozen else { return }
     dialogue?.pollPending()
     if client.wakeMilliseconds == nil { isReady = true }
   }
@@ -124,6 +127,7 @@ public final class Connection {
 
   /// How long its output is still held back, or its dialogue has nothing to look at; nil for ever.
   var millisecondsToDeadline: Int? {
+    guard !isFrozen else { return nil }
     if let end = heldUntilNanoseconds {
       let now = now
       return end <= now ? 0 : Int((end - now + 999_999) / 1_000_000)
@@ -132,8 +136,9 @@ public final class Connection {
     return max(0, Int(wake - client.nowMilliseconds))
   }
 
-  /// Whether `\fault` is delaying the client's output.
+  /// Whether a paused node or `\fault` is delaying the client's output.
   func isHeld() -> Bool {
+    guard !isFrozen else { return true }
     if let milliseconds = client.delayMilliseconds {
       heldUntilNanoseconds = now + UInt64(milliseconds) * 1_000_000
       client.delayMilliseconds = nil
@@ -147,6 +152,12 @@ public final class Connection {
 
   /// Closes the connection when the output has been sent.
   public func end() { isEnding = true }
+
+  /// Closes the connection because its node is gone. Output that was still held back is lost.
+  func drop() {
+    if isHeld() { output = [] }
+    (isEnding, isFrozen, heldUntilNanoseconds) = (true, false, nil)
+  }
 
   /// Called when the socket has closed or is about to.
   func leave() {

@@ -36,10 +36,14 @@ public final class ConnectionManager {
   ///   - id: of its socket.
   ///   - address: where it is.
   ///   - serverAddress: where it has found this end.
-  public func open(_ id: Int, _ service: Service, address: String, serverAddress: String = "") {
+  ///   - node: whose port that is; nil if the family has a single port.
+  public func open(
+    _ id: Int, _ service: Service, address: String, serverAddress: String = "", node: Int? = nil
+  ) {
     guard let family = workbench.familyNames.firstIndex(of: service.family) else { return }
     clientCount += 1
-    let client = Client(number: clientCount, address: address, familyIndex: family, of: workbench)
+    let client = Client(
+      number: clientCount, address: address, familyIndex: family, node: node, of: workbench)
     let notes = notes[service.protocolName] ?? SharedNotes()
     self.notes[service.protocolName] = notes
     let connection = Connection(
@@ -49,7 +53,26 @@ public final class ConnectionManager {
     client.noteInterrupt = { [unowned self] in noteInterrupt(id, $0) }
     connections[id] = connection
     if client.isLost { connection.end() }
+    connection.isFrozen = client.isNodePaused
     markReady(connection)
+  }
+
+  /// Closes the connections of a family's stopped nodes, and freezes those of its paused nodes.
+  /// - Parameter dropsAll: the family has entered or left a cluster.
+  public func followNodes(of familyIndex: Int, dropsAll: Bool) {
+    let affected = connections.values.filter { $0.client.familyIndex == familyIndex }
+    for connection in affected.sorted(by: { $0.client.number < $1.client.number }) {
+      if dropsAll || connection.client.hasLostNode {
+        connection.drop()
+      } else if connection.isFrozen != connection.client.isNodePaused {
+        connection.isFrozen.toggle()
+        connection.isReady = true
+      } else {
+        continue
+      }
+      markReady(connection)
+      isBusy = true
+    }
   }
 
   private func markReady(_ connection: Connection) {
@@ -142,7 +165,7 @@ public final class ConnectionManager {
       isGoingOn = false
       for connection in stirred {
         connection.pollPending()
-        guard connection.isReady else { continue }
+        guard connection.isReady, !connection.isFrozen else { continue }
         connection.proceed()
         isGoingOn = true
       }

@@ -6,6 +6,9 @@ public struct Service: Sendable {
   ///   nil if the bytes are for a ``ProtocolHandler``.
   package typealias EarlyHandler = @Sendable ([UInt8], Cancellations) -> [UInt8]?
 
+  /// Environment variables with their values.
+  public typealias Variables = [(name: String, value: String)]
+
   public var family: String
   public var protocolName: String
   /// The real system's default port.
@@ -13,15 +16,29 @@ public struct Service: Sendable {
   var makeHandler: @Sendable (Connection) -> any ProtocolHandler
   var handleEarly: EarlyHandler?
   /// Environment variables that tell drivers and frameworks where the service listens.
-  public var variables: @Sendable (_ host: String, _ port: Int) -> [(name: String, value: String)]
+  public var variables: @Sendable (_ host: String, _ port: Int) -> Variables
+  /// Those of them that differ for a cluster, because they list its nodes.
+  var clusterVariables: @Sendable (ClusterAddresses) -> Variables
 
   package init(
     family: String, protocolName: String, port: Int,
     makeHandler: @escaping @Sendable (Connection) -> any ProtocolHandler,
     handleEarly: EarlyHandler? = nil,
-    variables: @escaping @Sendable (_ host: String, _ port: Int) -> [(name: String, value: String)]
+    variables: @escaping @Sendable (_ host: String, _ port: Int) -> Variables,
+    clusterVariables: @escaping @Sendable (ClusterAddresses) -> Variables = { _ in [] }
   ) {
     (self.family, self.protocolName, self.port) = (family, protocolName, port)
     (self.makeHandler, self.handleEarly, self.variables) = (makeHandler, handleEarly, variables)
+    self.clusterVariables = clusterVariables
+  }
+
+  /// The variables for a cluster. Those that cannot list several nodes point to the first one.
+  public func variables(of cluster: ClusterAddresses) -> Variables {
+    guard let first = cluster.ports.first else { return [] }
+    let lists = clusterVariables(cluster) + [("LOUPE_\(family.uppercased())_NODES", cluster.list)]
+    let others = variables(cluster.host, first).filter { own in
+      !lists.contains { $0.name == own.name }
+    }
+    return others + lists
   }
 }

@@ -81,6 +81,7 @@ extension Workbench {
     if ClusterTime(host.engine)?.isRaft == true {
       _ = try? host.hostedSession(named: Self.mainSession)
     }
+    didChangeCluster?()
     if !isInMemory, let previous, previous !== host { try previous.closeEngine() }
   }
 

@@ -56,6 +56,8 @@ public final class Workbench {
   public internal(set) var folderPath: String?
   /// Called when `\save` or `\open` has changed it.
   public var didChangeFolder: (() -> Void)?
+  /// Called after a command that may have changed a cluster, so that a server can update its ports.
+  public var didChangeCluster: (() -> Void)?
   var slots: [FamilySlot]
   /// The family for lines without a family prefix.
   package private(set) var currentFamilyIndex: Int

@@ -16,6 +16,7 @@ struct Arguments: Equatable {
     case run
     case pipe
     case serve
+    case control
     case learn
     case test
     case histories
@@ -64,6 +65,8 @@ struct Arguments: Equatable {
   var serverAddress: String?
   /// What `serve` runs, and ends with.
   var program: [String] = []
+  /// The commands that `control` sends.
+  var controlCommands: [String] = []
   /// What `learn` and `test` are about.
   var lessons: [String] = []
   /// What `histories` judges.
@@ -106,6 +109,7 @@ struct Arguments: Equatable {
     var rest = words[...]
     var places: [String] = []
     var readsOptions = true
+    var given: [Usage.Option] = []
     while let word = rest.popFirst() {
       if readsOptions, word == "--" {
         if places.first == "serve" {
@@ -114,12 +118,13 @@ struct Arguments: Equatable {
         }
         readsOptions = false
       } else if readsOptions, word.hasPrefix("-"), word.count > 1 {
-        try readOption(word, &rest)
+        given.append(try readOption(word, &rest))
       } else {
         places.append(word)
       }
     }
     try place(places, kind)
+    if command == .control { try Self.checkControlOptions(given) }
     if keyPath != nil, certificatePath == nil {
       throw Refusal(message: "--key needs --certificate")
     }
@@ -130,6 +135,14 @@ struct Arguments: Equatable {
       throw Refusal(message: "--report works only with learn")
     }
     try checkScreenOptions()
+  }
+
+  private static func checkControlOptions(_ given: [Usage.Option]) throws(Refusal) {
+    let accepted: [Usage.Option.Kind] = [.format, .family, .keepGoing, .timeout]
+    guard let other = given.first(where: { !accepted.contains($0.kind) }) else { return }
+    throw Refusal(
+      message: "control does not accept \(other.names[0])",
+      hint: "It takes commands as arguments, and --format, --family, --keep-going and --timeout.")
   }
 
   // Words without a dash.
@@ -146,7 +159,11 @@ struct Arguments: Equatable {
       command = .serve
       if let word = others.first, try !takeAsFamily(word, kind(word)) { directory = word }
       try refuse(Array(others.dropFirst()))
-      if !inputs.isEmpty { throw Refusal(message: "serve does not accept -c or -f") }
+    case "control":
+      (command, controlCommands) = (.control, others)
+      guard !others.isEmpty else {
+        throw Refusal(message: "control needs a COMMAND", hint: "loupe control 'sql \\stop n1'")
+      }
     case "run":
       command = .run
       guard !others.isEmpty else { throw Refusal(message: "run needs a FILE") }
@@ -229,6 +246,7 @@ struct Arguments: Equatable {
   // Options.
 
   private mutating func readOption(_ word: String, _ rest: inout ArraySlice<String>) throws(Refusal)
+    -> Usage.Option
   {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
@@ -245,6 +263,7 @@ struct Arguments: Equatable {
       if value == nil { throw Refusal(message: "\(name) needs a \(wanted)") }
     }
     try set(option.kind, name, value ?? "")
+    return option
   }
 
   private mutating func set(_ kind: Usage.Option.Kind, _ name: String, _ value: String)

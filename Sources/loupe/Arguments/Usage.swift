@@ -19,7 +19,7 @@ enum Usage {
   static let laterCommands = ["bench"]
 
   static let commands =
-    ["run", "serve", "learn", "test", "histories", "demo", "maelstrom", "pipe", "help"]
+    ["run", "serve", "control", "learn", "test", "histories", "demo", "maelstrom", "pipe", "help"]
     + laterCommands
 
   struct Option: Sendable {
@@ -99,6 +99,7 @@ enum Usage {
              loupe run FILE… [OPTION]…      run scripts and lessons
              loupe serve [DIR]              accept connections from standard drivers
              loupe serve [DIR] -- PROGRAM…  serve on free ports until PROGRAM exits
+             loupe control COMMAND…         run commands in a running loupe serve
              loupe learn [FOLDER] [TOPIC]   start a lesson, or list the lessons
              loupe test LESSON…             check lesson output and exercises
              loupe histories FILE…          check histories for consistency anomalies
@@ -117,6 +118,8 @@ enum Usage {
       text += head + String(repeating: " ", count: width - head.count + 2) + option.summary + "\n"
     }
     return text + """
+
+      With serve, -c and -f run before the first client is served.
 
       The families are kv, sql, doc, cql, cypher, search, stream and queue. Names
       such as postgres, redis, mongo and kafka work too. Without --family, a script's

@@ -16,29 +16,40 @@ import Workbench
 ///             sockets ──events──► Gateway.serve() ──► Reception ──► engines
 ///            ▲──────────────────── deliveries ◄──────────┘
 final class Gateway {
-  /// A family and where it is to be found.
-  struct Place {
-    var service: Service
-    var port: Int
-  }
-
-  private let reception: ConnectionManager
-  private let server: SocketServer
-  private let host: String
-  private(set) var places: [Place] = []
+  let workbench: Workbench
+  let reception: ConnectionManager
+  let server: SocketServer
+  let host: String
+  private(set) var familyPorts: [FamilyPorts] = []
+  /// Whether cluster time follows the wall clock.
+  var runsClusterTime = false
+  private let control: ControlServer
+  private var controlSocket: ControlSocket?
+  private let errors: DescriptorOutput
+  private var lastWarning = ""
+  /// There is no prompt, so Ctrl-C ends the process.
+  private var ownsMainLoop = false
 
   /// - Parameter tls: nil if there is no certificate.
-  init(_ workbench: Workbench, host: String, tls: TLSContext?) {
+  init(
+    _ workbench: Workbench, host: String, tls: TLSContext?, control: ControlServer,
+    errors: DescriptorOutput
+  ) {
     reception = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
-    self.host = host
+    (self.workbench, self.host, self.control, self.errors) = (workbench, host, control, errors)
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
       tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
       wake: { TerminalSignals.wake() })
     reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
+    workbench.didChangeCluster = { [weak self] in _ = self?.followClusters() }
+    control.serveClients = { [unowned self] milliseconds in
+      serveOnce(waitingAtMost: min(milliseconds, millisecondsToDeadline ?? milliseconds))
+      if ownsMainLoop, Signals.farewell.isSet { workbench.interrupt.set() }
+    }
   }
 
   /// Listens for every family.
@@ -49,8 +60,11 @@ final class Gateway {
     for service in services {
       let asked = ports.last { $0.family == service.family }?.number
       let port = asked ?? (isAnyFree ? 0 : service.port)
+      let familyIndex = try workbench.familyIndex(named: service.family)
       do throws(SocketRefusal) {
-        places.append(Place(service: service, port: try server.listen(on: host, port: port)))
+        let bound = try server.listen(on: host, port: port)
+        familyPorts.append(
+          FamilyPorts(service, familyIndex: familyIndex, port: bound, picksAnyPort: port == 0))
       } catch {
         guard error.code == EADDRINUSE else {
           throw EngineError("port", .device, "port \(port) of \(host): \(error.reason)")
@@ -65,22 +79,57 @@ final class Gateway {
     }
   }
 
-  /// Does what has come, and sends what is to go.
-  func serve() {
-    for event in server.takeEvents() {
-      switch event {
-      case .opened(let id, let port, let address, let serverAddress):
-        guard let place = places.first(where: { $0.port == port }) else { continue }
-        reception.open(id, place.service, address: address, serverAddress: serverAddress)
-      case .received(let id, let bytes): reception.receive(bytes, from: id)
-      case .drained(let id, let size): reception.note(unsentSizeBytes: size, of: id)
-      case .closed(let id): reception.close(id)
-      }
+  /// Without a control socket, everything else still works.
+  func openControlSocket() {
+    do throws(EngineError) { controlSocket = try ControlSocket(on: server) } catch {
+      warn("`loupe control` is not available: \(error.message)")
     }
-    for delivery in reception.takeDeliveries() {
-      let size = server.send(delivery.bytes, to: delivery.id, isLast: delivery.isLast)
-      reception.note(unsentSizeBytes: size, of: delivery.id)
-      if size > Connection.outputSizeMax { server.end(delivery.id) }
+  }
+
+  /// Reports a problem, but not twice in a row.
+  func warn(_ message: String) {
+    guard message != lastWarning else { return }
+    lastWarning = message
+    errors.write("loupe: \(message)\n")
+    errors.flush()
+  }
+
+  /// Processes all input and sends all output. A control request is answered last, when its effect
+  /// on ports and connections is complete.
+  func serve() {
+    followClusters()
+    for event in server.takeEvents() { handle(event) }
+    var hasChanged = true
+    while hasChanged {
+      let deliveries = reception.takeDeliveries()
+      hasChanged = followClusters()
+      for delivery in deliveries {
+        let size = server.send(delivery.bytes, to: delivery.id, isLast: delivery.isLast)
+        reception.note(unsentSizeBytes: size, of: delivery.id)
+        if size > Connection.outputSizeMax { server.end(delivery.id) }
+      }
+      if control.proceed() { hasChanged = true }
+    }
+    for (id, bytes) in control.takeResponses() { _ = server.send(bytes, to: id, isLast: true) }
+  }
+
+  private func handle(_ event: SocketEvent) {
+    switch event {
+    case .opened(let id, SocketServer.localPort, _, _): control.open(id)
+    case .opened(let id, let port, let address, let serverAddress):
+      for family in familyPorts {
+        guard let node = family.ports.firstIndex(of: port) else { continue }
+        guard family.mode(of: node) != .closed else { return server.end(id) }
+        reception.open(
+          id, family.service, address: address, serverAddress: serverAddress,
+          node: family.nodes.isEmpty ? nil : node)
+      }
+    case .received(let id, let bytes) where control.owns(id): control.receive(bytes, from: id)
+    case .received(let id, let bytes): reception.receive(bytes, from: id)
+    case .drained(let id, let size): reception.note(unsentSizeBytes: size, of: id)
+    case .closed(let id):
+      control.close(id)
+      reception.close(id)
     }
   }
 
@@ -89,15 +138,21 @@ final class Gateway {
 
   /// Serves until the process is asked to end, or `isDone` says so.
   func run(until isDone: () -> Bool = { false }) {
+    ownsMainLoop = true
     while !Signals.farewell.isSet, !Signals.interrupt.isFinal, !isDone() {
-      server.look {
-        TerminalSignals.rest(milliseconds: millisecondsToDeadline, or: server.descriptor)
-      }
-      serve()
+      serveOnce(waitingAtMost: millisecondsToDeadline)
     }
   }
 
+  private func serveOnce(waitingAtMost milliseconds: @autoclosure () -> Int?) {
+    server.look { TerminalSignals.rest(milliseconds: milliseconds(), or: server.descriptor) }
+    serve()
+  }
+
   func close() {
+    workbench.didChangeCluster = nil
+    controlSocket.take()?.remove()
+    control.finish()
     reception.closeAll()
     server.close()
   }
@@ -107,18 +162,28 @@ final class Gateway {
     "passwords are checked only by queue, and by sql for roles that have one; "
     + "doc, kv, cql, cypher, search and stream accept any client"
 
-  /// A line for each family: what speaks there, and where.
+  /// A line for each family, with its address or the addresses of its nodes.
   var summary: [String] {
-    let width = places.map(\.service.family.count).max() ?? 0
-    return places.map { place in
-      let name = place.service.family
+    let width = familyPorts.map(\.service.family.count).max() ?? 0
+    return familyPorts.map { family in
+      let name = family.service.family
       let blanks = String(repeating: " ", count: width - name.count + 2)
-      return name + blanks + "\(host):\(place.port)"
+      return name + blanks + (family.addresses(at: host)?.list ?? "\(host):\(family.ports[0])")
     }
   }
 
-  /// What programs read of where the families are.
-  var variables: [(name: String, value: String)] {
-    places.flatMap { $0.service.variables(host, $0.port) }
+  /// The assignment that lets `loupe control` find this server; nil without a control socket.
+  var controlLine: String? { controlSocket.map { "\(ControlSocket.variableName)=\($0.path)" } }
+
+  /// The environment variables that point a program to this server.
+  var variables: Service.Variables {
+    var variables = familyPorts.flatMap { family -> Service.Variables in
+      guard let cluster = family.addresses(at: advertisedHost) else {
+        return family.service.variables(host, family.ports[0])
+      }
+      return family.service.variables(of: cluster)
+    }
+    if let controlSocket { variables.append((ControlSocket.variableName, controlSocket.path)) }
+    return variables
   }
 }

@@ -13,11 +13,19 @@ final class DirectoryFiles: FileStore {
   static let pathCountMax = 1000
 
   private let interrupt: InterruptFlag
+  private let readsStandardInput: Bool
 
-  init(interrupt: InterruptFlag) { self.interrupt = interrupt }
+  init(interrupt: InterruptFlag, readsStandardInput: Bool = true) {
+    (self.interrupt, self.readsStandardInput) = (interrupt, readsStandardInput)
+  }
 
   func open(_ path: String) throws(EngineError) -> any InputSource {
-    if path == "-" { return DescriptorInput(STDIN_FILENO, interrupt: interrupt) }
+    if path == "-" {
+      guard readsStandardInput else {
+        throw EngineError("file", .usage, "standard input is not available here; name a file")
+      }
+      return DescriptorInput(STDIN_FILENO, interrupt: interrupt)
+    }
     let path = TerminalState.atHome(path)
     let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw .file(path, errno) }

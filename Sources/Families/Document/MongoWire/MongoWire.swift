@@ -11,6 +11,12 @@ public let mongoWire: WireProtocol = {
       // Frameworks append the database name, so the address ends after the port.
       let address = "mongodb://\(host):\(port)"
       return [("MONGODB_URI", address), ("MONGO_URL", address)]
+    },
+    clusterVariables: { cluster in
+      // With shards, each port is a mongos router, which belongs to no replica set.
+      let isSharded = cluster.settings.contains { $0.lowercased().hasPrefix("shards=") }
+      let address = "mongodb://\(cluster.list)" + (isSharded ? "" : "/?replicaSet=rs0")
+      return [("MONGODB_URI", address), ("MONGO_URL", address)]
     })
   var wire = WireProtocol(
     service: service, schemes: documentNames.schemes, makeClient: MongoDBClient.init,

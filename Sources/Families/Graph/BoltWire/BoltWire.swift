@@ -10,6 +10,11 @@ public let boltWire: WireProtocol = {
     variables: { host, port in
       let address = "bolt://\(host):\(port)"
       return [("NEO4J_URI", address), ("NEO4J_URL", address)]
+    },
+    clusterVariables: { cluster in
+      // The driver asks this node for the routing table.
+      let address = "neo4j://\(cluster.all[0])"
+      return [("NEO4J_URI", address), ("NEO4J_URL", address)]
     })
   var wire = WireProtocol(
     service: service, schemes: graphNames.schemes,

@@ -13,6 +13,13 @@ public let postgresWire: WireProtocol = {
         ("PGHOST", host), ("PGPORT", "\(port)"), ("PGUSER", "postgres"), ("PGDATABASE", "postgres"),
         ("DATABASE_URL", "postgresql://postgres@\(host):\(port)/postgres"),
       ]
+    },
+    clusterVariables: { cluster in
+      let url = "postgresql://postgres@\(cluster.list)/postgres?target_session_attrs=read-write"
+      return [
+        ("PGHOST", cluster.ports.map { _ in cluster.host }.joined(separator: ",")),
+        ("PGPORT", cluster.ports.map { "\($0)" }.joined(separator: ",")), ("DATABASE_URL", url),
+      ]
     })
   var wire = WireProtocol(
     service: service, schemes: sqlNames.schemes, makeClient: PostgreSQLClient.init,

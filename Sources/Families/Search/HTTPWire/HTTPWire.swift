@@ -9,6 +9,10 @@ public let httpWire: WireProtocol = {
     family: "search", protocolName: "HTTP", port: 9200, makeHandler: { HTTPHandler($0) },
     variables: { host, port in
       [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
+    },
+    clusterVariables: { cluster in
+      let urls = cluster.all.map { "http://\($0)" }.joined(separator: ",")
+      return [("ELASTICSEARCH_URL", urls), ("ES_URL", urls)]
     })
   var wire = WireProtocol(
     service: service, schemes: searchNames.schemes, makeClient: HTTPClient.init,

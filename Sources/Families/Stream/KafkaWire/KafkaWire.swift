@@ -13,6 +13,11 @@ public let kafkaWire: WireProtocol = {
         ("KAFKA_BOOTSTRAP_SERVERS", address), ("SPRING_KAFKA_BOOTSTRAP_SERVERS", address),
         ("KAFKA_BROKERS", address),
       ]
+    },
+    clusterVariables: { cluster in
+      ["KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAP_SERVERS", "KAFKA_BROKERS"].map {
+        ($0, cluster.list)
+      }
     })
   var wire = WireProtocol(
     service: service, schemes: streamNames.schemes, makeClient: KafkaClient.init,

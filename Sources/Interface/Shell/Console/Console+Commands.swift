@@ -9,6 +9,7 @@ extension Console {
   func runCommand(_ line: String, at place: Place?) -> ExitStatus {
     if runDepth <= 1 { echo?(line, nil) }
     observer?(.started(line, label: workbench.currentLabel))
+    defer { workbench.didChangeCluster?() }
     var recording: Recorder?
     do throws(EngineError) {
       let call = try MetaCall(

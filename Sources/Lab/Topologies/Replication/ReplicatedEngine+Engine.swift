@@ -17,9 +17,10 @@ extension ReplicatedEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    presentEngine?.nextDeadlineMilliseconds.map { deadline in
+    let own = presentEngine?.nextDeadlineMilliseconds.map { deadline in
       deadline.subtractingReportingOverflow(leadMilliseconds).partialValue
     }
+    return [own, wallClock.nextDeadlineMilliseconds].compactMap { $0 }.min()
   }
 
   var recovery: any Snapshot { nodes }

@@ -39,6 +39,7 @@ final class ReplicatedEngine: ClusterEngine {
   var changes = 0
   /// Of the last statement: for `\view messages`.
   var talk = MessageTrace()
+  var wallClock = WallClockFollower()
   /// Requests of this engine's own count down, those of the world up.
   private var requestNumber = 0
   /// What engines have told that are gone, or that nobody has asked yet.
@@ -99,9 +100,14 @@ final class ReplicatedEngine: ClusterEngine {
     return world.trace.lines
   }
 
-  /// Between the nodes time stands still until somebody moves it, or waits for them: so a person
-  /// sees what there is to see, however long that takes.
+  /// Unless drivers are served, time between the nodes passes only on command or while a statement
+  /// waits, so that the user can inspect each state.
   func advance() throws(EngineError) {
+    if let passed = wallClock.takePassedTime(on: environment.time) {
+      drive(until: world.now + passed)
+      world.trace.forgetLines()
+      catchUp()
+    }
     guard let leader = world.leader, let running = machines[leader].running else { return }
     set(running.clock, of: leader)
     try running.engine.advance()
@@ -109,7 +115,7 @@ final class ReplicatedEngine: ClusterEngine {
   }
 
   /// How far the cluster is ahead of the environment: elections take time, and so does waiting.
-  var leadMilliseconds: Int64 { Int64(world.now / Ticks.millisecond) }
+  var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
 
   func set(_ clock: StatementClock, of node: Int) {
     let error = world.members[node].clock.error(at: world.now)

@@ -72,6 +72,12 @@ package final class RingEngine: ClusterEngine {
   }
 
   package func advance() throws(EngineError) {
+    if cluster.network.followsClock {
+      // A client that disconnects or cancels must not interrupt the work between nodes.
+      let wasDeferred = cluster.environment.interrupt.setDeferred(true)
+      cluster.network.followClock()
+      cluster.environment.interrupt.setDeferred(wasDeferred)
+    }
     for member in cluster.members where cluster.isRunning(member.id) {
       try member.replica?.engine.advance()
     }
@@ -79,11 +85,12 @@ package final class RingEngine: ClusterEngine {
 
   package var nextDeadlineMilliseconds: Int64? {
     let now = cluster.environment.time.nowMilliseconds
-    return cluster.members.filter { cluster.isRunning($0.id) }.compactMap { member in
+    let deadlines = cluster.members.filter { cluster.isRunning($0.id) }.compactMap { member in
       member.replica?.engine.nextDeadlineMilliseconds.map {
         $0 &- (member.time.nowMilliseconds - now)
       }
-    }.min()
+    }
+    return (deadlines + [cluster.network.nextDeadlineMilliseconds].compactMap { $0 }).min()
   }
 
   package func settle() throws(EngineError) {

@@ -17,14 +17,19 @@ extension ShardedEngine {
   }
 
   package func advance() throws(EngineError) {
+    if let passed = wallClock.takePassedTime(on: environment.time) {
+      drive(until: world.now + passed) { false }
+      world.trace.forgetLines()
+    }
     for node in serving where shards[node].running != nil {
       try running(at: node).engine.advance()
     }
   }
 
   package var nextDeadlineMilliseconds: Int64? {
-    serving.compactMap { shards[$0].running?.engine.nextDeadlineMilliseconds }.min()
+    let own = serving.compactMap { shards[$0].running?.engine.nextDeadlineMilliseconds }.min()
       .map { $0.subtractingReportingOverflow(leadMilliseconds).partialValue }
+    return [own, wallClock.nextDeadlineMilliseconds].compactMap { $0 }.min()
   }
 
   package func settle() throws(EngineError) { for node in serving { try settle(node) } }

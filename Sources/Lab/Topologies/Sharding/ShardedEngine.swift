@@ -49,6 +49,7 @@ package final class ShardedEngine: ClusterEngine {
   package var changes = 0
   /// Of the last statement: for `\view messages`.
   var talk = MessageTrace()
+  var wallClock = WallClockFollower()
   var gatheredEvents = EventQueue()
   /// Who waits for whom, as far as shards know.
   var waits: [String: Wait] = [:]
@@ -166,7 +167,7 @@ package final class ShardedEngine: ClusterEngine {
   }
 
   /// How far the cluster is ahead of the environment: messages take time.
-  var leadMilliseconds: Int64 { Int64(world.now / Ticks.millisecond) }
+  var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
 
   func set(_ clock: StatementClock, of node: Int) {
     let error = world.members[node].clock.error(at: world.now)

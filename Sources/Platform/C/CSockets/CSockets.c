@@ -8,7 +8,10 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #ifdef __GLIBC__
@@ -66,6 +69,16 @@ static int listen_at(int socket, const struct addrinfo *address, int unused) {
   return listen(socket, SOMAXCONN) == 0 ? 0 : errno;
 }
 
+static int reserve_at(int socket, const struct addrinfo *address, int unused) {
+  if (bind(socket, address->ai_addr, address->ai_addrlen) == 0) return 0;
+  // Earlier connections still use the port. Others could share it while the option stays on.
+  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  if (bind(socket, address->ai_addr, address->ai_addrlen) != 0) return errno;
+  int off = 0;
+  setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &off, sizeof off);
+  return 0;
+}
+
 static int connect_to(int socket, const struct addrinfo *address, int milliseconds) {
   if (connect(socket, address->ai_addr, address->ai_addrlen) == 0) return 0;
   if (errno != EINPROGRESS) return errno;
@@ -78,6 +91,37 @@ static int connect_to(int socket, const struct addrinfo *address, int millisecon
 }
 
 int loupe_listen(const char *host, int port) { return first_socket(host, port, listen_at, 0); }
+
+int loupe_reserve(const char *host, int port) { return first_socket(host, port, reserve_at, 0); }
+
+int loupe_listen_reserved(int socket) {
+  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  return listen(socket, SOMAXCONN);
+}
+
+static int local_socket(const char *path, bool listens) {
+  struct sockaddr_un storage = {.sun_family = AF_UNIX};
+  if (strlen(path) >= sizeof storage.sun_path) {
+    errno = ENAMETOOLONG;
+    return -1;
+  }
+  strcpy(storage.sun_path, path);
+  const struct sockaddr *address = (const struct sockaddr *)&storage;
+  int made = socket(AF_UNIX, SOCK_STREAM, 0);
+  if (made < 0) return -1;
+  bool has_failed = listens ? bind(made, address, sizeof storage) || chmod(path, 0600) ||
+                                  listen(made, SOMAXCONN)
+                            : connect(made, address, sizeof storage);
+  if (!has_failed) return prepared(made);
+  int reason = errno;
+  close(made);
+  errno = reason;
+  return -1;
+}
+
+int loupe_listen_local(const char *path) { return local_socket(path, true); }
+
+int loupe_connect_local(const char *path) { return local_socket(path, false); }
 
 int loupe_connect(const char *host, int port, int milliseconds) {
   return first_socket(host, port, connect_to, milliseconds);

@@ -123,6 +123,11 @@ public struct UndoHistory {
       || segments[last].bytes.count >= Self.sizeBytesPerImage
   }
 
+  /// The last segment alone exceeds the limit for all events.
+  var isOverfull: Bool {
+    !segments.isEmpty && segments[segments.count - 1].bytes.count > Self.sizeBytesMax
+  }
+
   /// The number of a session in events.
   mutating func number(ofSession name: String) -> Int {
     if let known = sessionNames.firstIndex(of: name) { return known }

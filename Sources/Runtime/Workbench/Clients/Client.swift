@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Topologies
 
 /// An external program connected to one family, with its sessions and statement statistics.
 ///
@@ -10,6 +11,8 @@ public final class Client {
   /// The client's address, such as `127.0.0.1:51734`.
   public let address: String
   public let familyIndex: Int
+  /// The node whose port it connected to, from 0; nil if the family has a single port.
+  public let node: Int?
   public let workbench: Workbench
   /// The program name that the client reports.
   public var program = ""
@@ -33,6 +36,8 @@ public final class Client {
   /// Receives the interrupt handle of the first session whenever it changes.
   public var noteInterrupt: (InterruptFlag.Holder) -> Void = { _ in }
   private(set) var sessions: [ClientSession] = []
+  /// The cluster that it connected to, and the generation of its node at that time.
+  private var attachment: (engine: any Engine, generation: Int)?
 
   private static let statementSizeMax = 200
   private static let sessionPrefix = "client"
@@ -40,14 +45,22 @@ public final class Client {
   /// The number of the client that a session is named after; nil for any other name.
   static func number(ofSession name: String) -> Int? {
     guard name.hasPrefix(sessionPrefix) else { return nil }
-    return Int(name.dropFirst(sessionPrefix.count).prefix { $0 != "." })
+    return Int(name.dropFirst(sessionPrefix.count).prefix { $0 != "." && $0 != "@" })
   }
 
   /// - Parameter address: as people write it.
-  public init(number: Int, address: String, familyIndex: Int, of workbench: Workbench) {
+  public init(
+    number: Int, address: String, familyIndex: Int, node: Int? = nil, of workbench: Workbench
+  ) {
     (self.number, self.address, self.familyIndex) = (number, address, familyIndex)
-    self.workbench = workbench
+    (self.node, self.workbench) = (node, workbench)
     workbench.clients.append(self)
+    if let node, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
+      node < cluster.nodes.count
+    {
+      attachment = (cluster.engine, cluster.nodes[node].generation)
+    }
+    isLost = nodeState == .stopped
     guard !workbench.clientFaults.isEmpty else { return }
     let fault = workbench.fault(of: familyIndex) { $0.event == ClientFault.connection }
     switch fault {
@@ -60,12 +73,39 @@ public final class Client {
   /// By the workbench's clock.
   public var nowMilliseconds: Int64 { workbench.clock.nowMilliseconds }
 
+  /// The state of its node. It is `stopped` for good once the node has closed its connections.
+  private var nodeState: ServedCluster.Node.State {
+    guard let node else { return .running }
+    guard let attachment, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
+      cluster.engine === attachment.engine, cluster.nodes[node].generation == attachment.generation
+    else { return .stopped }
+    return cluster.nodes[node].state
+  }
+
+  /// Whether its node has stopped or has closed the connection.
+  package var hasLostNode: Bool { nodeState == .stopped }
+
+  package var isNodePaused: Bool { nodeState == .paused }
+
+  /// `client7`, or `client7@n2` on the port of a node.
+  private func sessionName(_ suffix: String) -> String {
+    "\(Self.sessionPrefix)\(number)\(suffix)" + (node.map { "@n\($0 + 1)" } ?? "")
+  }
+
   public var isWaiting: Bool { sessions.contains { $0.isWaiting } }
 
   /// Chooses the copy, or the data itself, that sessions are asked for from here on. A copy is made
   /// if need be, of the data as it is now, and goes with its last client.
   public func useCopy(named name: String?) throws(EngineError) {
     if let name, !copyNames.contains(name) {
+      guard node == nil else {
+        // A copy would have nodes of its own, which no fault and no port could reach.
+        let family = workbench.families[familyIndex].name
+        throw EngineError(
+          "unsupported", .unsupported,
+          "the copy '@\(name)' is not available while \(family) runs as a cluster",
+          hint: "For a fresh cluster, repeat the `\\topology` command with `loupe control`.")
+      }
       try workbench.joinCopy(named: name, of: familyIndex)
       copyNames.append(name)
     }
@@ -74,7 +114,7 @@ public final class Client {
 
   /// One of the client's sessions; most protocols have one a connection.
   public func session(named suffix: String = "") throws(EngineError) -> ClientSession {
-    let name = "\(Self.sessionPrefix)\(number)\(suffix)"
+    let name = sessionName(suffix)
     if let open = sessions.first(where: { $0.name == name && $0.copyName == copyName }) {
       return open
     }
@@ -87,7 +127,7 @@ public final class Client {
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
     let host = try workbench.host(of: familyIndex, copy: nil)
-    let conversation = try host.hostedSession(named: "\(Self.sessionPrefix)\(number).lookup")
+    let conversation = try host.hostedSession(named: sessionName(".lookup"))
     defer { host.close(conversation) }
     let words = ["has", "database", name].map { Array($0.utf8) }
     guard case .value(.boolean(true))? = try conversation.session.peek(words: words) else {

@@ -139,8 +139,13 @@ public final class ClientSession {
       guard case .blocked = outcome else { return take(.success(outcome)) }
       takeAnswer = take
     } catch {
-      take(.failure(error))
+      deliver(.failure(error), to: take)
     }
+  }
+
+  /// A node that has died sends no error. Its client sees only the closed connection.
+  private func deliver(_ answer: Answer, to take: (Answer) -> Void) {
+    if case .failure = answer, client.hasLostNode { client.isLost = true } else { take(answer) }
   }
 
   /// Lets the engine itself fail where it can, so that an open transaction has failed, too.
@@ -188,7 +193,7 @@ public final class ClientSession {
       throw .interrupted()
     } catch {
       takeAnswer = nil
-      take(.failure(error))
+      deliver(.failure(error), to: take)
       client.resume()
     }
   }
@@ -210,7 +215,7 @@ public final class ClientSession {
     case .finished(_, let answer):
       guard let take = takeAnswer else { return }
       takeAnswer = nil
-      take(answer)
+      deliver(answer, to: take)
       client.resume()
     case .pushed(_, let push): client.takePush(push, self)
     case .dropped: client.isLost = true

@@ -12,6 +12,13 @@
 enum { LOUPE_UNKNOWN_HOST = -2 };
 
 int loupe_listen(const char *host, int port);
+// Binds a port without listening, so that clients are refused and no other program can take it.
+int loupe_reserve(const char *host, int port);
+// Starts to listen on a reserved port.
+int loupe_listen_reserved(int socket);
+// A Unix socket that only its owner can open.
+int loupe_listen_local(const char *path);
+int loupe_connect_local(const char *path);
 // Tries each address of the host for so long. A signal ends it with EINTR.
 int loupe_connect(const char *host, int port, int milliseconds);
 int loupe_accept(int listener);

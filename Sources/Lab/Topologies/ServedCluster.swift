@@ -1,0 +1,94 @@
+import EngineAPI
+import Simulation
+
+/// A cluster as `loupe serve` sees it: the state of each node's port, and whether time runs.
+package struct ServedCluster {
+  package struct Node: Equatable {
+    package enum State: Equatable {
+      case running, paused, stopped
+    }
+
+    package var state: State
+    /// Increases whenever the node's connections end.
+    package var generation: Int
+    package var hasLeft: Bool
+  }
+
+  static let commandName = "serve"
+
+  package let engine: any Engine
+  /// Empty for a cluster that clients reach through a single port.
+  package private(set) var nodes: [Node] = []
+  /// The ports that the cluster reports to drivers, by node.
+  package private(set) var ports: [Int] = []
+  package let followsClock: Bool
+  /// The words of its `\topology` command, if its nodes have ports.
+  package private(set) var settings: [String] = []
+
+  /// - Returns: nil for an engine on one node.
+  package init?(_ engine: any Engine) {
+    self.engine = engine
+    switch engine {
+    case let native as NativeEngine:
+      let network = native.cluster.network
+      (followsClock, ports) = (network.followsClock, network.addresses.map(\.port))
+      settings = native.topology.settings
+      nodes = native.cluster.nodes.map {
+        Node(
+          state: Self.state(of: $0.id, in: network), generation: $0.connectionEpoch,
+          hasLeft: $0.hasLeft)
+      }
+    case let ring as RingEngine:
+      let network = ring.cluster.network
+      (followsClock, ports) = (network.followsClock, network.addresses.map(\.port))
+      settings = ring.topology.settings
+      nodes = ring.cluster.members.map {
+        // Cassandra opens its client port only after a node has joined.
+        let isMember = $0.status == .normal || $0.status == .leaving
+        return Node(
+          state: isMember ? Self.state(of: $0.id, in: network) : .stopped,
+          generation: network.life(of: $0.id), hasLeft: $0.status == .left)
+      }
+    case let replicated as ReplicatedEngine: followsClock = replicated.wallClock.isFollowed
+    case let sharded as ShardedEngine: followsClock = sharded.wallClock.isFollowed
+    default: return nil
+    }
+  }
+
+  private static func state(of node: Int, in network: ClusterNetwork) -> Node.State {
+    switch network.state(of: node) {
+    case .running: .running
+    case .paused: .paused
+    case .stopped: .stopped
+    }
+  }
+
+  /// The cluster command that sets the addresses and starts or stops the clock. It changes no data,
+  /// and it is a command so that the undo journal replays it.
+  package static func command(host: String, ports: [Int], followsClock: Bool) -> String {
+    ([commandName, followsClock ? "real" : "virtual", host] + ports.map { "\($0)" })
+      .joined(separator: " ")
+  }
+
+  /// Runs ``command(host:ports:followsClock:)``.
+  static func run(_ words: [Substring], on engine: any ClusterEngine) throws(EngineError) {
+    let ports = words.dropFirst(3).compactMap { UInt16($0) }
+    guard words.count == 3 + ports.count, words[1] == "real" || words[1] == "virtual" else {
+      throw .cluster("usage: \(commandName) real|virtual HOST [PORT…]")
+    }
+    let followsClock = words[1] == "real"
+    func configure(_ network: ClusterNetwork) {
+      network.addresses = ports.map { NodeAddress(host: String(words[2]), port: Int($0)) }
+      network.followsClock = followsClock
+    }
+    switch engine {
+    case let native as NativeEngine: configure(native.cluster.network)
+    case let ring as RingEngine: configure(ring.cluster.network)
+    case let replicated as ReplicatedEngine:
+      replicated.wallClock.follow(followsClock ? replicated.environment.time : nil)
+    case let sharded as ShardedEngine:
+      sharded.wallClock.follow(followsClock ? sharded.environment.time : nil)
+    default: break
+    }
+  }
+}

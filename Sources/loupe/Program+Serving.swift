@@ -1,0 +1,91 @@
+import EngineAPI
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+import Rendering
+import Shell
+import TLS
+import Workbench
+
+/// `loupe serve`.
+extension Program {
+  func openGateway(_ workbench: Workbench, _ options: Arguments) throws(EngineError) -> Gateway {
+    let address = options.listeningAddress
+    if !["127.0.0.1", "::1", "localhost"].contains(address) {
+      errors.write(
+        "loupe: any client of \(address) can read and change everything that no password "
+          + "protects\n")
+    }
+    let tls = try options.certificatePath.map { (path) throws(EngineError) in
+      try TLSContext(certificatePath: path, keyPath: options.keyPath ?? path)
+    }
+    let control = ControlServer(workbench) { output, errors in
+      let files = DirectoryFiles(interrupt: Signals.interrupt, readsStandardInput: false)
+      return makeConsole(workbench, options, output: output, errors: errors, files: files)
+    }
+    let gateway = Gateway(workbench, host: address, tls: tls, control: control, errors: errors)
+    try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
+    errors.write("loupe: \(Gateway.passwordNotice)\n")
+    errors.flush()
+    gateway.openSavedClusters()
+    return gateway
+  }
+
+  /// Runs the inputs of `-c` and `-f`, and ends the process if one fails. No request of a client is
+  /// read before this returns.
+  func prepareToServe(_ gateway: Gateway, _ console: Console, _ options: Arguments) {
+    if !options.inputs.isEmpty {
+      let status = play(options, console)
+      guard status == .ok else {
+        gateway.close()
+        finish(console, status)
+      }
+      console.flushBeforeWaiting()
+      console.familyHints = nil
+      console.progress = nil
+    }
+    gateway.openControlSocket()
+    gateway.startClusterTime()
+  }
+
+  /// Serves without a prompt: until the process is asked to end, or a program has.
+  func serve(_ gateway: Gateway, _ console: Console, _ options: Arguments) -> Never {
+    let workbench = console.workbench
+    func close() {
+      gateway.close()
+      console.endRecording()
+      _ = console.endRedirection()
+    }
+    guard !options.program.isEmpty else {
+      if let line = gateway.controlLine { errors.write("loupe: \(line)\n") }
+      errors.flush()
+      for line in gateway.summary { output.write(line + "\n") }
+      output.flush()
+      gateway.run()
+      close()
+      end(workbench, .interrupted)
+    }
+    // The program must not reach an outer server if this one has no control socket.
+    unsetenv(ControlSocket.variableName)
+    guard let child = ChildProgram(options.program, variables: gateway.variables) else {
+      errors.write("loupe: \(options.program[0]): \(String(cString: strerror(errno)))\n")
+      close()
+      end(workbench, .cannotOpen)
+    }
+    Signals.wakeWhenChildEnds()
+    var status: Int32?
+    gateway.run(until: {
+      status = child.endStatus()
+      return status != nil
+    })
+    if status == nil { child.end() }
+    close()
+    do throws(EngineError) { try workbench.close() } catch {
+      errors.write("loupe: \(error.message)\n")
+    }
+    errors.flush()
+    exit(status ?? Signals.endingStatus ?? ExitStatus.interrupted.rawValue)
+  }
+}

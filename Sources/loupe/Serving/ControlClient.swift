@@ -1,0 +1,61 @@
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+import EngineAPI
+import Shell
+import Sockets
+
+/// `loupe control`: sends commands to a running `loupe serve`, and prints their results.
+struct ControlClient {
+  private static let sliceMilliseconds = 200
+
+  let output: DescriptorOutput
+  let errors: DescriptorOutput
+
+  func run(_ options: Arguments) -> ExitStatus {
+    defer { errors.flush() }
+    let name = ControlSocket.variableName
+    guard let path = TerminalState.variable(name), !path.isEmpty else {
+      errors.write(
+        "loupe: \(name) is not set, so there is no server to control\n"
+          + "HINT:  `loupe serve -- PROGRAM` sets it for PROGRAM, and `loupe serve` prints it.\n")
+      return .cannotOpen
+    }
+    var request = ControlRequest(commands: options.controlCommands)
+    (request.format, request.family) = (options.format, options.family)
+    request.keepsGoing = options.keepsGoing
+    if isatty(STDOUT_FILENO) == 1 { request.width = TerminalState.size(of: STDOUT_FILENO).width }
+    let socket: ClientSocket
+    do throws(SocketRefusal) {
+      socket = try ClientSocket(toPath: path, interrupt: Signals.interrupt)
+    } catch {
+      errors.write(
+        "loupe: cannot reach a server at \(path): \(SystemMessage.text(of: error.code))\n"
+          + "HINT:  \(name) must name the socket of a `loupe serve` that is still running.\n")
+      return .cannotOpen
+    }
+    guard let response = ControlResponse(bytes: exchange(request, over: socket)) else {
+      if Signals.interrupt.isSet { return Signals.timeLimit.isSet ? .timeLimit : .interrupted }
+      errors.write("loupe: the server closed the connection without a complete response\n")
+      return .cannotOpen
+    }
+    output.write(response.output)
+    output.flush()
+    errors.write(response.errors)
+    return response.status
+  }
+
+  /// - Returns: all that the server sent before it closed the connection.
+  private func exchange(_ request: ControlRequest, over socket: ClientSocket) -> [UInt8] {
+    var received: [UInt8] = []
+    do throws(SocketRefusal) {
+      try socket.send(request.bytes)
+      while !Signals.interrupt.isSet {
+        received += try socket.receive(waitingMilliseconds: Self.sliceMilliseconds)
+      }
+    } catch {}
+    return received
+  }
+}
