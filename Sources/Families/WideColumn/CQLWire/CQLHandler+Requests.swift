@@ -79,16 +79,17 @@ extension CQLHandler {
   }
 
   func register(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
-    var wantsSchema = false
     for _ in 0..<(try reader.bigEndian(UInt16.self)) {
-      switch try reader.text(sizedBy: UInt16.self) {
-      case "SCHEMA_CHANGE": wantsSchema = true
-      // There is one server, and it stays.
-      case "TOPOLOGY_CHANGE", "STATUS_CHANGE": break
-      case let name: throw reader.fault("Invalid value '\(name)' for Type")
+      let name = try reader.text(sizedBy: UInt16.self)
+      guard ["SCHEMA_CHANGE", "TOPOLOGY_CHANGE", "STATUS_CHANGE"].contains(name) else {
+        throw reader.fault("Invalid value '\(name)' for Type")
       }
+      eventTypes.insert(name)
     }
-    guard wantsSchema else { return write(.ready, [], to: exchange.stream) }
+    // A single server has no events about nodes.
+    guard eventTypes.contains("SCHEMA_CHANGE") || connection.client.node != nil else {
+      return write(.ready, [], to: exchange.stream)
+    }
     ask(makeRequest(.registration, nil, exchange), in: keyspace, exchange) {
       [unowned self] _ in write(.ready, [], to: exchange.stream)
     }
@@ -222,13 +223,23 @@ extension CQLHandler {
     return body
   }
 
-  /// The schema has changed, by whomever.
+  /// Sends an event if the driver has registered for its type.
   func take(_ push: Push, for session: ClientSession) {
-    guard case .reply(.bulk(let text)) = push else { return }
+    let (type, details): (String, [UInt8])
+    switch push {
+    case .reply(.bulk(let text)):
+      (type, details) = (
+        "SCHEMA_CHANGE", Self.body(ofChange: String(decoding: text, as: UTF8.self))
+      )
+    case .reply(.array(let parts)):
+      guard case .bulk(let name)? = parts.first, case .bulk(let body)? = parts.last else { return }
+      (type, details) = (String(decoding: name, as: UTF8.self), body)
+    default: return
+    }
+    guard eventTypes.contains(type) else { return }
     var body: [UInt8] = []
-    body.append("SCHEMA_CHANGE".utf8, sizedBy: UInt16.self)
-    body += Self.body(ofChange: String(decoding: text, as: UTF8.self))
-    write(.event, body, to: .max)
+    body.append(type.utf8, sizedBy: UInt16.self)
+    write(.event, body + details, to: .max)
   }
 }
 

@@ -6,7 +6,7 @@ import Workbench
 ///
 ///     OPTIONS ─► SUPPORTED    STARTUP ─► READY, and from then on in frames if the version is 5
 ///     QUERY, PREPARE, EXECUTE, BATCH ─► RESULT or ERROR, each under the number of its request
-///     REGISTER ─► READY, and an EVENT for each change of the schema
+///     REGISTER ─► READY, and an EVENT for each change of the schema or of a node
 ///
 /// No cql statement blocks, so pipelined requests get their responses in order. The keyspace is the
 /// only connection state, and it is passed to the engine with every request.
@@ -24,6 +24,8 @@ final class CQLHandler: ProtocolHandler {
   var keyspace = DatabaseName("")
   var session: ClientSession?
   var statements = StatementCache()
+  /// The types of events that the driver has registered for.
+  var eventTypes: Set<String> = []
   private var traceCount: UInt64 = 0
 
   init(_ connection: Connection) { self.connection = connection }

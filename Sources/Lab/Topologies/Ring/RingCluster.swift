@@ -162,6 +162,7 @@ package final class RingCluster {
       try replayBatches(on: member, process.store)
     }
     deliverHints(from: member)
+    database.didGossip(on: member, in: self)
   }
 
   package func apply(_ fault: Fault) throws(EngineError) {

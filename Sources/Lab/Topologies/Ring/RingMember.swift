@@ -32,7 +32,7 @@ package final class RingMember {
   }
 
   package var name: String { "n\(id + 1)" }
-  /// The address that status commands show. Nothing listens on it.
+  /// The address for traffic between nodes that status commands show. Nothing listens on it.
   package var address: String { "127.0.0.\(id + 1)" }
   /// Nil while the node is stopped.
   package var replica: (any Replica)? { process?.replica }

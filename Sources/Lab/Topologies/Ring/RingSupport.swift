@@ -55,6 +55,12 @@ package protocol RingDatabase: AnyObject {
   func synchronize(_ cluster: RingCluster) throws(EngineError)
   func connect(named name: String, to cluster: RingCluster) throws(EngineError)
     -> any RingConnection
+  /// Called each second on a running node, after its round of gossip.
+  func didGossip(on member: RingMember, in cluster: RingCluster)
+}
+
+extension RingDatabase {
+  package func didGossip(on member: RingMember, in cluster: RingCluster) {}
 }
 
 /// A node's real engine, as the ring uses it.

@@ -2,18 +2,21 @@ import DataFormats
 import EngineAPI
 import Storage
 
-/// The cluster as a statement from the prompt sees it: in `nodetool`, `system.local` and
-/// `system.peers`. Drivers see one node without peers, because the nodes have no ports.
+/// The cluster as a statement sees it: in `nodetool`, `system.local` and `system.peers`.
 package protocol ClusterAccess {
   /// The coordinator.
   var localNode: ClusterNode { get }
   /// The other nodes that own tokens.
   var peers: [ClusterNode] { get }
+  /// Whether each node has a port. Otherwise a driver sees one node without peers.
+  var hasPorts: Bool { get }
   var snitch: String { get }
   /// The levels of a session that has chosen none; nil if they are ONE.
   var defaultLevels: String? { get }
   /// Records a change of this node's storage, for `\undo`.
   func noteChange()
+  /// Tells the drivers of the other nodes about a schema change.
+  func announce(schemaChange text: String)
   /// Runs a command that involves other nodes or the ring.
   /// - Parameter tables: the ids of the tables that it applies to.
   func run(_ command: NodetoolCommand, tables: [UInt32]) throws(EngineError) -> String
@@ -26,14 +29,19 @@ package struct ClusterNode {
   private let dataCenter: String
   private let rack: String
   private let tokens: [Int64]
+  private let port: Int?
 
-  package init(name: String, address: String, dataCenter: String, rack: String, tokens: [Int64]) {
+  /// - Parameter port: the node's port under `loupe serve`.
+  package init(
+    name: String, address: String, port: Int?, dataCenter: String, rack: String, tokens: [Int64]
+  ) {
     (self.name, self.address, self.tokens) = (name, address, tokens)
-    (self.dataCenter, self.rack) = (dataCenter, rack)
+    (self.port, self.dataCenter, self.rack) = (port, dataCenter, rack)
   }
 
   /// The columns of `system.local`, `peers` and `peers_v2` that differ from a standalone node's.
-  var cells: [String: [UInt8]?] {
+  /// - Parameter server: under `loupe serve`, all nodes have this address for clients.
+  func cells(at server: ServerPlace) -> [String: [UInt8]?] {
     var hostID = [UInt64(1), 2].flatMap {
       BigEndian.bytes(StableHash.hash(Array(name.utf8), seed: $0))
     }
@@ -50,7 +58,12 @@ package struct ClusterNode {
     for column in ["peer_port", "broadcast_port", "listen_port"] {
       cells[column] = BigEndian.bytes(Int32(7000))
     }
-    for column in ["rpc_port", "native_port"] { cells[column] = BigEndian.bytes(Int32(9042)) }
+    for column in ["rpc_port", "native_port"] {
+      cells[column] = BigEndian.bytes(Int32(truncatingIfNeeded: port ?? 9042))
+    }
+    for column in ["rpc_address", "native_address"] where port != nil {
+      cells[column] = server.address
+    }
     return cells
   }
 }

@@ -48,7 +48,7 @@ package final class NodeSession {
     }
   }
 
-  /// Shows the cluster to statements from the prompt, until it is set to nil.
+  /// Shows the cluster to statements, until it is set to nil.
   package func setCluster(_ cluster: (any ClusterAccess)?) { node.core.cluster = cluster }
 
   /// Makes the node's engine read and write through a coordinator, until it is set to nil.

@@ -16,9 +16,9 @@ extension WideColumnEngine {
       VirtualTables.storedKeyspaces.contains($0.keyspace)
     }
     switch table.name {
-    case "local": return [localCells.merging(cluster?.localNode.cells ?? [:]) { $1 }]
+    case "local": return [localCells.merging(cluster?.localNode.cells(at: place) ?? [:]) { $1 }]
     case "peers", "peers_v2":
-      return (cluster?.peers ?? []).map { localCells.merging($0.cells) { $1 } }
+      return (cluster?.peers ?? []).map { localCells.merging($0.cells(at: place)) { $1 } }
     case "keyspaces": return keyspaceCells
     case "tables":
       return (systemTables + catalog.sortedKeyspaces.flatMap(\.sortedTables)).map(tableCells)

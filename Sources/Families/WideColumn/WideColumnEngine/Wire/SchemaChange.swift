@@ -79,9 +79,8 @@ extension WideColumnEngine {
       try run()
     }
     guard let change, hasChanged else { return nil }
-    for session in sessions where session.isListening {
-      events.append(.reply(.text(change.text)), to: session.name)
-    }
+    push(.text(change.text))
+    cluster?.announce(schemaChange: change.text)
     return change
   }
 }

@@ -23,13 +23,13 @@ extension WideColumnSession {
     }
     (last, statementConsistency) = (nil, nil)
     if request.kind == .registration {
-      isListening = true
+      (isListening, engine.place) = (true, ServerPlace(request.serverAddress))
       return .tag("", notices: [])
     }
     if request.kind == .prompt, let statement = request.statement {
       return try execute(prompt: statement, request)
     }
-    engine.cluster = nil
+    if engine.cluster?.hasPorts == false { engine.cluster = nil }
     engine.place = ServerPlace(request.serverAddress)
     keyspace = request.keyspace.isEmpty ? nil : request.keyspace
     (consistency, serialConsistency) = (request.consistency, request.serialConsistency)

@@ -17,6 +17,9 @@ final class CassandraReplica: Replica {
   private static let mutationSizeBytes = 16 << 20
 
   let node: StorageNode
+  /// The nodes that own tokens, and those that are down, as its drivers last heard.
+  var announcedOwners: [Int] = []
+  var announcedDown: [Int] = []
   private let time: any TimeSource
 
   init(_ node: StorageNode, time: any TimeSource) { (self.node, self.time) = (node, time) }

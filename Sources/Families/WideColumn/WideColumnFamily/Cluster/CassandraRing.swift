@@ -38,7 +38,9 @@ final class CassandraRing: RingDatabase {
     throws(EngineError) -> any Replica
   {
     let node = try StorageNode(environment, timestamps: member.time, dataCenters: dataCenters)
-    return CassandraReplica(node, time: member.time)
+    let replica = CassandraReplica(node, time: member.time)
+    replica.announcedOwners = Self.owners(in: cluster)
+    return replica
   }
 
   func connect(named name: String, to cluster: RingCluster) throws(EngineError)

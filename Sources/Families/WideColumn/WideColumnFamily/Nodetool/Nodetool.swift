@@ -23,9 +23,20 @@ struct Nodetool: ClusterAccess {
   }
 
   private func describe(_ member: RingMember) -> ClusterNode {
-    ClusterNode(
-      name: member.name, address: member.address, dataCenter: member.location.dataCenterName,
-      rack: member.location.rackName, tokens: tokens(of: member))
+    let addresses = cluster.network.addresses
+    return ClusterNode(
+      name: member.name, address: member.address,
+      port: member.id < addresses.count ? addresses[member.id].port : nil,
+      dataCenter: member.location.dataCenterName, rack: member.location.rackName,
+      tokens: tokens(of: member))
+  }
+
+  var hasPorts: Bool { !cluster.network.addresses.isEmpty }
+
+  func announce(schemaChange text: String) {
+    for member in cluster.present where member !== coordinator {
+      (member.replica as? CassandraReplica)?.node.announce(schemaChange: text)
+    }
   }
 
   func tokens(of member: RingMember) -> [Int64] {

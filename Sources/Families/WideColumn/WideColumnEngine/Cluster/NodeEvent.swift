@@ -1,0 +1,36 @@
+import EngineAPI
+
+/// A change of another node that drivers can register for.
+package enum NodeEvent: String {
+  case up = "UP"
+  case down = "DOWN"
+  case added = "NEW_NODE"
+  case removed = "REMOVED_NODE"
+
+  fileprivate var type: String {
+    self == .up || self == .down ? "STATUS_CHANGE" : "TOPOLOGY_CHANGE"
+  }
+}
+
+extension StorageNode {
+  /// Pushes the event's type and the remainder of its body to the drivers that have registered.
+  package func announce(_ event: NodeEvent, port: Int) {
+    var body: [UInt8] = []
+    body.append(event.rawValue.utf8, sizedBy: UInt16.self)
+    body.append(UInt8(core.place.address.count))
+    body += core.place.address + BigEndian.bytes(Int32(truncatingIfNeeded: port))
+    core.push(.array([.text(event.type), .bulk(body)]))
+  }
+
+  /// Tells the drivers that have registered about a schema change on another node.
+  package func announce(schemaChange text: String) { core.push(.text(text)) }
+}
+
+extension WideColumnEngine {
+  /// Sends an event to the sessions of the drivers that have registered.
+  func push(_ event: Reply) {
+    for session in sessions where session.isListening {
+      events.append(.reply(event), to: session.name)
+    }
+  }
+}
