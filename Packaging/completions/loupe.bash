@@ -31,7 +31,7 @@ _loupe() {
         --certificate --key --update --junit --pace --cast --check --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then
-        mapfile -t COMPREPLY < <(compgen -W "run serve learn test histories demo maelstrom pipe $families" -- "$word"; compgen -d -- "$word")
+        mapfile -t COMPREPLY < <(compgen -W "run serve control learn test histories demo maelstrom pipe $families" -- "$word"; compgen -d -- "$word")
       elif [[ $first = run || $first = learn || $first = test ]]; then
         mapfile -t COMPREPLY < <(compgen -f -- "$word")
       fi ;;

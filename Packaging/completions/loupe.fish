@@ -4,6 +4,7 @@ set -l families sql doc kv cql cypher search stream queue \
 complete -c loupe -f
 complete -c loupe -n __fish_use_subcommand -a run -d 'Run scripts and lessons'
 complete -c loupe -n __fish_use_subcommand -a serve -d 'Accept connections from standard drivers'
+complete -c loupe -n __fish_use_subcommand -a control -d 'Run commands in a running server'
 complete -c loupe -n __fish_use_subcommand -a learn -d 'Follow a lesson'
 complete -c loupe -n __fish_use_subcommand -a test -d 'Verify lessons'
 complete -c loupe -n __fish_use_subcommand -a histories -d 'Check histories for consistency anomalies'

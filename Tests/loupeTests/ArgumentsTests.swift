@@ -28,6 +28,8 @@ import Testing
       { ($0.keepsHistory, $0.family, $0.format) = (false, "kv", "csv") }
     ),
     ("serve redis", { ($0.command, $0.family) = (.serve, "kv") }),
+    ("serve -c x -f y", { ($0.command, $0.inputs) = (.serve, [.text("x"), .file("y")]) }),
+    ("control a b", { ($0.command, $0.controlCommands) = (.control, ["a", "b"]) }),
     ("mongo --workspace d", { ($0.family, $0.directory) = ("doc", "d") }),
     (
       "serve --port Postgres=5433",
@@ -67,6 +69,12 @@ import Testing
     ("test a --report b", "--report works only with learn"),
     ("learn --strict", "--strict and --verbose work only with test"), ("test", "test needs a FILE"),
     ("pipe -c x", "pipe reads requests, not -c or -f"),
+    ("control", "control needs a COMMAND (loupe control 'sql \\stop n1')"),
+    (
+      "control a --seed 1",
+      "control does not accept --seed (It takes commands as arguments, and --format, --family, "
+        + "--keep-going and --timeout.)"
+    ),
     ("--workload lin-kw echo", "there is no workload 'lin-kw' (Available: \(workloads).)"),
     ("maelstrom", "maelstrom needs --workload NAME (Available: \(workloads).)"),
     ("-x", "there is no option '-x' (Did you mean `-c`?)"),

@@ -47,7 +47,11 @@ extension EngineHost {
     guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       if journal.isOverfull || cause != nil {
-        journal.giveUp("a transaction was open for too many statements")
+        let isOpen = hostedSessions.contains { $0.session.preamble == nil }
+        journal.giveUp(
+          isOpen || cause != nil
+            ? "a transaction was open for too many statements"
+            : "the undo history has exceeded its size limit")
       }
       return
     }

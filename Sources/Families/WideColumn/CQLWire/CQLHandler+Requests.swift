@@ -129,7 +129,11 @@ extension CQLHandler {
 
   private func openSession(_ copy: String?) throws(EngineError) -> ClientSession {
     if let session, copy == connection.client.copyName { return session }
-    try connection.client.useCopy(named: copy)
+    do throws(EngineError) { try connection.client.useCopy(named: copy) } catch {
+      // After a server error, the driver would try the other nodes.
+      guard error.category == .unsupported else { throw error }
+      throw EngineError("InvalidRequest", .usage, error.message)
+    }
     let opened = try connection.client.session()
     session = opened
     return opened

@@ -169,6 +169,8 @@ public final class ControlServer {
     guard status == .ok || console.keepsGoing && status == .statementFailed,
       let command = call.request?.commands.first
     else {
+      // An unclosed `\if` must not skip the commands of later requests.
+      console.conditions.close(to: 0)
       call.isFinished = true
       return
     }

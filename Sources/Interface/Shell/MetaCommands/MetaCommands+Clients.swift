@@ -12,6 +12,7 @@ extension MetaCommand {
         "A client that connects to a database name such as `shop@NAME` works on a copy of the "
           + "family's data. The copy is created when its first client connects and is discarded "
           + "when its last client disconnects.",
+        "A client on the port of a cluster node is listed with that node, as in `sql@n2`.",
       ],
       examples: [.init("\\clients 2", "explains client 2's last statement")]
     ) { (call) throws(EngineError) in
@@ -56,8 +57,8 @@ private enum ClientList {
     var batch = RowBatch(columnCount: 7)
     for client in workbench.clients {
       batch.append("\(client.number)")
-      batch.append(
-        workbench.families[client.familyIndex].name + (client.copyName.map { "@\($0)" } ?? ""))
+      let suffix = client.copyName ?? client.node.map { "n\($0 + 1)" }
+      batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
       batch.append(client.address)
       batch.append(client.program.isEmpty ? nil : client.program)
       batch.append(client.isWaiting ? "waits" : nil)

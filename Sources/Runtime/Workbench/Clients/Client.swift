@@ -103,8 +103,8 @@ public final class Client {
         let family = workbench.families[familyIndex].name
         throw EngineError(
           "unsupported", .unsupported,
-          "the copy '@\(name)' is not available while \(family) runs as a cluster",
-          hint: "For a fresh cluster, repeat the `\\topology` command with `loupe control`.")
+          "the copy '@\(name)' is not available while \(family) runs as a cluster; "
+            + "for fresh data, repeat the \\topology command")
       }
       try workbench.joinCopy(named: name, of: familyIndex)
       copyNames.append(name)

@@ -1,0 +1,105 @@
+import Foundation
+import Testing
+
+/// Node ports and `loupe control`, over real sockets.
+@Suite struct ServedClusterTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    var rule: String
+    /// For `bash`, under `loupe serve` with a kv cluster, after ``ServedClusterTests/prelude``.
+    var script: String
+    var output: String
+
+    var testDescription: String { rule }
+  }
+
+  /// `connect 3 n2` opens descriptor 3, `ask 3 PING` sends a command, and `hear 3` prints a line.
+  static let prelude = #"""
+    trap '' PIPE
+    IFS=, read -ra nodes <<<"$LOUPE_KV_NODES"
+    control() { "$LOUPE" control "$@" >/dev/null; }
+    connect() {
+      eval "exec $1<>/dev/tcp/127.0.0.1/${nodes[${2#n} - 1]#*:}" || echo "$2 refuses"
+    } 2>/dev/null
+    hear() {
+      read -r -t "${2:-30}" line <&"$1" 2>/dev/null
+      case $? in 0) echo "${line%?}" ;; 1) echo closed ;; *) echo silent ;; esac
+    }
+    ask() { printf '%s\r\n' "$2" 2>/dev/null >&"$1"; hear "$1" "$3"; }
+
+    """#
+
+  static let cases = [
+    Case(
+      rule: "a stopped node closes its connections and refuses new ones until it starts",
+      script: #"""
+        connect 3 n1; connect 4 n2; ask 4 'EXISTS seed'
+        control 'kv \stop n2'; hear 4; connect 5 n2; ask 3 PING
+        control 'kv \start n2'; connect 5 n2; ask 5 PING
+        control 'kv \stop n2' 'kv \start n2'; hear 5
+        """#, output: ":1\nclosed\nn2 refuses\n+PONG\n+PONG\nclosed\n"),
+    Case(
+      rule: "a paused node answers when it resumes, and sends no error if it stops",
+      script: #"""
+        connect 3 n2; control 'kv \pause n2'; connect 4 n2; ask 3 PING 0.1; ask 4 PING 0.1
+        control 'kv \start n2'; hear 3; hear 4
+        control 'kv \pause n2'; ask 3 PING 0.1; control 'kv \stop n2'; hear 3
+        """#, output: "silent\nsilent\n+PONG\n+PONG\nsilent\nclosed\n"),
+    Case(
+      rule: "ports follow undo, crashes and new topologies",
+      script: #"""
+        control 'kv \stop n3' '\undo'; connect 3 n3; ask 3 'SET a 1'
+        control '\crash kv'; hear 3; connect 3 n3; ask 3 'SET a 1'
+        control '\topology kv quorum'; hear 3; connect 3 n3; ask 3 'EXISTS a'
+        "$LOUPE" control '\timeline' | grep -c serve
+        control '\topology kv standalone'; hear 3; connect 3 n3; connect 3 n1; ask 3 'EXISTS seed'
+        """#, output: "+OK\nclosed\n+OK\nclosed\n:0\n0\nclosed\nn3 refuses\n:1\n"),
+    Case(
+      rule: "cluster time follows the wall clock",
+      script: #"""
+        control '\topology kv raft' '\stop n1'
+        for _ in $(seq 100); do
+          "$LOUPE" control '\nodes' | grep -q 'running  *leader' && echo elected && break
+          sleep 0.1
+        done
+        """#, output: "elected\n"),
+    Case(
+      rule: "only the owner can open the control socket, and it is removed at exit",
+      script: #"""
+        ls -ld "$LOUPE_CONTROL" "${LOUPE_CONTROL%/*}" | cut -c 1-10
+        gone=$("$LOUPE" serve -- printenv LOUPE_CONTROL 2>/dev/null)
+        test -e "${gone%/*}" || LOUPE_CONTROL=$gone control 'kv PING' 2>/dev/null; echo $?
+        LOUPE_CONTROL= control 'kv PING' 2>/dev/null; echo $?
+        """#, output: "drwx------\nsrw-------\n3\n3\n"),
+    Case(
+      rule: "control reports failures, and a blocked request does not block others",
+      script: #"""
+        control '\stop n9' 'kv SET a 1' 2>/dev/null; echo $?
+        control --format nope 'kv PING' 2>/dev/null; echo $?
+        "$LOUPE" control --format json 'kv EXISTS a'
+        control '\topology kv standalone'
+        "$LOUPE" control 'kv/B BLMOVE from to LEFT LEFT 0' | tail -1 | grep -o 'item' &
+        control 'kv RPUSH from item'; wait
+        """#, output: "1\n2\n0\nitem\n"),
+    Case(
+      rule: "a failed input keeps the program from starting",
+      script: #""$LOUPE" serve -c 'kv PING' -c NOPE -- echo started 2>/dev/null; echo $?"#,
+      output: "1\n"),
+  ]
+
+  @Test(arguments: cases)
+  func `clients meet the nodes of a served cluster`(example: Case) throws {
+    let process = Process()
+    process.executableURL = ProgramTests.program
+    process.arguments = [
+      "serve", "--timeout", "120", "-c", "kv SET seed 1", "-c", #"\topology kv quorum"#, "--",
+      "bash", "-c", Self.prelude + example.script,
+    ]
+    process.environment = ["LOUPE": ProgramTests.program.path, "PATH": "/usr/bin:/bin"]
+    let pipe = Pipe()
+    (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
+    try process.run()
+    let output = pipe.fileHandleForReading.readDataToEndOfFile()
+    process.waitUntilExit()
+    #expect(String(decoding: output, as: UTF8.self) == example.output)
+  }
+}
