@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable
 
 import neo4j
-import pika  # type: ignore[import-untyped]
+import pika
 import psycopg
 import pymongo
 import redis

@@ -45,8 +45,8 @@ extension MetaCommand {
           + "cluster with its data, even if you have since switched to another topology. A "
           + "cluster started from a fork stays in memory.",
         "Cluster time is simulated. It advances only with `\\advance` or `\\step`, or while "
-          + "a statement waits for other nodes. These waits take no real time. Under `loupe serve`, "
-          + "it also follows the wall clock. `\\help faults` "
+          + "a statement waits for other nodes. These waits take no real time. Under "
+          + "`loupe serve`, it also follows the wall clock. `\\help faults` "
           + "lists the faults that you can inject. \\undo and \\rewind also revert faults.",
       ],
       examples: [
