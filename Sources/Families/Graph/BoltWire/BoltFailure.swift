@@ -34,7 +34,6 @@ enum BoltFailure {
     "MemoryLimit": "Neo.TransientError.General.MemoryPoolOutOfMemoryError",
     "ProcedureError": "Neo.ClientError.Procedure.ProcedureCallFailed",
     "interrupted": "Neo.ClientError.Transaction.TransactionTerminated",
-    "unreachable": "Neo.TransientError.General.DatabaseUnavailable",
     "unsupported": "Neo.ClientError.Statement.UnsupportedOperationError",
     "VirtualEntity": "Neo.ClientError.Statement.TypeError",
   ]

@@ -142,9 +142,10 @@ final class BoltHandler: ProtocolHandler {
   /// Where the servers are: here, as the client has called it.
   private func route(_ context: Value, _ options: Value) {
     let address = context["address"]?.string ?? connection.serverAddress
-    let name = options["db"]?.string ?? options.string ?? "neo4j"
+    let requested = options["db"]?.string ?? options.string
+    let name = requested ?? "neo4j"
     if let error = Self.refusal(ofDatabase: name) { return fail(error) }
-    if isInCluster() { return routeInCluster(database: name) }
+    if isInCluster() { return routeInCluster(database: requested, policy: context["policy"]) }
     let servers = ["WRITE", "READ", "ROUTE"].map { role -> Value in
       ["role": .text(role), "addresses": [.text(address)]]
     }
