@@ -14,7 +14,6 @@ from typing import Any
 import confluent_kafka
 import kafka
 from confluent_kafka.admin import AdminClient, NewTopic
-
 from harness import LoupeCluster
 
 TIMEOUT = 20
@@ -66,8 +65,8 @@ def idempotent_producer_and_group(cluster: LoupeCluster) -> None:
     assert collect(poll, 6) == list(range(6))
     client.commit(asynchronous=False)
     # The followers get these records, but n1 never learns that and cannot acknowledge them.
-    cluster.control("cut n2 n1")
-    cluster.control("cut n3 n1")
+    cluster.control("partition n2 > n1")
+    cluster.control("partition n3 > n1")
     for number in range(6, 12):
         producer.produce("t", str(number).encode(), partition=0)
     assert producer.flush(0.3) > 0

@@ -22,7 +22,8 @@ import Testing
   @Test(arguments: Workload.tested)
   func `a replicated cluster keeps acknowledged writes through a kill`(name: String) throws {
     var workload = try #require(Workload.all.first { $0.family == name })
-    let kind = ["kv", "cql", "stream"].contains(name) ? "replicas async" : "raft"
+    // A statement that writes to several Kafka brokers is not atomic, which the loop would expect.
+    let kind = ["kv", "cql"].contains(name) ? "replicas async" : "raft"
     workload.setup.append("\\topology \(name) \(kind)")
     // A kill can leave the empty segment that an unacknowledged record was about to start. The
     // other questions compare the offsets and the records without counting segments.

@@ -100,6 +100,8 @@ final class KafkaHandler: ProtocolHandler {
         request: request, answer: answer, untilMilliseconds: until,
         changeCount: session?.changeCount)
       client.wakeMilliseconds = until
+    // With acks=0, this makes a producer refresh its metadata.
+    case .reply(.integer): connection.end()
     // A producer that wants no answer.
     default: break
     }

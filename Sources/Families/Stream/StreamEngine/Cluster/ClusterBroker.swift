@@ -18,6 +18,8 @@ package final class ClusterBroker {
   package var hasNews = false
   /// Whether it has proposed an ISR that ``isrRequest()`` has not returned yet.
   package private(set) var hasNewProposal = false
+  /// False from its start until it has caught up with the metadata log.
+  private(set) var hasMetadata = false
   let stream: StreamEngine
   let gateway: ClusterGateway
   /// The partitions that it follows, by their leaders.
@@ -65,7 +67,7 @@ package final class ClusterBroker {
   /// Takes the roles that the metadata gives it. The metadata must include this broker's current
   /// registration, so that it is at least as new as anything the broker acted on before a restart.
   package func apply(_ new: ClusterMetadata) throws(EngineError) {
-    metadata = new
+    (metadata, hasMetadata) = (new, true)
     var set = ChangeSet()
     for change in broker.changes(toMatch: new) { set.add(change) }
     try broker.commit(set)

@@ -100,7 +100,9 @@ package final class ClusterGateway {
 
   /// The metadata that a session is served: that of its broker, if it is connected to one.
   func metadata(for session: StreamSession) -> ClusterMetadata {
-    session.node.flatMap(member)?.metadata ?? metadata
+    // A Kafka broker without metadata accepts no connections, so its clients ask another one.
+    guard let member = session.node.flatMap(member), member.hasMetadata else { return metadata }
+    return member.metadata
   }
 
   /// Takes the next block of producer IDs. The result must be committed.

@@ -155,8 +155,8 @@ extension KafkaCLI {
     if options.action == "--list" { return lines(reassignments(metadata)) }
     if options.action == "--generate" { return lines(try proposal(metadata)) }
     let plan = try plan(metadata)
-    func names(_ requests: [PartitionRequest]) -> String {
-      (requests.count == 1 ? "reassignment for " : "reassignments for ")
+    func names(_ requests: [PartitionRequest], after separator: String = " ") -> String {
+      (requests.count == 1 ? "reassignment for" : "reassignments for") + separator
         + requests.map { metadata.name(of: $0.place).description }.joined(separator: ",")
     }
     if options.action == "--verify" {
@@ -170,7 +170,7 @@ extension KafkaCLI {
       }
       if let error = active.compactMap(metadata.reassignmentError).first { throw error }
       gateway.propose(.reassign(active))
-      return lines(["Successfully cancelled partition \(names(active))"])
+      return lines(["Successfully cancelled partition \(names(active, after: ": "))"])
     }
     if !options.has("--additional"),
       metadata.places.contains(where: { metadata[$0]?.isReassigning == true })

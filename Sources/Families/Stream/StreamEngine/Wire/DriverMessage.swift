@@ -26,6 +26,8 @@ enum DriverAnswer: ExpressibleByDictionaryLiteral {
   case provisional(Value, milliseconds: Int64)
   /// The client wants none.
   case none
+  /// The client wants none, so closing its connection is the only way to report an error.
+  case disconnect
   /// Others have to do something first.
   case waiting(DriverWait)
   /// It would change something, and may not: it is to be asked as a statement.

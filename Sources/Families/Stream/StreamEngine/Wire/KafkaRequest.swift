@@ -101,6 +101,9 @@ package struct KafkaRequest: Request {
     return writer.bytes
   }
 
+  /// The result of a request that the server answers by closing the connection.
+  static var disconnect: Outcome { .reply(.integer(0)) }
+
   /// The response that fails every topic and partition of the request with one error.
   package func refusal(_ error: EngineError) -> Outcome {
     guard expectsResponse else { return .reply(.nothing) }

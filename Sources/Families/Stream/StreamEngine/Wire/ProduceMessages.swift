@@ -27,8 +27,10 @@ enum ProduceMessages {
     let broker = call.broker
     var set = ChangeSet()
     var seen: Set<LogPlace> = []
+    var isMisrouted = false
     let answer = call.forEachPartition { (name, fields) throws(EngineError) in
       let log = try broker.partition(name)
+      if !log.isLeader { isMisrouted = true }
       guard broker.topics[name.topic]?.isInternal == false else { throw .readOnlyInternalTopic }
       guard seen.insert(log.place).inserted else {
         throw .kafka("InvalidRequestException", .usage, "\(name) appears twice in the request")
@@ -47,7 +49,8 @@ enum ProduceMessages {
       ]
     }
     try broker.commit(set, isSynced: acks == -1 || broker.member != nil)
-    return acks == 0 ? .none : ["topics": answer]
+    guard acks == 0 else { return ["topics": answer] }
+    return isMisrouted ? .disconnect : .none
   }
 }
 

@@ -27,6 +27,7 @@ extension StreamSession {
       case .provisional(let answer, let milliseconds):
         return .reply(.array([.integer(milliseconds), .bulk(call.sent.encoded(answer))]))
       case .none: return .reply(.nothing)
+      case .disconnect: return KafkaRequest.disconnect
       case .isChanging: return nil
       case .waiting(let wait): return self.wait(wait, for: call)
       }

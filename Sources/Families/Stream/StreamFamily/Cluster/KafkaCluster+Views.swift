@@ -31,12 +31,13 @@ extension KafkaCluster {
       let held = states.count { $0.replicas.contains(node) }
       let inSync = states.count { $0.isr.contains(node) }
       let isLive = registration?.isFenced == false
+      let label = isLive ? "active" : registration == nil ? "none" : "fenced"
       var row = ClusterStatus.Node(
         role: raft?.isLeader == true ? "broker, controller" : "broker",
         isLeader: raft?.isLeader == true,
         cells: [
           FigureText(
-            isLive ? "active" : registration == nil ? "none" : "fenced", isLive ? .plain : .warning),
+            label, isLive ? .plain : .warning),
           FigureText("\(states.count { $0.leader == node })"),
           FigureText("\(inSync) of \(held)", inSync < held ? .warning : .plain),
           FigureText(shared?.gateway.groupCoordinator == node ? "yes" : ""),

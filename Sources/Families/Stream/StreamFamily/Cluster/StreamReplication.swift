@@ -1,7 +1,7 @@
 import Topologies
 
 extension ReplicationSupport {
-  /// Kafka's errors for `\topology stream raft`. Each producer chooses its acknowledgment with `acks`.
+  /// Kafka's errors for `\topology stream raft`, in which each producer chooses its `acks`.
   static var kafka: ReplicationSupport {
     var support = ReplicationSupport()
     support.modeSummary = "acks decide"

@@ -8,8 +8,8 @@ import Topologies
 /// consumer at the prompt is a member of its group at every broker, and reads from each.
 ///
 /// **Source:** Apache Kafka's documentation, "Distribution".
-/// **Differs:** no controller moves the partitions of a failed broker (`\topology stream cluster` has
-/// replicas), and there are no transactions.
+/// **Differs:** no controller moves the partitions of a failed broker (`\topology stream cluster`
+/// has replicas), and there are no transactions.
 final class StreamRouter: ShardRouter {
   /// Commands whose first argument is a partition, by the first part of their names.
   private static let ofPartition: Set<String> = ["fetch", "offsets-for-times", "log"]
