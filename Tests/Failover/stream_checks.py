@@ -13,7 +13,8 @@ from typing import Any
 
 import confluent_kafka
 import kafka
-from confluent_kafka.admin import AdminClient, NewTopic
+from confluent_kafka.admin import AdminClient
+from confluent_kafka.cimpl import NewTopic
 from harness import LoupeCluster
 
 TIMEOUT = 20
