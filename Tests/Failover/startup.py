@@ -81,25 +81,22 @@ DRIVERS = {driver.__name__: driver for driver in (sql, doc, kv, cql, cypher, sea
 
 
 def measure(program: str, family: str) -> tuple[float, float]:
-    """The milliseconds until the server lists its ports, and until the driver has a response."""
-    command = [program, "serve", "-c", f"\\topology {family} cluster"]
-    command += [f"--port={name}=0" for name in DRIVERS]
+    """The milliseconds until the server starts its program, and until the driver has a response."""
+    report = f'echo "$LOUPE_{family.upper()}_NODES"; read -r _'
+    command = [program, "serve", "-c", f"\\topology {family} cluster", "--", "sh", "-c", report]
+    pipe = subprocess.PIPE
     start = time.perf_counter()
-    with subprocess.Popen(
-        command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
-    ) as server:
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=pipe, text=True) as server:
         assert server.stdout is not None and server.stderr is not None
-        try:
-            line = next((line for line in server.stdout if line.startswith(f"{family} ")), None)
-            if line is None:
-                sys.exit(server.stderr.read())
-            ready = time.perf_counter()
-            host, port = line.split()[1].split(",")[0].rsplit(":", 1)
-            close = DRIVERS[family](host, int(port))
-            connected = time.perf_counter()
-            close()
-        finally:
-            server.terminate()
+        nodes = server.stdout.readline()
+        if not nodes:
+            sys.exit(server.stderr.read())
+        ready = time.perf_counter()
+        host, port = nodes.split(",")[0].rsplit(":", 1)
+        close = DRIVERS[family](host, int(port))
+        connected = time.perf_counter()
+        close()
+        server.communicate("\n")
     return (ready - start) * 1000, (connected - start) * 1000
 
 
