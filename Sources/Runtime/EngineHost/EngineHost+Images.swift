@@ -46,10 +46,12 @@ extension EngineHost {
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
     guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
-      let isTooLong =
-        (journal.segments.last?.bytes.count ?? 0) > UndoHistory.sizeBytesMax
-      if isTooLong || cause != nil {
-        journal.giveUp("a transaction was open for too many statements")
+      if journal.isOverfull || cause != nil {
+        let isOpen = hostedSessions.contains { $0.session.preamble == nil }
+        journal.giveUp(
+          isOpen || cause != nil
+            ? "a transaction was open for too many statements"
+            : "the undo history has exceeded its size limit")
       }
       return
     }

@@ -39,6 +39,7 @@ enum BoltFailure {
   ]
 
   static func code(of error: EngineError) -> String {
+    if error.code.hasPrefix("Neo.") { return error.code }
     if let found = classes.first(where: { $0.names.contains(error.code) }) {
       return "\(found.prefix).\(error.code)"
     }

@@ -26,6 +26,8 @@ enum DriverAnswer: ExpressibleByDictionaryLiteral {
   case provisional(Value, milliseconds: Int64)
   /// The client wants none.
   case none
+  /// The client wants none, so closing its connection is the only way to report an error.
+  case disconnect
   /// Others have to do something first.
   case waiting(DriverWait)
   /// It would change something, and may not: it is to be asked as a statement.
@@ -59,7 +61,13 @@ enum DriverMessages {
   static let all: [DriverMessage] = [
     ProduceMessages.all, FetchMessages.all, GroupMessages.all, OffsetMessages.all,
     TransactionMessages.all, TopicMessages.all, ConfigurationMessages.all, ClusterMessages.all,
+    ReplicationMessages.all,
   ].flatMap { $0 }.sorted { $0.number < $1.number }
+
+  /// Those that a single broker serves.
+  static let standalone = all.filter { message in
+    !ReplicationMessages.all.contains { $0.number == message.number }
+  }
 
   private static let byName = Dictionary(
     all.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })

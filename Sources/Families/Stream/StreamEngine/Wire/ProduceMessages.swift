@@ -27,8 +27,10 @@ enum ProduceMessages {
     let broker = call.broker
     var set = ChangeSet()
     var seen: Set<LogPlace> = []
+    var isMisrouted = false
     let answer = call.forEachPartition { (name, fields) throws(EngineError) in
       let log = try broker.partition(name)
+      if !log.isLeader { isMisrouted = true }
       guard broker.topics[name.topic]?.isInternal == false else { throw .readOnlyInternalTopic }
       guard seen.insert(log.place).inserted else {
         throw .kafka("InvalidRequestException", .usage, "\(name) appears twice in the request")
@@ -39,14 +41,16 @@ enum ProduceMessages {
       try call.checkCompression(of: records, zstdVersion: 7)
       let sent = try SentBatch(records, for: log, now: call.now)
       let placement = try broker.stage(sent, for: log, in: &set, isSynced: acks == -1)
+      if placement.isDuplicate { try broker.noteDuplicate(placement, in: log) }
       broker.focus.write(to: log.place)
       return [
         "offset": .int64(placement.baseOffset), "start": .int64(log.startOffset),
         "append_time": .int64(log.settings.usesAppendTime ? call.now : -1),
       ]
     }
-    try broker.commit(set, isSynced: acks == -1)
-    return acks == 0 ? .none : ["topics": answer]
+    try broker.commit(set, isSynced: acks == -1 || broker.member != nil)
+    guard acks == 0 else { return ["topics": answer] }
+    return isMisrouted ? .disconnect : .none
   }
 }
 
