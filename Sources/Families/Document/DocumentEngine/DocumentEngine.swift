@@ -18,7 +18,7 @@ final class DocumentEngine {
   var walFailure: StorageError?
   var operations = OperationLog()
   var recoveryReport = RecoverySnapshot()
-  private(set) var identifiers: IdentifierSource
+  var identifiers: IdentifierSource
   private(set) var random: SeededRandom
   /// Runs what users write in JavaScript; set by the shell.
   var scriptRunner: ScriptRunner?
@@ -26,6 +26,10 @@ final class DocumentEngine {
   var interceptor: InterceptedCommand.Interceptor?
   /// Set while a shard runs an update that may change a shard key.
   var updateCheck: DocumentShard.UpdateCheck?
+  /// Set on a member of a replica set.
+  var replica: ReplicaState?
+  /// Set on a ``ClientEngine``, to release a closed client's resources on the servers.
+  var clientDidClose: ((String) -> Void)?
   private(set) var clients: [ClientSession] = []
   /// The client of the latest command. A script may use several, one for each logical session.
   var lastClient: ClientSession?
@@ -73,7 +77,11 @@ final class DocumentEngine {
     client.transaction = nil
     cursors.removeAll(of: client)
     clients.removeAll { $0 === client }
+    clientDidClose?(client.name)
   }
+
+  /// Whether the interceptor sends the commands to a cluster of replica sets.
+  var isClusterClient: Bool { clientDidClose != nil }
 
   var openTransactions: [Transaction] { clients.compactMap(\.transaction) }
 
@@ -118,6 +126,7 @@ final class DocumentEngine {
     }
     operations.append(bytes, timestamp, count: count)
     changeCounter += count
+    replica?.unappliedSizeBytes += bytes.count
     checkpointIfDue()
   }
 }

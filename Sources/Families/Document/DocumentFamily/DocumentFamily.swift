@@ -11,6 +11,7 @@ public var documentFamily: Family {
   documentEngineFamily
     .adding { mongoWire }
     .adding { ReplicationSupport.mongoDB }
+    .adding { ClusterSupport.mongoDB }
     .adding { ShardingSupport { DocumentRouter(by: $0) } }
     .adding { DocumentSample() as any SampleWriter }
     .adding {

@@ -30,7 +30,7 @@ final class MessageHandler: ProtocolHandler {
     var message: ClientMessage
     var request: DocumentRequest
     var untilMilliseconds: Int64
-    /// Nil for a greeting: no change of the data is news to a monitor.
+    /// Nil for a greeting, which waits for a change of the topology instead of the data.
     var answer: [UInt8]?
     var changeCount: Int?
   }
@@ -84,13 +84,25 @@ final class MessageHandler: ProtocolHandler {
 
   private func greet(_ request: DocumentRequest, in message: ClientMessage) {
     if let program = ServerGreeting.program(in: request.command) { client.program = program }
-    if let patience = ServerGreeting.waitLimitMilliseconds(of: request.command), patience > 0 {
+    let version = nodeGreeting(request)?["topologyVersion"]
+    if let patience = ServerGreeting.waitLimitMilliseconds(of: request.command, version: version),
+      patience > 0
+    {
       return hold(HeldAnswer(message: message, request: request, untilMilliseconds: now + patience))
     }
     writeGreeting(request, to: message)
   }
 
+  /// The reply of the connection's node, if the family runs as a replica set or with routers.
+  private func nodeGreeting(_ request: DocumentRequest) -> BSONDocument? {
+    guard client.node != nil, let session = try? client.session(),
+      case .reply(.bulk(let reply))? = try? session.session.peek(request: request)
+    else { return nil }
+    return BSONDocument(trusting: reply).setting("connectionId", .integer(client.number))
+  }
+
   private func writeGreeting(_ request: DocumentRequest, to message: ClientMessage) {
+    if let greeting = nodeGreeting(request) { return write(greeting.bytes, to: message) }
     let address = connection.serverAddress
     let greeting = ServerGreeting(
       address: address.isEmpty ? "localhost:27017" : address, connectionNumber: client.number,
@@ -174,7 +186,11 @@ final class MessageHandler: ProtocolHandler {
   func pollPending() {
     guard let held else { return }
     let isOver = now >= held.untilMilliseconds
-    let hasNews = held.answer != nil && held.changeCount != session?.changeCount
+    let known = held.request.command["topologyVersion"]
+    let hasNews =
+      held.answer != nil
+      ? held.changeCount != session?.changeCount
+      : nodeGreeting(held.request).map { $0["topologyVersion"] != known } ?? false
     guard isOver || hasNews else { return }
     (self.held, client.wakeMilliseconds) = (nil, nil)
     guard let answer = held.answer else { return writeGreeting(held.request, to: held.message) }

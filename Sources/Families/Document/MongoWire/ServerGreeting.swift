@@ -49,8 +49,9 @@ struct ServerGreeting {
   }
 
   /// How long a driver wants to wait for news; nil if it wants to know at once.
-  static func waitLimitMilliseconds(of command: BSONDocument) -> Int64? {
-    guard command["topologyVersion"] == version else { return nil }
+  /// - Parameter version: the topology version of a cluster's node; nil for a single server.
+  static func waitLimitMilliseconds(of command: BSONDocument, version: BSONValue?) -> Int64? {
+    guard command["topologyVersion"] == version ?? Self.version else { return nil }
     return command["maxAwaitTimeMS"]?.integer.map { Int64(min(max(0, $0), 3_600_000)) }
   }
 

@@ -59,6 +59,8 @@ final class ChangeStream: BatchSource {
     var events: [BSONDocument] = []
     for entry in engine.operations.entries(after: position) {
       if events.count >= countMax { break }
+      // An event that could still be rolled back is not reported yet.
+      if let replica = engine.replica, entry.timestamp > replica.commitPoint.timestamp { break }
       OperationLog.visit(entry) { operation, reader, timestamp in
         guard timestamp > position, !isInvalidated else { return }
         position = timestamp

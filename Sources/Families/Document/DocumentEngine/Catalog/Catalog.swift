@@ -5,6 +5,8 @@ final class Catalog {
   private(set) var version = 0
   /// What the next collection gets.
   private(set) var nextID = 1
+  /// Empty unless the engine is a member of a replica set.
+  var sessions = SessionTable()
 
   func collection(_ namespace: Namespace) -> Collection? { collections[namespace] }
 
@@ -43,7 +45,7 @@ final class Catalog {
   func copy() -> Catalog {
     let catalog = Catalog()
     catalog.collections = collections.mapValues { $0.copy() }
-    catalog.nextID = nextID
+    (catalog.nextID, catalog.sessions) = (nextID, sessions)
     return catalog
   }
 }

@@ -165,6 +165,7 @@ enum Administration {
     let writer = DocumentWriter(command.engine, nil, context)
     do throws(EngineError) {
       try writer.commit(transaction)
+      writer.noteReply([:], to: command.document)
       try writer.finish(isDurable: command.isDurable)
     } catch {
       client.abortedNumber = transaction.number

@@ -34,6 +34,11 @@ enum CommandTable {
     return entries
   }()
 
+  /// For the commands that a client passes on without knowing them.
+  static let unknown = Entry(handler: { (command) throws(EngineError) in
+    throw refuse(command.name)
+  })
+
   /// Fields that every command may have besides its own.
   static func refuse(_ name: String) -> EngineError {
     .server(

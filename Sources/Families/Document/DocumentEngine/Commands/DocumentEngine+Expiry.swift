@@ -19,7 +19,8 @@ extension DocumentEngine {
   }
 
   func runExpiryMonitor(_ now: Int64) throws(EngineError) {
-    guard walFailure == nil else { return }
+    // Secondaries receive the primary's deletes through the oplog.
+    guard walFailure == nil, replica == nil || replica?.primaryTerm != nil else { return }
     let context = context(for: "admin", catalog)
     // An interrupt is meant for a statement, and would leave deletes out of the journal.
     context.isInterruptible = false
@@ -32,6 +33,7 @@ extension DocumentEngine {
       }
     }
     try writer.finish(isDurable: false)
+    if writer.changeCount > 0 { replica?.didExpireDocuments() }
     let before = expiryIdle?.lengthMilliseconds ?? 0
     var length: Int64 = 0
     // Looking ahead pays only while nothing is being written.

@@ -14,7 +14,8 @@ extension DocumentEngine {
     guard let name = document.firstName else {
       throw .server(.failedToParse, "an empty command")
     }
-    guard let entry = CommandTable.entries[name] else { throw CommandTable.refuse(name) }
+    guard let entry = CommandTable.entries[name] ?? (isClusterClient ? CommandTable.unknown : nil)
+    else { throw CommandTable.refuse(name) }
     let database = document["$db"]?.text ?? database
     try Namespace.check(database: database)
     try client.checkPlace(of: document, name)
@@ -23,6 +24,8 @@ extension DocumentEngine {
     guard let interceptor, !skipsInterceptor else {
       return try execute(document, entry, named: name, in: database, session: client)
     }
+    // A reply that arrives later must contain its documents.
+    if isClusterClient { client.takesBatches = false }
     return try interceptor(
       InterceptedCommand(
         name: name, document: document, database: database, entry: entry, engine: self,
@@ -49,7 +52,9 @@ extension DocumentEngine {
     }
     defer { environment.budget.stopTimer() }
     var reply = try perform(command, isInside: isInside) { () throws(EngineError) in
-      try entry.handler(command)
+      let reply = try entry.handler(command)
+      command.writer.noteReply(reply, to: document)
+      return reply
     }
     reply.append("ok", .double(1))
     return reply

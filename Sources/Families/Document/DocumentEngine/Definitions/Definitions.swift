@@ -20,6 +20,7 @@ struct Definitions {
     guard let (name, value) = command.first(where: { _ in true }) else { return }
     let namespace = Namespace(database: database, collection: value.text ?? "")
     switch name {
+    case "noop": break
     case "create": try create(namespace, command)
     case "drop": if let found = catalog.collection(namespace) { catalog.remove(found) }
     case "dropDatabase":

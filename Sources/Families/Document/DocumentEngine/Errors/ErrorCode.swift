@@ -71,9 +71,23 @@ package enum ErrorCode: Int, CaseIterable {
   case interrupted = 11601
   case failedToSatisfyReadPreference = 133
   case notWritablePrimary = 10107
+  case hostUnreachable = 6
+  case alreadyInitialized = 23
+  case writeConcernFailed = 64
+  case shardNotFound = 70
+  case unknownReplWriteConcern = 79
+  case unsatisfiableWriteConcern = 100
+  case conflictingOperationInProgress = 117
+  case namespaceNotSharded = 118
+  case primarySteppedDown = 189
+  case clusterTimeFailsRateLimiter = 205
+  case exceededTimeLimit = 262
+  case interruptedDueToReplStateChange = 11602
+  case notPrimaryNoSecondaryOk = 13435
+  case notPrimaryOrSecondary = 13436
 
   /// As replies write it: `DuplicateKey`.
-  var name: String {
+  package var name: String {
     switch self {
     case .invalidIDField: return "InvalidIdField"
     case .maxTimeMSExpired: return "MaxTimeMSExpired"
@@ -86,13 +100,24 @@ package enum ErrorCode: Int, CaseIterable {
 
   /// The number of a name as ``EngineError/code`` has it: also of `Location40353`, which is what a
   /// code without a name is called.
-  static func number(of name: String) -> Int {
+  package static func number(of name: String) -> Int {
     if name.hasPrefix("Location"), let number = Int(name.dropFirst(8)) { return number }
     return allCases.first { $0.name == name }?.rawValue ?? ErrorCode.internalError.rawValue
   }
 }
 
 extension EngineError {
+  /// Whether a driver may send the command again, to the current primary.
+  ///
+  /// **Source:** MongoDB specifications, "Retryable Writes".
+  package var isRetryable: Bool {
+    let codes: [ErrorCode] = [
+      .hostUnreachable, .primarySteppedDown, .notWritablePrimary, .interruptedDueToReplStateChange,
+      .notPrimaryNoSecondaryOk, .notPrimaryOrSecondary,
+    ]
+    return codes.contains { $0.name == code }
+  }
+
   /// An error of the server, by its code.
   package static func server(_ code: ErrorCode, _ message: String, hint: String? = nil)
     -> EngineError

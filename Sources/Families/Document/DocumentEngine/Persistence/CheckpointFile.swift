@@ -11,14 +11,19 @@ import Storage
 /// | 2 collection | number, uuid, database, name, next record, options, the documents of its indexes |
 /// | 3 document | record, document; they belong to the collection that came last |
 /// | 4 operations | timestamp, count, a record of the journal: what change streams may still ask for |
+/// | 5 session | an entry of the ``SessionTable`` |
+/// | 6 stable | one: the timestamp of the documents. Recovery applies the later operations of kind 4 |
+///
+/// Only a member of a replica set writes kinds 5 and 6.
 enum CheckpointFile {
   static let format = CheckpointFormat(name: "checkpoint", magic: "LOUPEDO1")
 
   /// What a chunk's things are.
-  enum Kind: UInt8 { case counters = 1, collection, document, operations }
+  enum Kind: UInt8 { case counters = 1, collection, document, operations, session, stable }
 
   static func write(
-    _ catalog: Catalog, _ operations: OperationLog, to writer: inout CheckpointRecordWriter
+    _ catalog: Catalog, _ operations: OperationLog, stable: BSONTimestamp? = nil,
+    to writer: inout CheckpointRecordWriter
   ) throws(StorageError) {
     try writer.add(.counters) { bytes in
       bytes.append(number: catalog.nextID)
@@ -38,6 +43,10 @@ enum CheckpointFile {
         }
       }
     }
+    for entry in catalog.sessions.entries {
+      try writer.add(.session) { $0.append(sized: entry.bytes) }
+    }
+    if let stable { try writer.add(.stable) { $0.append(littleEndian: stable.word) } }
     for entry in operations.live {
       try writer.add(.operations) { bytes in
         bytes.append(littleEndian: entry.timestamp.word)

@@ -14,10 +14,13 @@ extension DocumentEngine {
   /// Writes a checkpoint and drops the journal before it.
   func checkpoint() throws(EngineError) {
     try heal()
+    let stable = try stableCatalog()
     do throws(StorageError) {
       try syncWAL()
-      try wal?.checkpoint(CheckpointFile.format) { (writer) throws(StorageError) in
-        try CheckpointFile.write(catalog, operations, to: &writer)
+      // A rollback changes the oplog without adding to the journal.
+      try wal?.checkpoint(CheckpointFile.format, rewrites: replica != nil) {
+        (writer) throws(StorageError) in
+        try CheckpointFile.write(stable, operations, stable: replica?.stableTimestamp, to: &writer)
       }
     } catch { throw error.engineError }
   }
@@ -32,7 +35,13 @@ extension DocumentEngine {
     let recovery = Recovery(self)
     let log = try recovery.run()
     catalog = recovery.catalog
+    let clock = operations.clock
     operations = recovery.operations
+    operations.clock = clock
+    if let (stable, timestamp) = recovery.stable {
+      replica = replica ?? ReplicaState()
+      replica?.reset(to: stable, at: timestamp, hasIndexes: false)
+    }
     recoveryReport = recovery.report
     wal = log
     expiryIdle = nil
@@ -42,6 +51,7 @@ extension DocumentEngine {
   /// the disk, which never held the change.
   func takeBack(after error: StorageError) {
     walFailure = error
+    if case .interrupted = error {} else { replica?.failure = error.engineError }
     do throws(StorageError) {
       try readBack()
     } catch {

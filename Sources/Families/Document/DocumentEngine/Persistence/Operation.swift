@@ -22,7 +22,8 @@ enum Operation {
 /// | --- | --- |
 /// | time | milliseconds since 1970 (signed) |
 /// | timestamp | of the first operation, 8 bytes; each that follows is one further |
-/// | flags | 1: a transaction; 2: always set, except by releases that ``RecordRepair`` is for |
+/// | flags | 1: a transaction; 2: always set, except by releases that ``RecordRepair`` is for; 4: has a term |
+/// | term | only in a replica set: the election term of the primary that wrote the record |
 /// | operations | kind, then by kind: |
 /// | 1 collection | its number, uuid (16 bytes), name: those that follow are about it |
 /// | 2 insert | record, document |
@@ -30,11 +31,16 @@ enum Operation {
 /// | 5 delete | record, `{_id: …}` |
 /// | 6 command | database, document |
 /// | 7 before | document: as it was before the next operation |
+/// | 8 session | document: an entry of the ``SessionTable``; it is not counted as an operation |
 struct OperationBatch {
-  enum Kind: UInt8 { case collection = 1, insert, replace, change, delete, command, before }
+  enum Kind: UInt8 {
+    case collection = 1
+    case insert, replace, change, delete, command, before, session
+  }
 
   static let transactionFlag: UInt8 = 1
   static let exactCountsFlag: UInt8 = 2
+  static let termFlag: UInt8 = 4
 
   /// What a change of one document takes, about.
   private static let usualSizeBytes = 256
@@ -46,14 +52,19 @@ struct OperationBatch {
   var isEmpty: Bool { count == 0 }
 
   /// - Parameter timestamp: of the first operation.
-  mutating func begin(atMilliseconds time: Int64, _ timestamp: BSONTimestamp, isTransaction: Bool) {
+  mutating func begin(
+    atMilliseconds time: Int64, _ timestamp: BSONTimestamp, isTransaction: Bool, term: Int? = nil
+  ) {
     bytes.removeAll(keepingCapacity: true)
     bytes.reserveCapacity(Self.usualSizeBytes)
     count = 0
     collection = -1
     Varint.append(signed: time, to: &bytes)
     bytes.append(littleEndian: timestamp.word)
-    bytes.append(Self.exactCountsFlag | (isTransaction ? Self.transactionFlag : 0))
+    let flags = Self.exactCountsFlag | (isTransaction ? Self.transactionFlag : 0)
+    guard let term else { return bytes.append(flags) }
+    bytes.append(flags | Self.termFlag)
+    bytes.append(number: term)
   }
 
   /// Makes room at once for operations that are about to come.
@@ -123,6 +134,11 @@ struct OperationBatch {
     count += 1
   }
 
+  mutating func session(_ entry: BSONDocument) {
+    bytes.append(Kind.session.rawValue)
+    bytes.append(sized: entry.bytes)
+  }
+
   /// `{_id: …}`
   private mutating func appendKey(_ document: UnsafeRawPointer) {
     var elements = BSONElements(document)
@@ -145,6 +161,10 @@ struct OperationReader {
   let isTransaction: Bool
   /// Written by a release whose record pages could lose documents.
   let isLegacy: Bool
+  /// Nil for a record that was not written in a replica set.
+  let term: Int?
+  /// The record's entry for the ``SessionTable``, once all operations have been read.
+  private(set) var session: BSONDocument?
   /// What the operation that was read last is about.
   private(set) var collection = 0
   private(set) var namespace = ""
@@ -156,11 +176,10 @@ struct OperationReader {
     milliseconds = try reader.signed()
     timestamp = BSONTimestamp(try reader.fixed64())
     let flags = try reader.byte()
-    guard flags & ~(OperationBatch.transactionFlag | OperationBatch.exactCountsFlag) == 0 else {
-      throw reader.fault("unknown flags \(flags)")
-    }
+    guard flags < OperationBatch.termFlag << 1 else { throw reader.fault("unknown flags \(flags)") }
     isTransaction = flags & OperationBatch.transactionFlag != 0
     isLegacy = flags & OperationBatch.exactCountsFlag == 0
+    term = flags & OperationBatch.termFlag == 0 ? nil : try reader.number() as Int
   }
 
   private mutating func document() throws(RecordFault) -> BSONDocument {
@@ -181,6 +200,7 @@ struct OperationReader {
         for _ in 0..<16 { uuid.append(try reader.byte()) }
         namespace = try reader.text()
       case .before: before = try document()
+      case .session: session = try document()
       case .insert: return .insert(record: try reader.number(), try document())
       case .replace, .change:
         return .update(

@@ -11,6 +11,8 @@ struct OperationLog {
     var timestamp: BSONTimestamp
     var count: Int
     var bytes: [UInt8]
+
+    var lastTimestamp: BSONTimestamp { BSONTimestamp(timestamp.word + UInt64(max(count, 1) - 1)) }
   }
 
   private(set) var entries: [Entry] = []
@@ -20,10 +22,15 @@ struct OperationLog {
   private(set) var last = BSONTimestamp(0)
   /// Operations up to here are forgotten.
   private(set) var forgotten = BSONTimestamp(0)
+  /// In a replica set, the entries from this timestamp on are kept whatever their size.
+  var retained = BSONTimestamp(.max)
+  /// In a replica set, the highest cluster time seen. New operations come after it.
+  var clock = BSONTimestamp(0)
 
   /// What the next operation gets.
   func next(atMilliseconds time: Int64) -> BSONTimestamp {
     let seconds = UInt32(clamping: time / 1000)
+    let last = max(last, clock)
     return seconds > last.seconds
       ? BSONTimestamp(seconds: seconds, increment: 1)
       : BSONTimestamp(seconds: last.seconds, increment: last.increment + 1)
@@ -34,7 +41,9 @@ struct OperationLog {
     sizeBytes += bytes.count
     last = BSONTimestamp(
       seconds: timestamp.seconds, increment: timestamp.increment + UInt32(max(count, 1) - 1))
-    while sizeBytes > Self.sizeBytesMax, first < entries.count - 1 {
+    while sizeBytes > Self.sizeBytesMax, first < entries.count - 1,
+      entries[first + 1].timestamp <= retained
+    {
       let old = entries[first]
       sizeBytes -= old.bytes.count
       forgotten = BSONTimestamp(old.timestamp.word + UInt64(max(old.count, 1) - 1))
@@ -51,6 +60,14 @@ struct OperationLog {
   mutating func restore(last: BSONTimestamp, forgotten: BSONTimestamp) {
     self.last = max(self.last, last)
     self.forgotten = max(self.forgotten, forgotten)
+  }
+
+  /// Removes the entries after a timestamp, which must be the end of an entry.
+  mutating func truncate(after timestamp: BSONTimestamp) {
+    let removed = entries(after: timestamp)
+    sizeBytes -= removed.reduce(0) { $0 + $1.bytes.count }
+    entries.removeLast(removed.count)
+    (clock, last) = (max(clock, last), timestamp)
   }
 
   var live: ArraySlice<Entry> { entries[first...] }
@@ -103,15 +120,17 @@ struct OperationLog {
       let body: BSONDocument = isDiff ? ["$v": 2, "diff": .document(change)] : change
       (op, namespace, object, key) = ("u", reader.namespace, body, id)
     case .delete(_, let id, _): (op, namespace, object, key) = ("d", reader.namespace, id, nil)
+    case .command(_, let command) where command.firstName == "noop":
+      (op, namespace, object, key) = ("n", "", ["msg": command["noop"] ?? .null], nil)
     case .command(let database, let command):
       (op, namespace, object, key) = ("c", database + ".$cmd", command, nil)
     }
     var document: BSONDocument = ["op": .string(op), "ns": .string(namespace)]
-    if op != "c" { document.append("ui", .binary(reader.uuid, subtype: 4)) }
+    if op != "c", op != "n" { document.append("ui", .binary(reader.uuid, subtype: 4)) }
     document.append("o", .document(object))
     if let key { document.append("o2", .document(key)) }
     document.append("ts", .timestamp(timestamp))
-    document.append("t", .int64(1))
+    document.append("t", .int64(Int64(reader.term ?? 1)))
     document.append("v", .int64(2))
     document.append("wall", .date(reader.milliseconds))
     return document

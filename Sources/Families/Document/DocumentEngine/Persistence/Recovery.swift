@@ -11,6 +11,8 @@ final class Recovery {
   let catalog = Catalog()
   private(set) var operations = OperationLog()
   private(set) var report = RecoverySnapshot()
+  /// Of a replica set member: the checkpoint's collections, with empty indexes.
+  private(set) var stable: (Catalog, BSONTimestamp)?
   private var current: Collection?
   /// By collection, while the journal's records are those of an earlier release.
   private var legacyPages: [Int: LegacyPages] = [:]
@@ -74,6 +76,7 @@ final class Recovery {
           try redo(operation, reader)
           count += 1
         }
+        if let entry = reader.session { catalog.sessions.add(entry) }
         return .success((reader.timestamp, count))
       } catch { return .failure(error) }
     }
@@ -138,7 +141,16 @@ final class Recovery {
       case .operations:
         let timestamp = BSONTimestamp(try reader.fixed64())
         let count = Int(try reader.varint())
-        operations.append(try reader.array(), timestamp, count: count)
+        let record = try reader.array()
+        if timestamp > operations.retained {
+          try redo(record)
+        } else {
+          operations.append(record, timestamp, count: count)
+        }
+      case .session: catalog.sessions.add(BSONDocument(trusting: try reader.array()))
+      case .stable:
+        operations.retained = BSONTimestamp(try reader.fixed64())
+        stable = (catalog.copy(), operations.retained)
       }
     }
   }

@@ -17,6 +17,10 @@ package struct DocumentShard {
     (engine, client) = (session.engine, session.shell.connection.client)
   }
 
+  init(_ engine: DocumentEngine, _ client: ClientSession) {
+    (self.engine, self.client) = (engine, client)
+  }
+
   /// All collections and views, in the order of their creation.
   package var namespaces: [Namespace] { engine.catalog.sorted.map(\.namespace) }
 
@@ -32,7 +36,7 @@ package struct DocumentShard {
 
   /// - Throws: what the reply would say with `ok: 0`.
   @discardableResult
-  package func run(_ command: BSONDocument, in database: String, check: UpdateCheck? = nil)
+  package func run(_ command: BSONDocument, in database: String, check: UpdateCheck?)
     throws(EngineError) -> BSONDocument
   {
     engine.updateCheck = check
@@ -58,11 +62,11 @@ package struct DocumentShard {
       (client.takesBatches, client.batch) = (false, nil)
       engine.cursors.removeAll(of: client)
     }
-    try run(command, in: database)
+    try run(command, in: database, check: nil)
     var documents = client.batch?.documents ?? []
     while let id = client.batch?.id, id != 0 {
       client.batch = nil
-      try run(["getMore": .int64(id)], in: database)
+      try run(["getMore": .int64(id)], in: database, check: nil)
       documents += client.batch?.documents ?? []
     }
     return documents

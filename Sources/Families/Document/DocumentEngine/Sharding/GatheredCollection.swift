@@ -5,13 +5,18 @@ package struct GatheredCollection {
   private let source: Collection
   package var documents: [BSONDocument] = []
 
-  init(_ source: Collection) { self.source = source }
-
   /// The options of `create`.
-  package var options: BSONDocument { source.options }
-
+  package let options: BSONDocument
   /// The index specifications, as `listIndexes` returns them.
-  package var indexes: [BSONDocument] { source.indexes.map(\.definition.document) }
+  package let indexes: [BSONDocument]
+
+  init(_ source: Collection) {
+    (self.source, options) = (source, source.options)
+    indexes = source.indexes.map(\.definition.document)
+  }
+
+  /// The number of documents on the shard.
+  package var storedCount: Int { source.records.count }
 
   /// Builds a collection with the same indexes, so that hints, `$text` and `$near` work.
   ///

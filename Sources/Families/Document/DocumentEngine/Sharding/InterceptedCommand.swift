@@ -9,7 +9,7 @@ package struct InterceptedCommand {
   package typealias Interceptor = (InterceptedCommand) throws(EngineError) -> BSONDocument
 
   package let name: String
-  package let document: BSONDocument
+  package var document: BSONDocument
   package let database: String
   let entry: CommandTable.Entry
   let engine: DocumentEngine
@@ -26,6 +26,12 @@ package struct InterceptedCommand {
   }
 
   package subscript(field: String) -> BSONValue? { document[field] }
+
+  /// Names the shell session or the driver's logical session that sent the command.
+  package var clientName: String { client.name }
+
+  /// Whether the command comes from a causally consistent session of the shell.
+  package var isCausal: Bool { client.isCausal }
 
   /// Whether the command reads or changes users and roles.
   package var isAboutAccess: Bool { AccessControl.table[name] != nil }

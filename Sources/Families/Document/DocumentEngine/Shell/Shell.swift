@@ -160,6 +160,7 @@ enum ShellType: String, CaseIterable {
   case explainable = "Explainable"
   case planCache = "PlanCache"
   case replicaSet = "ReplicaSet"
+  case sharding = "Shard"
   case bucket = "GridFSBucket"
 
   var methods: [KeyValuePairs<String, NativeFunction>] {
@@ -173,6 +174,7 @@ enum ShellType: String, CaseIterable {
     case .explainable: [ExplainableObject.methods]
     case .planCache: [PlanCacheObject.methods]
     case .replicaSet: [ReplicaSetObject.methods, ReplicaSetObject.refusing]
+    case .sharding: [ShardingObject.methods]
     case .bucket: [BucketObject.methods]
     }
   }

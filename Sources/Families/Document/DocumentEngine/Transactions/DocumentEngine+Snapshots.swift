@@ -3,20 +3,25 @@ import EngineAPI
 extension DocumentEngine {
   /// The collections that a command with the read concern `snapshot` is to see, outside of a
   /// transaction: those of now, or those that the session saw when it began to read so.
+  /// In a replica set, `snapshot` and `majority` both read the majority-committed state.
   /// - Returns: nil for any other command.
   /// - Throws: `SnapshotTooOld`.
   func snapshot(for command: BSONDocument, _ client: ClientSession) throws(EngineError) -> Catalog?
   {
-    guard let concern = command["readConcern"]?.document, concern["level"] == "snapshot" else {
-      return nil
+    guard let concern = command["readConcern"]?.document else { return nil }
+    guard concern["level"] == "snapshot" else {
+      let isMajority = replica != nil && concern["level"] == "majority"
+      return isMajority && !command.isWriteCommand ? try stableCatalog() : nil
     }
+    let catalog = command.isWriteCommand ? catalog : try stableCatalog()
+    let now = replica?.stableTimestamp ?? operations.last
     guard case .timestamp(let time)? = concern["atClusterTime"] else {
       let copy = catalog.copy()
-      client.snapshot = (operations.last, copy)
+      client.snapshot = (now, copy)
       return copy
     }
     if let snapshot = client.snapshot, snapshot.time == time { return snapshot.catalog }
-    if time == operations.last { return catalog }
+    if time == now { return catalog }
     throw .server(
       .snapshotTooOld,
       "Read timestamp \(time.seconds), \(time.increment) is older than the oldest available"

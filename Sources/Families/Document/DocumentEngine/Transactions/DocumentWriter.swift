@@ -22,7 +22,9 @@ final class DocumentWriter {
     changeCount += 1
     guard batch.isEmpty, transaction == nil else { return }
     timestamp = engine.operations.next(atMilliseconds: context.nowMilliseconds)
-    batch.begin(atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: false)
+    batch.begin(
+      atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: false,
+      term: engine.replica?.primaryTerm)
   }
 
   static let conflict = EngineError.server(
@@ -152,6 +154,15 @@ final class DocumentWriter {
 
   // MARK: - The end
 
+  /// Stores the reply to a retryable write or a commit in the same record as its changes.
+  func noteReply(_ reply: BSONDocument, to command: BSONDocument) {
+    guard engine.replica != nil, transaction == nil, !batch.isEmpty,
+      let entry = SessionTable.entry(for: command, reply, at: context.nowMilliseconds)
+    else { return }
+    batch.session(entry)
+    engine.catalog.sessions.add(entry)
+  }
+
   /// Puts what was done into the journal.
   /// - Parameter isDurable: waits for the disk.
   func finish(isDurable: Bool) throws(EngineError) {
@@ -164,7 +175,9 @@ final class DocumentWriter {
   func commit(_ transaction: Transaction) throws(EngineError) {
     guard !transaction.changes.isEmpty else { return }
     timestamp = engine.operations.next(atMilliseconds: context.nowMilliseconds)
-    batch.begin(atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: true)
+    batch.begin(
+      atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: true,
+      term: engine.replica?.primaryTerm)
     var undo: [Undo] = []
     do throws(EngineError) {
       for change in transaction.changes { try redo(change, &undo) }

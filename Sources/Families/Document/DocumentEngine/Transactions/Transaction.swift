@@ -56,6 +56,8 @@ final class ClientSession {
   /// What the commands of the last statement asked of a cluster.
   var demands: [ReplicationDemand] = []
   var places = ReplicaPlaces.single
+  /// Whether the shell's session has causal consistency.
+  var isCausal = false
 
   init(name: String, id: Int) {
     self.name = name

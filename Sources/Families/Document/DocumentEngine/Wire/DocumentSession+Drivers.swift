@@ -34,7 +34,7 @@ extension DocumentSession {
     guard let database = request.database else {
       throw .server(40571, "OP_MSG requests require a $db argument")
     }
-    let (command, name) = (request.command, request.name)
+    let (command, name, client) = (request.command, request.name, shell.connection.client)
     if ["endSessions", "killSessions"].contains(name) {
       for session in command[name]?.array ?? [] {
         if let id = Self.sessionID(session) { engine.endLogicalSession(id) }
@@ -44,9 +44,12 @@ extension DocumentSession {
     let logical = Self.sessionID(command["lsid"]).map {
       engine.logicalSession($0, over: self.name)
     }
+    if engine.isClusterClient {
+      return try engine.run(forDriver: command, in: database, logical?.client ?? client)
+    }
     let write = try retryableNumber(of: command, in: logical)
     if let write, let last = logical?.lastWrite, last.number == write { return last.reply }
-    var reply = try run(command, in: database, logical?.client ?? shell.connection.client)
+    var reply = try run(command, in: database, logical?.client ?? client)
     reply.append("operationTime", .timestamp(engine.operations.last))
     if let write { logical?.lastWrite = .init(number: write, reply: reply) }
     return reply
@@ -76,9 +79,6 @@ extension DocumentSession {
   }
 
   /// Runs a command for one of the connection's clients.
-  ///
-  /// A database `shop@test` is `shop` in a copy of the data; this session belongs to the copy, and
-  /// the answer has the name that was asked for, as drivers go on with that.
   private func run(_ command: BSONDocument, in database: String, _ client: ClientSession)
     throws(EngineError) -> BSONDocument
   {
@@ -89,25 +89,7 @@ extension DocumentSession {
       (own.demands, own.trace) = (client.demands, client.trace)
       own.lastCommand = client.lastCommand
     }
-    let at = database.dropLast().lastIndex(of: "@").flatMap {
-      engine.catalog.databases.contains(database) ? nil : $0
-    }
-    let asked = at.map { command.setting("$db", .string(String(database[..<$0]))) } ?? command
-    let reply = withConcern(of: command, try engine.run(asked, in: database, session: client))
-    let snapshot = Self.wantsSnapshot(command) ? client.snapshot : nil
-    guard at != nil || snapshot != nil, var cursor = reply["cursor"]?.document else {
-      guard let snapshot else { return reply }
-      return reply.setting("atClusterTime", .timestamp(snapshot.time))
-    }
-    if at != nil, let collection = cursor["ns"]?.text?.drop(while: { $0 != "." }) {
-      cursor = cursor.setting("ns", .string(database + collection))
-    }
-    if let snapshot { cursor.append("atClusterTime", .timestamp(snapshot.time)) }
-    return reply.setting("cursor", .document(cursor))
-  }
-
-  private static func wantsSnapshot(_ command: BSONDocument) -> Bool {
-    command["autocommit"] == nil && command["readConcern"]?.document?["level"] == "snapshot"
+    return withConcern(of: command, try engine.run(forDriver: command, in: database, client))
   }
 
   /// Tells of more nodes than there are.
@@ -123,6 +105,34 @@ extension DocumentSession {
         "errmsg": "Not enough data-bearing nodes",
       ])
     return reply
+  }
+}
+
+extension DocumentEngine {
+  /// A database `shop@test` is `shop` in a copy of the data. The engine belongs to the copy, and
+  /// the reply has the name that was asked for, because drivers continue with that.
+  func run(forDriver command: BSONDocument, in database: String, _ client: ClientSession)
+    throws(EngineError) -> BSONDocument
+  {
+    let at = database.dropLast().lastIndex(of: "@").flatMap {
+      catalog.databases.contains(database) ? nil : $0
+    }
+    let asked = at.map { command.setting("$db", .string(String(database[..<$0]))) } ?? command
+    let reply = try run(asked, in: database, session: client)
+    let snapshot = Self.wantsSnapshot(command) ? client.snapshot : nil
+    guard at != nil || snapshot != nil, var cursor = reply["cursor"]?.document else {
+      guard let snapshot else { return reply }
+      return reply.setting("atClusterTime", .timestamp(snapshot.time))
+    }
+    if at != nil, let collection = cursor["ns"]?.text?.drop(while: { $0 != "." }) {
+      cursor = cursor.setting("ns", .string(database + collection))
+    }
+    if let snapshot { cursor.append("atClusterTime", .timestamp(snapshot.time)) }
+    return reply.setting("cursor", .document(cursor))
+  }
+
+  private static func wantsSnapshot(_ command: BSONDocument) -> Bool {
+    command["autocommit"] == nil && command["readConcern"]?.document?["level"] == "snapshot"
   }
 }
 
@@ -163,11 +173,12 @@ extension BSONDocument {
     ]
     for (name, value) in Writing.Errors.details(of: error) { reply.append(name, value) }
     if let hint = error.hint { reply.append("hint", .string(hint)) }
-    if command["autocommit"] == false {
-      if Self.isTransient(ErrorCode(rawValue: code)) {
+    let mayRetry = error.isRetryable && command.isRetryableWrite
+    if command["autocommit"] == false, !mayRetry {
+      if error.isRetryable || Self.isTransient(ErrorCode(rawValue: code)) {
         reply.append("errorLabels", ["TransientTransactionError"])
       }
-    } else if command["txnNumber"] != nil, code == ErrorCode.notWritablePrimary.rawValue {
+    } else if mayRetry {
       reply.append("errorLabels", ["RetryableWriteError"])
     }
     self = reply

@@ -14,11 +14,13 @@ extension DocumentSession: RemoteExecution {
 }
 
 extension Shell {
-  /// Copies a read or write concern from a method's options to a command for a real server.
+  /// Copies a read or write concern from a method's options to a command for a real server or a
+  /// replica set.
   func addConcern(_ name: String, of options: ScriptValue, to command: inout BSONDocument)
     throws(ScriptFault)
   {
-    guard server != nil, case .object(let object) = options, let value = try document(object)[name]
+    guard server != nil || engine.isClusterClient, case .object(let object) = options,
+      let value = try document(object)[name]
     else { return }
     command.append(name, value)
   }

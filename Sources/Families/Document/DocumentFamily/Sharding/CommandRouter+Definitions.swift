@@ -23,28 +23,21 @@ extension CommandRouter {
         throw ShardingErrors.uniqueIndex(index, key)
       }
     }
-    try synchronizeCatalogs()
+    try transport.synchronizeCatalogs()
     return command.name == "createIndexes" ? try createIndexes() : try runEverywhere()[0]
   }
 
   func rename() throws(EngineError) -> BSONDocument {
     let keys = ["renameCollection", "to"].map { field -> ShardKeyPattern? in
       let parts = (command[field]?.text ?? "").split(separator: ".", maxSplits: 1).map(String.init)
-      return router.key(of: Namespace(database: parts.first ?? "", collection: parts.last ?? ""))
+      return transport.key(of: Namespace(database: parts.first ?? "", collection: parts.last ?? ""))
     }
     guard keys[0] == keys[1] else {
       throw ShardingErrors.unsupported("renaming a collection to a name with another shard key")
     }
-    guard keys[0] != nil else { return try run(on: cluster.serving[0]) }
-    try synchronizeCatalogs()
+    guard keys[0] != nil else { return try run(on: transport.shards[0]) }
+    try transport.synchronizeCatalogs()
     return try runEverywhere()[0]
-  }
-
-  /// Gives every shard every collection, so that a definition has the same effect on all of them.
-  /// - Throws: if a shard is down.
-  private func synchronizeCatalogs() throws(EngineError) {
-    for node in cluster.serving { _ = try cluster.running(at: node) }
-    for namespace in shardedNamespaces { try createEverywhere(namespace) }
   }
 
   /// An index build can fail on one shard's documents. The others then drop their new indexes.
@@ -52,12 +45,12 @@ extension CommandRouter {
     let before = definition(of: namespace)?.indexes ?? []
     do throws(EngineError) { return try runEverywhere()[0] } catch {
       guard !before.isEmpty else { throw error }
-      _ = try ask(cluster.serving, "drop the new indexes") { (shard, _) throws(EngineError) in
-        for index in shard.collection(namespace)?.indexes ?? [] where !before.contains(index) {
-          try shard.run(
-            ["dropIndexes": .string(namespace.collection), "index": index["name"] ?? .null],
-            in: namespace.database)
-        }
+      _ = try ask(transport.shards, "drop the new indexes") { (shard, _) throws(EngineError) in
+        let added = (shard.collection(namespace)?.indexes ?? []).filter { !before.contains($0) }
+        guard !added.isEmpty else { return }
+        let names = BSONValue.array(added.compactMap { $0["name"] })
+        try shard.run(
+          ["dropIndexes": .string(namespace.collection), "index": names], in: namespace.database)
       }
       throw error
     }
@@ -65,18 +58,14 @@ extension CommandRouter {
 
   // MARK: - Listings and statistics
 
-  private var shardedNamespaces: [Namespace] {
-    Set(runningShards.flatMap(\.namespaces)).filter { router.key(of: $0) != nil }.sorted()
-  }
-
   func listDefinitions() throws(EngineError) -> BSONDocument {
-    _ = try cluster.home()
-    let namespaces = shardedNamespaces.filter { $0.database == namespace.database }
+    _ = try transport.home()
+    let namespaces = transport.shardedNamespaces.filter { $0.database == namespace.database }
     return try command.runLocally(over: namespaces.compactMap(definition))
   }
 
   func listDatabases() throws(EngineError) -> BSONDocument {
-    try synchronizeCatalogs()
+    try transport.synchronizeCatalogs()
     let replies = try runEverywhere()
     let lists = replies.map { $0["databases"]?.array?.compactMap(\.document) ?? [] }
     let databases = lists[0].map { first in
@@ -90,7 +79,7 @@ extension CommandRouter {
 
   /// `collStats`, `dbStats`, `dataSize` and `validate`.
   func statistics() throws(EngineError) -> BSONDocument {
-    try synchronizeCatalogs()
+    try transport.synchronizeCatalogs()
     let replies = try runEverywhere()
     var reply = Self.sum(replies)
     if let average = reply["avgObjSize"] {

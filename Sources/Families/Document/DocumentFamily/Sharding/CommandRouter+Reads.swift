@@ -26,7 +26,7 @@ extension CommandRouter {
     let selection = isFiltered && !isExplained ? selection(filter) : [:]
     var collections = [try gather(namespace, from: nodes, selection)]
     for other in others where other != namespace {
-      collections.append(try gather(other, from: cluster.serving, [:]))
+      collections.append(try gather(other, from: transport.shards(of: other, matching: [:]), [:]))
     }
     return try command.runLocally(over: collections.compactMap { $0 })
   }
@@ -82,7 +82,7 @@ extension CommandRouter {
     let found = try ask(nodes, "documents of \(namespace.collection)") {
       (shard, node) throws(EngineError) in
       let documents = try shard.fetch(find, in: namespace.database)
-      client?.route.noteMoved(documents.count, from: node)
+      transport.noteMoved(documents.count, from: node)
       return documents
     }
     collection?.documents = found.flatMap { $0 }
@@ -90,7 +90,7 @@ extension CommandRouter {
   }
 
   /// The collections and views that a query reads through joins, unions and views.
-  private func otherCollections(readBy query: BSONDocument) -> [Namespace] {
+  func otherCollections(readBy query: BSONDocument) -> [Namespace] {
     func sources(of definition: BSONDocument) -> [Namespace] {
       let joined = (definition["pipeline"]?.stages ?? []).compactMap { name, value -> String? in
         if name == "$unionWith" { return value.text ?? value.document?["coll"]?.text }

@@ -34,7 +34,7 @@ extension CommandRouter {
     let list = command["documents"]?.array ?? []
     // A shard reports what is wrong with the command.
     guard (1...100_000).contains(list.count), !namespace.collection.isEmpty else {
-      return try run(on: try cluster.home())
+      return try run(on: try transport.home())
     }
     let documents = list.map { value in
       value.document.map { .document(command.identified($0)) } ?? value
@@ -42,8 +42,8 @@ extension CommandRouter {
     if documents.contains(where: { key.isArray(in: $0.document ?? [:]) }) {
       return try refusal(ShardingErrors.insertedArray(key), ofBatchOf: list.count)
     }
-    try createEverywhere(namespace)
-    let owners = documents.map { owner(of: key.value(in: $0.document ?? [:]), key) }
+    try transport.createEverywhere(namespace)
+    let owners = documents.map { owner(of: $0.document?[key.field], key) }
     let header = command.document.removing("documents")
     var reply = WriteReply()
     var start = 0
@@ -75,7 +75,7 @@ extension CommandRouter {
 
   func writeBatch(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
     let statements = try command.statements()
-    guard !statements.isEmpty else { return try run(on: try cluster.home()) }
+    guard !statements.isEmpty else { return try run(on: try transport.home()) }
     let isUpdate = command.name == "update"
     var writes: [Write] = []
     for statement in statements {
@@ -129,7 +129,7 @@ extension CommandRouter {
   private func run(_ write: Write, as document: BSONDocument, _ key: ShardKeyPattern)
     throws(EngineError) -> Result<[BSONDocument], EngineError>
   {
-    if write.isUpsert { try createEverywhere(namespace) }
+    if write.isUpsert { try transport.createEverywhere(namespace) }
     let nodes = try narrowedNodes(of: write, key)
     guard write.update != nil, write.isUpsert || key.mayChange(by: write.update) else {
       return .success(try send(document, to: nodes))
@@ -137,9 +137,9 @@ extension CommandRouter {
     var rejection: EngineError?
     var changed: (old: BSONDocument?, new: BSONDocument)?
     let check: DocumentShard.UpdateCheck = { (old, new) throws(EngineError) in
-      guard let error = Self.error(changing: old, to: new, by: write, key) else {
-        return changed = (old, new)
-      }
+      let error =
+        Self.error(changing: old, to: new, by: write, key) ?? moveError(new, from: nodes, key)
+      guard let error else { return changed = (old, new) }
       rejection = error
       throw error
     }
@@ -180,7 +180,7 @@ extension CommandRouter {
       return found?.isEmpty == true ? nil : node
     }.compactMap { $0 }
     guard let first = matches.first else {
-      return [write.exactKey.map { cluster.map.shard(of: ShardKey($0)) } ?? write.nodes[0]]
+      return [write.exactKey.map { transport.shard(of: $0, in: namespace) } ?? write.nodes[0]]
     }
     return write.isMulti ? matches : [first]
   }
@@ -196,16 +196,28 @@ extension CommandRouter {
     return write.exactKey == nil ? ShardingErrors.keyUpdateWithoutKey(key) : nil
   }
 
+  /// Without a transaction across shards, a failover during the move could lose the document.
+  private func moveError(_ new: BSONDocument, from nodes: [Int], _ key: ShardKeyPattern)
+    -> EngineError?
+  {
+    guard !transport.movesDocuments,
+      !nodes.contains(transport.shard(of: new[key.field] ?? .null, in: namespace))
+    else { return nil }
+    return .server(
+      .commandNotSupported, "an update that moves a document to another shard is not supported",
+      hint: "Insert the document with its new '\(key.field)', and delete the old one.")
+  }
+
   /// Moves an updated or upserted document to its owner, if that is another shard.
   /// - Returns: the owner's reason for rejecting the document. The update is then undone.
   /// - Throws: if the owner is down, also after undoing the update.
   private func move(
     _ new: BSONDocument, replacing old: BSONDocument?, from node: Int, _ key: ShardKeyPattern
   ) throws(EngineError) -> EngineError? {
-    guard cluster.map.shard(of: key.value(in: new)) != node else { return nil }
+    guard transport.shard(of: new[key.field] ?? .null, in: namespace) != node else { return nil }
     var failure: EngineError?
     do throws(EngineError) {
-      _ = try ask([owner(of: key.value(in: new), key)], "insert the moved document") {
+      _ = try ask([owner(of: new[key.field], key)], "insert the moved document") {
         (shard, _) throws(EngineError) in
         try shard.insert([new], into: namespace)
       }

@@ -14,18 +14,12 @@ import Topologies
 /// | Cursors, listings, all others | The router |
 struct CommandRouter {
   let command: InterceptedCommand
-  let router: DocumentRouter
-  let cluster: ShardedEngine
-  /// Nil outside a statement. Shards are then called directly, so simulated time does not pass.
-  let client: ShardClient?
+  let transport: any ShardTransport
   /// The collection that the command names; its name is empty if there is none.
   let namespace: Namespace
 
-  init(
-    _ command: InterceptedCommand, _ router: DocumentRouter, _ cluster: ShardedEngine,
-    _ client: ShardClient?
-  ) {
-    (self.command, self.router, self.cluster, self.client) = (command, router, cluster, client)
+  init(_ command: InterceptedCommand, _ transport: any ShardTransport) {
+    (self.command, self.transport) = (command, transport)
     let subject = command.name == "explain" ? command["explain"]?.document : command.document
     let collection = subject?.firstName.flatMap { subject?[$0]?.text }
     namespace = Namespace(database: command.database, collection: collection ?? "")
@@ -46,7 +40,7 @@ struct CommandRouter {
     if namespace.database == "local", command.name != "listCollections" {
       throw ShardingErrors.localDatabase
     }
-    guard let key = router.key(of: namespace) else { return try runUnsharded() }
+    guard let key = transport.key(of: namespace) else { return try runUnsharded() }
     return try route(key)
   }
 
@@ -59,7 +53,7 @@ struct CommandRouter {
     case "listCollections", "listIndexes": { (_) throws(EngineError) in try listDefinitions() }
     case "collStats", "collstats", "dbStats", "dbstats", "validate":
       { (_) throws(EngineError) in try statistics() }
-    default: command.isDefinition ? define : nil
+    default: command.document.isDefinitionCommand ? define : nil
     }
   }
 
@@ -82,7 +76,7 @@ struct CommandRouter {
 
   private func runUnsharded() throws(EngineError) -> BSONDocument {
     explain("unsharded data is on the first shard")
-    return try run(on: cluster.serving[0])
+    return try run(on: transport.shards[0])
   }
 
   // MARK: - Asking shards
@@ -100,7 +94,7 @@ struct CommandRouter {
 
   func runEverywhere() throws(EngineError) -> [BSONDocument] {
     explain("the command applies to every shard")
-    return try send(command.document, to: cluster.serving)
+    return try send(command.document, to: transport.shards)
   }
 
   /// - Returns: the replies, in the order of the shards.
@@ -115,30 +109,21 @@ struct CommandRouter {
   /// - Throws: the error of the first shard that failed. The other shards have done their work.
   func ask<Answer>(
     _ nodes: [Int], _ label: String? = nil,
-    _ work: (DocumentShard, Int) throws(EngineError) -> Answer
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
   ) throws(EngineError) -> [Answer] {
-    func visit(_ node: Int) throws(EngineError) -> Answer {
-      let shard = try cluster.documentShard(node)
-      let result = Result { () throws(EngineError) in try work(shard, node) }
-      try cluster.settle(node)
-      return try result.get()
-    }
-    guard let client else { return try nodes.map(visit) }
     let subject = namespace.collection.isEmpty ? "" : " \(namespace.collection)"
-    return try cluster.results(
-      cluster.ask(nodes, label ?? command.name + subject, for: client, visit))
+    return try transport.ask(nodes, label ?? command.name + subject, work)
   }
 
   /// Records the reason for the route, for `\why`.
-  func explain(_ reason: @autoclosure () -> String) { client?.route.reason = reason() }
+  func explain(_ reason: @autoclosure () -> String) { transport.explain(reason()) }
 
   // MARK: - Targeting
 
-  /// The shard that owns a key. The request counts toward that key's load.
-  func owner(of value: ShardKey, _ key: ShardKeyPattern) -> Int {
-    let node = cluster.map.shard(of: value)
-    if client != nil { cluster.load.note(value, at: cluster.map.point(of: value), on: node) }
-    explain("\(key.field): \(value.words) is on n\(node + 1)")
+  /// The shard that owns a value of the key. The request counts toward that value's load.
+  func owner(of value: BSONValue?, _ key: ShardKeyPattern) -> Int {
+    let node = transport.shard(of: value ?? .null, in: namespace)
+    transport.noteTarget(value ?? .null, of: key, on: node)
     return node
   }
 
@@ -150,58 +135,12 @@ struct CommandRouter {
     else {
       explain(
         "the filter does not select values of '\(key.field)', so the query goes to every shard")
-      return cluster.serving
+      return transport.shards(of: namespace, matching: collation.isSimpleCollation ? filter : [:])
     }
-    return NodeSet(values.map { owner(of: ShardKey($0), key) }).nodes
-  }
-
-  // MARK: - The catalog
-
-  /// The shards that are up. The router reads definitions from them in place of a config server.
-  var runningShards: [DocumentShard] {
-    cluster.serving.compactMap { try? cluster.documentShard($0) }
+    return NodeSet(values.map { owner(of: $0, key) }).nodes
   }
 
   func definition(of namespace: Namespace) -> GatheredCollection? {
-    runningShards.lazy.compactMap { $0.collection(namespace) }.first
-  }
-
-  /// Creates a collection on the running shards that lack it.
-  func createEverywhere(_ namespace: Namespace) throws(EngineError) {
-    for node in cluster.serving {
-      guard let shard = try? cluster.documentShard(node), shard.collection(namespace) == nil else {
-        continue
-      }
-      try shard.createIfMissing(namespace)
-      try cluster.settle(node)
-    }
-  }
-}
-
-extension InterceptedCommand {
-  var isDefinition: Bool {
-    [
-      "create", "drop", "dropDatabase", "renameCollection", "collMod", "convertToCapped",
-      "createIndexes", "dropIndexes", "deleteIndexes", "reIndex",
-    ].contains(name)
-  }
-
-  var writes: Bool {
-    if isAboutAccess { return !name.hasSuffix("Info") }
-    let pipeline = (self["explain"]?.document ?? document)["pipeline"]
-    return isDefinition
-      || ["insert", "update", "delete", "findandmodify"].contains(name.lowercased())
-      || pipeline?.stages.contains { $0.name == "$out" || $0.name == "$merge" } == true
-  }
-}
-
-extension BSONValue {
-  /// The stages of a pipeline, including those of nested pipelines.
-  var stages: [(name: String, value: BSONValue)] {
-    (array ?? []).flatMap { $0.document ?? [:] }.flatMap { stage in
-      let fields = stage.value.document ?? [:]
-      let nested = stage.name == "$facet" ? fields.map(\.value) : [fields["pipeline"] ?? .null]
-      return [stage] + nested.flatMap(\.stages)
-    }
+    transport.definition(of: namespace)
   }
 }

@@ -47,7 +47,8 @@ final class DocumentRouter: ShardRouter {
       engine = try InterceptedCommand.openEngine(cluster.routerEnvironment(clock)) {
         [weak self, weak cluster] (command) throws(EngineError) in
         guard let self, let cluster else { throw .cluster("the cluster has been shut down") }
-        return try CommandRouter(command, self, cluster, client).run()
+        let shards = SingleNodeShards(router: self, cluster: cluster, client: client)
+        return try CommandRouter(command, shards).run()
       }
     }
     return try engine?.openSession(named: name)
@@ -69,7 +70,7 @@ final class DocumentRouter: ShardRouter {
     throws(EngineError)
   {
     try cluster.documentShard(node).interceptOtherClients { (command) throws(EngineError) in
-      guard !command.writes else { throw ShardingErrors.directWrite(at: node) }
+      guard !command.document.isWriteCommand else { throw ShardingErrors.directWrite(at: node) }
       return try command.runLocally()
     }
   }

@@ -23,6 +23,8 @@ extension Shell {
     case "process": return .object(makeProcess())
     case "rs":
       return .object(realm.object(of: ReplicaSetObject(self), prototype: prototype(.replicaSet)))
+    case "sh" where engine.isClusterClient:
+      return .object(realm.object(of: ShardingObject(self), prototype: prototype(.sharding)))
     case "sh":
       throw realm.unsupported("sh is not supported: use \\topology to shard the data")
     case "Mongo":

@@ -4,7 +4,7 @@ import EngineAPI
 enum DocumentManual {
   static let manual = Manual(
     pages: shell + reading + writing + defining + cursor + bulk + database + transactions + values
-      + scripts + files)
+      + scripts + files + replicaSet + sharding)
 
   /// A page's name without its prefix, what may follow it, and what it does.
   typealias Entry = (name: String, syntax: String, summary: String, examples: [(String, String)])
@@ -95,6 +95,38 @@ enum DocumentManual {
       ("MaxKey", "()", "Greater than all other values.", []),
       ("Code", "(text, scope)", "JavaScript code stored as a BSON value.", []),
       ("DBRef", "(collection, id, database)", "A reference to another document.", []),
+    ])
+
+  private static let replicaSet = pages(
+    "replication", "rs.",
+    [
+      ("status", "()", "Returns each replica set member's state and last oplog position.", []),
+      ("conf", "()", "Returns the configuration of the replica set.", []),
+      (
+        "stepDown", "(seconds, catchUpSeconds)",
+        "Makes the primary a secondary, which cannot be elected for some seconds (default 60)."
+          + " Needs `\\topology doc cluster`.", []
+      ),
+      (
+        "printSecondaryReplicationInfo", "()",
+        "Prints how far each secondary is behind the primary.", []
+      ),
+    ])
+
+  private static let sharding = pages(
+    "sharding", "sh.",
+    [
+      (
+        "shardCollection", "(namespace, key)",
+        "Distributes a collection by ranges of a field, `{city: 1}`, or by its hash,"
+          + " `{city: 'hashed'}`. Needs `\\topology doc cluster shards=N`.", []
+      ),
+      ("status", "()", "Returns the shards, and the chunks of each sharded collection.", []),
+      ("splitAt", "(namespace, key)", "Splits a chunk in two at a shard key value.", []),
+      (
+        "moveChunk", "(namespace, key, shard)",
+        "Moves the chunk that contains a shard key value to another shard.", []
+      ),
     ])
 
   private static let files = pages(

@@ -90,6 +90,7 @@ final class CursorObject: HostObject {
         batch.append(BSONDocument(copying: element.view.start))
       }
       id = Int64(cursor.field("id")?.value.integer ?? 0)
+      fetchedToken = cursor.field("postBatchResumeToken")?.value.document
       // Only who asks for more has to say where.
       guard id != 0, let name = cursor.field("ns")?.string else { return }
       namespace = String(name.drop { $0 != "." }.dropFirst())

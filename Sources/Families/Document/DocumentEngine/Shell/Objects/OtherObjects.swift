@@ -52,8 +52,19 @@ final class ConnectionObject: HostObject {
       },
       "startSession": { call throws(ScriptFault) in
         let own = try this(call)
-        return .object(
-          call.realm.object(of: SessionObject(own.shell), prototype: own.shell.prototype(.session)))
+        var options: BSONDocument = [:]
+        try own.shell.add(call[0], to: &options)
+        let session = SessionObject(own.shell)
+        session.connection.client.isCausal = options["causalConsistency"]?.isTrue ?? true
+        if own.shell.engine.isClusterClient {
+          session.connection.defaults = own.connection.defaults
+          for (name, value) in options where name.hasSuffix("Concern") || name == "readPreference" {
+            let field = name == "readPreference" ? "$" + name : name
+            session.connection.defaults.removeAll { $0.field == field }
+            session.connection.defaults.append((field, value))
+          }
+        }
+        return .object(call.realm.object(of: session, prototype: own.shell.prototype(.session)))
       },
       "setReadPref": { call throws(ScriptFault) in
         let own = try this(call)
@@ -198,36 +209,6 @@ final class PlanCacheObject: HostObject {
         for entry in found { entries.append(.object(try collection.shell.script(entry))) }
         return .object(try call.realm.array(entries))
       },
-    ]
-  }
-}
-
-/// `rs`: what a server that is no member of a replica set says.
-final class ReplicaSetObject: HostObject {
-  private let shell: Shell
-
-  init(_ shell: Shell) { self.shell = shell }
-
-  let className = "ReplicaSet"
-
-  private static func command(_ name: String, _ field: String? = nil) -> NativeFunction {
-    { call throws(ScriptFault) in
-      guard let own = call.this.object?.host as? ReplicaSetObject else {
-        throw call.realm.typeError("this method needs rs")
-      }
-      let value = call[0].isNothing ? 1 : try own.shell.bson(call[0])
-      let reply = try own.shell.run([name: value], in: "admin")
-      return try own.shell.script(field.flatMap { reply[$0] } ?? .document(reply))
-    }
-  }
-
-  static var methods: KeyValuePairs<String, NativeFunction> {
-    [
-      "status": command("replSetGetStatus"), "initiate": command("replSetInitiate"),
-      "conf": command("replSetGetConfig", "config"),
-      "config": command("replSetGetConfig", "config"),
-      "isMaster": command("isMaster"), "hello": command("hello"),
-      "stepDown": command("replSetStepDown"), "reconfig": command("replSetReconfig"),
     ]
   }
 }

@@ -5,6 +5,7 @@ enum Refusal {
   static let sharding = "use \\topology to shard the data and to inspect the shards"
   static let searchIndexes = "search indexes need MongoDB Atlas; use $text with a text index"
   static let members = "`\\topology doc replicas` runs several nodes"
+  static let membership = "use `\\join`, `\\leave` and the other cluster commands"
   static let encryption = "Loupe has no field-level encryption"
   static let server = "Loupe has no separate server to administer; see `\\help`"
 
@@ -42,14 +43,21 @@ extension CollectionObject {
 }
 
 extension ReplicaSetObject {
+  private static func refusal(_ name: String) -> NativeFunction {
+    { call throws(ScriptFault) in
+      let isCluster = try this(call).engine.isClusterClient
+      return try Refusal.method(name, isCluster ? Refusal.membership : Refusal.members)(call)
+    }
+  }
+
   static var refusing: KeyValuePairs<String, NativeFunction> {
     [
-      "add": Refusal.method("rs.add", Refusal.members),
-      "addArb": Refusal.method("rs.addArb", Refusal.members),
-      "remove": Refusal.method("rs.remove", Refusal.members),
-      "freeze": Refusal.method("rs.freeze", Refusal.members),
-      "syncFrom": Refusal.method("rs.syncFrom", Refusal.members),
-      "reconfigForPSASet": Refusal.method("rs.reconfigForPSASet", Refusal.members),
+      "add": refusal("rs.add"),
+      "addArb": refusal("rs.addArb"),
+      "remove": refusal("rs.remove"),
+      "freeze": refusal("rs.freeze"),
+      "syncFrom": refusal("rs.syncFrom"),
+      "reconfigForPSASet": refusal("rs.reconfigForPSASet"),
       "help": Refusal.help,
     ]
   }

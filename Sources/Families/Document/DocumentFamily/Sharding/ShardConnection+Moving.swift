@@ -2,7 +2,12 @@ import DocumentEngine
 import EngineAPI
 
 /// The commands that move documents between shards.
-extension DocumentShard {
+extension ShardConnection {
+  @discardableResult
+  func run(_ command: BSONDocument, in database: String) throws(EngineError) -> BSONDocument {
+    try run(command, in: database, check: nil)
+  }
+
   func documents(in namespace: Namespace) throws(EngineError) -> [BSONDocument] {
     try fetch(["find": .string(namespace.collection)], in: namespace.database)
   }
@@ -34,7 +39,7 @@ extension DocumentShard {
   }
 
   /// Runs a write command and throws its first write error.
-  private func runStrictly(_ command: BSONDocument, in database: String) throws(EngineError) {
+  func runStrictly(_ command: BSONDocument, in database: String) throws(EngineError) {
     if let error = try run(command, in: database).writeErrors.first {
       throw EngineError(writeError: error)
     }

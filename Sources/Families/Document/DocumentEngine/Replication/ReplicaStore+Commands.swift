@@ -1,0 +1,79 @@
+import EngineAPI
+
+extension ReplicaStore {
+  /// The sender of a command.
+  package enum Caller {
+    /// A session of the shell, or a router on behalf of one of its clients.
+    case session(String)
+    /// A driver's connection. Transactions and cursors belong to the command's logical session.
+    case connection(String)
+  }
+
+  private func client(named name: String) -> ClientSession {
+    let client = clients[name] ?? documents.openClient(named: name)
+    clients[name] = client
+    return client
+  }
+
+  /// Runs a command on this member, unless it is the retry of a write that the member has applied.
+  /// - Throws: what the reply would say with `ok: 0`.
+  package func run(
+    _ command: BSONDocument, in database: String, for caller: Caller,
+    check: DocumentShard.UpdateCheck? = nil
+  ) throws(EngineError) -> BSONDocument {
+    if let reply = try documents.catalog.sessions.reply(to: command) {
+      return reply.setting("ok", 1.0)
+    }
+    documents.updateCheck = check
+    defer { documents.updateCheck = nil }
+    switch caller {
+    case .session(let name):
+      let client = client(named: name)
+      try checkTransaction(of: client, for: command)
+      return try documents.run(command, in: database, session: client)
+    case .connection(let name):
+      if let verb = command.firstName, verb == "endSessions" || verb == "killSessions" {
+        for session in command[verb]?.array ?? [] {
+          if let id = session.document?["id"]?.binary { documents.endLogicalSession(id) }
+        }
+      }
+      let session = command.sessionID.map { documents.logicalSession($0, over: name) }
+      let client = session?.client ?? client(named: name)
+      try checkTransaction(of: client, for: command)
+      return try documents.run(forDriver: command, in: database, client)
+    }
+  }
+
+  /// After a failover, a session can have moved on to transactions that this member never saw.
+  private func checkTransaction(of client: ClientSession, for command: BSONDocument)
+    throws(EngineError)
+  {
+    let number = command["txnNumber"]?.integer
+    if number != nil, command["lsid"] == nil {
+      throw .server(
+        .invalidOptions, "Transaction number requires a session ID to also be specified")
+    }
+    guard command["autocommit"] != nil, let number else {
+      if client.transaction != nil, command.isWriteCommand { client.transaction = nil }
+      return
+    }
+    let active = client.transaction?.number ?? client.committedNumber ?? client.abortedNumber
+    guard command["startTransaction"] != true, active != number else { return }
+    throw .server(
+      .noSuchTransaction,
+      "Given transaction number \(number) does not match any in-progress transactions. The active"
+        + " transaction number is \(active ?? -1)")
+  }
+
+  /// A router's access, for commands that leave no cursor or transaction open.
+  package var shard: DocumentShard { DocumentShard(documents, client(named: "mongos")) }
+
+  /// Aborts the transactions and closes the cursors of a session or a connection.
+  package func close(_ name: String) {
+    if let client = clients.removeValue(forKey: name) { documents.close(client) }
+    documents.endLogicalSessions(of: name)
+  }
+
+  /// The explanation of a session's last command, for `\why`.
+  package func why(_ name: String) -> (any Snapshot)? { clients[name].flatMap(documents.why) }
+}

@@ -1,0 +1,86 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// A session at the prompt or a driver's connection, in a ``DocumentCluster``.
+final class DocumentConnection: ClusterConnection {
+  /// Where the last command ran, for `\why`.
+  enum Explanation {
+    case member(Int, session: String)
+    case route(ShardRouteSnapshot)
+  }
+
+  let client: ClusterClient
+  let host: ShellHost
+  let local: any Session
+  var explanation: Explanation?
+
+  private var model: DocumentCluster { host.model }
+
+  init(_ client: ClusterClient, _ host: ShellHost) throws(EngineError) {
+    (self.client, self.host) = (client, host)
+    local = try host.clients.engine.openSession(named: client.name)
+  }
+
+  /// A driver's request, also in the form in which the undo journal stores it.
+  private static func request(in statement: ClientStatement) -> DocumentRequest? {
+    if let request = statement.request as? DocumentRequest { return request }
+    return statement.allWords.last.flatMap { try? DocumentRequest(body: $0[...]) }
+  }
+
+  func execute(_ pending: PendingStatement) throws(EngineError) {
+    explanation = nil
+    if !model.isSharded, let request = Self.request(in: pending.statement),
+      let database = request.database
+    {
+      return send(request.command, in: database, pending)
+    }
+    let statement = ShellStatement(pending, of: self)
+    guard let node = client.node else { return statement.run() }
+    model.cluster.deliver(pending, to: node) { statement.run() }
+  }
+
+  private func send(_ command: BSONDocument, in database: String, _ pending: PendingStatement) {
+    let node = client.node ?? model.defaultNode
+    model.cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
+      guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
+      var request = MemberRequest(command, in: database, from: .connection(client.name))
+      let mode = command.value(at: "$readPreference.mode")
+      request.allowsSecondary = mode != nil && mode != "primary"
+      member.run(request) { response in
+        pending.finish(response.wireReply(to: command).map { .reply(.bulk($0.bytes)) })
+      }
+    }
+  }
+
+  /// Answers `hello`, which drivers send all the time, and `has database NAME`.
+  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
+    let node = client.node ?? model.defaultNode
+    if let request = statement.request as? DocumentRequest {
+      guard request.command.isHello, let member = model.members[node] else { return nil }
+      let reply =
+        model.isSharded
+        ? model.routerHello(request.command, at: node) : member.hello(request.command)
+      return .reply(.bulk(reply.bytes))
+    }
+    let words = statement.allWords
+    guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
+    let databases = model.freshestMember(of: 0)?.store.databases ?? []
+    return .value(.boolean(databases.contains(String(decoding: words[2], as: UTF8.self))))
+  }
+
+  func why() -> (any Snapshot)? {
+    switch explanation {
+    case .route(let snapshot)?: return snapshot
+    case .member(let node, let session)?:
+      return model.members[node]?.store.why(session) ?? local.why()
+    case nil: return local.why()
+    }
+  }
+
+  func close() {
+    local.close()
+    host.close(client.name)
+  }
+}

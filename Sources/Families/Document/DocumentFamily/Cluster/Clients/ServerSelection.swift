@@ -1,0 +1,114 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// Sends a command to a suitable member of a replica set, as a driver or a `mongos` does. It waits
+/// for an election, and retries reads and retryable writes after a failover.
+///
+/// It sees the state of each reachable member at once, in place of a monitor that sends `hello`.
+///
+/// **Source:** MongoDB specifications, "Server Selection", "Retryable Writes", "Retryable Reads".
+struct ServerSelection {
+  /// The drivers' `serverSelectionTimeoutMS`.
+  private static let timeout = 30 * Ticks.second
+  private static let pollInterval = 100 * Ticks.millisecond
+  /// A router gives up on a connection that has been silent for this many seconds.
+  private static let silentSecondsMax = 10
+
+  unowned let model: DocumentCluster
+  /// The node of the router; nil for a shell, which can reach every node.
+  let router: Int?
+  /// Whether the client has stopped waiting. Nothing more is sent then.
+  let isAbandoned: () -> Bool
+
+  private var network: ClusterNetwork { model.cluster.network }
+
+  func send(
+    _ request: MemberRequest, to shard: Int, _ preference: ReadPreference,
+    done: @escaping (MemberResponse) -> Void
+  ) {
+    var request = request
+    request.allowsSecondary = preference != .primary
+    let command = request.command
+    let mayRetry = command.isRetryableWrite || command.isReadCommand && command["autocommit"] == nil
+    func attempt(_ retryCount: Int, after earlier: MemberResponse?) {
+      select(in: shard, preference, until: network.now + Self.timeout) { member in
+        guard let member else {
+          return done(earlier ?? MemberResponse(.failure(Self.noMember(in: shard, preference))))
+        }
+        call(member, request) { response in
+          let isRetryable = (response.error ?? response.concernError)?.isRetryable == true
+          guard mayRetry, isRetryable, retryCount > 0 else { return done(response) }
+          attempt(retryCount - 1, after: response)
+        }
+      }
+    }
+    attempt(router == nil ? 1 : 3, after: nil)
+  }
+
+  private static func noMember(in shard: Int, _ preference: ReadPreference) -> EngineError {
+    .server(
+      .failedToSatisfyReadPreference,
+      "Could not find host matching read preference { mode: \"\(preference.rawValue)\" } for set "
+        + ReplicaSetConfiguration.name(ofShard: shard),
+      hint: "A primary needs a majority of the members. \\nodes shows the state of each node.")
+  }
+
+  private func select(
+    in shard: Int, _ preference: ReadPreference, until end: Tick,
+    done: @escaping (ReplicaMember?) -> Void
+  ) {
+    guard !isAbandoned() else { return done(nil) }
+    let reachable = model.members(of: shard).filter { member in
+      model.cluster.isRunning(member.id) && router.map { network.areLinked($0, member.id) } != false
+    }
+    let primary = reachable.filter { $0.isPrimary && !$0.isSteppingDown }.max { $0.term < $1.term }
+    let secondary = reachable.first { $0.state == .secondary }
+    let member: ReplicaMember? =
+      switch preference {
+      case .primary: primary
+      case .primaryPreferred, .nearest: primary ?? secondary
+      case .secondary: secondary
+      case .secondaryPreferred: secondary ?? primary
+      }
+    guard member == nil, network.now < end else { return done(member) }
+    network.after(Self.pollInterval, on: router) {
+      select(in: shard, preference, until: end, done: done)
+    }
+  }
+
+  /// A router's request crosses the network. It can wait at the member for any time, as long as the
+  /// connection is alive.
+  private func call(
+    _ member: ReplicaMember, _ request: MemberRequest, done: @escaping (MemberResponse) -> Void
+  ) {
+    guard let router else { return member.run(request, done: done) }
+    let (network, node, life) = (network, member.id, network.life(of: router))
+    var (isHandled, hasResponded, pending) = (false, false, Optional(done))
+    network.send(request.name, from: router, to: node) {
+      guard !isHandled, !member.isStopped else { return }
+      isHandled = true
+      member.run(request) { response in
+        guard !member.isStopped else { return }
+        hasResponded = true
+        network.send("\(request.name) response", from: node, to: router) {
+          if network.life(of: router) == life { pending.take()?(response) }
+        }
+      }
+    }
+    func watch(silentSeconds: Int) {
+      network.after(Ticks.second, on: router) {
+        guard pending != nil else { return }
+        let isLinked = network.areLinked(router, node)
+        if member.isStopped && isLinked || silentSeconds + 1 >= Self.silentSecondsMax {
+          pending.take()?(MemberResponse(.failure(.hostUnreachable(node))))
+          return
+        }
+        let isAlive = isHandled && !hasResponded && isLinked && network.state(of: node) == .running
+        watch(silentSeconds: isAlive ? 0 : silentSeconds + 1)
+      }
+    }
+    watch(silentSeconds: 0)
+  }
+}

@@ -1,0 +1,147 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// Runs the shells of a cluster's clients, and sends their commands to the nodes.
+final class ShellHost {
+  /// The clients' clock, which no `\skew` affects.
+  final class Clock: TimeSource {
+    /// The start of the running statement.
+    var frozenMilliseconds: Int64?
+    private let network: ClusterNetwork
+    private weak var stopwatch: (any TimeSource)?
+
+    init(_ network: ClusterNetwork, stopwatch: any TimeSource) {
+      (self.network, self.stopwatch) = (network, stopwatch)
+    }
+
+    var nowMilliseconds: Int64 { frozenMilliseconds ?? network.microseconds / 1000 }
+    var monotonicNanoseconds: UInt64 { stopwatch?.monotonicNanoseconds ?? 0 }
+  }
+
+  /// Lets the engine call the host without retaining it.
+  private final class Link { weak var host: ShellHost? }
+
+  unowned let model: DocumentCluster
+  let clients: ClientEngine
+  let clock: Clock
+  /// The statement whose script is running.
+  var statement: ShellStatement?
+  private var sessions: [String: DriverSession] = [:]
+  private var identifiers: IdentifierSource
+
+  init(_ model: DocumentCluster, salt: UInt64) throws(EngineError) {
+    let base = model.cluster.environment(of: 0, disk: MemoryDisk())
+    let clock = Clock(model.cluster.network, stopwatch: base.time)
+    let (seed, link) = (StableHash.hash(salt, seed: base.seed), Link())
+    clients = try ClientEngine(
+      Environment(
+        time: clock, disk: base.disk, budget: base.budget, seed: seed,
+        callDepthMax: base.callDepthMax),
+      interceptor: { (command) throws(EngineError) in
+        guard let host = link.host else { throw .cluster("the cluster has been shut down") }
+        return try host.intercept(command)
+      }, didClose: { link.host?.close($0) })
+    self.model = model
+    self.clock = clock
+    identifiers = IdentifierSource(SeededRandom(seed: seed))
+    link.host = self
+  }
+
+  private func session(named name: String) -> DriverSession {
+    let session = sessions[name] ?? DriverSession(name, &identifiers)
+    sessions[name] = session
+    return session
+  }
+
+  /// Releases a session's or a connection's transactions and cursors on all nodes.
+  func close(_ name: String) {
+    sessions[name] = nil
+    for member in model.members.values { member.store.close(name) }
+  }
+
+  private func intercept(_ command: InterceptedCommand) throws(EngineError) -> BSONDocument {
+    guard command.name == "getMore" || command.name == "killCursors" else {
+      if let statement { return try statement.intercept(command) }
+      // Completion reads between statements, when no time may pass.
+      guard command.document.isReadCommand, let store = model.freshestMember(of: 0)?.store else {
+        throw .hostUnreachable(model.defaultNode)
+      }
+      var response = MemberResponse(
+        .success(
+          try store.run(command.document, in: command.database, for: .session(command.clientName))))
+      response.node = model.defaultNode
+      session(named: command.clientName).observe(response, to: command.document)
+      return try response.result.get()
+    }
+    let response = continueCursor(command)
+    let isDriver = statement?.isFromDriver == true
+    return try (isDriver ? response.wireReply(to: command.document) : response.shellReply).get()
+  }
+
+  /// A result is read after its statement has ended, so a cursor is continued without messages.
+  private func continueCursor(_ command: InterceptedCommand) -> MemberResponse {
+    let session = session(named: command.clientName)
+    guard let node = session.cursorNode(for: command.document) else {
+      return MemberResponse(Result { () throws(EngineError) in try command.runLocally() })
+    }
+    var response = MemberResponse(.failure(.hostUnreachable(node)))
+    if model.cluster.isRunning(node), let member = model.members[node] {
+      let document = session.completing(command.document, isCausal: false)
+      member.run(session.request(document, in: command.database)) { response = $0 }
+    }
+    session.observe(response, to: command.document)
+    return response
+  }
+
+  // MARK: - Sending commands
+
+  /// Sends a statement's command to its node, to a member that suits it, or to a router.
+  func dispatch(
+    _ original: InterceptedCommand, of statement: ShellStatement,
+    done: @escaping (Result<BSONDocument, EngineError>) -> Void
+  ) {
+    let (session, isDriver) = (session(named: original.clientName), statement.isFromDriver)
+    var command = original
+    if !isDriver {
+      command.document = session.completing(command.document, isCausal: command.isCausal)
+    }
+    let (document, connection) = (command.document, statement.connection)
+    func finish(_ response: MemberResponse) {
+      session.observe(response, to: document)
+      if let node = response.node { connection.explanation = .member(node, session: session.name) }
+      done(isDriver ? response.wireReply(to: document) : response.shellReply)
+    }
+    var request = session.request(document, in: command.database)
+    do throws(EngineError) {
+      let preference = try ReadPreference.forSelecting(document)
+      if model.isSharded {
+        let node = connection.client.node ?? model.bestRouter
+        let router = MongosCommand(command, session, on: node, preference, of: statement)
+        model.cluster.deliver(statement.pending, to: node) { router.start(done: finish) }
+      } else if let node = connection.client.node {
+        // As in mongosh, a direct connection reads from a secondary unless told otherwise.
+        request.allowsSecondary = try ReadPreference.of(document) != .primary
+        guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
+        member.run(request, done: finish)
+      } else {
+        ServerSelection(model: model, router: nil, isAbandoned: { statement.isAbandoned })
+          .send(request, to: 0, preference, done: finish)
+      }
+    } catch { finish(MemberResponse(.failure(error))) }
+  }
+}
+
+extension DocumentCluster {
+  /// The running node that can reach the most primaries, or else the most nodes.
+  fileprivate var bestRouter: Int {
+    let running = cluster.present.map(\.id).filter(cluster.isRunning)
+    let primaries = shards.compactMap { primary(of: $0)?.id }
+    func reach(_ node: Int) -> (Int, Int) {
+      let linked = running.filter { cluster.network.areLinked(node, $0) }
+      return (primaries.count(where: linked.contains), linked.count)
+    }
+    return running.max { reach($0) < reach($1) } ?? defaultNode
+  }
+}

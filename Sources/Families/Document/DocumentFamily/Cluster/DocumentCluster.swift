@@ -1,0 +1,144 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// A MongoDB replica set, or several as the shards of one cluster.
+///
+///     prompt ─► shell ─► ServerSelection ──────────────────► ReplicaMember
+///     driver ───────────────────────────────────────────────► ReplicaMember
+///     with shards: both ─► MongosCommand ─► ServerSelection ─► ReplicaMember of each shard
+///
+/// The shells run in a ``ClientEngine`` that belongs to no node, so a session keeps its variables
+/// across a failover. With shards, every node also runs a `mongos` router.
+final class DocumentCluster: ClusterModel {
+  unowned let cluster: NativeCluster
+  let settings: DocumentClusterSettings
+  /// The members that are running or paused, by node.
+  private(set) var members: [Int: ReplicaMember] = [:]
+  /// The replica set of each node that has been started.
+  private(set) var shardOfNode: [Int: Int] = [:]
+  let catalog: ShardCatalog
+  private(set) var shells: ShellHost?
+
+  init(_ cluster: NativeCluster) throws(EngineError) {
+    self.cluster = cluster
+    settings = try DocumentClusterSettings(cluster.settings)
+    catalog = try ShardCatalog(cluster, shardCount: settings.shardCount ?? 1)
+  }
+
+  var isSharded: Bool { settings.shardCount != nil }
+  var shards: [Int] { Array(0..<(settings.shardCount ?? 1)) }
+
+  func nodes(of shard: Int) -> [Int] {
+    cluster.present.map(\.id).filter { shardOfNode[$0] == shard }
+  }
+
+  func members(of shard: Int) -> [ReplicaMember] { nodes(of: shard).compactMap { members[$0] } }
+
+  /// The member that is primary in the highest term.
+  func primary(of shard: Int) -> ReplicaMember? {
+    members(of: shard).filter(\.isPrimary).max { $0.term < $1.term }
+  }
+
+  /// The primary, or else the member with the most recent oplog.
+  func freshestMember(of shard: Int) -> ReplicaMember? {
+    primary(of: shard) ?? members(of: shard).max { $0.store.last < $1.store.last }
+  }
+
+  // MARK: - Nodes
+
+  func load(_ standalone: DiskImage) throws(EngineError) {
+    for shard in shards {
+      let nodes = (0..<settings.memberCount).map { shard * settings.memberCount + $0 }
+      let disk = MemoryDisk(shard == 0 ? standalone : DiskImage())
+      try ReplicaStore.initiate(cluster.environment(of: nodes[0], disk: disk))
+      let image: DiskImage
+      do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
+      let file = MemberFile(configuration: ReplicaSetConfiguration(shard: shard, members: nodes))
+      for node in nodes {
+        try cluster.nodes[node].replaceData(with: image)
+        try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
+      }
+    }
+  }
+
+  func start(_ node: Int) throws(EngineError) {
+    let member = try ReplicaMember(node, of: self)
+    (members[node], shardOfNode[node]) = (member, member.configuration.shard)
+    member.start()
+  }
+
+  func stop(_ node: Int) { members.removeValue(forKey: node)?.stop() }
+
+  func bootstrap() throws(EngineError) {
+    // The first heartbeats bring all members to the same term and configuration.
+    cluster.wait(atMost: 2 * Ticks.millisecond) { false }
+    for shard in shards where primary(of: shard) == nil {
+      let candidates = members(of: shard).filter(\.isElectable)
+      candidates.max { $0.store.last < $1.store.last }?.startElection(isDryRun: false)
+    }
+    cluster.wait(atMost: Ticks.second) {
+      members.values.allSatisfy { $0.primary != nil && $0.store.commitPoint.term == $0.term }
+    }
+    // Session IDs must differ from those of earlier runs, and each run has a higher term.
+    shells = try ShellHost(self, salt: UInt64(members.values.map(\.term).max() ?? 0))
+  }
+
+  /// A new node joins the replica set with the fewest members.
+  func prepareToJoin(_ node: Int) throws(EngineError) {
+    let shard = shards.min { nodes(of: $0).count < nodes(of: $1).count } ?? 0
+    let primary = try reconfigurablePrimary(of: shard)
+    primary.reconfigure { if !$0.members.contains(node) { $0.members.append(node) } }
+    let file = MemberFile(configuration: primary.configuration)
+    try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
+  }
+
+  func prepareToLeave(_ node: Int) throws(EngineError) {
+    let shard = shardOfNode[node] ?? 0
+    var primary = try reconfigurablePrimary(of: shard)
+    let voters = primary.configuration.voters.filter { $0 != node }
+    guard voters.count(where: primary.isHealthy) > voters.count / 2 else {
+      throw .cluster(
+        "without n\(node + 1), \(primary.configuration.name) would have no majority of running"
+          + " members")
+    }
+    if primary.id == node {
+      try primary.stepDown(["replSetStepDown": 60]) { _ in }
+      cluster.wait(atMost: 11 * Ticks.second) { !primary.isSteppingDown }
+      primary = try reconfigurablePrimary(of: shard)
+      guard primary.id != node else {
+        throw .cluster("no secondary has caught up with the primary")
+      }
+    }
+    primary.reconfigure {
+      $0.members.removeAll { $0 == node }
+      $0.voters.removeAll { $0 == node }
+    }
+    cluster.wait(atMost: Ticks.second) { primary.canReconfigure }
+  }
+
+  private func reconfigurablePrimary(of shard: Int) throws(EngineError) -> ReplicaMember {
+    func ready() -> ReplicaMember? {
+      primary(of: shard).flatMap { cluster.isRunning($0.id) && $0.canReconfigure ? $0 : nil }
+    }
+    cluster.wait(atMost: 3 * settings.electionTimeout) { ready() != nil }
+    guard let primary = ready() else {
+      throw .cluster(
+        "\(ReplicaSetConfiguration.name(ofShard: shard)) needs a primary and a majority to change"
+          + " its members", hint: "\\nodes shows the state of each node.")
+    }
+    return primary
+  }
+
+  // MARK: - Clients
+
+  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+    guard let shells else { throw .cluster("the cluster has not started") }
+    return try DocumentConnection(client, shells)
+  }
+
+  var defaultNode: Int { freshestMember(of: 0)?.id ?? cluster.present.first?.id ?? 0 }
+
+  func engine(of node: Int) -> (any Engine)? { members[node]?.store.engine }
+}

@@ -1,0 +1,273 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// One command in the `mongos` router of a node.
+///
+/// A command that involves no sharded collection goes unchanged to the primary shard, which is
+/// `rs0` for every database. ``CommandRouter`` routes the others.
+///
+/// **Source:** MongoDB 7.0 manual, "Routing with mongos".
+final class MongosCommand {
+  typealias Reply = Result<BSONDocument, EngineError>
+
+  let command: InterceptedCommand
+  let node: Int
+  unowned let model: DocumentCluster
+  private let session: DriverSession
+  private let preference: ReadPreference
+  private let statement: ShellStatement
+  /// The times and the write concern error of the shards' responses.
+  private var merged = MemberResponse(.success([:]))
+  private var route: ShardRouteSnapshot
+
+  init(
+    _ command: InterceptedCommand, _ session: DriverSession, on node: Int,
+    _ preference: ReadPreference, of statement: ShellStatement
+  ) {
+    (self.command, self.session, self.node) = (command, session, node)
+    (self.preference, self.statement) = (preference, statement)
+    let model = statement.connection.host.model
+    self.model = model
+    route = ShardRouteSnapshot(command: command.name, router: node, shardCount: model.shards.count)
+  }
+
+  func start(done: @escaping (MemberResponse) -> Void) {
+    do throws(EngineError) {
+      if let reply = try localReply() { return done(MemberResponse(.success(reply))) }
+    } catch { return done(MemberResponse(.failure(error))) }
+    let database = changedNamespace?.database ?? command.database
+    let hasOrphans = model.catalog.layouts.contains {
+      $0.hasOrphans && $0.namespace.database == database
+    }
+    let isExclusive = changedNamespace != nil || hasOrphans
+    model.catalog.lock(database, isExclusive: isExclusive, on: node) { [self] lock in
+      guard let lock else {
+        let message = "Unable to acquire the lock on '\(database)' for a chunk migration"
+        return done(MemberResponse(.failure(.server(.lockTimeout, message))))
+      }
+      let unlocking: (MemberResponse) -> Void = { [self] response in
+        model.catalog.unlock(lock)
+        done(response)
+      }
+      guard changedNamespace == nil else {
+        return changeLayout { [self] in unlocking(response($0)) }
+      }
+      run(
+        isExclusive: isExclusive, done: unlocking,
+        restart: { [self] in
+          model.catalog.unlock(lock)
+          start(done: done)
+        })
+    }
+  }
+
+  private func run(
+    isExclusive: Bool, done: @escaping (MemberResponse) -> Void, restart: () -> Void
+  ) {
+    let involved = involvedLayouts
+    guard !involved.isEmpty else {
+      return send(request(command.document, in: command.database), to: 0, done: done)
+    }
+    if let error = refusal { return done(MemberResponse(.failure(error))) }
+    let unfinished = involved.filter { $0.hasOrphans && $0.namespace.database == command.database }
+    // A migration has failed while this command waited for its lock.
+    guard unfinished.isEmpty || isExclusive else { return restart() }
+    ShardExchange(self).run({ [self] (exchange) throws(EngineError) in
+      for layout in unfinished { try removeOrphans(of: layout, exchange) }
+      return [:]
+    }) { [self] result in
+      guard case .success = result else { return done(response(result)) }
+      routeCommand { [self] in done(response($0)) }
+    }
+  }
+
+  private func response(_ result: Reply) -> MemberResponse {
+    var response = MemberResponse(result)
+    response.merge(merged)
+    statement.connection.explanation = .route(route)
+    return response
+  }
+
+  // MARK: - Requests to shards
+
+  func request(_ document: BSONDocument, in database: String) -> MemberRequest {
+    var request = session.request(document, in: database)
+    let own = command.document.value(at: "$clusterTime.clusterTime")?.asTimestamp
+    request.clusterTime = max(request.clusterTime, own ?? BSONTimestamp(0), merged.clusterTime)
+    return request
+  }
+
+  func send(_ request: MemberRequest, to shard: Int, done: @escaping (MemberResponse) -> Void) {
+    // A migration must read from primaries.
+    let isLinearizable = request.command.value(at: "readConcern.level") == "linearizable"
+    let isOwn = !isLinearizable || command.document.value(at: "readConcern.level") == "linearizable"
+    let mode = isOwn && !request.command.isWriteCommand ? preference : .primary
+    ServerSelection(
+      model: model, router: node, isAbandoned: { [statement] in statement.isAbandoned }
+    )
+    .send(request, to: shard, mode) { [self] response in
+      merged.merge(response)
+      route.note(shard: shard, node: response.node, documentCount: response.documents.count)
+      done(response)
+    }
+  }
+
+  // MARK: - Choosing the route
+
+  private var subject: BSONDocument { command["explain"]?.document ?? command.document }
+
+  /// The sharded collections that the command reads or changes.
+  private var involvedLayouts: [ShardLayout] {
+    let layouts = model.catalog.layouts
+    guard !layouts.isEmpty, !["listCollections", "listIndexes"].contains(command.name),
+      !command.isAboutAccess
+    else { return [] }
+    let stages = subject["pipeline"]?.stages ?? []
+    let watch = stages.first { $0.name == "$changeStream" }?.value.document
+    if ["listDatabases", "fsync"].contains(command.name) || watch?["allChangesForCluster"] == true {
+      return layouts
+    }
+    if ["dropDatabase", "dbStats", "dbstats"].contains(command.name)
+      || watch != nil && command[command.name]?.text == nil
+    {
+      return layouts.filter { $0.namespace.database == command.database }
+    }
+    let router = CommandRouter(command, ShardExchange(self))
+    var names = [router.namespace.text]
+    if ["renameCollection", "dataSize"].contains(command.name) {
+      names = [command[command.name], command["to"]].compactMap { $0?.text }
+    }
+    if command.document.isReadCommand || command.name == "aggregate" {
+      names += router.otherCollections(readBy: subject).map(\.text)
+    }
+    for (name, value) in stages where name == "$out" || name == "$merge" {
+      let target = value.document?["into"] ?? value
+      let database = target.document?["db"]?.text ?? command.database
+      names.append("\(database).\(target.text ?? target.document?["coll"]?.text ?? "")")
+    }
+    return layouts.filter { names.contains($0.namespace.text) }
+  }
+
+  /// Why the command cannot run on a sharded collection.
+  private var refusal: EngineError? {
+    let stages = (subject["pipeline"]?.stages ?? []).map(\.name)
+    var feature = stages.first { ["$out", "$merge", "$changeStream"].contains($0) }
+    if command["autocommit"] != nil { feature = "a transaction" }
+    if command.name == "renameCollection" { feature = command.name }
+    if command["readConcern"]?.document?["level"] == "snapshot" {
+      feature = "the read concern 'snapshot'"
+    }
+    return feature.map {
+      .server(
+        .commandNotSupported, "\($0) is not supported with a sharded collection",
+        hint: "Loupe supports it only for collections that are not sharded.")
+    }
+  }
+
+  // MARK: - Routing
+
+  private func routeCommand(done: @escaping (Reply) -> Void) {
+    if ["insert", "update", "delete"].contains(command.name), let parts = batchParts {
+      statement.pending.patience += parts.count * 10 * Ticks.millisecond
+      return write(parts[...], WriteReply(), done: done)
+    }
+    ShardExchange(self).run(
+      { [self] (exchange) throws(EngineError) in
+        let router = CommandRouter(command, exchange)
+        if let plan = try explain(router) { return plan }
+        let reply = try router.run()
+        guard command.name == "drop" || command.name == "dropDatabase" else { return reply }
+        try model.catalog.remove {
+          command.name == "drop" ? $0 == router.namespace : $0.database == command.database
+        }
+        return reply
+      }, done: done)
+  }
+
+  /// The plans of the shards that a query targets.
+  private func explain(_ router: CommandRouter) throws(EngineError) -> BSONDocument? {
+    guard command.name == "explain",
+      ["find", "count", "distinct"].contains(subject.firstName ?? ""),
+      let key = model.catalog.layout(of: router.namespace)?.key
+    else { return nil }
+    let filter = (subject["filter"] ?? subject["query"])?.document ?? [:]
+    let shards = router.nodes(for: filter, collation: subject["collation"], key)
+    let replies = try router.send(command.document, to: shards)
+    func entries(_ field: String) -> BSONValue {
+      .array(
+        zip(shards, replies).map { shard, reply in
+          let name = BSONValue.string(ReplicaSetConfiguration.name(ofShard: shard))
+          let fields = (reply[field]?.document ?? [:]).map { ($0.name, $0.value) }
+          return .document(BSONDocument([("shardName", name)] + fields))
+        })
+    }
+    let stage: BSONValue = shards.count == 1 ? "SINGLE_SHARD" : "SHARD_MERGE"
+    var reply: BSONDocument = [
+      "queryPlanner": ["winningPlan": ["stage": stage, "shards": entries("queryPlanner")]]
+    ]
+    let statistics = replies.compactMap { $0["executionStats"]?.document }
+    if !statistics.isEmpty {
+      var total = BSONDocument(
+        ["nReturned", "totalKeysExamined", "totalDocsExamined"].map {
+          ($0, BSONValue.integer(statistics.sum(of: $0)))
+        })
+      total.append("executionStages", ["stage": stage, "shards": entries("executionStats")])
+      reply.append("executionStats", .document(total))
+    }
+    return reply.setting("ok", 1.0)
+  }
+
+  // MARK: - Batches
+
+  /// A batch as parts that each need only a few rounds, because ``ShardExchange`` repeats the
+  /// earlier rounds of a part. Nil for a batch that a shard should reject.
+  private var batchParts: [(indexes: Range<Int>, command: BSONDocument)]? {
+    let field = command.name == "insert" ? "documents" : command.name + "s"
+    let namespace = Namespace(
+      database: command.database, collection: command[command.name]?.text ?? "")
+    guard var list = command[field]?.array, (1...100_000).contains(list.count),
+      let layout = model.catalog.layout(of: namespace)
+    else { return nil }
+    var groups = Array(list.indices)
+    if command.name == "insert" {
+      list = list.map { value in value.document.map { .document(command.identified($0)) } ?? value }
+      let isOrdered = command["ordered"] != false
+      groups = list.map { isOrdered ? layout.shard(ofDocument: $0.document ?? [:]) : 0 }
+    } else if (try? command.statements()) == nil {
+      return nil
+    }
+    let header = command.document.removing(field)
+    var parts: [(indexes: Range<Int>, command: BSONDocument)] = []
+    var start = 0
+    while start < list.count {
+      let end = groups[start...].firstIndex { $0 != groups[start] } ?? list.count
+      let part = header.setting("stmtId", .integer(start))
+      parts.append((start..<end, part.setting(field, .array(Array(list[start..<end])))))
+      start = end
+    }
+    return parts
+  }
+
+  private func write(
+    _ parts: ArraySlice<(indexes: Range<Int>, command: BSONDocument)>, _ earlier: WriteReply,
+    done: @escaping (Reply) -> Void
+  ) {
+    guard let part = parts.first, earlier.errors.isEmpty || command["ordered"] == false else {
+      return done(.success(earlier.document(for: command.name)))
+    }
+    var routed = command
+    routed.document = part.command
+    ShardExchange(self).run({ [routed] (exchange) throws(EngineError) in
+      try CommandRouter(routed, exchange).run()
+    }) { [self] result in
+      guard case .success(let reply) = result else { return done(result) }
+      var total = earlier
+      total.add(reply, indexes: Array(part.indexes))
+      model.cluster.network.after(0, on: node) { [self, total] in
+        write(parts.dropFirst(), total, done: done)
+      }
+    }
+  }
+}

@@ -1,0 +1,127 @@
+import DocumentEngine
+import EngineAPI
+
+/// When a write is acknowledged.
+///
+/// **Source:** MongoDB 7.0 manual, "Write Concern".
+struct WriteConcern {
+  /// The `w` field.
+  enum Members: Equatable {
+    case count(Int)
+    case majority
+    /// The name of a custom mode, which this configuration never defines.
+    case mode(String)
+  }
+
+  /// Nil for the cluster's default.
+  var members: Members?
+  var isJournaled = true
+  /// 0 for no limit.
+  var timeoutMilliseconds = 0
+
+  init(of command: BSONDocument) throws(EngineError) {
+    guard let value = command["writeConcern"] else { return }
+    guard let fields = value.document else {
+      throw .server(.typeMismatch, "\"writeConcern\" had the wrong type. Expected object")
+    }
+    for (name, value) in fields {
+      switch name {
+      case "w": members = try Self.members(value)
+      case "wtimeout", "wtimeoutMS":
+        guard let number = value.double, number.isFinite else {
+          throw .server(.failedToParse, "wtimeout must be a number")
+        }
+        timeoutMilliseconds = Int(min(max(number, 0), Double(Int32.max)))
+      case "j", "journal", "fsync", "provenance": break
+      default: throw .server(40415, "BSON field 'WriteConcernOptions.\(name)' is an unknown field.")
+      }
+    }
+    let journal = fields["j"] ?? fields["journal"] ?? fields["fsync"]
+    isJournaled = journal?.isTrue ?? (members == nil || members == .majority)
+  }
+
+  private static func members(_ value: BSONValue) throws(EngineError) -> Members {
+    if let text = value.text { return text == "majority" ? .majority : .mode(text) }
+    guard let count = value.integer, (0...50).contains(count) else {
+      throw .server(.failedToParse, "w has to be a non-negative number and not greater than 50")
+    }
+    return .count(count)
+  }
+}
+
+/// Which state a read may see.
+///
+/// **Source:** MongoDB 7.0 manual, "Read Concern".
+struct ReadConcern {
+  enum Level: String { case local, available, majority, linearizable, snapshot }
+
+  var level = Level.local
+  /// The read must see all writes up to this cluster time.
+  var afterTime: BSONTimestamp?
+
+  init(of command: BSONDocument) throws(EngineError) {
+    guard let value = command["readConcern"] else { return }
+    guard let fields = value.document else {
+      throw .server(.typeMismatch, "readConcern field should be an object")
+    }
+    if let name = fields["level"] {
+      guard let known = name.text.flatMap(Level.init) else {
+        throw .server(
+          .failedToParse,
+          "readConcern.level must be either 'local', 'majority', 'linearizable', 'available', or"
+            + " 'snapshot'")
+      }
+      level = known
+    }
+    afterTime = fields["afterClusterTime"]?.asTimestamp
+    guard level == .linearizable || level == .available else { return }
+    if afterTime != nil {
+      throw .server(
+        .invalidOptions,
+        "afterClusterTime field can be set only if level is equal to majority, local, or snapshot")
+    }
+    if command["autocommit"] != nil {
+      throw .server(
+        .invalidOptions,
+        "The readConcern level must be either 'local' (default), 'majority' or 'snapshot' in order"
+          + " to run in a transaction")
+    }
+  }
+}
+
+/// Which members may serve a read.
+enum ReadPreference: String {
+  case primary, primaryPreferred, secondary, secondaryPreferred, nearest
+
+  /// - Returns: nil if the command names none.
+  static func of(_ command: BSONDocument) throws(EngineError) -> ReadPreference? {
+    guard let value = command["$readPreference"] else { return nil }
+    guard let mode = (value.document?["mode"] ?? value).text.flatMap(ReadPreference.init) else {
+      throw .server(
+        .failedToParse,
+        "Could not parse $readPreference mode. Only the modes 'primary', 'primaryPreferred',"
+          + " 'secondary', 'secondaryPreferred', and 'nearest' are supported.")
+    }
+    return mode
+  }
+
+  /// The preference by which the shell or a router selects a member for a command.
+  static func forSelecting(_ command: BSONDocument) throws(EngineError) -> ReadPreference {
+    let mode = try of(command)
+    let options = command["$readPreference"]?.document ?? [:]
+    let hasTags = options["tags"]?.array?.contains { $0.document?.isEmpty != true } == true
+    if hasTags || options["maxStalenessSeconds"] != nil {
+      throw .server(
+        .commandNotSupported, "read preference tags and maxStalenessSeconds are not supported")
+    }
+    if command["autocommit"] != nil {
+      guard mode ?? .primary == .primary else {
+        throw .server(.invalidOptions, "Read preference in a transaction must be primary")
+      }
+      return .primary
+    }
+    if command.isWriteCommand || command.firstName == "replSetStepDown" { return .primary }
+    // Status commands should answer while there is no primary.
+    return mode ?? (command.isReadCommand ? .primary : .primaryPreferred)
+  }
+}

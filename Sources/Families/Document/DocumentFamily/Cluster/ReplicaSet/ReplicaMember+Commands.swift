@@ -1,0 +1,188 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// A command waits for its read concern, runs in the engine, and waits for its write concern.
+extension ReplicaMember {
+  private typealias Limit = (milliseconds: Int, error: EngineError)
+
+  /// MongoDB's `maxAcceptableLogicalClockDriftSecs`: one year.
+  private static let clockDriftSecondsMax: Int64 = 365 * 86_400
+
+  func run(_ request: MemberRequest, done: @escaping (MemberResponse) -> Void) {
+    do throws(EngineError) {
+      try gossip(request.clusterTime)
+      if let reply = try statusReply(to: request) { return done(response(.success(reply))) }
+      if request.name == "replSetStepDown" {
+        return try stepDown(request.command) { [self] error in
+          done(response(error.map { .failure($0) } ?? .success(["ok": 1.0])))
+        }
+      }
+      let (read, write) = (
+        try ReadConcern(of: request.command), try WriteConcern(of: request.command)
+      )
+      try checkState(for: request, read)
+      try awaitVisibility(request, read) { [self] error in
+        if let error { return done(response(.failure(error))) }
+        execute(request, read, write, done: done)
+      }
+    } catch { done(response(.failure(error))) }
+  }
+
+  private func response(_ result: Result<BSONDocument, EngineError>) -> MemberResponse {
+    var response = MemberResponse(result)
+    (response.operationTime, response.clusterTime) = (store.last.timestamp, store.clusterTime)
+    response.node = id
+    return response
+  }
+
+  private func gossip(_ time: BSONTimestamp) throws(EngineError) {
+    guard time > store.clusterTime else { return }
+    let limit = network.milliseconds(at: id) / 1000 + Self.clockDriftSecondsMax
+    guard Int64(time.seconds) <= limit, time.increment < 1 << 31 else {
+      throw .server(
+        .clusterTimeFailsRateLimiter,
+        "New $clusterTime, \(time.seconds), is too far from this node's wall clock time")
+    }
+    store.advanceClock(to: time)
+  }
+
+  private func checkState(for request: MemberRequest, _ concern: ReadConcern) throws(EngineError) {
+    let command = request.command
+    if command.isWriteCommand || command["autocommit"] != nil {
+      guard isPrimary, !isSteppingDown else { throw .notWritablePrimary }
+    }
+    guard command.isReadCommand || concern.level == .linearizable, !isPrimary else { return }
+    guard store.hasData else {
+      throw .server(.notPrimaryOrSecondary, "node is not in primary or recovering state")
+    }
+    guard request.allowsSecondary else {
+      throw .server(
+        .notPrimaryNoSecondaryOk, "not primary and secondaryOk=false",
+        hint: "Use a read preference other than 'primary' to read from a secondary.")
+    }
+    guard concern.level != .linearizable else {
+      throw .server(
+        .notWritablePrimary, "cannot satisfy linearizable read concern on non-primary node")
+    }
+  }
+
+  private func timeLimits(of command: BSONDocument) -> [Limit] {
+    guard let limit = command["maxTimeMS"]?.integer, limit > 0 else { return [] }
+    return [(limit, .server(.maxTimeMSExpired, "operation exceeded time limit"))]
+  }
+
+  private func readsCommitted(_ request: MemberRequest, _ concern: ReadConcern) -> Bool {
+    (concern.level == .majority || concern.level == .snapshot)
+      && request.command["autocommit"] == nil && request.command.isReadCommand
+  }
+
+  /// Waits until the member has the state that a read concern asks for.
+  private func awaitVisibility(
+    _ request: MemberRequest, _ concern: ReadConcern, done: @escaping (EngineError?) -> Void
+  ) throws(EngineError) {
+    let isCommitted = readsCommitted(request, concern)
+    guard isCommitted || concern.afterTime != nil else { return done(nil) }
+    let time = concern.afterTime ?? BSONTimestamp(0)
+    guard time <= store.clusterTime else {
+      throw .server(
+        .invalidOptions,
+        "readConcern afterClusterTime value must not be greater than the current clusterTime.")
+    }
+    advanceOplog(to: time)
+    if time > max(store.last.timestamp, awaitedTime) {
+      awaitedTime = time
+      if let primary { send("appendOplogNote", to: primary) { _, _ in } }
+    }
+    wait(
+      until: { [self] in
+        let visible = isCommitted ? store.commitPoint : store.last
+        return visible != .zero && visible.timestamp >= time
+      }, needsPrimary: false, limits: timeLimits(of: request.command), done: done)
+  }
+
+  private func execute(
+    _ request: MemberRequest, _ read: ReadConcern, _ write: WriteConcern,
+    done: @escaping (MemberResponse) -> Void
+  ) {
+    let (command, before) = (request.command, store.last)
+    var documents: [BSONDocument] = []
+    let wasDeferred = model.cluster.budget.interrupt.setDeferred(false)
+    let result = Result { () throws(EngineError) -> BSONDocument in
+      try checkState(for: request, read)
+      return try perform(request, documents: &documents)
+    }
+    model.cluster.budget.interrupt.setDeferred(wasDeferred)
+    if let failure = store.failure {
+      model.cluster.crash(id, because: failure)
+      return done(MemberResponse(.failure(failure)))
+    }
+    var response = response(result)
+    response.documents = documents
+    if readsCommitted(request, read) { response.operationTime = store.commitPoint.timestamp }
+    if store.last != before { model.cluster.changes += 1 }
+    // A write that changed nothing, such as a retry, still waits for the entries before it.
+    let isWrite = command["autocommit"] == nil ? command.isWriteCommand : command.endsTransaction
+    if isWrite, isPrimary { didWrite(isJournaled: write.isJournaled) }
+    guard response.error == nil, request.mode != .dryRun else { return done(response) }
+    if isWrite, request.name != "abortTransaction" {
+      return awaitReplication(write, of: command) { error in
+        response.concernError = error
+        done(response)
+      }
+    }
+    guard read.level == .linearizable else { return done(response) }
+    // Committing a new entry proves that no other primary was elected before the read.
+    appendNoop("linearizable read")
+    awaitMajority(limits: timeLimits(of: command)) { error in
+      if let error { response.result = .failure(error) }
+      done(response)
+    }
+  }
+
+  private func perform(_ request: MemberRequest, documents: inout [BSONDocument])
+    throws(EngineError) -> BSONDocument
+  {
+    let (command, database) = (request.command, request.database)
+    switch request.mode {
+    case .command:
+      return try store.run(command, in: database, for: request.caller, check: request.check)
+    case .fetch: documents = try store.shard.fetch(command, in: database)
+    case .dryRun: try store.shard.dryRun(command, in: database, check: request.check ?? { _, _ in })
+    }
+    return ["ok": 1.0]
+  }
+
+  private func awaitMajority(limits: [Limit], done: @escaping (EngineError?) -> Void) {
+    let target = store.last
+    wait(
+      until: { [self] in store.commitPoint >= target }, needsPrimary: true, limits: limits,
+      done: done)
+  }
+
+  private func awaitReplication(
+    _ concern: WriteConcern, of command: BSONDocument, done: @escaping (EngineError?) -> Void
+  ) {
+    var limits = timeLimits(of: command)
+    if concern.timeoutMilliseconds > 0 {
+      let error = EngineError.server(.writeConcernFailed, "waiting for replication timed out")
+      limits.append((concern.timeoutMilliseconds, error))
+    }
+    switch concern.members ?? model.settings.defaultMembers(of: configuration.members.count) {
+    case .majority: awaitMajority(limits: limits, done: done)
+    case .mode(let name):
+      done(
+        .server(
+          .unknownReplWriteConcern,
+          "No write concern mode named '\(name)' found in replica set configuration"))
+    case .count(let count) where count > configuration.members.count:
+      done(.server(.unsatisfiableWriteConcern, "Not enough data-bearing nodes"))
+    case .count(let count):
+      let target = store.last
+      wait(
+        until: { [self] in 1 + positions.values.count(where: { $0 >= target }) >= count },
+        needsPrimary: true, limits: limits, done: done)
+    }
+  }
+}

@@ -1,0 +1,145 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// `hello` and the `replSet` commands. A member reports what it knows from heartbeats.
+extension ReplicaMember {
+  /// - Returns: nil for the commands that the engine runs.
+  func statusReply(to request: MemberRequest) throws(EngineError) -> BSONDocument? {
+    if request.command.isHello { return hello(request.command) }
+    guard request.name.hasPrefix("replSet") else { return nil }
+    guard request.database == "admin" else {
+      throw .server(.unauthorized, "\(request.name) may only be run against the admin database.")
+    }
+    switch request.name {
+    case "replSetGetStatus": return setStatus
+    case "replSetGetConfig": return ["config": .document(configurationDocument), "ok": 1.0]
+    case "replSetInitiate": throw .server(.alreadyInitialized, "already initialized")
+    case "replSetStepDown": return nil
+    default:
+      throw .server(
+        .commandNotSupported, "\(request.name) is not supported",
+        hint: "Use \\join, \\leave and the other cluster commands.")
+    }
+  }
+
+  private func host(_ node: Int) -> BSONValue {
+    .string(model.cluster.address(of: node).description)
+  }
+
+  func hello(_ command: BSONDocument) -> BSONDocument {
+    var fields: BSONDocument = [
+      "hosts": .array(configuration.members.filter(configuration.voters.contains).map(host))
+    ]
+    let passives = configuration.members.filter { !configuration.voters.contains($0) }
+    if !passives.isEmpty { fields.append("passives", .array(passives.map(host))) }
+    fields.append("setName", .string(configuration.name))
+    fields.append("setVersion", .integer(configuration.version))
+    fields.append("secondary", .bool(state == .secondary))
+    if let primary { fields.append("primary", host(primary)) }
+    fields.append("me", host(id))
+    if isPrimary {
+      let electionID = ObjectID(high: 0x7FFF_FFFF << 32, low: UInt32(truncatingIfNeeded: term))
+      fields.append("electionId", .objectID(electionID))
+    }
+    let (last, committed) = (store.last, store.commitPoint)
+    fields.append(
+      "lastWrite",
+      [
+        "opTime": last.value, "lastWriteDate": last.date, "majorityOpTime": committed.value,
+        "majorityWriteDate": committed.date,
+      ])
+    return model.hello(command, at: id, isWritable: isPrimary, version: topologyVersion, fields)
+  }
+
+  private var setStatus: BSONDocument {
+    let own = status
+    let optimes: BSONValue = [
+      "lastCommittedOpTime": own.commitPoint.value,
+      "readConcernMajorityOpTime": own.commitPoint.value, "appliedOpTime": own.last.value,
+      "durableOpTime": own.durable.value,
+    ]
+    let interval = Int64(model.settings.heartbeatInterval / Ticks.millisecond)
+    let majority = BSONValue.integer(configuration.majority)
+    let voterCount = BSONValue.integer(configuration.voters.count)
+    let source = isPrimary ? nil : primary
+    return [
+      "set": .string(configuration.name), "date": .date(network.milliseconds(at: id)),
+      "myState": .integer(state.rawValue), "term": .int64(Int64(term)),
+      "syncSourceHost": source.map(host) ?? .string(""), "syncSourceId": .integer(source ?? -1),
+      "heartbeatIntervalMillis": .int64(interval), "majorityVoteCount": majority,
+      "writeMajorityCount": majority, "votingMembersCount": voterCount,
+      "writableVotingMembersCount": voterCount, "optimes": optimes,
+      "members": .array(configuration.members.map { .document(statusEntry($0)) }), "ok": 1.0,
+    ]
+  }
+
+  private func statusEntry(_ node: Int) -> BSONDocument {
+    let known = node == id ? status : isHealthy(node) ? peers[node]?.status : nil
+    let last = known?.last ?? .zero
+    var entry: BSONDocument = ["_id": .integer(node), "name": host(node)]
+    entry.append("health", .double(known == nil ? 0 : 1))
+    entry.append("state", .integer(known?.state.rawValue ?? 8))
+    entry.append("stateStr", .string(known?.state.name ?? "(not reachable/healthy)"))
+    if node == id { entry.append("uptime", .integer((network.now - startTime) / Ticks.second)) }
+    entry.append("optime", last.value)
+    entry.append("optimeDate", last.date)
+    if node != id { entry.append("optimeDurable", (known?.durable ?? .zero).value) }
+    entry.append("configVersion", .integer(known?.configuration.version ?? -1))
+    entry.append("configTerm", .integer(known?.configuration.term ?? -1))
+    if node == id { entry.append("self", true) }
+    return entry
+  }
+
+  private var configurationDocument: BSONDocument {
+    let members = configuration.members.map { node -> BSONValue in
+      let votes = BSONValue.integer(configuration.voters.contains(node) ? 1 : 0)
+      return [
+        "_id": .integer(node), "host": host(node), "arbiterOnly": false, "buildIndexes": true,
+        "hidden": false, "priority": votes, "tags": [:], "secondaryDelaySecs": .int64(0),
+        "votes": votes,
+      ]
+    }
+    let settings: BSONValue = [
+      "chainingAllowed": false,
+      "heartbeatIntervalMillis": .integer(model.settings.heartbeatInterval / Ticks.millisecond),
+      "electionTimeoutMillis": .integer(model.settings.electionTimeout / Ticks.millisecond),
+      "catchUpTimeoutMillis": 0,
+    ]
+    return [
+      "_id": .string(configuration.name), "version": .integer(configuration.version),
+      "term": .integer(configuration.term), "members": .array(members),
+      "protocolVersion": .int64(1), "writeConcernMajorityJournalDefault": true,
+      "settings": settings,
+    ]
+  }
+}
+
+extension BSONDocument {
+  var isHello: Bool { ["hello", "isMaster", "ismaster"].contains(firstName ?? "") }
+}
+
+extension DocumentCluster {
+  /// The reply to `hello`, with the fields that a `mongod` and a `mongos` have in common.
+  func hello(
+    _ command: BSONDocument, at node: Int, isWritable: Bool, version: Int, _ fields: BSONDocument
+  ) -> BSONDocument {
+    let life = UInt32(truncatingIfNeeded: cluster.network.life(of: node))
+    let process = BSONValue.objectID(ObjectID(high: UInt64(node + 1), low: life))
+    var reply: BSONDocument = [
+      "topologyVersion": ["processId": process, "counter": .int64(Int64(version))]
+    ]
+    if command["helloOk"]?.isTrue == true { reply.append("helloOk", true) }
+    reply.append(command.firstName == "hello" ? "isWritablePrimary" : "ismaster", .bool(isWritable))
+    let limits: BSONDocument = [
+      "maxBsonObjectSize": .integer(BSONDocument.sizeBytesMax), "maxMessageSizeBytes": 48_000_000,
+      "maxWriteBatchSize": 100_000, "localTime": .date(cluster.network.milliseconds(at: node)),
+      "logicalSessionTimeoutMinutes": 30, "minWireVersion": 0, "maxWireVersion": 21,
+      "readOnly": false, "ok": 1.0,
+    ]
+    for (name, value) in fields { reply.append(name, value) }
+    for (name, value) in limits { reply.append(name, value) }
+    return reply
+  }
+}

@@ -1,0 +1,128 @@
+import DocumentEngine
+import EngineAPI
+import Simulation
+import Topologies
+
+/// How a ``CommandRouter`` finds and reaches the shards, which are single nodes or replica sets.
+protocol ShardTransport {
+  /// The first one stores the collections that are not sharded.
+  var shards: [Int] { get }
+  /// Whether an update may change a shard key so that its document moves to another shard.
+  var movesDocuments: Bool { get }
+  var shardedNamespaces: [Namespace] { get }
+
+  /// The shard key of a collection; nil if its database is not sharded.
+  func key(of namespace: Namespace) -> ShardKeyPattern?
+  /// The shards to ask for a filter that selects no single values of the shard key.
+  func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int]
+  /// The shard that owns a value of the shard key.
+  func shard(of value: BSONValue, in namespace: Namespace) -> Int
+  /// A shard for a command that any of them can answer.
+  func home() throws(EngineError) -> Int
+  func definition(of namespace: Namespace) -> GatheredCollection?
+  /// Creates a collection on the running shards that lack it.
+  func createEverywhere(_ namespace: Namespace) throws(EngineError)
+  /// Gives every shard every sharded collection, so that a definition has the same effect on all.
+  func synchronizeCatalogs() throws(EngineError)
+
+  /// Sends a request to several shards in parallel.
+  /// - Throws: the error of the first shard that failed. The other shards have done their work.
+  func ask<Answer>(
+    _ shards: [Int], _ label: String,
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
+  ) throws(EngineError) -> [Answer]
+
+  // For `\why` and the load statistics.
+  func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int)
+  func explain(_ reason: @autoclosure () -> String)
+  func noteMoved(_ count: Int, from shard: Int)
+}
+
+/// The requests that a router can make to one shard. ``DocumentShard`` describes them.
+protocol ShardConnection {
+  func collection(_ namespace: Namespace) -> GatheredCollection?
+  func run(_ command: BSONDocument, in database: String, check: DocumentShard.UpdateCheck?)
+    throws(EngineError) -> BSONDocument
+  func dryRun(
+    _ command: BSONDocument, in database: String, check: @escaping DocumentShard.UpdateCheck
+  ) throws(EngineError)
+  func fetch(_ command: BSONDocument, in database: String) throws(EngineError) -> [BSONDocument]
+}
+
+extension DocumentShard: ShardConnection {}
+
+/// The shards of `\topology doc sharded`, each a single node.
+struct SingleNodeShards: ShardTransport {
+  let router: DocumentRouter
+  let cluster: ShardedEngine
+  /// Nil outside a statement. Shards are then called directly, so simulated time does not pass.
+  let client: ShardClient?
+
+  var shards: [Int] { cluster.serving }
+  var movesDocuments: Bool { true }
+
+  var shardedNamespaces: [Namespace] {
+    Set(runningShards.flatMap(\.namespaces)).filter { key(of: $0) != nil }.sorted()
+  }
+
+  /// The shards that are up. The router reads definitions from them in place of a config server.
+  private var runningShards: [DocumentShard] {
+    cluster.serving.compactMap { try? cluster.documentShard($0) }
+  }
+
+  func key(of namespace: Namespace) -> ShardKeyPattern? { router.key(of: namespace) }
+
+  func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int] { cluster.serving }
+
+  func shard(of value: BSONValue, in namespace: Namespace) -> Int {
+    cluster.map.shard(of: ShardKey(value))
+  }
+
+  func home() throws(EngineError) -> Int { try cluster.home() }
+
+  func definition(of namespace: Namespace) -> GatheredCollection? {
+    runningShards.lazy.compactMap { $0.collection(namespace) }.first
+  }
+
+  func createEverywhere(_ namespace: Namespace) throws(EngineError) {
+    for node in cluster.serving {
+      guard let shard = try? cluster.documentShard(node), shard.collection(namespace) == nil else {
+        continue
+      }
+      try shard.createIfMissing(namespace)
+      try cluster.settle(node)
+    }
+  }
+
+  /// - Throws: if a shard is down.
+  func synchronizeCatalogs() throws(EngineError) {
+    for node in cluster.serving { _ = try cluster.running(at: node) }
+    for namespace in shardedNamespaces { try createEverywhere(namespace) }
+  }
+
+  func ask<Answer>(
+    _ shards: [Int], _ label: String,
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
+  ) throws(EngineError) -> [Answer] {
+    func visit(_ node: Int) throws(EngineError) -> Answer {
+      let shard = try cluster.documentShard(node)
+      let result = Result { () throws(EngineError) in try work(shard, node) }
+      try cluster.settle(node)
+      return try result.get()
+    }
+    guard let client else { return try shards.map(visit) }
+    return try cluster.results(cluster.ask(shards, label, for: client, visit))
+  }
+
+  /// The request counts toward the key's load.
+  func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int) {
+    guard client != nil else { return }
+    let value = ShardKey(value)
+    cluster.load.note(value, at: cluster.map.point(of: value), on: shard)
+    explain("\(key.field): \(value.words) is on n\(shard + 1)")
+  }
+
+  func explain(_ reason: @autoclosure () -> String) { client?.route.reason = reason() }
+
+  func noteMoved(_ count: Int, from shard: Int) { client?.route.noteMoved(count, from: shard) }
+}
