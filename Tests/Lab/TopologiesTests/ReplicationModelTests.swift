@@ -196,6 +196,7 @@ private struct Comparison {
     if answer.contains("connection was lost") { return try rollBack() }
     let hasNotHappened = [
       "no-leader", "unreachable", "57P03", "CLUSTERDOWN", "ReadTimeout", "ReadConcern",
+      "FailedToSatisfyReadPreference",
       "Unavailable",
     ]
     if hasNotHappened.contains(where: { answer.hasPrefix("error \($0)") }) {
@@ -203,7 +204,7 @@ private struct Comparison {
       let isOver = answer.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
       return isOver ? try rollBack() : nil
     }
-    let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed"]
+    let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed", "InterruptedDueTo"]
     if isOpen.contains(where: { answer.hasPrefix("error \($0)") }) { return try decide(text) }
     log.append(text)
     let due = model.run(text)
