@@ -221,6 +221,8 @@ def change_stream_resumes_after_a_failover(cluster: Cluster) -> Any:
             cluster.stop(first)
             primary(cluster, others)
             client.test.t.insert_one({"_id": 2})
+            # Otherwise the driver waits for the cursor's member until its server selection ends.
+            cluster.start(first)
             return [*seen, stream.next()["documentKey"], keys(client)]
 
 
@@ -253,4 +255,4 @@ SCENARIOS: list[Scenario] = [
 ]
 
 if __name__ == "__main__":
-    main("doc", ReplicaSet, [("cluster nodes=3", scenario) for scenario in SCENARIOS])
+    main("doc", ReplicaSet, [("cluster election_timeout=6s", scenario) for scenario in SCENARIOS])

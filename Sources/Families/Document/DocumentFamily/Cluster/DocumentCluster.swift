@@ -79,7 +79,10 @@ final class DocumentCluster: ClusterModel {
       candidates.max { $0.store.last < $1.store.last }?.startElection(isDryRun: false)
     }
     cluster.wait(atMost: Ticks.second) {
-      members.values.allSatisfy { $0.primary != nil && $0.store.commitPoint.term == $0.term }
+      members.values.allSatisfy { member in
+        member.primary != nil && member.store.commitPoint.term == member.term
+          && (!member.isPrimary || member.tailing.count == member.others.count)
+      }
     }
     // Session IDs must differ from those of earlier runs, and each run has a higher term.
     shells = try ShellHost(self, salt: UInt64(members.values.map(\.term).max() ?? 0))

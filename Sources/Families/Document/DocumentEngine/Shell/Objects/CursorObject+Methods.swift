@@ -140,7 +140,8 @@ extension CursorObject {
     var command: BSONDocument = [
       "count": cursor.command["find"] ?? .null, "query": cursor.command["filter"] ?? [:],
     ]
-    for name in ["hint", "collation", "maxTimeMS"] + (isLimited ? ["skip", "limit"] : []) {
+    let options = ["hint", "collation", "maxTimeMS", "readConcern", "$readPreference"]
+    for name in options + (isLimited ? ["skip", "limit"] : []) {
       if let value = cursor.command[name] { command.append(name, value) }
     }
     return .number(try cursor.database.run(command)["n"]?.double ?? 0)

@@ -48,7 +48,11 @@ final class DocumentConnection: ClusterConnection {
       var request = MemberRequest(command, in: database, from: .connection(client.name))
       let mode = command.value(at: "$readPreference.mode")
       request.allowsSecondary = mode != nil && mode != "primary"
-      member.run(request) { response in
+      member.run(request) { [unowned model] response in
+        var response = response
+        if response.error ?? response.concernError != nil {
+          response.topologyVersion = model.topologyVersion(member.topologyVersion, of: node)
+        }
         pending.finish(response.wireReply(to: command).map { .reply(.bulk($0.bytes)) })
       }
     }

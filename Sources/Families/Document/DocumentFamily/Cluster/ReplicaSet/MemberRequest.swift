@@ -39,6 +39,8 @@ struct MemberResponse {
   var clusterTime = BSONTimestamp(0)
   /// The member that holds the reply's cursor.
   var node: Int?
+  /// Lets a driver tell whether an error is newer than its last `hello`.
+  var topologyVersion: BSONValue?
 
   init(_ result: Result<BSONDocument, EngineError>) { self.result = result }
 
@@ -67,6 +69,7 @@ struct MemberResponse {
     case .failure(let error):
       if error.category == .interrupted || error.category == .device { return result }
       reply = BSONDocument(refusing: command, for: error)
+      if let topologyVersion, error.isRetryable { reply.append("topologyVersion", topologyVersion) }
       if command.firstName == "getMore", error.isRetryable, reply["errorLabels"] == nil {
         reply.append("errorLabels", ["ResumableChangeStreamError"])
       }
@@ -78,6 +81,10 @@ struct MemberResponse {
       ]
       if concernError.code == ErrorCode.writeConcernFailed.name {
         fault.append("errInfo", ["wtimeout": true])
+      }
+      if let topologyVersion, concernError.isRetryable {
+        fault.append("topologyVersion", topologyVersion)
+        reply.append("topologyVersion", topologyVersion)
       }
       reply.append("writeConcernError", .document(fault))
       if concernError.isRetryable, command.isRetryableWrite {

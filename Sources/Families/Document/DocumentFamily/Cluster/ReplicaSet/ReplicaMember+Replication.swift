@@ -74,9 +74,8 @@ extension ReplicaMember {
     guard isPrimary, request.term == term else { return }
     guard store.contains(request.last) else { return respond(to: request) }
     positions[request.node] = max(positions[request.node] ?? .zero, request.durable)
-    // A duplicate of an older request must not replace the one that waits.
-    if tailing[request.node] == nil || !hasNews(for: request) { tailing[request.node] = request }
     replicate()
+    if hasNews(for: request) { respond(to: request) } else { tailing[request.node] = request }
     promoteSyncedMember()
   }
 

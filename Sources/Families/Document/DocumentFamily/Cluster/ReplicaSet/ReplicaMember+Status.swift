@@ -5,9 +5,18 @@ import Topologies
 
 /// `hello` and the `replSet` commands. A member reports what it knows from heartbeats.
 extension ReplicaMember {
+  private static let routerCommands: Set<String> = [
+    "enableSharding", "shardCollection", "shardingStatus", "listShards", "split", "moveChunk",
+  ]
+
   /// - Returns: nil for the commands that the engine runs.
   func statusReply(to request: MemberRequest) throws(EngineError) -> BSONDocument? {
     if request.command.isHello { return hello(request.command) }
+    if Self.routerCommands.contains(request.name) {
+      throw .server(
+        .commandNotFound, "no such command: '\(request.name)'. Are you connected to mongos?",
+        hint: "`\\topology doc cluster shards=2` starts a sharded cluster.")
+    }
     guard request.name.hasPrefix("replSet") else { return nil }
     guard request.database == "admin" else {
       throw .server(.unauthorized, "\(request.name) may only be run against the admin database.")
@@ -121,15 +130,17 @@ extension BSONDocument {
 }
 
 extension DocumentCluster {
+  func topologyVersion(_ counter: Int, of node: Int) -> BSONValue {
+    let life = UInt32(truncatingIfNeeded: cluster.network.life(of: node))
+    let process = BSONValue.objectID(ObjectID(high: UInt64(node + 1), low: life))
+    return ["processId": process, "counter": .int64(Int64(counter))]
+  }
+
   /// The reply to `hello`, with the fields that a `mongod` and a `mongos` have in common.
   func hello(
     _ command: BSONDocument, at node: Int, isWritable: Bool, version: Int, _ fields: BSONDocument
   ) -> BSONDocument {
-    let life = UInt32(truncatingIfNeeded: cluster.network.life(of: node))
-    let process = BSONValue.objectID(ObjectID(high: UInt64(node + 1), low: life))
-    var reply: BSONDocument = [
-      "topologyVersion": ["processId": process, "counter": .int64(Int64(version))]
-    ]
+    var reply: BSONDocument = ["topologyVersion": topologyVersion(version, of: node)]
     if command["helloOk"]?.isTrue == true { reply.append("helloOk", true) }
     reply.append(command.firstName == "hello" ? "isWritablePrimary" : "ismaster", .bool(isWritable))
     let limits: BSONDocument = [
