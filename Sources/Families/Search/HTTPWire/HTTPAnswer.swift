@@ -55,6 +55,7 @@ enum HTTPAnswer {
     case 404: "Not Found"
     case 405: "Method Not Allowed"
     case 406: "Not Acceptable"
+    case 408: "Request Timeout"
     case 409: "Conflict"
     case 413: "Request Entity Too Large"
     case 415: "Unsupported Media Type"

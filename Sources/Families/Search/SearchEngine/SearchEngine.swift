@@ -49,7 +49,8 @@ final class SearchEngine {
   /// - Throws: what is no answer: Ctrl-C, or a disk that refuses.
   func answer(_ request: RESTRequest) throws(EngineError) -> Response {
     if !request.namesDocuments { catalog.refreshDue(now: now, isAsked: true, environment.budget) }
-    guard let (handler, arguments) = Router.shared.find(request) else {
+    let own = catalog.access == nil ? nil : Router.clustered.find(request)
+    guard let (handler, arguments) = own ?? Router.shared.find(request) else {
       if let fault = Router.missing(request) {
         return Response(status: fault.status, fault.body)
       }
@@ -78,8 +79,9 @@ final class SearchEngine {
     return request.method == "HEAD" ? Response(status: response.status, body: []) : response
   }
 
-  private func commit(_ changes: [SearchChange]) throws(EngineError) {
+  func commit(_ changes: [SearchChange]) throws(EngineError) {
     guard !changes.isEmpty else { return }
+    if let access = catalog.access { return access.changes += changes }
     var record: [UInt8] = []
     record.reserveCapacity(changes.reduce(0) { $0 + $1.expectedSizeBytes })
     for change in changes { change.append(to: &record) }
@@ -135,7 +137,7 @@ extension SearchEngine: Engine {
 
   /// Always at multiples of the interval, so that an engine opened anew keeps to the same times;
   /// nil while there are no policies.
-  private var lifecycleDueMilliseconds: Int64? {
+  var lifecycleDueMilliseconds: Int64? {
     guard catalog.entries[LifecyclePolicy.kind]?.isEmpty == false, catalog.runsLifecycles else {
       return nil
     }
@@ -206,11 +208,13 @@ struct Cursor {
 struct CursorTable {
   private var cursors: [String: Cursor] = [:]
   private var next = 1
+  /// Ends each ID in a cluster, and names the node that has the cursor.
+  var owner = ""
 
   var ids: [String] { cursors.keys.sorted() }
 
   mutating func add(_ cursor: Cursor) -> String {
-    let id = Base64.text(of: Array("loupe-cursor-\(next)".utf8))
+    let id = Base64.text(of: Array("loupe-cursor-\(next)\(owner)".utf8))
     next += 1
     cursors[id] = cursor
     return id

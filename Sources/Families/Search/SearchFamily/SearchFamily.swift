@@ -3,6 +3,7 @@ import EngineAPI
 import HTTPWire
 import Samples
 import SearchEngine
+import Topologies
 import Workbench
 
 /// The engine with its wire protocol and its support for the shared modules.
@@ -11,6 +12,7 @@ public var searchFamily: Family {
     .adding { httpWire }
     .adding { SearchSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(target: SearchTarget()) }
+    .adding { ClusterSupport.search }
     .adding { shellSupport }
 }
 

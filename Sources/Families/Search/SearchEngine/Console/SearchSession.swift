@@ -52,11 +52,15 @@ final class SearchSession: Session {
   private func run(_ request: RESTRequest) throws(EngineError) -> Outcome {
     engine.requestSearch = nil
     let response = try engine.answer(request)
+    remember(request, response, engine.requestSearch)
+    return .response(response)
+  }
+
+  func remember(_ request: RESTRequest, _ response: Response, _ search: SearchRecord?) {
     var head = request
     head.body = []
     let kept = response.status >= 400 ? response : Response(status: response.status, body: [])
-    last = .answered(head, kept, response.status == 200 ? engine.requestSearch : nil)
-    return .response(response)
+    last = .answered(head, kept, response.status == 200 ? search : nil)
   }
 
   func request(in statement: Span<UInt8>) throws(EngineError) -> RESTRequest {

@@ -31,7 +31,13 @@ final class SearchIndex {
   private var deletions: [String: (version: Int64, milliseconds: Int64)] = [:]
   private(set) var nextSequenceNumber: Int64 = 0
 
-  private(set) var readers: [SegmentReader] = []
+  /// In a cluster node's catalog, the index has no documents and reads from its shards.
+  var access: ShardAccess?
+  /// Set if this is one shard of an index in a cluster.
+  var shard: ShardIdentity?
+
+  private var ownReaders: [SegmentReader] = []
+  var readers: [SegmentReader] { access?.readers(of: self) ?? ownReaders }
   /// Takes up what comes; the next refresh makes a segment of it.
   private var builder = SegmentBuilder()
   /// How many of the builder's documents have been replaced or deleted since.
@@ -40,7 +46,10 @@ final class SearchIndex {
   private(set) var lastDocument: StoredDocument?
   /// Searches find them until the next refresh; a merge may move them.
   private var pendingDeletions: [StoredDocument] = []
-  private var nextSegmentNumber = 0
+  private var segmentCount = 0
+  /// The shards of an index use different numbers, because a search combines their segments.
+  private var nextSegmentNumber: Int { segmentCount * segmentStride + (shard?.number ?? 0) }
+  private var segmentStride: Int { shard == nil ? 1 : shardCount }
   /// When the first change came that no search sees yet.
   private(set) var dirtySinceMilliseconds: Int64?
   private var changedMilliseconds: Int64 = 0
@@ -78,7 +87,8 @@ final class SearchIndex {
     (settings, aliases, isClosed) = (other.settings, other.aliases, other.isClosed)
     self.mapping = mapping
     analysis = FieldAnalysis(other.analysis.registry)
-    (documents, readers) = (other.documents, other.readers)
+    (documents, ownReaders) = (other.documents, other.ownReaders)
+    access = other.access
   }
 
   /// - Throws: if a field's analyzer can't be made.
@@ -135,6 +145,7 @@ final class SearchIndex {
       "aliases": .object(aliases.sorted { $0.key < $1.key }.map { .init($0.key, $0.value) }),
       "closed": .bool(isClosed),
     ]
+    if let shard { json.set("shard", shard.json) }
     if let rolledOverMilliseconds { json.set("rolled_over", .int(rolledOverMilliseconds)) }
     return json
   }
@@ -196,15 +207,15 @@ final class SearchIndex {
   /// Takes over segments from the disk. Documents that are gone since have no ``StoredDocument``.
   func install(_ segments: [Segment]) {
     for segment in segments {
-      nextSegmentNumber = max(nextSegmentNumber, segment.number + 1)
+      segmentCount = max(segmentCount, segment.number / segmentStride + 1)
       adopt(segment)
-      let reader = readers.count - 1
+      let reader = ownReaders.count - 1
       for (place, document) in segment.stored.enumerated()
       where document == nil && segment.roots[place] == place {
-        readers[reader].delete(UInt32(place))
+        ownReaders[reader].delete(UInt32(place))
       }
     }
-    readers.removeAll { $0.live.count == 0 }
+    ownReaders.removeAll { $0.live.count == 0 }
   }
 
   /// All segments are on the disk. What waits for a refresh is in none.
@@ -250,18 +261,19 @@ final class SearchIndex {
 
   /// - Parameter budget: a merge for which it has no memory waits for a later refresh.
   func refresh(now: Int64, _ budget: StatementBudget? = nil) {
+    if let access { return access.refresh(self) }
     dirtySinceMilliseconds = nil
     deletions = deletions.filter { $0.value.milliseconds > now - 60_000 }
     guard hasChanges else { return }
     refreshCount += 1
     for place in pendingDeletions.lazy.compactMap(\.place) {
-      guard let reader = readers.firstIndex(where: { $0.segment.number == place.segment }) else {
+      guard let reader = ownReaders.firstIndex(where: { $0.segment.number == place.segment }) else {
         continue
       }
-      readers[reader].delete(place.document)
+      ownReaders[reader].delete(place.document)
     }
     pendingDeletions = []
-    readers.removeAll { $0.live.count == 0 }
+    ownReaders.removeAll { $0.live.count == 0 }
     adoptWaiting()
     mergeIfNeeded(budget)
   }
@@ -281,7 +293,7 @@ final class SearchIndex {
       guard reader.live.count > 0 else { return }
       segment = SegmentMerger([reader]).merge(number: nextSegmentNumber)
     }
-    nextSegmentNumber += 1
+    segmentCount += 1
     adopt(segment)
   }
 
@@ -289,7 +301,7 @@ final class SearchIndex {
     for (number, document) in segment.stored.enumerated() {
       document?.place = (segment.number, UInt32(number))
     }
-    readers.insert(SegmentReader(segment), at: place ?? readers.count)
+    ownReaders.insert(SegmentReader(segment), at: place ?? ownReaders.count)
   }
 
   /// Ten neighbours of up to the same number of digits become one, so that documents keep their
@@ -297,10 +309,10 @@ final class SearchIndex {
   private func mergeIfNeeded(_ budget: StatementBudget?) {
     var digits = 1
     while digits < 12 {
-      let sizes = readers.map { "\($0.live.count)".count }
+      let sizes = ownReaders.map { "\($0.live.count)".count }
       let run = sizes.reversed().prefix { $0 <= digits }
       if run.count >= Self.mergedCount, run.count(where: { $0 == digits }) > 1 {
-        let range = (readers.count - run.count)..<readers.count
+        let range = (ownReaders.count - run.count)..<ownReaders.count
         if case .memory? = budget?.poll(taking: mergeSizeBytes(range)) { return }
         merge(range)
         digits = 1
@@ -312,16 +324,18 @@ final class SearchIndex {
 
   /// The memory that a merge allocates, about.
   func mergeSizeBytes(_ range: Range<Int>) -> Int {
-    readers[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
+    ownReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
   }
 
   /// Makes one segment of several neighbours.
   func merge(_ range: Range<Int>) {
-    guard range.count > 1 || range.count == 1 && !readers[range.lowerBound].isWhole else { return }
-    let merged = SegmentMerger(Array(readers[range])).merge(number: nextSegmentNumber)
-    nextSegmentNumber += 1
+    guard range.count > 1 || range.count == 1 && !ownReaders[range.lowerBound].isWhole else {
+      return
+    }
+    let merged = SegmentMerger(Array(ownReaders[range])).merge(number: nextSegmentNumber)
+    segmentCount += 1
     mergeCount += 1
-    readers.removeSubrange(range)
+    ownReaders.removeSubrange(range)
     adopt(merged, at: range.lowerBound)
   }
 

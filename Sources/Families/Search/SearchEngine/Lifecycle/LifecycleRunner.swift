@@ -93,7 +93,7 @@ struct LifecycleRunner {
     }
   }
 
-  private func requests(for index: SearchIndex, _ state: State) -> [(String, String, JSON)] {
+  func requests(for index: SearchIndex, _ state: State) -> [(String, String, JSON)] {
     let path = "/" + PercentText.encoded(index.name)
     if state.isFilling, let conditions = state.phase?.actions["rollover"] {
       let target =
@@ -113,7 +113,7 @@ struct LifecycleRunner {
           ("PUT", path + "/_settings", ["index.priority": options["priority"] ?? .null]))
       case "forcemerge":
         let most = options["max_num_segments"]?.int ?? 1
-        guard index.readers.count > most else { continue }
+        guard index.access != nil || index.readers.count > most else { continue }
         requests.append(("POST", path + "/_forcemerge?max_num_segments=\(most)", .object([])))
       case "delete": requests.append(("DELETE", path, .object([])))
       // What is left says on which nodes an index is, and there is one.

@@ -36,7 +36,7 @@ enum RolloverConditions {
         switch condition.name {
         case "max_age":
           Double(now - index.creationMilliseconds) >= Duration.milliseconds(text) ?? .infinity
-        case "max_docs": index.documents.count >= condition.value.int ?? .max
+        case "max_docs": index.documentCount >= condition.value.int ?? .max
         default:
           index.readers.reduce(0) { $0 + $1.segment.sizeBytes } >= ByteSize.bytes(of: text) ?? .max
         }

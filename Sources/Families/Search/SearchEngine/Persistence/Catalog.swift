@@ -14,6 +14,17 @@ final class Catalog {
   /// one of them, or it would be taken for the old one.
   private(set) var takenUUIDs: Set<String> = []
 
+  /// Set in a cluster node's catalog.
+  var access: ShardAccess?
+
+  /// Lets a shard use its node's scripts, pipelines and settings without storing them.
+  func withEntries<Value>(of other: Catalog, _ work: () -> Value) -> Value {
+    let own = entries
+    entries = other.entries
+    defer { entries = own }
+    return work()
+  }
+
   /// Reads what is on the disk.
   static func open(on disk: any Disk, now: Int64, _ budget: StatementBudget) throws(StorageError)
     -> (Catalog, SnapshotLog)
@@ -78,6 +89,8 @@ final class Catalog {
         creationMilliseconds: Int64(description["created"]?.int ?? 0), settings: settings,
         mapping: mapping, aliases: aliases)
     }
+    indices[name]?.access = access
+    indices[name]?.shard = description["shard"].map { ShardIdentity($0) }
     indices[name]?.isClosed = description["closed"]?.bool ?? false
     indices[name]?.rolledOverMilliseconds = description["rolled_over"]?.int.map { Int64($0) }
     indices[name]?.goOn(from: Int64(description["next"]?.int ?? 0))

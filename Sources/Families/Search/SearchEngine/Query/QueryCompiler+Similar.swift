@@ -59,7 +59,8 @@ extension QueryCompiler {
     if item.stringValue != nil { return item }
     if let document = item["doc"] { return document }
     let name = item["_index"]?.text ?? index.name
-    guard let id = item["_id"]?.text, let stored = context.catalog.indices[name]?.documents[id],
+    guard let id = item["_id"]?.text,
+      let stored = try context.catalog.indices[name]?.document(id, at: item),
       let source = try? JSON(parsing: stored.source)
     else { return .null }
     if name == index.name { known.append(id) }

@@ -152,7 +152,7 @@ extension QueryCompiler {
       throw .illegalArgument("[percolate] query, nothing to percolate")
     }
     let name = json["index"]?.text ?? index.name
-    guard let stored = context.catalog.indices[name]?.documents[id] else {
+    guard let stored = try context.catalog.indices[name]?.document(id, at: json) else {
       throw SearchFault(
         "resource_not_found_exception", "indexed document [\(name)/\(id)] couldn't be found",
         status: 404)

@@ -72,7 +72,8 @@ final class SearchContext {
       throw .parsing("[terms] query lookup element requires specifying the index, id and path")
     }
     guard let index = catalog.indices[name] else { throw .noIndex(name) }
-    guard let document = index.documents[id], let source = try? JSON(parsing: document.source)
+    guard let document = try index.document(id, at: place),
+      let source = try? JSON(parsing: document.source)
     else {
       return []
     }

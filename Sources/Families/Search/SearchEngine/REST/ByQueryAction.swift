@@ -51,18 +51,20 @@ struct ByQueryAction {
     let script = try body["script"].map { (json) throws(SearchFault) in
       try call.context.script(json)
     }
-    let hits = try find(indices, limit)
+    let hits =
+      if let written = call.distributed?.writtenHits { written } else { try find(indices, limit) }
+    call.distributed?.hits = hits
     counts.total = hits.count
     var touched: Set<String> = []
     if let wanted = call.parameters.int("wait_for_active_shards"), wanted > 1,
-      let first = hits.first
+      call.distributed == nil, let first = hits.first
     {
       counts.failures = [Self.unavailable(first, wanted, call)]
     } else {
       for (number, (index, document)) in hits.enumerated() {
         try PlanRunner.poll(call.context.budget, taking: 4 * document.source.count)
-        // A conflict ends the request after the batch that it is in.
-        if number % batchCount == 0, !counts.failures.isEmpty { break }
+        // A conflict ends the request after the batch that it is in. A cluster has one batch.
+        if number % batchCount == 0, !counts.failures.isEmpty, call.distributed == nil { break }
         do throws(SearchFault) { try apply(script, index, document, &counts, &touched) } catch {
           guard error.type == "version_conflict_engine_exception" else { throw error }
           counts.conflicts += 1
@@ -77,7 +79,7 @@ struct ByQueryAction {
       let number = call.engine.nextTask
       call.engine.nextTask += 1
       call.engine.tasks[number] = answer
-      return Response(status: 200, ["task": .string("\(ClusterNames.nodeID):\(number)")])
+      return Response(status: 200, ["task": .string("\(call.nodeID):\(number)")])
     }
     let status = counts.failures.first?["status"]?.int ?? 200
     return Response(status: status, answer)
@@ -165,6 +167,7 @@ struct ByQueryAction {
     } else {
       write.options.pipeline = call.parameters["pipeline"]
       write.options.sequenceNumber = document.sequenceNumber
+      write.options.primaryTerm = Int64(index.primaryTerm(of: document))
     }
     if let script { try run(script, on: &write, index, document) }
     switch write.operation {

@@ -19,6 +19,9 @@ final class Call {
   }
 
   var catalog: Catalog { engine.catalog }
+  /// Set while a node of a cluster coordinates the request.
+  var distributed: DistributedRequest? { catalog.access?.request }
+  var nodeID: String { catalog.access.map { ClusterNames.id(of: $0.node) } ?? ClusterNames.nodeID }
   var parameters: RequestParameters { request.parameters }
   var now: Int64 { engine.now }
   /// Of a stopwatch, for what is shown and decides nothing.

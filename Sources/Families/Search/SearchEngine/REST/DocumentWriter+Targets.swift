@@ -25,6 +25,10 @@ extension DocumentWriter {
           + "designated as a write index")
     }
     var stream = call.catalog.dataStream(name)
+    if stream == nil, let request = call.distributed { throw request.requireIndex(name) }
+    if call.catalog.indices.values.first?.shard != nil {
+      throw .unsupported("an update that moves a document to another index in a cluster")
+    }
     if stream == nil { stream = try DataStreamMaker(call).makeWanted(name) }
     if let stream {
       guard options.operation == "create" else {

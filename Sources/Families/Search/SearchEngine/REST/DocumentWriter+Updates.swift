@@ -30,6 +30,12 @@ extension DocumentWriter {
     try Self.check(update: body)
     var options = options
     options.read(body)
+    if let request = call.distributed {
+      let result = try request.result { () throws(SearchFault) in
+        throw request.enqueue(ShardWrite(.update(body), id, options), in: try target(name, options))
+      }
+      return (result.outcome, result.source)
+    }
     let index = try target(name, options)
     guard let current = index.documents[id] else {
       let upsert = (body["doc_as_upsert"]?.bool == true ? body["doc"] : nil) ?? body["upsert"]
@@ -72,7 +78,8 @@ extension DocumentWriter {
       _ = try version(id, current, index, options)
       let outcome = WriteOutcome(
         index: index.name, id: id, version: current.version,
-        sequenceNumber: current.sequenceNumber, result: "noop")
+        sequenceNumber: current.sequenceNumber, result: "noop",
+        primaryTerm: index.primaryTerm(of: current))
       return (outcome, shown(old, body, outcome))
     }
   }
@@ -86,8 +93,8 @@ extension DocumentWriter {
       body["_source"] == nil ? call.parameters : RequestParameters(), body: body["_source"])
     guard !filter.isOff else { return nil }
     return [
-      "_seq_no": .int(outcome.sequenceNumber), "_primary_term": 1, "found": true,
-      "_source": filter.apply(to: source),
+      "_seq_no": .int(outcome.sequenceNumber), "_primary_term": .int(outcome.primaryTerm),
+      "found": true, "_source": filter.apply(to: source),
     ]
   }
 

@@ -20,11 +20,12 @@ struct DocumentWriter {
           "required seqNo [\(wanted)], primary term [\(options.primaryTerm ?? 1)]. but no "
             + "document was found", index: index.name)
       }
-      guard current.sequenceNumber == wanted, options.primaryTerm ?? 1 == 1 else {
+      let term = Int64(index.primaryTerm(of: current))
+      guard current.sequenceNumber == wanted, options.primaryTerm ?? term == term else {
         throw .conflict(
           id,
           "required seqNo [\(wanted)], primary term [\(options.primaryTerm ?? 1)]. current "
-            + "document has seqNo [\(current.sequenceNumber)] and primary term [1]",
+            + "document has seqNo [\(current.sequenceNumber)] and primary term [\(term)]",
           index: index.name)
       }
     }
@@ -78,6 +79,17 @@ struct DocumentWriter {
   func put(
     _ json: JSON, _ source: [UInt8]? = nil, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
+    guard let request = call.distributed else {
+      return try ingest(json, source, id: id, in: name, options)
+    }
+    return try request.result { () throws(SearchFault) in
+      try ingest(json, source, id: id, in: name, options)
+    }.outcome
+  }
+
+  private func ingest(
+    _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
+  ) throws(SearchFault) -> WriteOutcome {
     if let id {
       guard !id.isEmpty else {
         throw .illegalArgument("if _id is specified it must not be empty")
@@ -124,11 +136,21 @@ struct DocumentWriter {
       in: document.metadata["_index"]?.text ?? name, options)
   }
 
-  private func write(
+  func write(
     _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
     let index = try target(name, options)
+    if let request = call.distributed {
+      var options = options
+      // A generated ID is new, so a retry after a failover may overwrite its first attempt.
+      if id == nil { options.operation = "index" }
+      let operation = ShardWrite.Operation.index(source ?? json.bytes)
+      throw request.enqueue(ShardWrite(operation, id ?? makeID(in: index), options), in: index)
+    }
     let id = id ?? makeID(in: index)
+    if let shard = index.shard, index.shardNumber(of: options.routing ?? id) != shard.number {
+      throw .unsupported("an update that moves a document to another shard")
+    }
     let current = index.documents[id]
     if options.operation == "create", let current {
       throw .conflict(
@@ -145,6 +167,7 @@ struct DocumentWriter {
     }
     let analyzed = try index.analyze(parsed.documents, call.context.budget)
     if let grown {
+      if index.shard != nil { throw try .mappingUpdate(for: json, in: index) }
       try index.change(mapping: grown)
       call.note(.index(index.name, index.description))
     }
@@ -158,7 +181,8 @@ struct DocumentWriter {
     call.note(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,
-      result: current == nil ? "created" : "updated", previous: current)
+      result: current == nil ? "created" : "updated", previous: current,
+      primaryTerm: index.primaryTerm(of: document))
   }
 
   /// - Returns: nil if the mapping knows all fields of a document.
@@ -186,6 +210,11 @@ struct DocumentWriter {
   func delete(_ id: String, in name: String, _ options: WriteOptions) throws(SearchFault)
     -> WriteOutcome
   {
+    if let request = call.distributed {
+      return try request.result { () throws(SearchFault) in
+        throw request.enqueue(ShardWrite(.delete, id, options), in: try target(name, options))
+      }.outcome
+    }
     let index = try target(name, options)
     let current = index.documents[id]
     let version = try version(id, current, index, options)
@@ -195,6 +224,7 @@ struct DocumentWriter {
         index: index.name, id: id, version: version, sequenceNumber: sequenceNumber))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: sequenceNumber,
-      result: current == nil ? "not_found" : "deleted", previous: current)
+      result: current == nil ? "not_found" : "deleted", previous: current,
+      primaryTerm: index.shard?.term(at: sequenceNumber) ?? 1)
   }
 }

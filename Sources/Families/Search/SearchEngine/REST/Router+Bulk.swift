@@ -68,7 +68,7 @@ extension Router {
         if answer.isShown, shards[outcome.index] == nil {
           shards[outcome.index] = (call.catalog.indices[outcome.index]?.replicaCount ?? 0) + 1
         }
-        guard source != nil || outcome.sequenceNumber < 0 else {
+        guard source != nil || outcome.sequenceNumber < 0 || call.distributed != nil else {
           answer.add(action.name, outcome, shards: shards[outcome.index] ?? 1)
           continue
         }

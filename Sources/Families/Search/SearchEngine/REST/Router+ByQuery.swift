@@ -36,7 +36,7 @@ extension Router {
       [
         "completed": true,
         "task": [
-          "node": .string(ClusterNames.nodeID), "id": .int(number), "type": "transport",
+          "node": .string(call.nodeID), "id": .int(number), "type": "transport",
           "status": answer,
         ], "response": answer,
       ])

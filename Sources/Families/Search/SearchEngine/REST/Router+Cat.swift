@@ -14,13 +14,14 @@ extension Router {
   ]
 
   private static func catHelp(_ call: Call) -> Response {
-    let lines = catRoutes.map { $0.0.dropFirst(4) }.filter { !$0.contains(":") && $0 != "/_cat" }
+    var lines = catRoutes.map { $0.0.dropFirst(4) }.filter { !$0.contains(":") && $0 != "/_cat" }
+    if call.distributed != nil { lines += ["/_cat/master", "/_cat/allocation"] }
     let text = (["=^.^="] + lines).map { $0 + "\n" }.joined()
     return Response(status: 200, contentType: "text/plain", body: Array(text.utf8))
   }
 
   /// Time of day in UTC.
-  private static func clock(_ call: Call) -> (epoch: String, time: String) {
+  static func clock(_ call: Call) -> (epoch: String, time: String) {
     let text = InstantText.text(ofMilliseconds: call.now)
     return ("\(call.now / 1000)", String(text.dropFirst(11).prefix(8)))
   }
@@ -43,15 +44,20 @@ extension Router {
     if call.parameters["expand_wildcards"] == nil { expansion.includesOpen = true }
     let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
     let rows = indices.map { index -> [String] in
-      let size = index.readers.reduce(0) { $0 + $1.segment.sizeBytes }
-      let deleted = index.readers.reduce(0) { $0 + $1.segment.count - $1.live.count }
-      let isGreen = index.replicaCount == 0
+      let copies = index.copies
+      let readers = copies.filter(\.isPrimary).flatMap(\.readers)
+      let size = readers.reduce(0) { $0 + $1.segment.sizeBytes }
+      let count = readers.reduce(0) { $0 + $1.rootCount }
+      let deleted = readers.reduce(0) { $0 + $1.segment.count - $1.live.count }
+      let health =
+        call.distributed?.view.state.health(of: [index.name]).status
+        ?? (index.replicaCount == 0 ? .green : .yellow)
       func open(_ text: String) -> String { index.isClosed ? "" : text }
       return [
-        isGreen ? "green" : "yellow", index.isClosed ? "close" : "open", index.name, index.uuid,
-        "\(index.shardCount)", "\(index.replicaCount)", open("\(index.visibleCount)"),
-        open("\(deleted)"), open(ByteText.text(size)), open(ByteText.text(size)),
-        "\(index.creationMilliseconds)",
+        health.rawValue, index.isClosed ? "close" : "open", index.name, index.uuid,
+        "\(index.shardCount)", "\(index.replicaCount)", open("\(count)"),
+        open("\(deleted)"), open(ByteText.text(copies.reduce(0) { $0 + $1.sizeBytes })),
+        open(ByteText.text(size)), "\(index.creationMilliseconds)",
         InstantText.text(ofMilliseconds: index.creationMilliseconds),
       ]
     }
@@ -151,11 +157,14 @@ extension Router {
 
   private static func catSegments(_ call: Call) throws(SearchFault) -> Response {
     let rows = try call.searched(call.arguments["index"]).flatMap { resolved in
-      resolved.index.readers.map { reader in
-        [
-          resolved.index.name, "0", "p", "_\(reader.segment.number)", "\(reader.live.count)",
-          "\(reader.segment.count - reader.live.count)", ByteText.text(reader.segment.sizeBytes),
-        ]
+      resolved.index.copies.flatMap { copy in
+        copy.readers.map { reader -> [String] in
+          [
+            resolved.index.name, "\(copy.shard)", copy.isPrimary ? "p" : "r",
+            "_\(reader.segment.number)", "\(reader.live.count)",
+            "\(reader.segment.count - reader.live.count)", ByteText.text(reader.segment.sizeBytes),
+          ]
+        }
       }
     }
     return CatTable(

@@ -18,10 +18,11 @@ extension Router {
   ]
 
   private static func root(_ call: Call) -> Response {
-    Response(
+    let name = call.catalog.access.map { ClusterNames.name(of: $0.node) } ?? ClusterNames.node
+    return Response(
       status: 200,
       [
-        "name": .string(ClusterNames.node), "cluster_name": .string(ClusterNames.cluster),
+        "name": .string(name), "cluster_name": .string(ClusterNames.cluster),
         "cluster_uuid": .string(ClusterNames.nodeID),
         "version": [
           "number": "7.10.2", "build_flavor": "loupe", "lucene_version": "8.7.0",
@@ -134,7 +135,7 @@ extension Router {
     return Response(status: 200, ["result": .string(result.text)])
   }
 
-  private static func state(_ call: Call) -> Response {
+  static func state(_ call: Call) -> Response {
     let indices = call.catalog.indices.values.sorted { $0.name < $1.name }.map { index in
       JSON.Member(
         index.name,

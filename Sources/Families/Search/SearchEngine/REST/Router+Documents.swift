@@ -40,9 +40,11 @@ extension Router {
     }
     if refreshed { members.append(.init("forced_refresh", true)) }
     let shards = call.catalog.indices[outcome.index].map { $0.replicaCount + 1 } ?? 1
+    let (successful, failed) = (JSON.int(outcome.copies.successful), outcome.copies.failed)
     members += [
-      .init("_shards", ["total": .int(shards), "successful": 1, "failed": 0]),
-      .init("_seq_no", .int(outcome.sequenceNumber)), .init("_primary_term", 1),
+      .init("_shards", ["total": .int(shards), "successful": successful, "failed": .int(failed)]),
+      .init("_seq_no", .int(outcome.sequenceNumber)),
+      .init("_primary_term", .int(outcome.primaryTerm)),
     ]
     return .object(members)
   }
@@ -116,18 +118,11 @@ extension Router {
   ) throws(SearchFault) -> StoredDocument? {
     if call.parameters.flag("refresh") { index.refresh(now: call.now, call.context.budget) }
     let isRealtime = call.parameters.flag("realtime", true)
-    var document = index.documents[id]
-    if !isRealtime {
-      document =
-        index.readers.lazy.compactMap { reader -> StoredDocument? in
-          guard let number = reader.segment.numbersByID[id], reader.live[number] else { return nil }
-          return reader.segment.stored[Int(number)]
-        }.first
-    }
     // Where there are several shards, only the one that the request leads to is looked into.
     let routing =
       options["routing"]?.text ?? options["_routing"]?.text ?? call.parameters["routing"]
-    if let found = document, index.shardCount > 1,
+    let document = try index.document(id, routing: routing, isRealtime: isRealtime)
+    if let found = document, index.access == nil, index.shardCount > 1,
       Murmur3.shard(of: routing ?? id, count: index.shardCount)
         != Murmur3.shard(of: found.routing ?? id, count: index.shardCount)
     {
@@ -165,7 +160,7 @@ extension Router {
     }
     members += [
       .init("_version", .int(document.version)), .init("_seq_no", .int(document.sequenceNumber)),
-      .init("_primary_term", 1),
+      .init("_primary_term", .int(index.primaryTerm(of: document))),
     ]
     if let routing = document.routing { members.append(.init("_routing", .string(routing))) }
     members.append(.init("found", true))

@@ -93,9 +93,11 @@ struct KeptSearches {
 
   private var answers: [(id: String, json: JSON)] = []
   private var next = 1
+  /// See ``CursorTable/owner``.
+  var owner = ""
 
   mutating func add(_ json: JSON) -> String {
-    let id = Base64.text(of: Array("loupe-search-\(next)".utf8))
+    let id = Base64.text(of: Array("loupe-search-\(next)\(owner)".utf8))
     next += 1
     answers.append((id, json))
     if answers.count > Self.countMax { answers.removeFirst() }

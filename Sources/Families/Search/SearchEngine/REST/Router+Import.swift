@@ -27,9 +27,10 @@ extension Router {
         outcomes.append(outcome)
       }
     } catch {
-      try rollBack(outcomes, to: descriptions, call)
+      if call.distributed == nil { try rollBack(outcomes, to: descriptions, call) }
       if error.engineError != nil { throw error }
-      let cause = error.cause.map { ": " + $0.reason } ?? ""
+      var cause = error.cause.map { ": " + $0.reason } ?? ""
+      if call.distributed?.hasWritten == true { cause += "; a cluster keeps the other documents" }
       throw importFault(error, "document \(outcomes.count + 1): " + error.reason + cause)
     }
     for name in Set(outcomes.map(\.index)).sorted() {

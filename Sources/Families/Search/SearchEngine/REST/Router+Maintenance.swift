@@ -12,16 +12,18 @@ extension Router {
     ("GET /_recovery", recovery), ("GET /:index/_recovery", recovery),
   ]
 
-  private static func shards(_ indices: [SearchIndex]) -> JSON {
+  private static func shards(_ indices: [SearchIndex], _ kind: ShardRequest.Kind = .stats)
+    -> JSON
+  {
     let count = indices.reduce(0) { $0 + $1.shardCount * ($1.replicaCount + 1) }
-    let own = indices.reduce(0) { $0 + $1.shardCount }
+    let own = indices.reduce(0) { $0 + ($1.access?.broadcast(kind, to: $1).count ?? $1.shardCount) }
     return ["total": .int(count), "successful": .int(own), "failed": 0]
   }
 
   private static func refreshAll(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
     for index in indices { index.refresh(now: call.now, call.context.budget) }
-    return Response(status: 200, ["_shards": shards(indices)])
+    return Response(status: 200, ["_shards": shards(indices, .refresh)])
   }
 
   private static func refreshNothing(_ call: Call) throws(SearchFault) -> Response {
@@ -30,28 +32,28 @@ extension Router {
 
   private static func merge(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
-    for index in indices {
+    for index in indices where index.access == nil {
       index.refresh(now: call.now, call.context.budget)
       try PlanRunner.poll(
         call.context.budget, taking: index.mergeSizeBytes(0..<index.readers.count))
       index.merge(0..<index.readers.count)
     }
-    return Response(status: 200, ["_shards": shards(indices)])
+    return Response(status: 200, ["_shards": shards(indices, .merge)])
   }
 
-  private static func numbers(_ indices: [SearchIndex]) -> JSON {
-    let deleted = indices.reduce(0) { sum, index in
-      index.readers.reduce(sum) { $0 + $1.segment.count - $1.live.count }
+  private static func numbers(_ copies: [ShardReply]) -> JSON {
+    let deleted = copies.reduce(0) { sum, copy in
+      copy.readers.reduce(sum) { $0 + $1.segment.count - $1.live.count }
     }
-    let size = indices.reduce(0) { $0 + $1.readers.reduce(0) { $0 + $1.segment.sizeBytes } }
+    let size = copies.reduce(0) { $0 + $1.readers.reduce(0) { $0 + $1.segment.sizeBytes } }
     return [
       "docs": [
-        "count": .int(indices.reduce(0) { $0 + $1.visibleCount }), "deleted": .int(deleted),
+        "count": .int(copies.reduce(0) { $0 + $1.visibleCount }), "deleted": .int(deleted),
       ],
       "store": ["size_in_bytes": .int(size)],
-      "segments": ["count": .int(indices.reduce(0) { $0 + $1.readers.count })],
-      "refresh": ["total": .int(indices.reduce(0) { $0 + $1.refreshCount })],
-      "merges": ["total": .int(indices.reduce(0) { $0 + $1.mergeCount })],
+      "segments": ["count": .int(copies.reduce(0) { $0 + $1.readers.count })],
+      "refresh": ["total": .int(copies.reduce(0) { $0 + $1.refreshCount })],
+      "merges": ["total": .int(copies.reduce(0) { $0 + $1.mergeCount })],
       "search": ["open_contexts": 0],
     ]
   }
@@ -59,7 +61,8 @@ extension Router {
   private static func stats(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
     func both(_ indices: [SearchIndex]) -> JSON {
-      ["primaries": numbers(indices), "total": numbers(indices)]
+      let copies = indices.flatMap(\.copies)
+      return ["primaries": numbers(copies.filter(\.isPrimary)), "total": numbers(copies)]
     }
     return Response(
       status: 200,
@@ -74,8 +77,8 @@ extension Router {
 
   private static func segments(_ call: Call) throws(SearchFault) -> Response {
     let indices = try meant(call)
-    let members = indices.map { index in
-      let segments = index.readers.map { reader in
+    func json(_ copy: ShardReply) -> JSON {
+      let segments = copy.readers.map { reader in
         JSON.Member(
           "_\(reader.segment.number)",
           [
@@ -84,7 +87,17 @@ extension Router {
             "size_in_bytes": .int(reader.segment.sizeBytes), "search": true,
           ])
       }
-      return JSON.Member(index.name, ["shards": ["0": [["segments": .object(segments)]]]])
+      guard let node = copy.node else { return ["segments": .object(segments)] }
+      let routing: JSON = [
+        "state": "STARTED", "primary": .bool(copy.isPrimary),
+        "node": .string(ClusterNames.id(of: node)),
+      ]
+      return ["routing": routing, "segments": .object(segments)]
+    }
+    let members = indices.map { index in
+      let shards = Dictionary(grouping: index.copies, by: \.shard).sorted { $0.key < $1.key }
+        .map { JSON.Member("\($0.key)", .array($0.value.map(json))) }
+      return JSON.Member(index.name, ["shards": .object(shards)])
     }
     return Response(status: 200, ["_shards": shards(indices), "indices": .object(members)])
   }

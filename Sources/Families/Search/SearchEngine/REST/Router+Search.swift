@@ -82,6 +82,7 @@ extension Router {
     body.set("size", 0)
     body.set("track_total_hits", true)
     let indices = try call.searched(call.arguments["index"])
+    try call.distributed?.checkShards(of: indices.map(\.index))
     let runner = try SearchRunner(
       try SearchRequest(body, call.parameters), indices, call.context)
     _ = try runner.run(countMax: 0)

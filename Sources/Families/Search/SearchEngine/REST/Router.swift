@@ -19,6 +19,9 @@ struct Router: Sendable {
       + lifecycleRoutes + ingestRoutes + enrichRoutes + searchTemplateRoutes + languageRoutes
       + judgingRoutes + typedRoutes)
 
+  /// The routes that take precedence on a node of a cluster.
+  static let clustered = Router(clusterStatusRoutes + clusterCatRoutes)
+
   /// - Parameter list: `GET,POST /:index/_search`, and what answers it; the first that fits counts.
   private init(_ list: [(String, Handler)]) {
     for (text, handler) in list {
@@ -75,4 +78,8 @@ enum ClusterNames {
   static let cluster = "loupe"
   static let node = "loupe"
   static let nodeID = "loupeloupeloupeloupeAA"
+
+  static func name(of node: Int) -> String { "n\(node + 1)" }
+
+  static func id(of node: Int) -> String { "loupeloupeloupeloupe" + name(of: node) }
 }

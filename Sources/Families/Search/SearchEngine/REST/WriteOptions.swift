@@ -60,6 +60,9 @@ struct WriteOutcome {
   var result: String
   /// What the write replaced or deleted.
   var previous: StoredDocument?
+  var primaryTerm = 1
+  /// How many shard copies have the write, and how many failed to store it.
+  var copies = (successful: 1, failed: 0)
 
   var status: Int { result == "created" ? 201 : result == "not_found" ? 404 : 200 }
 }

@@ -58,7 +58,7 @@ struct HitWriter {
     if showsVersion { result.append(.init("_version", .int(document.version))) }
     if showsSequenceNumber {
       result.append(.init("_seq_no", .int(document.sequenceNumber)))
-      result.append(.init("_primary_term", 1))
+      result.append(.init("_primary_term", .int(target.index.primaryTerm(of: document))))
     }
     result.append(.init("_score", showsScore ? .float(hit.score) : .null))
     if let routing = document.routing { result.append(.init("_routing", .string(routing))) }
@@ -105,8 +105,9 @@ struct HitWriter {
     runner.scope = nil
     if !names.isEmpty { result.append(.init("matched_queries", .array(names))) }
     if isExplained {
-      result.append(.init("_shard", .string("[\(target.index.name)][0]")))
-      result.append(.init("_node", .string(ClusterNames.nodeID)))
+      let origin = target.index.origin(of: reader.segment)
+      result.append(.init("_shard", .string("[\(target.index.name)][\(origin.shard)]")))
+      result.append(.init("_node", .string(origin.nodeID)))
       result.append(
         .init("_explanation", try Explanation.of(target.plan, hit.document, reader, runner).json))
     }

@@ -7,16 +7,22 @@ struct SearchAction {
   init(_ call: Call) { self.call = call }
 
   static func shards(_ indices: [ResolvedIndex]) -> JSON {
+    if let request = indices.first?.index.access?.request {
+      return request.shardSummary(of: indices.map(\.index))
+    }
     let count = indices.reduce(0) { $0 + $1.index.shardCount }
     return ["total": .int(count), "successful": .int(count), "skipped": 0, "failed": 0]
   }
 
   func run(_ request: SearchRequest, in indices: [ResolvedIndex]) throws(SearchFault) -> JSON {
     var indices = indices
-    var views = indices.map(\.index.readers)
+    let views: [[SegmentReader]]
     if let id = request.body["pit"]?["id"]?.text {
       let cursor = try cursor(id)
       (indices, views) = (cursor.indices, cursor.views)
+    } else {
+      try call.distributed?.checkShards(of: indices.map(\.index))
+      views = indices.map(\.index.readers)
     }
     guard request.isScroll else {
       return try answer(request, indices, views, isRecorded: true).json

@@ -20,7 +20,9 @@ struct TermVectors {
   /// - Parameter id: nil for a document that stands in the request.
   func json(id: String?, took: JSON) throws(SearchFault) -> JSON {
     guard options["filter"] == nil else { throw .unsupported("[filter] in [_termvectors]") }
-    let document = id.flatMap { index.documents[$0] }
+    let routing = options["routing"]?.text ?? parameters["routing"]
+    var document: StoredDocument?
+    if let id { document = try index.document(id, routing: routing) }
     var members: [JSON.Member] = [.init("_index", .string(index.name)), .init("_type", "_doc")]
     if let id { members.append(.init("_id", .string(id))) }
     let given = options["doc"]

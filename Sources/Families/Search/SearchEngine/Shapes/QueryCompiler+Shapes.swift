@@ -52,7 +52,7 @@ extension QueryCompiler {
     }
     let name = place["index"]?.text ?? "shapes"
     guard let other = context.catalog.indices[name] else { throw .noIndex(name) }
-    guard let source = other.documents[id].flatMap({ try? JSON(parsing: $0.source) }),
+    guard let source = try other.document(id, at: place).flatMap({ try? JSON(parsing: $0.source) }),
       let json = source.value(at: place["path"]?.text ?? "shape")
     else { throw .illegalArgument("Shape with ID [\(id)] not found") }
     return try GeoShape(json)

@@ -1,0 +1,20 @@
+/// Connects the indices in a node's catalog to the request that the node is coordinating.
+final class ShardAccess {
+  let node: Int
+  /// Nil between the passes of a request.
+  var request: DistributedRequest?
+  /// The metadata changes of the requests so far.
+  var changes: [SearchChange] = []
+  /// The primary terms that shards reported last. Scrolls need them after their first page.
+  var identities: [ShardID: ShardIdentity] = [:]
+
+  init(node: Int) { self.node = node }
+
+  func readers(of index: SearchIndex) -> [SegmentReader] { request?.readers(of: index) ?? [] }
+
+  func refresh(_ index: SearchIndex) { request?.refresh(index) }
+
+  func broadcast(_ kind: ShardRequest.Kind, to index: SearchIndex) -> [ShardReply] {
+    (0..<index.shardCount).flatMap { request?.ask(ShardRequest(index.shardID($0), kind)) ?? [] }
+  }
+}

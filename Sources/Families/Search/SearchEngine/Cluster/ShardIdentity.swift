@@ -1,0 +1,86 @@
+import EngineAPI
+
+/// Which shard of its index a ``SearchIndex`` is, and the primary term of each of its operations.
+///
+/// It is stored in the index's description: `"shard": {"number": 0, "terms": [[2, 17]]}`.
+struct ShardIdentity {
+  let number: Int
+  /// The first sequence number of each term, ascending. Earlier operations have term 1.
+  private(set) var terms: [(term: Int, start: Int64)] = []
+
+  init(number: Int) { self.number = number }
+
+  init(_ json: JSON) {
+    number = json["number"]?.int ?? 0
+    terms = (json["terms"]?.list ?? []).map {
+      ($0.list.first?.int ?? 1, Int64($0.list.last?.int ?? 0))
+    }
+  }
+
+  var json: JSON {
+    ["number": .int(number), "terms": .array(terms.map { [.int($0.term), .int($0.start)] })]
+  }
+
+  var lastTerm: Int { terms.last?.term ?? 1 }
+
+  func term(at sequenceNumber: Int64) -> Int {
+    terms.last { $0.start <= sequenceNumber }?.term ?? 1
+  }
+
+  mutating func begin(term: Int, at start: Int64) {
+    terms = terms.filter { $0.start < start } + [(term, start)]
+  }
+}
+
+/// Access to documents that works for a single node, a shard, and an index in a cluster.
+extension SearchIndex {
+  func shardID(_ number: Int) -> ShardID { ShardID(index: name, uuid: uuid, number: number) }
+
+  func shardNumber(of routing: String) -> Int {
+    guard shardCount > 1 else { return 0 }
+    let routingCount = settings["index.number_of_routing_shards"]?.int
+    return min(
+      shardCount - 1, Murmur3.shard(of: routing, count: shardCount, routingCount: routingCount))
+  }
+
+  /// - Parameter isRealtime: false for the version that a search would find.
+  func document(_ id: String, routing: String?, isRealtime: Bool = true) throws(SearchFault)
+    -> StoredDocument?
+  {
+    if let request = access?.request {
+      let shard = shardID(shardNumber(of: routing ?? id))
+      return try request.document(ShardRequest(shard, .get(id, isRealtime: isRealtime)))
+    }
+    if isRealtime { return documents[id] }
+    for reader in readers {
+      guard let number = reader.segment.numbersByID[id], reader.live[number] else { continue }
+      return reader.segment.stored[Int(number)]
+    }
+    return nil
+  }
+
+  /// - Parameter reference: the part of a query that names the document.
+  func document(_ id: String, at reference: JSON) throws(SearchFault) -> StoredDocument? {
+    try document(id, routing: reference["routing"]?.text)
+  }
+
+  /// Includes the documents that wait for a refresh.
+  var documentCount: Int { copies.filter(\.isPrimary).reduce(0) { $0 + $1.documentCount } }
+
+  /// The statistics of each active shard copy. A single node reports the whole index as one.
+  var copies: [ShardReply] { access?.broadcast(.stats, to: self) ?? [ShardReply(self)] }
+
+  func primaryTerm(of document: StoredDocument) -> Int {
+    guard let access else { return shard?.term(at: document.sequenceNumber) ?? 1 }
+    let id = shardID(shardNumber(of: document.routing ?? document.id))
+    return access.identities[id]?.term(at: document.sequenceNumber) ?? 1
+  }
+
+  /// Where a search found a segment.
+  func origin(of segment: Segment) -> (shard: Int, nodeID: String) {
+    guard let access else { return (0, ClusterNames.nodeID) }
+    let number = segment.number % shardCount
+    let reply = access.request?.replies[ShardRequest(shardID(number), .query)]?.first
+    return (number, ClusterNames.id(of: reply?.node ?? access.node))
+  }
+}

@@ -1,0 +1,119 @@
+import EngineAPI
+
+/// A coordinator's request to a shard that changes no document.
+package struct ShardRequest: Hashable {
+  package enum Kind: Hashable {
+    case query, stats, refresh, merge
+    case get(String, isRealtime: Bool)
+  }
+
+  package let shard: ShardID
+  let kind: Kind
+
+  init(_ shard: ShardID, _ kind: Kind) { (self.shard, self.kind) = (shard, kind) }
+
+  /// Whether it goes to every copy, or only to one.
+  package var isBroadcast: Bool { kind == .stats || isMaintenance }
+  var isMaintenance: Bool { kind == .refresh || kind == .merge }
+
+  /// Elasticsearch's name for the message, without its prefix.
+  package var action: String {
+    switch kind {
+    case .query: "search[phase/query]"
+    case .get: "get[s]"
+    case .stats: "stats[n]"
+    case .refresh: "refresh[s]"
+    case .merge: "forcemerge[n]"
+    }
+  }
+}
+
+/// A copy's response to a ``ShardRequest``. Segments are immutable, so it shares them.
+package struct ShardReply {
+  /// Nil on a single node.
+  package var node: Int?
+  package var isPrimary = true
+  let identity: ShardIdentity?
+  let readers: [SegmentReader]
+  let documentCount: Int
+  let refreshCount: Int
+  let mergeCount: Int
+  var document: StoredDocument?
+
+  init(_ index: SearchIndex) {
+    (identity, readers, documentCount) = (index.shard, index.readers, index.documents.count)
+    (refreshCount, mergeCount) = (index.refreshCount, index.mergeCount)
+  }
+
+  var shard: Int { identity?.number ?? 0 }
+  var visibleCount: Int { readers.reduce(0) { $0 + $1.rootCount } }
+  var sizeBytes: Int { readers.reduce(0) { $0 + $1.segment.sizeBytes } }
+}
+
+/// One change to a document, on its way from the coordinator to the primary.
+struct ShardWrite {
+  enum Operation {
+    case index([UInt8])
+    case update(JSON)
+    case delete
+  }
+
+  let operation: Operation
+  let id: String
+  var options: WriteOptions
+  /// Its position among the writes of its request.
+  var slot = 0
+
+  init(_ operation: Operation, _ id: String, _ options: WriteOptions) {
+    (self.operation, self.id, self.options) = (operation, id, options)
+    self.options.requiresAlias = false
+  }
+}
+
+/// The writes of one request to one shard, and their results so far.
+package struct ShardBatch {
+  typealias Item = Result<(outcome: WriteOutcome, source: JSON?), SearchFault>
+
+  package let shard: ShardID
+  let parameters: RequestParameters
+  var writes: [ShardWrite] = []
+  var results: [Item] = []
+
+  package var count: Int { writes.count }
+  package var doneCount: Int { results.count }
+
+  /// Fails the next write.
+  package mutating func skip(_ failure: ClusterFailure) { results.append(.failure(failure.fault)) }
+
+  /// Fails all writes that have no result yet.
+  package mutating func fail(_ failure: ClusterFailure) {
+    while results.count < writes.count { skip(failure) }
+  }
+
+  package mutating func setCopies(successful: Int, failed: Int) {
+    for position in results.indices {
+      guard case .success(var item) = results[position] else { continue }
+      item.outcome.copies = (successful, failed)
+      results[position] = .success(item)
+    }
+  }
+}
+
+/// The end of a copy's history. Copies with equal positions have the same operations.
+package struct ShardPosition: Equatable {
+  /// The next sequence number.
+  package let next: Int64
+  /// The primary term of the last operation.
+  let term: Int
+}
+
+/// The operations that a replica lacks, or all documents of the shard.
+package struct ShardTransfer {
+  /// Where the replica must be; nil if the transfer replaces its documents.
+  let base: ShardPosition?
+  let changes: [SearchChange]
+  let identity: ShardIdentity?
+  let next: Int64
+
+  package var isWholeShard: Bool { base == nil }
+}

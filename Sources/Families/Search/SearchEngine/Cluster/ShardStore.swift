@@ -1,0 +1,180 @@
+import EngineAPI
+
+/// One copy of one shard: an engine with a single index, and its own translog.
+///
+/// Each operation has the next sequence number and the term of the primary that ran it, and is
+/// durable before it is sent to a replica. A replica accepts operations only at its own position.
+/// If it has diverged, or lacks more than the retained history, it receives the whole shard.
+package final class ShardStore {
+  private static let retainedCount = 1024
+
+  package let id: ShardID
+  let engine: SearchEngine
+  /// The index's description in the cluster state.
+  private var metadata = JSON.null
+  /// The latest operations, one per sequence number.
+  private var history: [SearchChange] = []
+
+  /// Opens the copy on a disk, or creates an empty one.
+  package init(_ id: ShardID, of catalog: NodeCatalog, _ environment: Environment)
+    throws(EngineError)
+  {
+    self.id = id
+    engine = try SearchEngine(environment)
+    try adopt(catalog)
+  }
+
+  private var index: SearchIndex? { engine.catalog.indices[id.index] }
+  private var identity: ShardIdentity { index?.shard ?? ShardIdentity(number: id.number) }
+  /// The engine, for its views and maintenance.
+  package var asEngine: any Engine { engine }
+  /// Includes the documents that wait for a refresh.
+  package var documentCount: Int { index?.documents.count ?? 0 }
+  package var next: Int64 { index?.nextSequenceNumber ?? 0 }
+  package var position: ShardPosition { position(before: next) }
+
+  private func position(before next: Int64) -> ShardPosition {
+    ShardPosition(next: next, term: identity.term(at: next - 1))
+  }
+
+  /// Takes over the index's current mapping and settings.
+  package func adopt(_ catalog: NodeCatalog) throws(EngineError) {
+    guard let description = catalog.descriptions[id.index], description != metadata else { return }
+    metadata = description
+    try store([describe(identity)])
+  }
+
+  private func describe(_ identity: ShardIdentity, next: Int64 = 0) -> SearchChange {
+    var description = metadata
+    description.set("shard", identity.json)
+    description.set("next", .int(next))
+    return .index(id.index, description)
+  }
+
+  private func store(_ changes: [SearchChange]) throws(EngineError) {
+    for change in changes {
+      do throws(SearchFault) { try engine.catalog.apply(change, now: engine.now) } catch {
+        throw EngineError("corruption", .corruption, "shard \(id) failed: \(error.reason)")
+      }
+    }
+    try engine.commit(changes)
+  }
+
+  package func refresh() { index?.refresh(now: engine.now, engine.environment.budget) }
+
+  package func answer(_ request: ShardRequest) -> ShardReply? {
+    guard let index else { return nil }
+    if request.isMaintenance { refresh() }
+    let range = 0..<index.readers.count
+    if request.kind == .merge { index.merge(range) }
+    var document: StoredDocument?
+    if case .get(let id, true) = request.kind {
+      document = index.documents[id]
+    } else {
+      engine.catalog.refreshDue(now: engine.now, isAsked: true, engine.environment.budget)
+    }
+    if case .get(let id, false) = request.kind {
+      document = try? index.document(id, routing: nil, isRealtime: false)
+    }
+    var reply = ShardReply(index)
+    reply.document = document
+    return reply
+  }
+
+  // MARK: - Primary
+
+  /// Runs the remaining writes of a batch, and syncs them.
+  /// - Returns: the fields that the master must add before the next write can run; nil at the end.
+  package func perform(_ batch: inout ShardBatch, term: Int, with catalog: NodeCatalog)
+    throws(EngineError) -> JSON?
+  {
+    if identity.lastTerm != term {
+      var begun = identity
+      begun.begin(term: term, at: next)
+      try store([describe(begun)])
+    }
+    var request = RESTRequest(method: "POST", address: "/", body: [])
+    request.parameters = batch.parameters
+    let call = Call(engine, request, [:])
+    let additions = engine.catalog.withEntries(of: catalog.engine.catalog) { () -> JSON? in
+      for write in batch.writes.dropFirst(batch.results.count) {
+        do throws(SearchFault) { batch.results.append(.success(try run(write, call))) } catch {
+          if let additions = error.mappingAdditions { return additions }
+          batch.results.append(.failure(error))
+        }
+      }
+      return nil
+    }
+    try engine.commit(call.changes)
+    history += call.changes
+    return additions
+  }
+
+  private func run(_ write: ShardWrite, _ call: Call) throws(SearchFault) -> (
+    outcome: WriteOutcome, source: JSON?
+  ) {
+    let writer = DocumentWriter(call)
+    switch write.operation {
+    case .delete: return (try writer.delete(write.id, in: id.index, write.options), nil)
+    case .update(let body):
+      let (outcome, source) = try writer.update(body, id: write.id, in: id.index, write.options)
+      return (outcome, source)
+    case .index(let bytes):
+      guard let json = try? JSON(parsing: bytes) else { throw .parsing("failed to parse") }
+      return (try writer.write(json, bytes, id: write.id, in: id.index, write.options), nil)
+    }
+  }
+
+  /// Forgets old operations, except those from a sequence number on.
+  package func trimHistory(keepingFrom needed: Int64) {
+    let keptCount = Int(next - min(needed, next)) + Self.retainedCount
+    if history.count > 2 * keptCount { history = Array(history.suffix(keptCount)) }
+  }
+
+  /// - Parameter replica: the position that it reported last; nil to ask whether it is up to date.
+  package func transfer(to replica: ShardPosition?) -> ShardTransfer {
+    let base = replica ?? position
+    let missingCount = Int(next - base.next)
+    if (0...history.count).contains(missingCount), position(before: base.next) == base {
+      return ShardTransfer(
+        base: base, changes: Array(history.suffix(missingCount)), identity: identity, next: next)
+    }
+    return ShardTransfer(
+      base: nil, changes: engine.catalog.documentChanges, identity: identity, next: next)
+  }
+
+  // MARK: - Replica
+
+  /// Stores a transfer atomically and durably.
+  /// - Returns: false if this copy is not at the position that the transfer starts from.
+  @discardableResult
+  package func receive(_ transfer: ShardTransfer) throws(EngineError) -> Bool {
+    let new = transfer.identity ?? identity
+    guard let base = transfer.base else {
+      history = []
+      try store([.deleted(id.index), describe(new, next: transfer.next)] + transfer.changes)
+      refresh()
+      return true
+    }
+    guard base == position else { return false }
+    guard !transfer.changes.isEmpty else { return true }
+    try store((new.json == identity.json ? [] : [describe(new)]) + transfer.changes)
+    history += transfer.changes
+    trimHistory(keepingFrom: next)
+    return true
+  }
+}
+
+extension Catalog {
+  /// The documents and recent deletions of all indices, in the order in which they were indexed.
+  var documentChanges: [SearchChange] {
+    var changes: [SearchChange] = []
+    forEachChange { change in
+      switch change {
+      case .document, .removed: changes.append(change)
+      case .index, .deleted, .entry: break
+      }
+    }
+    return changes
+  }
+}

@@ -1,0 +1,80 @@
+import EngineAPI
+
+/// An error that only a cluster has, in Elasticsearch's wording.
+package struct ClusterFailure {
+  let fault: SearchFault
+
+  init(_ fault: SearchFault) { self.fault = fault }
+
+  private init(_ type: String, _ reason: String, index: String? = nil) {
+    fault = SearchFault(type, reason, status: 503, index: index)
+  }
+
+  package var response: Response { Response(status: fault.status, fault.body) }
+
+  package static var noMaster: Self {
+    Self("cluster_block_exception", "blocked by: [SERVICE_UNAVAILABLE/2/no master];")
+  }
+
+  package static var notRecovered: Self {
+    Self(
+      "cluster_block_exception",
+      "blocked by: [SERVICE_UNAVAILABLE/1/state not recovered / initialized];")
+  }
+
+  package static var masterNotDiscovered: Self { Self("master_not_discovered_exception", "") }
+
+  package static func noIndex(_ name: String) -> Self { Self(.noIndex(name)) }
+
+  package static func mappingNotUpdated(_ shard: ShardID) -> Self {
+    Self(SearchFault("mapper_exception", "\(shard) failed to update the mapping", status: 500))
+  }
+
+  /// - Parameter shortage: nil if the primary is not active.
+  package static func unavailable(
+    _ batch: ShardBatch, shortage: (wanted: String, active: Int, required: Int)?, timeout: String
+  ) -> Self {
+    let problem = shortage.map {
+      "Not enough active copies to meet shard count of [\($0.wanted.uppercased())] "
+        + "(have \($0.active), needed \($0.required))."
+    }
+    return Self(
+      "unavailable_shards_exception",
+      "\(batch.shard) \(problem ?? "primary shard is not active") Timeout: [\(timeout)], request: "
+        + "[BulkShardRequest [\(batch.shard)] containing [\(batch.count)] requests]")
+  }
+}
+
+extension SearchFault {
+  private static let mappingUpdateType = "mapping_update"
+
+  /// Tells a primary that the master must add a document's new fields first.
+  static func mappingUpdate(for document: JSON, in index: SearchIndex) throws(SearchFault)
+    -> SearchFault
+  {
+    let additions = try DynamicMapping.additions(
+      for: document, to: index.mapping, limit: index.settings.fieldCountMax)
+    return SearchFault(mappingUpdateType, "", details: [.init("fields", additions ?? .null)])
+  }
+
+  var mappingAdditions: JSON? { type == Self.mappingUpdateType ? details.first?.value : nil }
+
+  static func noShard(_ reason: String, index: String) -> SearchFault {
+    SearchFault("no_shard_available_action_exception", reason, status: 503, index: index)
+  }
+
+  /// - Parameter isPartial: whether other shards are available.
+  static func missingShards(_ shards: [ShardID], isPartial: Bool) -> SearchFault {
+    func fault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
+      SearchFault(
+        "search_phase_execution_exception", reason, status: 503, cause: cause,
+        details: [.init("phase", "query"), .init("grouped", true), .init("failed_shards", [])])
+    }
+    guard isPartial else { return fault("all shards failed") }
+    return fault(
+      "",
+      cause: fault(
+        "Search rejected due to missing shards [\(shards.map(\.description).joined(separator: ","))"
+          + "]. Consider using `allow_partial_search_results` setting to bypass this error."))
+  }
+}

@@ -1,0 +1,306 @@
+import EngineAPI
+import SearchEngine
+import Simulation
+import Topologies
+
+/// Carries one client request through the cluster, on the node that received it.
+final class Coordination {
+  private let request: DistributedRequest
+  private let node: SearchNode
+  private let done: (Result<Response, EngineError>) -> Void
+  private let startedAt: Tick
+  private var network: ClusterNetwork { node.network }
+
+  init(
+    _ request: DistributedRequest, on node: SearchNode,
+    done: @escaping (Result<Response, EngineError>) -> Void
+  ) { (self.request, self.node, self.done, startedAt) = (request, node, done, node.network.now) }
+
+  private func finish(_ response: Response) { done(.success(response)) }
+
+  private func fail(_ failure: ClusterFailure) { finish(failure.response) }
+
+  private func deadline(_ timeout: RequestPlan.Timeout) -> Tick {
+    startedAt + timeout.milliseconds * Ticks.millisecond
+  }
+
+  func start() {
+    guard let plan = RequestPlan.make(for: request.request, refuse: finish) else { return }
+    switch plan.venue {
+    case .node: run(plan)
+    case .owner(let owner) where owner != node.id && node.state.members[owner] != nil:
+      forward(to: owner, plan)
+    case .shards, .owner:
+      node.wait(atMost: 2 * Ticks.second, until: { [node] in node.hasJoined }) { [self] hasJoined in
+        if hasJoined { run(plan) } else { fail(.notRecovered) }
+      }
+    case .currentState: readState(plan)
+    case .master: runOnMaster(plan)
+    }
+  }
+
+  private func forward(to owner: Int, _ plan: RequestPlan) {
+    node.call(
+      "search[phase/query/scroll]", to: owner,
+      handle: { [request] (owner, respond: @escaping (Result<Response, EngineError>?) -> Void) in
+        Coordination(DistributedRequest(request.request), on: owner) { respond($0) }.start()
+      },
+      done: { [self] result in if let result { done(result) } else { run(plan) } })
+  }
+
+  private func readState(_ plan: RequestPlan) {
+    node.askMaster(
+      "cluster:monitor/state", deadline: max(deadline(plan.masterTimeout), network.now),
+      handle: { (_, respond: @escaping (Bool?) -> Void) in respond(true) },
+      done: { [self] reply in if reply == nil { fail(.masterNotDiscovered) } else { run(plan) } })
+  }
+
+  /// Runs a pass on this node. Ctrl-C can interrupt it until the writes are sent.
+  private func run(_ plan: RequestPlan) {
+    let interrupt = node.cluster.budget.interrupt
+    let wasDeferred = interrupt.setDeferred(request.hasWritten)
+    let step = Result { () throws(EngineError) in try node.catalog.run(request, node.view) }
+    interrupt.setDeferred(wasDeferred)
+    guard case .success(.finished(let response)) = step, plan.isHealthCheck, response.status == 408,
+      network.now < deadline(plan.timeout)
+    else { return take(step, plan) { [self] in run(plan) } }
+    let version = node.state.version + 1
+    node.wait(forVersion: version, atMost: deadline(plan.timeout) - network.now) { [self] _ in
+      run(plan)
+    }
+  }
+
+  private typealias StepResult = Result<DistributedRequest.Step, EngineError>
+
+  /// Sends the messages of a step.
+  /// - Parameter next: runs the next pass.
+  private func take(_ result: StepResult, _ plan: RequestPlan, next: @escaping () -> Void) {
+    switch result {
+    case .failure(let error): done(.failure(error))
+    case .success(.finished(let response)): finish(response)
+    case .success(.ask(let questions)):
+      inParallel(questions, then: next) { question, done in ask(question, plan, done) }
+    case .success(.createIndices(let names)):
+      whenWritable(plan) { [self] in
+        inParallel(names, then: next) { name, done in create(name, plan, done) }
+      }
+    case .success(.write(let batches)):
+      whenWritable(plan) { [self] in
+        inParallel(batches, then: next) { batch, done in write(batch, plan, done) }
+      }
+    }
+  }
+
+  private func inParallel<Item>(
+    _ items: [Item], then next: @escaping () -> Void,
+    start: (Item, _ done: @escaping () -> Void) -> Void
+  ) {
+    var remainingCount = items.count + 1
+    func finishOne() {
+      remainingCount -= 1
+      if remainingCount == 0 { next() }
+    }
+    for item in items { start(item, finishOne) }
+    finishOne()
+  }
+
+  // MARK: - Metadata
+
+  private func runOnMaster(_ plan: RequestPlan) {
+    let known = Set(node.state.indices.keys)
+    let timeout = plan.timeout.milliseconds * Ticks.millisecond
+    node.askMaster(
+      "admin request", deadline: max(deadline(plan.masterTimeout), network.now),
+      handle: { [request] (master, respond: @escaping ((StepResult, Bool)?) -> Void) in
+        let version = master.state.version
+        master.submit(
+          edit: { draft, view in
+            StepResult { () throws(EngineError) in try draft.run(request, view) }
+          },
+          done: { (step: StepResult?) in
+            guard let step else { return respond(nil) }
+            guard master.state.version != version else { return respond((step, true)) }
+            master.awaitAcknowledgments(atMost: timeout) { respond((step, $0)) }
+          })
+      },
+      done: { [self] (reply: (StepResult, Bool)?) in
+        guard let (step, isAcknowledged) = reply else { return fail(.masterNotDiscovered) }
+        guard case .success(.finished(let response)) = step, response.status == 200 else {
+          return take(step, plan) { [self] in runOnMaster(plan) }
+        }
+        let created = node.state.indices.keys.filter { !known.contains($0) }.sorted()
+        awaitShards(of: created, plan) { [self] areActive in
+          let late =
+            (isAcknowledged ? [] : ["acknowledged"]) + (areActive ? [] : ["shards_acknowledged"])
+          finish(Self.clearing(late, in: response))
+        }
+      })
+  }
+
+  private static func clearing(_ flags: [String], in response: Response) -> Response {
+    guard !flags.isEmpty, case .object(let members)? = try? JSON(parsing: response.body) else {
+      return response
+    }
+    let changed = members.map { flags.contains($0.name) ? JSON.Member($0.name, false) : $0 }
+    return Response(status: response.status, .object(changed))
+  }
+
+  /// Waits for the required copies of new indices, and a moment for the remaining ones.
+  private func awaitShards(of names: [String], _ plan: RequestPlan, done: @escaping (Bool) -> Void)
+  {
+    func areActive() -> Bool {
+      names.compactMap { node.state.indices[$0] }.allSatisfy { index in
+        let count = requiredCopies(of: index, plan).count
+        return index.shards.allSatisfy { $0.activeCount >= count }
+      }
+    }
+    node.wait(atMost: deadline(plan.timeout) - network.now, until: areActive) { [node] areActive in
+      node.wait(
+        atMost: 100 * Ticks.millisecond,
+        until: { node.state.health(of: names).initializingCount == 0 },
+        done: { _ in done(areActive) })
+    }
+  }
+
+  private func create(_ name: String, _ plan: RequestPlan, _ done: @escaping () -> Void) {
+    let known = Set(node.state.indices.keys)
+    node.editMetadata(
+      "auto_create", deadline: deadline(plan.timeout),
+      edit: { draft, view in draft.createIndex(name, view) },
+      done: { [self] (reply: ClusterFailure??) in
+        request.record(creationOf: name, failure: reply ?? .some(.noMaster))
+        let created = node.state.indices.keys.filter { !known.contains($0) }.sorted()
+        awaitShards(of: created, plan) { _ in done() }
+      })
+  }
+
+  // MARK: - Writes
+
+  private func whenWritable(_ plan: RequestPlan, _ work: @escaping () -> Void) {
+    let timeout = deadline(plan.timeout) - network.now
+    node.wait(atMost: timeout, until: { [node] in node.master != nil }) { [self] hasMaster in
+      if hasMaster { work() } else { fail(.noMaster) }
+    }
+  }
+
+  /// `wait_for_active_shards` of the request, or of the index, or of the topology's mode.
+  private func requiredCopies(of index: IndexRouting, _ plan: RequestPlan) -> (
+    text: String, count: Int
+  ) {
+    let total = index.replicaCount + 1
+    let standard =
+      switch node.cluster.settings.mode {
+      case nil, .asynchronous?: "1"
+      case .semiSynchronous?: "\(min(2, total))"
+      case .majority?: "\(total / 2 + 1)"
+      case .synchronous?: "all"
+      }
+    let text = plan.activeShards ?? node.catalog.activeShards(of: index.name) ?? standard
+    return (text, Int(text) ?? total)
+  }
+
+  /// Why a batch cannot be sent now; nil if it can.
+  private func obstacle(to batch: ShardBatch, _ plan: RequestPlan) -> ClusterFailure? {
+    guard node.master != nil else { return .noMaster }
+    guard let shard = node.state[batch.shard], let index = node.state.indices[batch.shard.index]
+    else { return nil }
+    guard shard.primary?.isStarted == true else {
+      return .unavailable(batch, shortage: nil, timeout: plan.timeout.text)
+    }
+    let (text, count) = requiredCopies(of: index, plan)
+    guard shard.activeCount < count else { return nil }
+    return .unavailable(
+      batch, shortage: (text, shard.activeCount, count), timeout: plan.timeout.text)
+  }
+
+  private func write(_ batch: ShardBatch, _ plan: RequestPlan, _ done: @escaping () -> Void) {
+    func giveUp(_ failure: ClusterFailure) {
+      var failed = batch
+      failed.fail(failure)
+      request.record(failed)
+      done()
+    }
+    func receive(_ result: ShardBatch?) {
+      if let result {
+        request.record(result)
+        return done()
+      }
+      guard network.now < deadline(plan.timeout) else {
+        return giveUp(
+          obstacle(to: batch, plan)
+            ?? .unavailable(batch, shortage: nil, timeout: plan.timeout.text))
+      }
+      node.wait(forVersion: node.state.version + 1, atMost: Ticks.second) { [self] _ in
+        write(batch, plan, done)
+      }
+    }
+    let timeout = deadline(plan.timeout) - network.now
+    node.wait(atMost: timeout, until: { [self] in obstacle(to: batch, plan) == nil }) { [self] _ in
+      if let failure = obstacle(to: batch, plan) { return giveUp(failure) }
+      guard let primary = node.state[batch.shard]?.primary,
+        let index = node.state.indices[batch.shard.index]
+      else { return giveUp(.noIndex(batch.shard.index)) }
+      let (version, count) = (node.state.version, requiredCopies(of: index, plan).count)
+      node.call(
+        "bulk[s] \(batch.shard)", to: primary.node,
+        handle: { (primary, respond: @escaping (ShardBatch?) -> Void) in
+          primary.wait(forVersion: version, atMost: SearchNode.faultTimeout) { _ in
+            primary.write(batch, requiredCopies: count, respond: respond)
+          }
+        }, done: receive)
+    }
+  }
+
+  // MARK: - Reads
+
+  private func ask(_ question: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void) {
+    let shard = node.state[question.shard]
+    guard question.isBroadcast else {
+      let nodes = shard.map { plan.preference.nodes(for: $0, coordinator: node.id) } ?? []
+      return askFirst(of: nodes[...], question, done)
+    }
+    var replies: [ShardReply] = []
+    func record() {
+      replies.sort { ($0.isPrimary ? 0 : 1, $0.node ?? 0) < ($1.isPrimary ? 0 : 1, $1.node ?? 0) }
+      request.record(replies, for: question)
+      done()
+    }
+    inParallel(shard?.copies ?? [], then: record) { copy, done in
+      send(question, to: copy.node) { reply in
+        if let reply { replies.append(reply) }
+        done()
+      }
+    }
+  }
+
+  private func askFirst(
+    of nodes: ArraySlice<Int>, _ question: ShardRequest, _ done: @escaping () -> Void
+  ) {
+    guard let first = nodes.first else {
+      request.record([], for: question)
+      return done()
+    }
+    send(question, to: first) { [self] reply in
+      guard let reply else { return askFirst(of: nodes.dropFirst(), question, done) }
+      request.record([reply], for: question)
+      done()
+    }
+  }
+
+  /// Each side briefly waits for the other's cluster state, so that both know the same fields.
+  private func send(
+    _ question: ShardRequest, to target: Int, done: @escaping (ShardReply?) -> Void
+  ) {
+    let version = node.state.version
+    node.call(
+      "\(question.action) \(question.shard)", to: target,
+      handle: { (holder, respond: @escaping ((ShardReply, Int)?) -> Void) in
+        holder.wait(forVersion: version, atMost: Ticks.second) { _ in
+          respond(holder.answer(question).map { ($0, holder.state.version) })
+        }
+      },
+      done: { [node] (response: (ShardReply, Int)?) in
+        node.wait(forVersion: response?.1 ?? 0, atMost: Ticks.second) { _ in done(response?.0) }
+      })
+  }
+}

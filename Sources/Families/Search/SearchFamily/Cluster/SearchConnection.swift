@@ -1,0 +1,49 @@
+import EngineAPI
+import SearchEngine
+import Simulation
+import Topologies
+
+/// A client of a ``SearchCluster``. Any node can coordinate its requests.
+final class SearchConnection: ClusterConnection {
+  private unowned let model: SearchCluster
+  private let client: ClusterClient
+  private let fallback: any Session
+  /// The last request, for `\why`.
+  private var last: (node: Int, request: DistributedRequest, response: Response)?
+
+  init(_ client: ClusterClient, to model: SearchCluster) throws(EngineError) {
+    (self.client, self.model) = (client, model)
+    fallback = try model.emptyCatalog.asEngine.openSession(named: client.name)
+  }
+
+  private var node: Int { client.node ?? model.defaultNode }
+
+  var local: any Session {
+    (try? model.nodes[node]?.catalog.asEngine.openSession(named: client.name)) ?? fallback
+  }
+
+  func execute(_ pending: PendingStatement) throws(EngineError) {
+    last = nil
+    let request = DistributedRequest(try parse(pending.statement))
+    let node = node
+    pending.patience = 150 * Ticks.second
+    model.cluster.deliver(pending, to: node) { [weak self, model] in
+      guard let process = model.nodes[node] else { return }
+      Coordination(request, on: process) { result in
+        if case .success(let response) = result { self?.last = (node, request, response) }
+        pending.finish(result.map { Outcome.response($0) })
+      }.start()
+    }
+  }
+
+  private func parse(_ statement: ClientStatement) throws(EngineError) -> RESTRequest {
+    if let request = statement.request as? RESTRequest { return request }
+    return try model.emptyCatalog.parse(text: statement.text, words: statement.allWords)
+  }
+
+  func why() -> (any Snapshot)? {
+    last.flatMap { model.nodes[$0.node]?.catalog.why($0.request, $0.response) }
+  }
+
+  func close() { last = nil }
+}

@@ -1,0 +1,194 @@
+import EngineAPI
+import SearchEngine
+import Simulation
+import Topologies
+
+/// A change to the cluster state that waits for its turn on the master.
+struct MasterTask {
+  var editCatalog: ((NodeCatalog) -> Void)?
+  var editState: ((inout ClusterState) -> Void)?
+  /// Gets whether the change was committed.
+  var done: (Bool) -> Void = { _ in }
+}
+
+/// What a node keeps in memory as the master.
+struct MasterDuties {
+  var tasks: [MasterTask] = []
+  var isPublishing = false
+  var isChangingVoters = false
+  var heldUntil: Tick = 0
+  /// By node: when it last responded, and when it left.
+  var heardAt: [Int: Tick] = [:]
+  var leftAt: [Int: Tick] = [:]
+}
+
+/// The master computes one new cluster state at a time, and publishes it through Raft.
+extension SearchNode {
+  var isIdle: Bool { duties.tasks.isEmpty && !duties.isPublishing && !duties.isChangingVoters }
+
+  func assumeMasterDuties() {
+    for node in cluster.nodes {
+      (duties.heardAt[node.id], duties.leftAt[node.id]) = (network.now, network.now)
+    }
+    let outer = network.activity
+    network.activity = nil
+    checkFollowers()
+    network.activity = outer
+    duties.tasks.append(MasterTask())
+  }
+
+  /// Runs once a second on the leader.
+  func performMasterDuties() {
+    checkFollowers()
+    guard master == id else { return runTasks() }
+    let isDue =
+      !state.nodes.allSatisfy(hears)
+      || state.indices.values.contains { $0.shards.contains { !$0.departed.isEmpty } }
+    if isDue, duties.tasks.isEmpty { duties.tasks.append(MasterTask()) }
+    runTasks()
+    runLifecycle(catalog.takeLifecycleRequests()[...])
+  }
+
+  private func runLifecycle(_ steps: ArraySlice<(index: String, request: RESTRequest)>) {
+    guard let step = steps.first else { return }
+    Coordination(DistributedRequest(step.request), on: self) { [self] result in
+      var remaining = steps.dropFirst()
+      if case .success(let response) = result, response.status >= 400 {
+        catalog.noteLifecycleFailure(response, of: step.index)
+        remaining = remaining.drop { $0.index == step.index }
+      }
+      network.after(0, on: id) { [self, remaining] in runLifecycle(remaining) }
+    }.start()
+  }
+
+  func submit(_ task: MasterTask) {
+    duties.tasks.append(task)
+    runTasks()
+  }
+
+  func submit<Reply>(
+    edit: @escaping (NodeCatalog, ClusterView) -> Reply, done: @escaping (Reply?) -> Void
+  ) {
+    var reply: Reply?
+    submit(
+      MasterTask(
+        editCatalog: { [self] in reply = edit($0, view) }, done: { done($0 ? reply : nil) }))
+  }
+
+  func runTasks() {
+    while !isStopped, !duties.isPublishing, let first = duties.tasks.first {
+      guard leader == id else {
+        duties.tasks.removeFirst().done(false)
+        continue
+      }
+      guard model.raft.isReadyLeader(id), network.now >= duties.heldUntil else { return }
+      let count = first.editCatalog == nil ? duties.tasks.prefix { $0.editCatalog == nil }.count : 1
+      let batch = Array(duties.tasks.prefix(count))
+      duties.tasks.removeFirst(count)
+      publish(batch)
+    }
+    updateVoters()
+  }
+
+  private func publish(_ batch: [MasterTask]) {
+    var (next, current, metadata) = (state, catalog, [UInt8]())
+    if let edit = batch.first?.editCatalog {
+      let draft = cluster.attempt(on: id) { () throws(EngineError) in
+        try catalog.draft(cluster.environment(of: id, disk: MemoryDisk()))
+      }
+      guard let draft else { return }
+      edit(draft)
+      metadata = catalog.takeChanges(from: draft)
+      if !metadata.isEmpty {
+        next.adopt(draft)
+        current = draft
+        cluster.changes += 1
+      }
+    }
+    for task in batch { task.editState?(&next) }
+    reroute(&next, current)
+    guard next != state || !metadata.isEmpty else {
+      for task in batch { task.done(true) }
+      return
+    }
+    next.version += 1
+    duties.isPublishing = true
+    let record = Self.record(metadata, next, since: state)
+    model.raft.propose(record, at: id, timeout: Self.faultTimeout) { [self] verdict in
+      duties.isPublishing = false
+      for task in batch { task.done(verdict == .applied(index: stateIndex)) }
+      runTasks()
+    }
+  }
+
+  private func reroute(_ next: inout ClusterState, _ catalog: NodeCatalog) {
+    if hasQuorum {
+      for node in next.nodes where !hears(node) { next.remove(node) }
+    }
+    for node in state.nodes { duties.leftAt[node] = network.now }
+    let absences = duties.leftAt.mapValues { (network.now - $0) / Ticks.millisecond }
+    var allocator = ShardAllocator(catalog, absentMilliseconds: absences)
+    allocator.reroute(&next)
+  }
+
+  /// Adds the nodes that have joined to the voters, and removes the retired ones.
+  private func updateVoters() {
+    guard !isStopped, !duties.isChangingVoters, model.raft.isReadyLeader(id) else { return }
+    let change: MembershipChange
+    let voters = voters
+    if let node = state.nodes.first(where: { !voters.contains($0) }) {
+      change = MembershipChange(voters: NodeSet([node]))
+    } else if let node = state.retired.first(where: voters.contains) {
+      change = MembershipChange(removed: NodeSet([node]))
+    } else {
+      return
+    }
+    duties.isChangingVoters = true
+    model.raft.propose(change, at: id, timeout: Self.faultTimeout) { [self] _ in
+      duties.isChangingVoters = false
+    }
+  }
+
+  /// Waits until every member has applied the current state.
+  /// - Parameter done: gets false after the timeout.
+  func awaitAcknowledgments(atMost timeout: Tick, done: @escaping (Bool) -> Void) {
+    let version = state.version
+    var missing = Set(state.nodes.filter { $0 != id })
+    for node in missing.sorted() {
+      call(
+        "commit_state", to: node,
+        handle: { (node, respond: @escaping (Bool?) -> Void) in
+          node.wait(forVersion: version, atMost: timeout) { respond($0) }
+        },
+        done: { [self] isApplied in
+          if isApplied == true || state.members[node] == nil { missing.remove(node) }
+          wakeWaiters()
+        })
+    }
+    wait(atMost: timeout, until: { missing.isEmpty }, done: done)
+  }
+
+  /// Lists the notable changes for `\advance`.
+  func report(changesSince old: ClusterState) {
+    var lines = old.nodes.filter { state.members[$0] == nil }.map { "node-left: n\($0 + 1)" }
+    lines += state.nodes.filter { old.members[$0] != state.members[$0] }.map {
+      "node-join: n\($0 + 1)"
+    }
+    for shard in state.shards {
+      guard let before = old[shard.id] else { continue }
+      if let primary = shard.primary, shard.term > before.term {
+        lines.append("\(shard.id) primary is n\(primary.node + 1), term \(shard.term)")
+      }
+      for copy in shard.copies where !copy.isPrimary && before.copy(on: copy.node)?.id != copy.id {
+        let action = copy.source.map { "relocates from n\($0 + 1) to" } ?? "replica recovers on"
+        lines.append("\(shard.id) \(action) n\(copy.node + 1)")
+      }
+      for node in before.inSync where !shard.inSync.contains(node) {
+        lines.append("\(shard.id) removes n\(node + 1) from the in-sync set")
+      }
+    }
+    let (before, after) = (old.health().status, state.health().status)
+    if before != after { lines.append("health changes from \(before) to \(after)") }
+    for line in lines { network.note(line, at: id) }
+  }
+}
