@@ -153,7 +153,10 @@ extension ClusterState {
     retired = try reader.list(Self.number)
     let nodes = try reader.list(Self.number)
     members = Dictionary(zip(nodes, try reader.list(Self.number))) { $1 }
-    for _ in 0..<(try reader.count()) { indices[try reader.text()] = nil }
+    for _ in 0..<(try reader.count()) {
+      let name = try reader.text()
+      indices[name] = nil
+    }
     for _ in 0..<(try reader.count()) {
       let (name, uuid) = (try reader.text(), try reader.text())
       var index = IndexRouting(

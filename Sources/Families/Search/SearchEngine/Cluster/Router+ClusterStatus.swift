@@ -153,9 +153,8 @@ extension Router {
   static func rows(of shard: ShardRouting, in index: IndexRouting) -> [(
     isPrimary: Bool, state: String, node: Int?
   )] {
-    let copies = shard.copies.filter { $0.source == nil }.sorted {
-      ($0.isPrimary ? 0 : 1, $0.node) < ($1.isPrimary ? 0 : 1, $1.node)
-    }
+    func rank(_ copy: ShardRouting.Copy) -> Int { copy.isPrimary ? -1 : copy.node }
+    let copies = shard.copies.filter { $0.source == nil }.sorted { rank($0) < rank($1) }
     var rows = copies.map {
       (isPrimary: $0.isPrimary, state: shard.state(of: $0), node: Int?($0.node))
     }

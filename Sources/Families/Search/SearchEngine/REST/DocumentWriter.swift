@@ -167,7 +167,7 @@ struct DocumentWriter {
     }
     let analyzed = try index.analyze(parsed.documents, call.context.budget)
     if let grown {
-      if index.shard != nil { throw try .mappingUpdate(for: json, in: index) }
+      if index.shard != nil { throw try SearchFault.mappingUpdate(for: json, in: index) }
       try index.change(mapping: grown)
       call.note(.index(index.name, index.description))
     }

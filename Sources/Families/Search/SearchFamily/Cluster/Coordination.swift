@@ -260,8 +260,9 @@ final class Coordination {
       return askFirst(of: nodes[...], question, done)
     }
     var replies: [ShardReply] = []
+    func rank(_ reply: ShardReply) -> Int { reply.isPrimary ? -1 : reply.node ?? 0 }
     func record() {
-      replies.sort { ($0.isPrimary ? 0 : 1, $0.node ?? 0) < ($1.isPrimary ? 0 : 1, $1.node ?? 0) }
+      replies.sort { rank($0) < rank($1) }
       request.record(replies, for: question)
       done()
     }

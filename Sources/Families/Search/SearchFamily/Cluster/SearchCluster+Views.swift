@@ -88,7 +88,8 @@ extension SearchCluster {
 
   private func copy(of shard: ShardRouting, on node: Int) -> AllocationSnapshot.Copy? {
     guard let copy = shard.copy(on: node) else {
-      return shard.inSync.contains(node) ? .init(role: "in sync", state: "UNASSIGNED") : nil
+      guard shard.inSync.contains(node) else { return nil }
+      return AllocationSnapshot.Copy(role: "in sync", state: "UNASSIGNED")
     }
     return AllocationSnapshot.Copy(
       role: copy.isPrimary ? "primary" : "replica", state: shard.state(of: copy),
