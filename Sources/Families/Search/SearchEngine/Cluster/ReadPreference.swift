@@ -5,7 +5,7 @@ package struct ReadPreference {
   /// The shards of `_shards:0,1`; nil for all.
   private(set) var shards: [Int]?
   private var name = ""
-  private var nodes: [String] = []
+  private var named: [String] = []
 
   init(_ request: RESTRequest) throws(SearchFault) {
     var text = Substring(request.parameters["preference"] ?? "")
@@ -22,7 +22,7 @@ package struct ReadPreference {
     name = String(text)
     guard text.hasPrefix("_") else { return }
     name = String(text.prefix { $0 != ":" })
-    nodes = JSON.string(String(text.dropFirst(name.count + 1))).names
+    named = JSON.string(String(text.dropFirst(name.count + 1))).names
     guard ["_local", "_only_local", "_prefer_nodes", "_only_nodes"].contains(name) else {
       throw .illegalArgument("no Preference for [\(name)]")
     }
@@ -32,7 +32,7 @@ package struct ReadPreference {
   package func nodes(for shard: ShardRouting, coordinator: Int) -> [Int] {
     let started = shard.copies.filter(\.isStarted)
     func isNamed(_ node: Int) -> Bool {
-      nodes.contains(ClusterNames.name(of: node)) || nodes.contains(ClusterNames.id(of: node))
+      named.contains(ClusterNames.name(of: node)) || named.contains(ClusterNames.id(of: node))
     }
     func rank(_ copy: ShardRouting.Copy) -> (Int, UInt64, Int) {
       guard name.isEmpty || name.hasPrefix("_") else {

@@ -154,10 +154,14 @@ final class SearchCluster: ClusterModel {
     return node.master == leader ? node : nil
   }
 
+  /// The running node that reaches the most nodes, preferably the master.
   var defaultNode: Int {
-    if let master { return master.id }
     let running = cluster.present.map(\.id).filter(cluster.isRunning)
-    func rank(_ node: Int) -> Int { running.count(where: { cluster.network.areLinked(node, $0) }) }
+    let preferred = master?.id
+    func rank(_ node: Int) -> Int {
+      let linkedCount = running.count(where: { cluster.network.areLinked(node, $0) })
+      return 2 * linkedCount + (node == preferred ? 1 : 0)
+    }
     return running.max { rank($0) < rank($1) } ?? cluster.present.first?.id ?? 0
   }
 

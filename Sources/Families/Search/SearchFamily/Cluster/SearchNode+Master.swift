@@ -30,6 +30,10 @@ extension SearchNode {
     for node in cluster.nodes {
       (duties.heardAt[node.id], duties.leftAt[node.id]) = (network.now, network.now)
     }
+    // The previous master has already been silent for a whole timeout.
+    if let previousLeader {
+      duties.heardAt[previousLeader] = network.now - Self.faultTimeout + Ticks.second
+    }
     let outer = network.activity
     network.activity = nil
     checkFollowers()

@@ -29,6 +29,7 @@ final class SearchNode {
 
   /// The leader of the Raft group, as far as this node knows.
   var leader: Int?
+  var previousLeader: Int?
   /// Whether the leader reported that it can reach a majority.
   var leaderHasQuorum = true
   var nextJoinAt = 0
@@ -182,6 +183,7 @@ extension SearchNode: RaftStateMachine {
     let old = leader
     leader = model.raft[id]?.leader
     if leader != old {
+      if let old { previousLeader = old }
       leaderHasQuorum = true
       if leader == id { assumeMasterDuties() }
       failCalls { $0.isToMaster && $0.receiver != leader }
