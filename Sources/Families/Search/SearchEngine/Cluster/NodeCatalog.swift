@@ -133,9 +133,12 @@ package final class NodeCatalog {
     let result = Result { () throws(EngineError) in try engine.answer(request.request) }
     access.request = nil
     if case .failure(let error) = result, !request.isIncomplete { throw error }
-    var step = request.unreportedFailure.map { Self.refusal($0) } ?? request.endPass()
+    func refusal(_ fault: SearchFault) -> DistributedRequest.Step {
+      .finished(ClusterFailure(fault).response(to: request.request))
+    }
+    var step = request.unreportedFailure.map { refusal($0) } ?? request.endPass()
     if step == nil, !access.changes.isEmpty {
-      do throws(SearchFault) { try checkChanges(view) } catch { step = Self.refusal(error) }
+      do throws(SearchFault) { try checkChanges(view) } catch { step = refusal(error) }
     }
     if let step {
       (engine.cursors, engine.keptSearches, engine.nextTask) = saved
@@ -145,10 +148,6 @@ package final class NodeCatalog {
     request.search = engine.requestSearch
     if request.search != nil { lastSearch = request }
     return .finished(try result.get())
-  }
-
-  private static func refusal(_ fault: SearchFault) -> DistributedRequest.Step {
-    .finished(ClusterFailure(fault).response)
   }
 
   /// Creates the index or data stream that a write names, in a draft.

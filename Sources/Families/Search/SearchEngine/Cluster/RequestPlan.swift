@@ -53,7 +53,7 @@ package struct RequestPlan {
   /// - Returns: nil for a request with invalid parameters, after calling `refuse`.
   package static func make(for request: RESTRequest, refuse: (Response) -> Void) -> RequestPlan? {
     do throws(SearchFault) { return try RequestPlan(request) } catch {
-      refuse(ClusterFailure(error).response)
+      refuse(ClusterFailure(error).response(to: request))
       return nil
     }
   }

@@ -38,11 +38,14 @@ package struct ShardReply {
   let documentCount: Int
   let refreshCount: Int
   let mergeCount: Int
+  /// The changes that searches do not see yet, and when they will.
+  let pending: (waitingCount: Int, deletionCount: Int, dueMilliseconds: Int64?)
   var document: StoredDocument?
 
   init(_ index: SearchIndex) {
     (identity, readers, documentCount) = (index.shard, index.readers, index.documents.count)
     (refreshCount, mergeCount) = (index.refreshCount, index.mergeCount)
+    pending = (index.unsearchableCount, index.pendingDeletionCount, index.refreshDueMilliseconds)
   }
 
   var shard: Int { identity?.number ?? 0 }

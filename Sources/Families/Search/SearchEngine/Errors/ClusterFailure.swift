@@ -10,7 +10,11 @@ package struct ClusterFailure {
     fault = SearchFault(type, reason, status: 503, index: index)
   }
 
-  package var response: Response { Response(status: fault.status, fault.body) }
+  package func response(to request: RESTRequest) -> Response {
+    guard request.method != "HEAD" else { return Response(status: fault.status, body: []) }
+    let filter = request.parameters["filter_path"].map { ResponseFilter($0) }
+    return Response(status: fault.status, filter?.apply(to: fault.body) ?? fault.body)
+  }
 
   package static var noMaster: Self {
     Self("cluster_block_exception", "blocked by: [SERVICE_UNAVAILABLE/2/no master];")

@@ -47,10 +47,12 @@ struct RefreshSnapshot: Snapshot {
 
 extension RefreshSnapshot.Row {
   init(_ index: SearchIndex, now: Int64) {
+    let copies = index.access?.broadcast(.query, to: index) ?? [ShardReply(index)]
+    let due = copies.compactMap(\.pending.dueMilliseconds).min()
     self.init(
-      index: index.name, waitingCount: index.unsearchableCount,
-      deletionCount: index.pendingDeletionCount,
-      dueMilliseconds: index.refreshDueMilliseconds.map { max(0, $0 - now) })
+      index: index.name, waitingCount: copies.reduce(0) { $0 + $1.pending.waitingCount },
+      deletionCount: copies.reduce(0) { $0 + $1.pending.deletionCount },
+      dueMilliseconds: due.map { max(0, $0 - now) })
   }
 
   var isPending: Bool { waitingCount > 0 || deletionCount > 0 }

@@ -18,7 +18,7 @@ final class Coordination {
 
   private func finish(_ response: Response) { done(.success(response)) }
 
-  private func fail(_ failure: ClusterFailure) { finish(failure.response) }
+  private func fail(_ failure: ClusterFailure) { finish(failure.response(to: request.request)) }
 
   private func deadline(_ timeout: RequestPlan.Timeout) -> Tick {
     startedAt + timeout.milliseconds * Ticks.millisecond
@@ -66,7 +66,8 @@ final class Coordination {
     else { return take(step, plan) { [self] in run(plan) } }
     let version = node.state.version + 1
     node.wait(forVersion: version, atMost: deadline(plan.timeout) - network.now) { [self] _ in
-      run(plan)
+      // Elasticsearch's master applies a new state after the other nodes.
+      network.after(2 * Ticks.millisecond, on: node.id) { [self] in run(plan) }
     }
   }
 

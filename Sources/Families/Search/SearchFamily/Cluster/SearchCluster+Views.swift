@@ -99,7 +99,7 @@ extension SearchCluster {
 
 /// The routing table: one row per shard, and one column per node.
 struct AllocationSnapshot: Snapshot {
-  struct Copy {
+  struct Copy: Equatable {
     var role: String
     var state: String
     /// Nil unless the node has the copy open.
@@ -113,7 +113,7 @@ struct AllocationSnapshot: Snapshot {
     }
   }
 
-  struct Row {
+  struct Row: Equatable {
     var index: String
     var shard: Int
     var term: Int
@@ -147,6 +147,7 @@ struct AllocationSnapshot: Snapshot {
     return .panel(
       Figure.Panel(
         title: "replication", subject: "search", facts: ["writes wait for all in-sync copies"],
-        body: rows.isEmpty ? .text("There is no index yet.") : .table(table), claim: claim))
+        body: rows.isEmpty ? .text("No running node knows of an index.") : .table(table),
+        claim: claim))
   }
 }
