@@ -4,6 +4,7 @@ import Storage
 /// What the host asks between commands.
 extension QueueEngine {
   func advance() throws(EngineError) {
+    defer { broker.cluster?.didAdvance?() }
     let now = environment.time.nowMilliseconds
     if let due = broker.timers.nextDue, due <= now {
       var failure: EngineError?
@@ -22,7 +23,9 @@ extension QueueEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let next = [broker.timers.nextDue, broker.wal.log?.nextSyncMilliseconds].compactMap { $0 }.min()
+    let next = [
+      broker.timers.nextDue, broker.wal.log?.nextSyncMilliseconds, broker.cluster?.wakeMilliseconds,
+    ].compactMap { $0 }.min()
     return next.flatMap { $0 < Self.horizonMilliseconds ? $0 : nil }
   }
 

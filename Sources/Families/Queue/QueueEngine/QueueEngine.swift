@@ -74,6 +74,8 @@ final class QueueEngine: Engine {
     guard let (tool, arguments) = ToolLine.find(words) else { throw QueueManual.unknown(name) }
     switch tool {
     case AdminTool.name: return try AdminTool.run(arguments, session)
+    case ControlTool.queuesToolName:
+      return try ControlTool.run(arguments, attachment, session, as: tool)
     case "rabbitmq-plugins":
       throw EngineError(
         "unsupported", .unsupported, "Loupe's broker does not support plugins",
@@ -103,7 +105,7 @@ final class QueueEngine: Engine {
   }
 
   /// Ends the record of what was done.
-  private func commit() throws(EngineError) {
+  func commit() throws(EngineError) {
     do throws(StorageError) {
       try broker.wal.commit(at: broker.now)
     } catch { throw error.engineError }
@@ -123,6 +125,10 @@ final class QueueEngine: Engine {
   /// up again over what is there, as RabbitMQ's node does: connections and transient messages are
   /// gone.
   private func restart() {
+    if let cluster = broker.cluster {
+      cluster.output.hasFailed = true
+      return
+    }
     do throws(StorageError) { try broker.wal.log?.rollBackToDurable() } catch {
       // Reading it tells more.
     }

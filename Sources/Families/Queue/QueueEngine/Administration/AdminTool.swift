@@ -174,6 +174,23 @@ enum AdminTool {
     guard let count = Int(line.named("count") ?? "1"), count >= 0 else {
       throw .usage("count must be a number of messages")
     }
+    let broker = session.engine.broker
+    let channel = try broker.channel(of: session.name)
+    if let cluster = broker.cluster, let remote = channel.connection.host.queues[queue],
+      remote.remote != nil
+    {
+      try broker.check(channel.connection, .read, "queue", queue)
+      try broker.checkOwner(of: remote, channel.connection)
+      let verdict: Transaction.Verdict =
+        mode == "ack_requeue_false"
+        ? .acknowledge : mode == "reject_requeue_false" ? .discard : .requeue
+      let result = try cluster.result(of: .take(count: count, verdict), at: remote)
+      let records = result.entries.reversed().enumerated().reversed().map { later, entry in
+        Record(
+          broker.fetchedFields(entry, tag: entry.sequence, readyCount: result.readyCount + later))
+      }
+      return records.isEmpty ? .tag("No items", notices: []) : .records(records)
+    }
     try session.perform(QueueRequest(.queueDeclare, [.queue: queue], flags: [.passive]))
     var records: [Record] = []
     while records.count < count {

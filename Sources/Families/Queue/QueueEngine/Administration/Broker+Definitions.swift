@@ -77,6 +77,7 @@ extension Broker {
       target: target, priority: definition.number("priority") ?? 0,
       definition: try definition.table("definition"))
     try Policy.check(policy.definition, isOperators: isOperators)
+    if cluster != nil { try ClusterContext.check(policy.definition) }
     if isOperators {
       host.operatorPolicies.removeAll { $0.name == policy.name }
       host.operatorPolicies.append(policy)
@@ -130,6 +131,8 @@ extension Broker {
     let resource = host.resource("queue", name)
     plan.kind = try QueueArguments.kind(plan.arguments, resource)
     try QueueArguments.check(plan.arguments, plan.kind, resource)
+    try cluster?.check(plan, resource)
+    plan.isExclusive = cluster?.applied?.isExclusive == true
     // A number is the journal's own: in a file it means nothing.
     let number =
       wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
@@ -150,8 +153,7 @@ extension Broker {
     else { return }
     let binding = Binding(
       source: source, destination: destination, routingKey: key, arguments: arguments)
-    add(binding)
-    if binding.isDurable { wal.define(.binding(binding, in: host)) }
+    add(binding, in: host)
   }
 
   private func ends(of definition: Definition, in host: VirtualHost) throws(EngineError)

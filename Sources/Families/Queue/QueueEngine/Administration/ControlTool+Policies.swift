@@ -100,13 +100,13 @@ extension ControlTool {
     ) { (call) throws(EngineError) in
       let host = try call.host()
       let queue = try host.queue(call.words[0])
-      if call.arguments.isSet("--if-empty"), queue.readyCount > 0 {
+      let (count, consumerCount) = try call.broker.counts(of: queue, isForDeletion: true)
+      if call.arguments.isSet("--if-empty"), count > 0 {
         throw refused("Queue is not empty")
       }
-      if call.arguments.isSet("--if-unused"), queue.consumerCount > 0 {
+      if call.arguments.isSet("--if-unused"), consumerCount > 0 {
         throw refused("Queue is in use")
       }
-      let count = queue.readyCount
       call.broker.delete(queue)
       return .tag(
         "Deleting queue '\(queue.name)' on vhost '\(host.name)' ...\n"
@@ -117,6 +117,14 @@ extension ControlTool {
       summary: "Closes a session's connection, as a network failure would.",
       optionalCount: 1
     ) { (call) throws(EngineError) in
+      let other = call.broker.listedBrokers.first {
+        $0 !== call.broker && $0.connections[call.words[0]] != nil
+      }
+      if call.broker.connections[call.words[0]] == nil, let node = other?.cluster?.node {
+        throw refused(
+          "the connection '\(call.words[0])' is on another node",
+          hint: "Put queue@n\(node + 1) before the command.")
+      }
       guard let connection = call.broker.connections[call.words[0]] else {
         throw refused(
           "there is no connection '\(call.words[0])'", hint: "rabbitmqctl list_connections")

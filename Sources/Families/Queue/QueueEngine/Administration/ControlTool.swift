@@ -18,31 +18,41 @@ enum ControlTool {
     var run: @Sendable (ToolCall) throws(EngineError) -> Outcome
   }
 
-  static let tasks: [Order] = listTasks + userTasks + hostTasks + policyTasks + queueTasks
+  static let tasks: [Order] =
+    listTasks + userTasks + hostTasks + policyTasks + queueTasks + clusterTasks
   private static let knownOptions = ToolOption.control + tasks.flatMap(\.options)
 
-  static func run(_ parts: ArraySlice<[UInt8]>, _ attachment: [UInt8], _ session: QueueSession)
-    throws(EngineError) -> Outcome
-  {
-    var arguments = try ToolArguments(parts, of: Self.name, known: knownOptions)
+  static func run(
+    _ parts: ArraySlice<[UInt8]>, _ attachment: [UInt8], _ session: QueueSession,
+    as tool: String = name
+  ) throws(EngineError) -> Outcome {
+    let tasks = tool == Self.name ? Self.tasks : queuesToolTasks
+    var arguments = try ToolArguments(parts, of: tool, known: knownOptions)
     arguments.attachment = attachment
     guard let name = arguments.words.first else {
-      throw .usage("rabbitmqctl needs a command", hint: "\\help rabbitmqctl lists them")
+      throw .usage("\(tool) needs a command", hint: "\\help \(tool) lists them")
     }
-    guard let task = tasks.first(where: { $0.name == name }) else { throw unknown(name) }
+    guard let task = tasks.first(where: { $0.name == name }) else {
+      guard tool != Self.name else {
+        throw unknown(name, isCluster: session.engine.broker.cluster != nil)
+      }
+      throw EngineError(
+        "unsupported", .unsupported, "\(tool) \(name) is not supported",
+        hint: "\(tool) quorum_status QUEUE")
+    }
     try arguments.requireOptions(
-      among: ToolOption.control + task.options, for: "rabbitmqctl \(name)")
+      among: ToolOption.control + task.options, for: "\(tool) \(name)")
     // A pasted line may end with a comment.
     let given = arguments.words.dropFirst()
     let words = Array(
       given.prefix(task.wordCount) + given.dropFirst(task.wordCount).prefix { $0 != "#" })
     guard words.count >= task.wordCount else {
       throw .usage(
-        "rabbitmqctl \(name) needs more arguments", hint: "rabbitmqctl \(name) \(task.syntax)")
+        "\(tool) \(name) needs more arguments", hint: "\(tool) \(name) \(task.syntax)")
     }
     guard words.count - task.wordCount <= task.optionalCount else {
       throw .usage(
-        "rabbitmqctl \(name) has too many arguments", hint: "rabbitmqctl \(name) \(task.syntax)")
+        "\(tool) \(name) has too many arguments", hint: "\(tool) \(name) \(task.syntax)")
     }
     let hostName = arguments.option("--vhost") ?? VirtualHost.defaultName
     let outcome = try task.run(
@@ -75,7 +85,13 @@ enum ControlTool {
     }
   }
 
-  private static func unknown(_ name: String) -> EngineError {
+  private static func unknown(_ name: String, isCluster: Bool) -> EngineError {
+    let changesNodes = ["stop", "stop_app", "start_app", "shutdown"].contains(name)
+    if isCluster, changesNodes || name.contains("cluster") || name.contains("sync_queue") {
+      return EngineError(
+        "unsupported", .unsupported, "rabbitmqctl \(name) is not supported",
+        hint: "\\stop, \\start, \\join and \\leave change the cluster's nodes.")
+    }
     let elsewhere = [
       "reset": "\\reset queue", "force_reset": "\\reset queue", "stop": "\\restart queue",
       "stop_app": "\\restart queue", "start_app": "\\restart queue", "shutdown": "\\restart queue",
@@ -107,12 +123,18 @@ extension ControlTool {
     Order(
       name: "list_queues", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
       summary: "Lists queues with the requested columns.", optionalCount: .max,
-      // Every queue is online, and on this node.
       options: [ToolOption("--online", nil, .flag), ToolOption("--local", nil, .flag)]
     ) { (call) throws(EngineError) in
-      .rows(
-        queues(
-          try call.host(), try call.columns(queueColumns, ["name", "messages"]), call.broker))
+      let (broker, arguments) = (call.broker, call.arguments)
+      let known = queueColumns + (broker.cluster == nil ? [] : clusterQueueColumns)
+      let rows = queues(try call.host(), try call.columns(known, ["name", "messages"]), broker) {
+        row in
+        guard let cluster = broker.cluster else { return true }
+        let isLocal = row.contains { $0 == ("node", rabbitName(of: cluster.node)) }
+        let isDown = row.contains { $0 == ("state", "down") }
+        return (isLocal || !arguments.isSet("--local")) && !(isDown && arguments.isSet("--online"))
+      }
+      return .rows(rows)
     },
     Order(
       name: "list_exchanges", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
@@ -132,7 +154,8 @@ extension ControlTool {
       summary: "Lists consumers.",
       optionalCount: .max
     ) { (call) throws(EngineError) in
-      .rows(consumers(try call.host(), try call.columns(consumerColumns, consumerColumns)))
+      .rows(
+        consumers(try call.host(), try call.columns(consumerColumns, consumerColumns), call.broker))
     },
     Order(
       name: "list_connections", wordCount: 0, syntax: "[COLUMN …]", summary: "Lists connections.",
@@ -153,7 +176,7 @@ extension ControlTool {
       let queues = call.broker.hosts.values.reduce(0) { $0 + $1.queues.count }
       return .tag(
         "RabbitMQ 3.10 in one process\nqueues: \(queues)\nconnections: "
-          + "\(call.broker.connections.count)", notices: [])
+          + "\(call.broker.clientConnections.count)", notices: [])
     },
     Order(
       name: "await_startup", wordCount: 0, syntax: "",

@@ -35,13 +35,20 @@ extension ControlTool {
     "message_bytes_ready", "message_bytes_unacknowledged", "consumers", "memory", "state", "type",
   ]
 
-  static func queues(_ host: VirtualHost, _ columns: [String], _ broker: Broker) -> RowList {
+  static func queues(
+    _ host: VirtualHost, _ columns: [String], _ broker: Broker,
+    where isListed: (ListRows.Cells) -> Bool = { _ in true }
+  ) -> RowList {
     var rows = ListRows()
-    for queue in host.sortedQueues { rows.add(cells(of: queue, broker)) }
+    for queue in host.sortedQueues {
+      let row =
+        queue.placement.map { clusterCells(of: queue, broker, $0) } ?? cells(of: queue, broker)
+      if isListed(row) { rows.add(row) }
+    }
     return rows.list(columns)
   }
 
-  private static func cells(of queue: Queue, _ broker: Broker) -> ListRows.Cells {
+  static func cells(of queue: Queue, _ broker: Broker) -> ListRows.Cells {
     let ready = queue.readyCount
     let policy = queue.host.policies.first { $0.name == queue.policy }
     let bounds = queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy }
@@ -53,7 +60,7 @@ extension ControlTool {
       ("effective_policy_definition", policy == nil && bounds == nil ? "[]" : definition),
       ("pid", "\(queue.number)"), ("owner_pid", queue.owner?.name ?? ""),
       ("exclusive", "\(queue.isExclusive)"),
-      ("exclusive_consumer_pid", queue.exclusiveConsumer?.channel.session ?? ""),
+      ("exclusive_consumer_pid", queue.exclusiveConsumer?.channel.clientSession ?? ""),
       ("exclusive_consumer_tag", queue.exclusiveConsumer?.tag ?? ""),
       ("single_active_consumer_tag", queue.activeConsumer?.tag ?? ""),
       ("messages_ready", "\(ready)"), ("messages_unacknowledged", "\(queue.unackedCount)"),
@@ -124,13 +131,13 @@ extension ControlTool {
     "arguments",
   ]
 
-  static func consumers(_ host: VirtualHost, _ columns: [String]) -> RowList {
+  static func consumers(_ host: VirtualHost, _ columns: [String], _ broker: Broker) -> RowList {
     var rows = ListRows()
-    for queue in host.sortedQueues {
+    for queue in host.sortedQueues.compactMap({ broker.holder(of: $0)?.queue }) {
       for consumer in queue.subscribers {
         let isActive = !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer
         rows.add([
-          ("queue_name", queue.name), ("channel_pid", consumer.channel.session),
+          ("queue_name", queue.name), ("channel_pid", consumer.channel.clientSession),
           ("consumer_tag", consumer.tag), ("ack_required", "\(!consumer.isAutomatic)"),
           ("prefetch_count", "\(consumer.prefetchCount)"), ("active", "\(isActive)"),
           ("arguments", ErlangText.list(consumer.arguments)),
@@ -144,7 +151,7 @@ extension ControlTool {
 
   static func connections(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.sortedConnections {
+    for connection in broker.listedBrokers.flatMap(\.clientConnections) {
       rows.add([
         ("name", connection.name), ("user", connection.user.name), ("vhost", connection.host.name),
         ("channels", "\(connection.channels.count)"), ("state", "running"),
@@ -160,7 +167,7 @@ extension ControlTool {
 
   static func channels(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.sortedConnections {
+    for connection in broker.listedBrokers.flatMap(\.clientConnections) {
       for channel in connection.sortedChannels {
         rows.add([
           ("name", channel.session), ("number", "\(channel.number)"),

@@ -5,6 +5,7 @@ import EngineAPI
 enum ToolLine {
   private static let tools = [
     ControlTool.name, AdminTool.name, "rabbitmq-diagnostics", "rabbitmq-plugins",
+    ControlTool.queuesToolName,
   ]
   private static let wrappers = ["sudo", "docker", "docker-compose", "podman", "kubectl"]
   private static let firstWordLengthMax = 100

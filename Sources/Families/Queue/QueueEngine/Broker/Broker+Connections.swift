@@ -117,6 +117,7 @@ extension Broker {
   func check(
     _ connection: Connection, _ action: Permissions.Action, _ kind: String, _ name: String
   ) throws(EngineError) {
+    guard connection.origin == nil else { return }
     let host = connection.host
     let name = kind == "exchange" && name.isEmpty ? "amq.default" : name
     if try connection.user.permissions[host.name]?.allows(action, name) == true { return }

@@ -30,6 +30,10 @@ extension Broker {
     if queue.kind == .quorum, channel.sharedPrefetchCount > 0 {
       throw .amqp(.notImplemented, "\(queue.description) does not support global qos")
     }
+    if channel.sharedPrefetchCount > 0 { try checkSharedPrefetch(on: channel, adding: queue) }
+    if let cluster, queue.remote != nil {
+      return try subscribe(remote: queue, request, isBrief: isBrief, on: channel, cluster)
+    }
     let isTaken =
       queue.hasSingleActiveConsumer
       ? isExclusive
@@ -69,7 +73,8 @@ extension Broker {
     guard request.has(.noAck) else { throw .precondition("reply consumer cannot acknowledge") }
     guard channel.replyConsumer == nil else { throw .precondition("reply consumer already set") }
     let tag = request[.consumerTag].isEmpty ? makeName("amq.ctag") : request[.consumerTag]
-    channel.replyConsumer = ReplyConsumer(tag: tag, suffix: makeName("g1"))
+    let node = cluster.map { ".n\($0.node + 1)" } ?? ""
+    channel.replyConsumer = ReplyConsumer(tag: tag, suffix: makeName("g1") + node)
     changeCount += 1
     return tag
   }
@@ -80,10 +85,15 @@ extension Broker {
       changeCount += 1
       return
     }
+    if let cluster, let queue = channel.consumers[tag]?.queue, queue.remote != nil {
+      // Deliveries that are on their way must reach the client before the response.
+      _ = try cluster.result(of: .cancel(tag: tag), at: queue, on: channel, fallback: QueueResult())
+    }
     guard let consumer = channel.consumers.removeValue(forKey: tag) else { return }
     changeCount += 1
     let queue = consumer.queue
     detach(consumer)
+    guard queue.remote == nil else { return }
     if queue.isAutoDelete, queue.consumerCount == 0 { return delete(queue) }
     touch(queue)
     try dispatch(queue)
@@ -109,6 +119,24 @@ extension Broker {
     let name = try expanded(name, channel)
     try check(channel.connection, .read, "queue", name)
     let queue = try queue(name, for: channel)
+    if let cluster, queue.remote != nil {
+      return try fetch(remote: queue, isAutomatic: isAutomatic, on: channel, cluster)
+    }
+    return try takeDelivery(from: queue, isAutomatic: isAutomatic, on: channel).map {
+      fetchedFields($0, tag: $0.sequence, readyCount: queue.readyCount)
+    }
+  }
+
+  func fetchedFields(_ entry: QueuedMessage, tag: UInt64, readyCount: Int) -> [Value.Field] {
+    var fields = deliveryFields(entry.message, tag: tag, isRedelivered: entry.isRedelivered)
+    fields.insert(Value.Field("message_count", .int64(Int64(readyCount))), at: 5)
+    return fields
+  }
+
+  /// - Returns: the message as its client sees it, with its delivery tag as its `sequence`.
+  func takeDelivery(from queue: Queue, isAutomatic: Bool, on channel: Channel) throws(EngineError)
+    -> QueuedMessage?
+  {
     if queue.kind == .quorum, queue.hasSingleActiveConsumer {
       throw .amqp(
         .resourceLocked,
@@ -138,10 +166,9 @@ extension Broker {
     }
     trace.note(queue, isAutomatic ? .fetchedWithoutAck : .fetched)
     try dropExpired(in: queue)
-    var fields = deliveryFields(
-      Self.shown(entry, of: queue, isFetched: true), tag: tag, isRedelivered: entry.isRedelivered)
-    fields.insert(Value.Field("message_count", .int64(Int64(queue.readyCount))), at: 5)
-    return fields
+    return QueuedMessage(
+      message: Self.shown(entry, of: queue, isFetched: true), sequence: tag, expiry: entry.expiry,
+      deliveryCount: entry.deliveryCount)
   }
 
   /// The first messages that are ready, which stay where they are.
@@ -156,7 +183,8 @@ extension Broker {
   }
 
   func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
-    try ready(in: queue, countMax).map { entry in
+    let holder = try reachableHolder(of: queue)
+    return try holder.broker.ready(in: holder.queue, countMax).map { entry in
       let fields = deliveryFields(entry.message, tag: 0, isRedelivered: entry.isRedelivered)
       return Record(Self.brief(Array(fields.dropFirst())))
     }

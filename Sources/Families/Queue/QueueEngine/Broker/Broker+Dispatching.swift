@@ -100,16 +100,28 @@ extension Broker {
     queue.traffic.note(.delivered, at: now)
     if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
     trace.note(queue, .handed(consumer: consumer.tag, session: channel.session))
-    let fields = deliveryFields(
-      Self.shown(entry, of: queue), tag: tag, isRedelivered: entry.isRedelivered)
-    push(
-      [Value.Field("deliver", .text(consumer.tag))]
-        + (consumer.isBrief ? Self.brief(fields) : fields),
-      to: channel.session)
+    let message = Self.shown(entry, of: queue)
+    if let node = channel.connection.origin {
+      let sent = QueuedMessage(
+        message: message, sequence: tag, expiry: entry.expiry, deliveryCount: entry.deliveryCount)
+      let event = QueueEvent(
+        content: .delivery(sent, channel: channel.session, consumer: consumer.tag))
+      outgoing.append((node, queue, event))
+    } else {
+      push(message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer)
+    }
     guard !consumer.isAutomatic else { return }
     consumer.unackedCount += 1
     channel.sharedCount += 1
     hold(entry, of: queue, for: channel, tag: tag, consumer)
+  }
+
+  func push(_ message: Message, tag: UInt64, isRedelivered: Bool, to consumer: Consumer) {
+    let fields = deliveryFields(message, tag: tag, isRedelivered: isRedelivered)
+    push(
+      [Value.Field("deliver", .text(consumer.tag))]
+        + (consumer.isBrief ? Self.brief(fields) : fields),
+      to: consumer.channel.session)
   }
 
   /// Notes that a channel has a message which it must settle.

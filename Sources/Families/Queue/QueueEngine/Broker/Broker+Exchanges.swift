@@ -79,6 +79,7 @@ extension Broker {
   func add(_ exchange: Exchange, to host: VirtualHost) {
     host.add(exchange)
     applyPolicies(to: exchange, in: host)
+    cluster?.noteAdded(.exchange(exchange, in: host), isDurable: exchange.isDurable, at: now)
     changeCount += 1
   }
 
@@ -102,6 +103,7 @@ extension Broker {
   func delete(_ exchange: Exchange, of host: VirtualHost) {
     guard host.exchanges[exchange.name] === exchange else { return }
     host.removeExchange(exchange.name)
+    cluster?.noteDeleted(.exchange(exchange, in: host))
     changeCount += 1
     if exchange.isDurable { wal.drop(.exchange(exchange, in: host)) }
     for binding in exchange.sortedBindings { remove(binding, of: host, deletesSource: false) }
@@ -116,18 +118,22 @@ extension Broker {
   func bind(_ plan: BindingPlan, by connection: Connection) throws(EngineError) {
     let (source, destination) = try ends(of: plan, by: connection)
     if source.kind == .headers { try HeaderMatch.check(plan.arguments) }
-    if case .queue(let queue) = destination { try checkOwner(of: queue, connection) }
+    if case .queue(let queue) = destination {
+      try cluster?.expectUp(queue)
+      try checkOwner(of: queue, connection)
+    }
     guard source.bindings[Binding.id(destination, plan.routingKey, plan.arguments)] == nil else {
       return
     }
     let binding = Binding(
       source: source, destination: destination, routingKey: plan.routingKey,
       arguments: plan.arguments)
-    add(binding)
-    if binding.isDurable { wal.define(.binding(binding, in: connection.host)) }
+    add(binding, in: connection.host)
   }
 
-  func add(_ binding: Binding) {
+  func add(_ binding: Binding, in host: VirtualHost) {
+    if binding.isDurable { wal.define(.binding(binding, in: host)) }
+    cluster?.noteAdded(.binding(binding, in: host), isDurable: binding.isDurable, at: now)
     binding.source.add(binding)
     switch binding.destination {
     case .queue(let queue): queue.sources.append(binding)
@@ -179,6 +185,7 @@ extension Broker {
     }
     changeCount += 1
     if binding.isDurable { wal.drop(.binding(binding, in: host)) }
+    cluster?.noteDeleted(.binding(binding, in: host))
     if deletesSource, source.isAutoDelete, source.bindings.isEmpty { delete(source, of: host) }
   }
 }

@@ -82,7 +82,8 @@ extension Broker {
   }
 
   private func deleteIfIdle(_ queue: Queue) {
-    guard let lifetime = queue.settings.idleLifetime, queue.consumerCount == 0 else { return }
+    guard let lifetime = queue.settings.idleLifetime, queue.consumerCount == 0, queue.remote == nil
+    else { return }
     let due = queue.lastUse.later(by: lifetime)
     guard due > now else { return delete(queue) }
     queue.hasIdleTimer = true

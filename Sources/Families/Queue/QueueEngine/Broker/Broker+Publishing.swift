@@ -22,6 +22,9 @@ extension Broker {
       let fields = deliveryFields(message, tag: channel.takeTag(), isRedelivered: false)
       push([Value.Field("deliver", .text(consumer.tag))] + fields, to: channel.session)
     }
+    if let node = route.replyNode {
+      cluster?.output.replies.append(.init(node: node, message: message))
+    }
     return isAccepted
   }
 
@@ -29,6 +32,10 @@ extension Broker {
   /// - Returns: false if the queue is full and says so.
   private func accept(_ message: Message, in queue: Queue) throws(EngineError) -> Bool {
     changeCount += 1
+    if let cluster, queue.remote != nil {
+      forward(message, to: queue, cluster)
+      return true
+    }
     let settings = queue.settings
     if settings.hasBound, settings.overflow != .dropHead, isFull(queue, for: message) {
       if settings.overflow == .rejectPublishDeadLetter { bury(message, .maxLength, from: queue) }
@@ -76,7 +83,7 @@ extension Broker {
       noteTransient(entry, in: queue)
     }
     queue.levels[level].append(entry)
-    if queue.levels[level].isLong(queue.limits) {
+    if queue.levels[level].isLong(queue.limits), deadLetters == nil {
       // A disk that refuses leaves the messages in memory.
       try? queue.levels[level].writePages(queue.limits, to: wal.pages)
     }

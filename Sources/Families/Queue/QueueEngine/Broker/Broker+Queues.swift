@@ -17,6 +17,7 @@ extension Broker {
     }
     try check(connection, .configure, "queue", plan.name)
     if let there = host.queues[plan.name] {
+      try cluster?.expectUp(there)
       try checkSame(there, plan, resource, connection)
       touch(there)
       lastUsedQueueNumber = there.number
@@ -33,6 +34,7 @@ extension Broker {
     plan.kind = try QueueArguments.kind(plan.arguments, resource)
     try QueueArguments.check(plan.arguments, plan.kind, resource)
     if plan.kind == .quorum { try Self.checkQuorum(plan, resource) }
+    try cluster?.check(plan, resource)
     // A queue of one connection can't outlive the broker.
     plan.isDurable = plan.isDurable && !plan.isExclusive
     let queue = makeQueue(plan, in: host)
@@ -90,6 +92,7 @@ extension Broker {
       plan, number: number ?? lastQueueNumber, host: host, settings: settings, now: now)
     host.add(queue)
     queuesByNumber[queue.number] = queue
+    cluster?.place(queue, at: now)
     applyPolicies(to: queue)
     touch(queue)
     changeCount += 1
@@ -115,6 +118,9 @@ extension Broker {
   /// Removes the messages that are ready.
   /// - Returns: how many there were.
   func purge(_ queue: Queue) throws(EngineError) -> Int {
+    if let cluster, queue.remote != nil {
+      return try cluster.result(of: .purge, at: queue).readyCount
+    }
     let count = queue.readyCount
     guard count > 0 else { return 0 }
     changeCount += 1
@@ -169,9 +175,9 @@ extension Broker {
     try check(channel.connection, .configure, "queue", name)
     guard let queue = channel.connection.host.queues[name] else { return 0 }
     try checkOwner(of: queue, channel.connection)
-    if ifEmpty, queue.readyCount > 0 { throw .precondition("\(queue.description) not empty") }
-    if ifUnused, queue.consumerCount > 0 { throw .precondition("\(queue.description) in use") }
-    let count = queue.readyCount
+    let (count, consumerCount) = try counts(of: queue, isForDeletion: true)
+    if ifEmpty, count > 0 { throw .precondition("\(queue.description) not empty") }
+    if ifUnused, consumerCount > 0 { throw .precondition("\(queue.description) in use") }
     delete(queue)
     return count
   }
@@ -183,12 +189,15 @@ extension Broker {
     changeCount += 1
     queue.host.removeQueue(queue.name)
     queuesByNumber[queue.number] = nil
+    cluster?.remove(queue)
     if queue.isDurable { wal.drop(.queue(queue)) }
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     queue.returned.removeAll()
     noteTransientOnly([], in: queue)
     for consumer in queue.subscribers {
       consumer.channel.consumers[consumer.tag] = nil
+      // A consumer on another node is told by that node.
+      guard consumer.channel.connection.origin == nil else { continue }
       push([Value.Field("cancel", .text(consumer.tag))], to: consumer.channel.session)
     }
     queue.subscribers = []

@@ -5,6 +5,8 @@ struct Route {
   var queues: [Queue] = []
   var delays: [Exchange] = []
   var reply: Channel?
+  /// The node of that channel, if it is another one.
+  var replyNode: Int?
 
   /// AMQP counts queues alone: to it, an answer without a queue has no route.
   var isEmpty: Bool { queues.isEmpty && delays.isEmpty }
@@ -26,6 +28,8 @@ extension Broker {
     } else {
       follow(message, from: exchange, in: host, &route)
     }
+    // RabbitMQ removes a queue from its routing tables while the queue's node is down.
+    if let cluster { route.queues.removeAll(where: cluster.isDown) }
     return route
   }
 
@@ -41,6 +45,11 @@ extension Broker {
     if route.queues.isEmpty, message.routingKey.hasPrefix(Self.replyPrefix + ".") {
       let suffix = message.routingKey.dropFirst(Self.replyPrefix.count + 1)
       route.reply = replyChannel(String(suffix))
+      if let cluster, route.reply == nil {
+        route.replyNode = cluster.runningNodes.first {
+          $0 != cluster.node && suffix.hasSuffix(".n\($0 + 1)")
+        }
+      }
     }
     if route.queues.count > 1 { route.queues.sort { $0.name < $1.name } }
     return route

@@ -13,6 +13,10 @@ extension Broker {
       queue.unackedSizeBytes -= group.reduce(0) { $0 + $1.entry.sizeBytes }
       guard !queue.isGone else { continue }
       lastUsedQueueNumber = queue.number
+      guard queue.remote == nil else {
+        settle(remote: group, of: queue, as: verdict, on: channel)
+        continue
+      }
       switch verdict {
       case .acknowledge:
         queue.traffic.note(.acknowledged, at: now, count: group.count)
@@ -103,9 +107,24 @@ extension Broker {
     }
   }
 
+  /// Requeues the messages of a channel whose consumers stay subscribed.
+  func requeueAll(of channel: Channel, to queue: Queue) throws(EngineError) {
+    let held = channel.unacked.takeAll()
+    queue.unackedCount -= held.count
+    queue.unackedSizeBytes -= held.reduce(0) { $0 + $1.entry.sizeBytes }
+    channel.sharedCount = 0
+    try takeBack(Self.returning(held, to: queue), to: queue, isClosing: true)
+    for consumer in held.compactMap(\.consumer) {
+      consumer.unackedCount -= 1
+      consumer.giveCredit(1)
+      _ = unblock(consumer)
+    }
+  }
+
   /// A channel ends: what it holds goes back, its consumers go.
   func release(_ channel: Channel) throws(EngineError) {
     channel.isOpen = false
+    release(remote: channel)
     changeCount += 1
     var held = channel.unacked.takeAll()
     for (_, deliveries) in channel.transaction?.verdicts ?? [] { held += deliveries }
@@ -123,11 +142,11 @@ extension Broker {
       let queue = group[0].queue
       queue.unackedCount -= group.count
       queue.unackedSizeBytes -= group.reduce(0) { $0 + $1.entry.sizeBytes }
-      guard !queue.isGone else { continue }
+      guard !queue.isGone, queue.remote == nil else { continue }
       try takeBack(Self.returning(group, to: queue), to: queue, isClosing: true)
       if !queues.contains(where: { $0 === queue }) { queues.append(queue) }
     }
-    for queue in queues where !queue.isGone {
+    for queue in queues where !queue.isGone && queue.remote == nil {
       if queue.isAutoDelete, queue.hasHadConsumers, queue.consumerCount == 0 {
         delete(queue)
       } else {

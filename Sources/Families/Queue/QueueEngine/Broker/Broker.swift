@@ -47,6 +47,13 @@ final class Broker {
   /// Transient messages in queues, in bytes: what an image of the disk does not hold.
   var transientSizeBytes = 0
 
+  /// Nil unless the broker is a node of a cluster.
+  var cluster: ClusterContext?
+  /// Events of this broker's queues for channels on other nodes.
+  var outgoing: [(node: Int, queue: Queue, event: QueueEvent)] = []
+  /// Set in a ``QuorumReplica``, whose dead letters are published by its leader's node.
+  var deadLetters: [(message: Message, reason: DeadLetter.Reason)]?
+
   init(_ environment: Environment, wal: BrokerWAL) {
     self.environment = environment
     self.wal = wal
@@ -88,6 +95,9 @@ final class Broker {
   var sortedUsers: [User] { users.values.sorted { $0.name < $1.name } }
 
   var sortedConnections: [Connection] { connections.values.sorted { $0.name < $1.name } }
+
+  /// Without the proxies of channels on other nodes.
+  var clientConnections: [Connection] { sortedConnections.filter { $0.origin == nil } }
 
   func push(_ fields: [Value.Field], to session: String) {
     events.append(.record(Record(fields)), to: session)

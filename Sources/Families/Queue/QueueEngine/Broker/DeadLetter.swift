@@ -86,6 +86,11 @@ extension Broker {
   /// A message is dead. It is published anew once the change that killed it is complete, if its
   /// queue has an exchange for that.
   func bury(_ message: Message, _ reason: DeadLetter.Reason, from queue: Queue) {
+    if deadLetters != nil, queue.settings.deadLetterExchange != nil {
+      queue.traffic.note(.deadLettered, at: now)
+      deadLetters?.append((message, reason))
+      return
+    }
     guard let name = queue.settings.deadLetterExchange, let exchange = queue.host.exchanges[name]
     else { return }
     queue.traffic.note(.deadLettered, at: now)

@@ -84,7 +84,7 @@ struct Policy {
 struct PolicyValues: Equatable {
   private var values: FieldTable = []
 
-  init() {}
+  init(_ values: FieldTable = []) { self.values = values }
 
   init(_ policy: Policy?, _ operatorPolicy: Policy?) {
     values = policy?.definition ?? []

@@ -29,6 +29,8 @@ final class Channel {
   /// Its connection is closing, so its consumers get no more messages.
   var isClosing = false
   var hasTimer = false
+  /// Set once the channel has used a queue on another node.
+  var remote: RemoteChannel?
 
   init(session: String, number: Int, connection: Connection) {
     self.session = session

@@ -151,9 +151,9 @@ enum CommandTable {
       let columns = ["source_name", "routing_key", "destination_name", "destination_kind"]
       return .rows(ControlTool.bindings(channel.connection.host, columns))
     },
-    Command("consumers") { _, _, channel in
+    Command("consumers") { _, broker, channel in
       let columns = ["queue_name", "consumer_tag", "prefetch_count", "ack_required", "active"]
-      return .rows(ControlTool.consumers(channel.connection.host, columns))
+      return .rows(ControlTool.consumers(channel.connection.host, columns, broker))
     },
   ]
 }

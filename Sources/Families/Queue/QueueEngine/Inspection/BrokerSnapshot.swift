@@ -36,32 +36,34 @@ struct BrokerSnapshot: Snapshot {
   /// The queue that the queue view shows.
   var followedQueue: String?
 
-  init(_ host: VirtualHost, following queue: Queue?) {
+  init(_ host: VirtualHost, of broker: Broker, following queue: Queue?) {
     self.host = host.name
     followedQueue = queue?.host === host ? queue?.name : nil
     exchangeCount = host.exchanges.count
     queueCount = host.queues.count
-    messageCount = host.queues.values.reduce(0) { $0 + $1.readyCount + $1.unackedCount }
-    for exchange in host.sortedExchanges { addLinks(of: exchange) }
+    messageCount = host.queues.values.map { QueueState($0, broker) }.reduce(0) {
+      $0 + $1.readyCount + $1.unackedCount
+    }
+    for exchange in host.sortedExchanges { addLinks(of: exchange, broker) }
     let unbound = host.queues.values.filter(\.sources.isEmpty)
     linkCount += unbound.count
     for queue in Self.smallest(room, of: unbound, by: { $0.name < $1.name }) {
       links.append(
         Link(
           exchange: "", kind: "default", key: queue.name, destination: queue.name,
-          queue: QueueState(queue)))
+          queue: QueueState(queue, broker)))
     }
   }
 
   private var room: Int { Self.linksShownMax - links.count }
 
-  private mutating func addLinks(of exchange: Exchange) {
+  private mutating func addLinks(of exchange: Exchange, _ broker: Broker) {
     let base = Link(exchange: exchange.name, kind: exchange.typeName, key: "", destination: "")
     linkCount += exchange.bindings.count
     for (id, binding) in Self.smallest(room, of: exchange.bindings, by: { $0.key < $1.key }) {
       var link = base
       (link.key, link.destination) = (id.routingKey, id.destination)
-      if case .queue(let queue) = binding.destination { link.queue = QueueState(queue) }
+      if case .queue(let queue) = binding.destination { link.queue = QueueState(queue, broker) }
       if exchange.kind == .headers { link.arguments = binding.arguments.json.serialized() }
       links.append(link)
     }
@@ -129,7 +131,8 @@ struct BrokerSnapshot: Snapshot {
 }
 
 extension BrokerSnapshot.QueueState {
-  init(_ queue: Queue) {
+  init(_ queue: Queue, _ broker: Broker) {
+    let queue = broker.holder(of: queue)?.queue ?? queue
     readyCount = queue.readyCount
     unackedCount = queue.unackedCount
     consumerCount = queue.consumerCount

@@ -31,14 +31,14 @@ extension QueueEngine {
     case "queue.broker":
       let queue = followedQueue
       let host = try host(arguments.first ?? queue?.host.name)
-      return BrokerSnapshot(host, following: queue)
+      return BrokerSnapshot(host, of: broker, following: queue)
     case "queue.queue":
       if let name = arguments.first {
         let host = try host(arguments.count > 1 ? arguments[1] : nil)
-        return try QueueSnapshot(try host.queue(name), broker, now: now)
+        return try contents(of: try host.queue(name), now: now)
       }
       guard let queue = followedQueue else { return EmptySnapshot() }
-      return try QueueSnapshot(queue, broker, now: now)
+      return try contents(of: queue, now: now)
     case "queue.journal":
       if let snapshot = JournalSnapshot(self) { return snapshot }
       throw EngineError("reference", .reference, "the journal is not open")
@@ -48,6 +48,11 @@ extension QueueEngine {
         "reference", .reference, "there is no view '\(topic)'",
         hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
+  }
+
+  private func contents(of queue: Queue, now: Int64) throws(EngineError) -> QueueSnapshot {
+    let holder = try broker.reachableHolder(of: queue)
+    return try QueueSnapshot(holder.queue, holder.broker, now: now)
   }
 
   /// The queue that was used last, or else the newest.

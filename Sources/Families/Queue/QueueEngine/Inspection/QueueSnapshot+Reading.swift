@@ -45,18 +45,20 @@ extension QueueSnapshot {
       let channel = consumer.channel
       holders.append(
         Holder(
-          session: channel.session, consumer: consumer.tag, prefetchCount: consumer.prefetchCount,
+          session: channel.clientSession, consumer: consumer.tag,
+          prefetchCount: consumer.prefetchCount,
           heldCount: consumer.unackedCount,
           isActive: !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer,
           isAutomatic: consumer.isAutomatic, isChannelFull: channel.isFull,
-          isRemote: broker.sessions.isRemote(channel.session)))
+          isRemote: channel.connection.origin != nil || broker.sessions.isRemote(channel.session)))
     }
     guard unackedCount > 0 else { return }
     let channels = broker.sortedConnections.flatMap(\.sortedChannels)
     for channel in channels where !channel.unacked.isEmpty {
       var fetched = Holder(
-        session: channel.session, consumer: "", prefetchCount: 0, heldCount: 0, isActive: true,
-        isRemote: broker.sessions.isRemote(channel.session))
+        session: channel.clientSession, consumer: "", prefetchCount: 0, heldCount: 0,
+        isActive: true,
+        isRemote: channel.connection.origin != nil || broker.sessions.isRemote(channel.session))
       for delivery in channel.unacked.prefix(Self.deliveriesScannedMax)
       where delivery.queue === queue {
         if let index = delivery.consumer.flatMap({ indexes[ObjectIdentifier($0)] }) {
@@ -82,7 +84,7 @@ extension QueueSnapshot {
     let unscanned = channels.filter { !Self.isScanned($0) }
     guard unscanned.count == 1, unscanned[0].transaction == nil,
       let index = holders.firstIndex(where: {
-        $0.consumer.isEmpty && $0.session == unscanned[0].session
+        $0.consumer.isEmpty && $0.session == unscanned[0].clientSession
       })
     else { return }
     holders[index].heldCount += unackedCount - holders.reduce(0) { $0 + $1.heldCount }
@@ -98,7 +100,7 @@ extension QueueSnapshot {
     for holder in holders { counts[holder.session, default: 0] += holder.heldCount }
     guard counts.values.reduce(0, +) == unackedCount,
       let (session, count) = counts.min(by: { ($1.value, $0.key) < ($0.value, $1.key) }),
-      let channel = channels.first(where: { $0.session == session })
+      let channel = channels.first(where: { $0.clientSession == session })
     else { return }
     let others = queue.subscribers.filter { $0.channel !== channel }
     let isLast = queue.isAutoDelete && queue.hasHadConsumers && others.isEmpty
@@ -143,7 +145,7 @@ extension QueueSnapshot {
     let next =
       queue.hasSingleActiveConsumer
       ? queue.activeConsumer : queue.consumers.all.first(where: isFree)
-    if let next, isFree(next), next.blockNumber == 0 { nextReader = next.channel.session }
+    if let next, isFree(next), next.blockNumber == 0 { nextReader = next.channel.clientSession }
   }
 }
 

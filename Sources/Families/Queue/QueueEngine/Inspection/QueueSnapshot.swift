@@ -16,7 +16,7 @@ struct QueueSnapshot: Snapshot {
     var isAutomatic = false
     /// Its channel is at the limit that all its consumers share.
     var isChannelFull = false
-    /// It is a client of `loupe serve`, and not a session of the prompt.
+    /// It is a client of `loupe serve` or of another node, and not a session of this broker.
     var isRemote: Bool
     /// The oldest of its messages.
     var held: [Entry] = []

@@ -21,7 +21,7 @@ struct RatesSnapshot: Snapshot {
   init(_ broker: Broker, now: Int64) {
     var all: [QueueRates] = []
     for host in broker.sortedHosts {
-      for queue in host.sortedQueues {
+      for queue in host.sortedQueues.compactMap({ broker.holder(of: $0)?.queue }) {
         let recent = { (event: Traffic.Event) in queue.traffic.recent(event, at: now) }
         all.append(
           QueueRates(

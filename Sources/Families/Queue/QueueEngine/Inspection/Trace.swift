@@ -16,6 +16,8 @@ struct Trace: Snapshot {
     case subscribed(readyCount: Int, unackedCount: Int, obstacle: String?)
     case back(count: Int)
     case deadLettered(exchange: String, reason: String)
+    /// Sent to a classic queue's home node, or with nil to a quorum queue's leader.
+    case forwarded(home: Int?)
 
     var words: String {
       switch self {
@@ -24,6 +26,8 @@ struct Trace: Snapshot {
           ? "enqueued at the head" : "enqueued at position \(position)"
       case .handed(let consumer, let session):
         "delivered to consumer \(consumer) of session \(session)"
+      case .forwarded(let home):
+        home.map { "forwarded to its home node n\($0 + 1)" } ?? "forwarded to its Raft leader"
       case .fetched: "fetched from the head"
       case .fetchedWithoutAck: "fetched from the head and deleted, because of no_ack"
       case .acknowledged(let count): "deleted \(counted(count, "acknowledged message"))"
@@ -90,7 +94,7 @@ struct Trace: Snapshot {
     stepCount += 1
     if events.count < Self.stepCountMax { events.append((queue.name, event)) }
     switch event {
-    case .queued, .expired: queueCount += 1
+    case .queued, .expired, .forwarded: queueCount += 1
     case .handed:
       queueCount += 1
       hasHandedOut = true

@@ -115,13 +115,19 @@ enum QueueManual {
       ManualPage(
         "\(ControlTool.name) \(task.name)", group: "rabbitmqctl", syntax: task.syntax,
         summary: task.summary, examples: toolExamples[task.name] ?? [])
-    } + [
+    } + queuesToolPages + [
       ManualPage(
         AdminTool.name, group: "rabbitmqadmin",
         syntax: "declare|delete|list|publish|get|purge|close …",
         summary: "Runs rabbitmqadmin commands. Queues and exchanges are durable by default."
       )
     ]
+
+  private static let queuesToolPages: [ManualPage] = ControlTool.queuesToolTasks.map { task in
+    ManualPage(
+      "\(ControlTool.queuesToolName) \(task.name)", group: ControlTool.queuesToolName,
+      syntax: task.syntax, summary: task.summary)
+  }
 
   private static let toolExamples: [String: [ManualPage.Example]] = [
     "add_user": [

@@ -28,6 +28,8 @@ final class BrokerWAL {
   var syncPolicy = SyncPolicy.confirm
   /// While the journal is read nothing is added to it.
   var isReplaying = true
+  /// In a cluster, is told of each definition that is logged.
+  var observer: ((Definition, _ isDeleted: Bool) -> Void)?
   private var writer = EntryWriter()
   /// The running command's answer will say that it is on the disk.
   private var isAwaited = false
@@ -47,11 +49,13 @@ final class BrokerWAL {
   /// What is defined is on the disk when the answer says so.
   func define(_ definition: Definition) {
     write { $0.define(definition) }
+    observer?(definition, false)
     isAwaited = true
   }
 
   func drop(_ definition: Definition) {
     write { $0.drop(definition) }
+    observer?(definition, true)
     isAwaited = true
   }
 

@@ -63,6 +63,10 @@ final class Queue {
   /// It has been deleted; who still holds it must not use it.
   var isGone = false
   var traffic = Traffic()
+  /// Nil unless the broker is a node of a cluster.
+  var placement: QueuePlacement?
+  /// Set if the messages are on another node or in a Raft group.
+  var remote: RemoteQueue?
 
   init(_ plan: QueuePlan, number: UInt64, host: VirtualHost, settings: QueueSettings, now: Int64) {
     self.number = number

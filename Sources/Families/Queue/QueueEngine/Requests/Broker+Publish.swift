@@ -33,6 +33,7 @@ extension Broker {
       trace.isDeferred = true
       return .tag("waits for tx.commit", notices: [])
     }
+    cluster?.run?.awaitsConfirms = channel.isConfirming
     let isAccepted = try deliver(message, by: route, in: connection.host)
     if route.isEmpty, request.has(.mandatory) { giveBack(message, to: channel) }
     guard channel.isConfirming else { return Self.told(route, isAccepted) }
@@ -45,7 +46,9 @@ extension Broker {
     if let queue = route.queues.first, route.queues.count == 1, isAccepted {
       return .tag("to " + queue.name, notices: [])
     }
-    if route.reply != nil { return .tag("to the channel that asked", notices: []) }
+    if route.reply != nil || route.replyNode != nil {
+      return .tag("to the channel that asked", notices: [])
+    }
     if !route.delays.isEmpty { return .tag("held back", notices: []) }
     if route.queues.isEmpty {
       return .tag(

@@ -89,13 +89,14 @@ extension Broker {
         arguments: request.arguments)
       queue = try declare(plan, by: channel.connection)
     }
+    let (readyCount, consumerCount) = try counts(of: queue)
     channel.lastQueue = queue.name
     // Clients wait for the exact bytes that they sent, and equal strings can differ in bytes.
     let name = request[.queue].isEmpty ? queue.name : request[.queue]
     return .records([
       [
-        "queue": .text(name), "messages": .int64(Int64(queue.readyCount)),
-        "consumers": .int64(Int64(reportedConsumerCount(of: queue))),
+        "queue": .text(name), "messages": .int64(Int64(readyCount)),
+        "consumers": .int64(Int64(consumerCount)),
       ]
     ])
   }
@@ -120,6 +121,8 @@ extension Broker {
   private func setPrefetch(_ request: QueueRequest, on channel: Channel) throws(EngineError) {
     let (size, count) = request.prefetch
     guard size == 0 else { throw .amqp(.notImplemented, "prefetch_size!=0 (\(size))") }
+    if request.has(.global), count > 0 { try checkSharedPrefetch(on: channel) }
+    let oldLimit = channel.sharedPrefetchCount
     changeCount += 1
     if request.has(.global) {
       if channel.sharedPrefetchCount == 0 { channel.sharedCount = channel.unacked.count }
@@ -127,6 +130,7 @@ extension Broker {
     } else {
       (channel.prefetchCount, channel.sharedPrefetchCount) = (count, 0)
     }
+    giveCredit(to: channel, isLimitNew: channel.sharedPrefetchCount != oldLimit)
     try resume(channel)
   }
 
@@ -188,6 +192,7 @@ extension Broker {
   /// Applies a transaction: first its publishes, then its acknowledgments and rejections.
   private func commit(_ channel: Channel) throws(EngineError) {
     let transaction = try takeTransaction(of: channel)
+    cluster?.run?.awaitsConfirms = true
     var isAccepted = true
     for publication in transaction.publications {
       let host = channel.connection.host

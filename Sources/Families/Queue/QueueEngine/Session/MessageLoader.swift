@@ -13,8 +13,11 @@ final class MessageLoader: BulkLoader {
   private let isNew: Bool
 
   /// - Throws: `conflict` where a queue of the name has messages: rows would get among them.
-  init(_ table: TableShape, in host: VirtualHost) throws(EngineError) {
-    if let there = host.queues[table.name], there.readyCount + there.unackedCount > 0 {
+  init(_ table: TableShape, in host: VirtualHost, of broker: Broker) throws(EngineError) {
+    if let queue = host.queues[table.name],
+      case let there = try broker.reachableHolder(of: queue).queue,
+      there.readyCount + there.unackedCount > 0
+    {
       throw EngineError(
         "conflict", .conflict, "the queue '\(table.name)' already exists and has messages",
         hint: "Use `into NAME` to choose another queue.")
@@ -61,12 +64,14 @@ final class MessageLoader: BulkLoader {
 
 extension QueueSession {
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
-    try MessageLoader(table, in: try engine.broker.channel(of: name).connection.host)
+    try MessageLoader(
+      table, in: try engine.broker.channel(of: name).connection.host, of: engine.broker)
   }
 
   /// The messages of a queue that are ready. They stay where they are.
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
     let queue = try engine.broker.queue(text, for: try engine.broker.channel(of: name))
-    return .rows(QueueRows(queue, engine.broker))
+    let holder = try engine.broker.reachableHolder(of: queue)
+    return .rows(QueueRows(holder.queue, holder.broker))
   }
 }

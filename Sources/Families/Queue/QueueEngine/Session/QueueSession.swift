@@ -128,6 +128,7 @@ final class QueueSession: Session {
       channel.sentCount = 0
       try engine.broker.resume(channel)
     }
+    engine.broker.giveCredit(to: channel)
     return channel
   }
 

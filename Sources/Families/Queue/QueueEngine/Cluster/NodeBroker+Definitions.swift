@@ -1,0 +1,142 @@
+import EngineAPI
+
+/// Keeps the broker's definitions equal to its ``Catalog``.
+extension NodeBroker {
+  /// What a new cluster takes over from a single broker.
+  package struct Conversion {
+    /// The first record of each node's catalog.
+    package let catalogRecord: [UInt8]
+    /// The messages that each member of a quorum queue starts with.
+    package let quorumQueues: [(placement: QueuePlacement, messages: [UInt8])]
+  }
+
+  /// Makes a single broker the first node of a cluster. Its classic queues stay, and the messages
+  /// of its quorum queues are removed and returned.
+  package static func convert(_ environment: Environment, nodes: [Int]) throws(EngineError)
+    -> Conversion
+  {
+    let engine = try QueueEngine(environment)
+    let broker = engine.broker
+    var entries: [CatalogEntry] = []
+    var quorumQueues: [(placement: QueuePlacement, messages: [UInt8])] = []
+    for definition in broker.durableDefinitions {
+      var entry = CatalogEntry(definition: definition, version: (0, 0), isDurable: true)
+      if definition.kind == .policy { try ClusterContext.check(try definition.table("definition")) }
+      if let queue = broker.queue(definedBy: definition) {
+        try ClusterContext.check(queue.arguments, prefix: "x-")
+        let isQuorum = queue.kind == .quorum
+        let size =
+          isQuorum ? queue.arguments[field: "x-quorum-initial-group-size"]?.integer ?? 3 : 1
+        let placement = QueuePlacement(
+          id: "1x0x\(queue.number)", isQuorum: isQuorum,
+          nodes: Array(nodes.prefix(max(1, Int(clamping: size)))))
+        entry.placement = placement
+        if isQuorum, queue.readyCount > 0 {
+          var bytes: [UInt8] = []
+          bytes.append(list: try broker.ready(in: queue, queue.readyCount)) {
+            TransientStateWriter.append($1, to: &$0)
+          }
+          quorumQueues.append((placement, bytes))
+          _ = try broker.purge(queue)
+        }
+      }
+      entries.append(entry)
+    }
+    try engine.commit()
+    try engine.close()
+    return Conversion(catalogRecord: Catalog.record(of: entries), quorumQueues: quorumQueues)
+  }
+
+  /// All entries with the tombstones, for a node that connects.
+  package var definitions: [CatalogEntry] { context.catalog.sorted }
+
+  /// The whole catalog as one record.
+  package var catalogRecord: [UInt8] { Catalog.record(of: definitions) }
+
+  /// The journal is written before the catalog, so after a crash the two can differ by a change
+  /// that was not acknowledged. The catalog decides.
+  func adoptCatalog() throws(EngineError) {
+    context.recording = .nothing
+    defer { context.recording = .all }
+    for definition in broker.durableDefinitions.reversed()
+    where context.catalog.entries[definition.key]?.isDeleted != false {
+      try broker.drop(definition)
+    }
+    let present = Dictionary(broker.durableDefinitions.map { ($0.key, $0) }) { first, _ in first }
+    for entry in definitions where !entry.isDeleted {
+      if let queue = broker.queue(definedBy: entry.definition), let placement = entry.placement {
+        context.attach(queue, placement)
+      } else if present[entry.definition.key] != entry.definition {
+        try add(entry)
+      }
+    }
+  }
+
+  /// Applies another node's entries, as far as they are newer.
+  /// - Returns: those entries.
+  package func merge(_ entries: [CatalogEntry]) throws(EngineError) -> [CatalogEntry] {
+    var changes: [(new: CatalogEntry, old: CatalogEntry?)] = []
+    for var entry in entries {
+      let old = context.catalog.entries[entry.definition.key]
+      if !entry.isDurable, let placement = entry.placement, placement.home == context.node,
+        context.queues[placement.id] == nil
+      {
+        // The queue was lost when this node stopped.
+        entry.isDeleted = true
+      }
+      if context.catalog.add(entry) { changes.append((entry, old)) }
+    }
+    guard !changes.isEmpty else { return [] }
+    let ordered = changes.map { (key: $0.new.definition.key, new: $0.new, old: $0.old) }
+      .sorted { $0.key < $1.key }
+    defer { context.recording = .all }
+    try step { () throws(EngineError) in
+      context.recording = .deletions
+      for change in ordered.reversed() where change.new.isDeleted && change.old?.isDeleted == false
+      {
+        try broker.drop(change.new.definition)
+      }
+      var hasReplaced = false
+      for (key, entry, old) in ordered where context.catalog.entries[key]?.isDeleted == false {
+        if let old, !old.isDeleted, Self.isRebuilt(entry, after: old) {
+          context.recording = .nothing
+          try broker.drop(old.definition)
+          (context.recording, hasReplaced) = (.deletions, true)
+        }
+        try add(entry)
+      }
+      guard hasReplaced else { return }
+      for entry in definitions where entry.definition.kind == .binding && !entry.isDeleted {
+        try add(entry)
+      }
+    }
+    return changes.map(\.new)
+  }
+
+  /// Exchanges and queues cannot be changed, so another version is another object.
+  private static func isRebuilt(_ entry: CatalogEntry, after old: CatalogEntry) -> Bool {
+    entry.definition.kind == .exchange
+      ? entry.definition != old.definition : entry.placement != old.placement
+  }
+
+  private func add(_ entry: CatalogEntry) throws(EngineError) {
+    context.applied = entry
+    defer { context.applied = nil }
+    do throws(EngineError) { try broker.add(entry.definition) } catch {
+      // Another node has deleted the virtual host, user, exchange or queue that it refers to.
+      guard error.category == .usage else { throw error }
+    }
+  }
+}
+
+extension Broker {
+  fileprivate var durableDefinitions: [Definition] {
+    [.setting("sync", wal.syncPolicy.rawValue)] + definitions(ofDurableOnly: true)
+  }
+
+  fileprivate func queue(definedBy definition: Definition) -> Queue? {
+    guard definition.kind == .queue else { return nil }
+    return hosts[definition.json["vhost"]?.stringValue ?? ""]?
+      .queues[definition.json["name"]?.stringValue ?? ""]
+  }
+}

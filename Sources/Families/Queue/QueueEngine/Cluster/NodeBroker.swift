@@ -1,0 +1,211 @@
+import EngineAPI
+import Storage
+
+/// The broker of one node in a cluster. It has all definitions, the node's own connections, and the
+/// classic queues that were declared through the node.
+///
+///     channel ─► exchange ─► local classic queue
+///                        └─► RemoteQueue ── QueueCommand ─► home node, or a quorum queue's leader
+///                                        ◄─ QueueEvent ────
+///
+/// It sends nothing itself. After each call, its owner takes the ``Output`` and delivers it.
+package final class NodeBroker {
+  /// What the broker needs its owner to do.
+  package struct Output {
+    /// Changes for all other nodes.
+    package internal(set) var definitions: [CatalogEntry] = []
+    /// Must be stored before anything is sent.
+    package internal(set) var catalogRecord: [UInt8]?
+    package internal(set) var quorumQueues: [(placement: QueuePlacement, isDeleted: Bool)] = []
+    package internal(set) var commands: [(queue: QueuePlacement, command: QueueCommand)] = []
+    package internal(set) var events: [(node: Int, queue: String, event: QueueEvent)] = []
+    package internal(set) var replies: [DirectReply] = []
+    package internal(set) var readyRuns: [QueueRun] = []
+    /// The disk has failed, and the node must stop.
+    package internal(set) var hasFailed = false
+  }
+
+  /// A message for a direct reply-to consumer on another node.
+  package struct DirectReply {
+    package let node: Int
+    let message: Message
+  }
+
+  let queueEngine: QueueEngine
+  let context: ClusterContext
+  var broker: Broker { queueEngine.broker }
+  package var engine: any Engine { queueEngine }
+
+  /// Opens a node's broker, and brings its definitions in line with its catalog.
+  package init(
+    _ environment: Environment, node: Int, boot: Int, catalog records: [[UInt8]],
+    directory: (any ClusterDirectory)?
+  ) throws(EngineError) {
+    queueEngine = try QueueEngine(environment)
+    context = ClusterContext(
+      node: node, boot: boot, catalog: try Catalog(records: records), directory: directory)
+    broker.cluster = context
+    broker.wal.observer = {
+      [unowned broker = queueEngine.broker, context = context] definition, isDeleted in
+      guard ![.exchange, .queue, .binding].contains(definition.kind) else { return }
+      guard !isDeleted else { return context.noteDeleted(definition) }
+      context.noteAdded(definition, isDurable: true, at: broker.now)
+    }
+    if !records.isEmpty { try step { () throws(EngineError) in try adoptCatalog() } }
+  }
+
+  /// Runs work that no client asked for, as one record of the journal.
+  func step(_ work: () throws(EngineError) -> Void) throws(EngineError) {
+    broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
+    broker.trace = Trace()
+    try work()
+    try broker.runErrands()
+    try queueEngine.commit()
+  }
+
+  package func takeOutput() -> Output {
+    var output = context.output
+    context.output = Output()
+    output.catalogRecord = context.catalog.takeRecord()
+    output.events = broker.outgoing.compactMap { node, queue, event in
+      queue.placement.map { (node, $0.id, event) }
+    }
+    broker.outgoing = []
+    return output
+  }
+
+  /// Runs after the broker's own timers, whenever time may have passed.
+  package var didAdvance: (() -> Void)? {
+    get { context.didAdvance }
+    set { context.didAdvance = newValue }
+  }
+
+  /// When ``didAdvance`` must run next.
+  package var wakeMilliseconds: Int64? {
+    get { context.wakeMilliseconds }
+    set { context.wakeMilliseconds = newValue }
+  }
+
+  // MARK: - Clients
+
+  /// The next statement in a session of this broker belongs to a run, until ``end()``.
+  package func begin(_ run: QueueRun) { context.run = run }
+
+  package func end() { context.run = nil }
+
+  /// Whether any command waits for a result.
+  package var hasPendingCommands: Bool { context.pendingCount > 0 }
+
+  /// A session for completion and exports, which is not registered with the broker.
+  package var inspectingSession: any Session { QueueSession(name: "inspect", engine: queueEngine) }
+
+  /// The words with which the wire protocol marks a session as that of an AMQP client.
+  package static let remoteMark = [Array(SessionDirectory.remoteCommand.utf8)]
+
+  package func closeChannel(of session: String) throws(EngineError) {
+    guard let channel = existingChannel(of: session) else { return }
+    try step { () throws(EngineError) in try broker.close(channel) }
+  }
+
+  private func existingChannel(of session: String) -> Channel? {
+    broker.connections[Connection.place(ofSession: session).connection]?.channels[session]
+  }
+
+  /// Reconnects a session of the prompt as a driver's automatic recovery does: with the same user,
+  /// virtual host, prefetch limit and confirm mode.
+  /// - Returns: whether the old channel had consumers, messages or a transaction, which are lost.
+  package func recover(_ session: String, from old: NodeBroker) throws(EngineError) -> Bool {
+    guard let previous = old.existingChannel(of: session) else { return false }
+    let connection = previous.connection
+    if broker.connections[connection.name] == nil {
+      try broker.connect(connection.name, user: connection.user.name, host: connection.host.name)
+    }
+    let channel = try broker.channel(of: session)
+    channel.isConfirming = previous.isConfirming
+    channel.prefetchCount = previous.prefetchCount
+    channel.sharedPrefetchCount = previous.sharedPrefetchCount
+    if previous.transaction != nil { channel.transaction = Transaction() }
+    let work = previous.transaction.map { $0.publications.count + $0.verdicts.count } ?? 0
+    return work + previous.consumers.count + previous.unacked.count > 0
+      || !connection.exclusiveQueues.isEmpty
+  }
+
+  // MARK: - Messages from other nodes
+
+  /// Runs a command for a classic queue of this node.
+  package func serve(_ command: QueueCommand, at id: String) throws(EngineError) {
+    // The sender learns of a deleted queue from the definitions.
+    guard let queue = context.queues[id], queue.remote == nil else { return }
+    try step { () throws(EngineError) in try broker.serve(command, at: queue) }
+    if case .enqueue(_, true) = command.operation { try queueEngine.settle() }
+  }
+
+  /// Takes an event from a classic queue.
+  package func receive(_ event: QueueEvent, from id: String) {
+    guard let queue = context.queues[id] else { return }
+    broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
+    broker.receive(event, from: queue, context)
+  }
+
+  /// Takes one event of a batch from a quorum queue, unless it is a duplicate.
+  package func receive(event index: Int, of batch: QuorumReplica.Batch, from id: String) {
+    guard batch.boot == context.boot, let remote = context.queues[id]?.remote,
+      remote.receivedCount == batch.start + index
+    else { return }
+    remote.receivedCount += 1
+    receive(batch.events[index], from: id)
+  }
+
+  package func receive(_ reply: DirectReply) throws(EngineError) {
+    let suffix = reply.message.routingKey.dropFirst(Broker.replyPrefix.count + 1)
+    guard let channel = broker.replyChannel(String(suffix)) else { return }
+    _ = try broker.deliver(reply.message, by: Route(reply: channel), in: channel.connection.host)
+  }
+
+  package func handleLoss(of node: Int) throws(EngineError) {
+    try step { () throws(EngineError) in try broker.handleLoss(of: node, context) }
+  }
+
+  // MARK: - Quorum queues
+
+  /// The commands to send again when a quorum queue has a new leader.
+  package func pendingCommands(for id: String) -> [QueueCommand] {
+    context.queues[id]?.remote?.pending.elements.map(\.command) ?? []
+  }
+
+  package func placement(of id: String) -> QueuePlacement? { context.queues[id]?.placement }
+
+  package func name(of id: String) -> String? { context.queues[id]?.name }
+
+  package func makeReplica(of id: String, messages: [UInt8]) throws(EngineError) -> QuorumReplica? {
+    guard let queue = context.queues[id] else { return nil }
+    // Every member must apply every entry to its end, so a replica has no limits.
+    return try QuorumReplica(
+      .queue(queue), messages: messages, budget: StatementBudget(interrupt: InterruptFlag()))
+  }
+
+  /// At the leader: the next entry to append for a policy, a lost node or a timer.
+  package func dueEntry(for replica: QuorumReplica, of id: String, isConnected: (Int) -> Bool)
+    -> [UInt8]?
+  {
+    guard let queue = context.queues[id], !replica.queue.isGone else { return nil }
+    let values = PolicyValues(
+      queue.host.policies.first { $0.name == queue.policy },
+      queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy })
+    return replica.dueEntry(
+      policy: values.fields, at: queueEngine.environment.time.nowMilliseconds,
+      isConnected: isConnected)
+  }
+
+  /// At the leader: publishes a quorum queue's dead letters, and deletes the queue if it expired.
+  package func perform(_ effects: QuorumReplica.Effects?, of replica: QuorumReplica, id: String)
+    throws(EngineError)
+  {
+    let letters = effects?.deadLetters ?? []
+    guard let queue = context.queues[id], !letters.isEmpty || replica.queue.isGone else { return }
+    try step {
+      for (message, reason) in letters { broker.bury(message, reason, from: queue) }
+      if replica.queue.isGone { broker.delete(queue) }
+    }
+  }
+}

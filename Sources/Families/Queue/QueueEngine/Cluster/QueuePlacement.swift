@@ -1,0 +1,17 @@
+import EngineAPI
+
+/// The nodes of a cluster that hold a queue's messages.
+package struct QueuePlacement: Equatable, Sendable {
+  /// Distinguishes the queue from all others, including earlier ones with the same name.
+  package let id: String
+  package let isQuorum: Bool
+  /// A classic queue's home node, or a quorum queue's members with its first leader in front.
+  /// Never empty.
+  package let nodes: [Int]
+
+  /// The node on which the queue was declared.
+  package var home: Int { nodes[0] }
+}
+
+/// A node's name in RabbitMQ's errors and listings.
+package func rabbitName(of node: Int) -> String { "rabbit@n\(node + 1)" }

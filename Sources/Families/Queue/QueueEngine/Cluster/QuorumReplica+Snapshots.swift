@@ -1,0 +1,108 @@
+import EngineAPI
+import Storage
+
+/// A Raft snapshot has, in this order: the time, whether the queue has expired, the policy's
+/// values, all messages by sequence, the broker's ``TransientState``, the proxies, and the clients.
+extension QuorumReplica {
+  /// What a ``TransientState`` lacks about a proxy.
+  private struct Proxy {
+    var name: String
+    var origin: Int
+    var isSuspended: Bool
+    /// The tags of deliveries to consumers that have been canceled since, and of those consumers.
+    var orphans: [(tag: UInt64, consumer: String)]
+  }
+
+  package func snapshot() -> [UInt8] {
+    var bytes: [UInt8] = []
+    bytes.append(number: broker.now)
+    bytes.append(flag: queue.isGone)
+    bytes.append(table: policy)
+    // A replica writes no pages.
+    let ready = queue.levels[0].inMemory
+    let entries =
+      queue.returned.elements + ready.front + ready.back + broker.deliveries(of: queue).map(\.entry)
+    bytes.append(list: entries.sorted { $0.sequence < $1.sequence }) {
+      TransientStateWriter.append($1, to: &$0)
+    }
+    var writer = TransientStateWriter(broker)
+    writer.write()
+    bytes.append(sized: writer.bytes)
+    bytes.append(list: broker.sortedConnections.flatMap(\.sortedChannels), Self.write)
+    bytes.append(list: clients.sorted { $0.key < $1.key }) { bytes, item in
+      let client = item.value
+      for number in [item.key, client.boot, client.commandCount, client.receivedCount] {
+        bytes.append(number: number)
+      }
+      bytes.append(list: client.events.elements) { $1.write(to: &$0) }
+      bytes.append(flag: client.isSuspended)
+    }
+    return bytes
+  }
+
+  private static func write(_ bytes: inout [UInt8], _ channel: Channel) {
+    bytes.append(text: channel.session)
+    bytes.append(number: channel.connection.origin ?? 0)
+    bytes.append(flag: channel.isClosing)
+    let orphans = channel.unacked.all.filter { delivery in
+      delivery.consumer.map { channel.consumers[$0.tag] !== $0 } ?? false
+    }
+    bytes.append(list: orphans) { bytes, delivery in
+      bytes.append(number: delivery.tag)
+      bytes.append(text: delivery.consumer?.tag ?? "")
+    }
+  }
+
+  package func restore(_ snapshot: [UInt8]) throws(EngineError) {
+    try reset()
+    var (isGone, state, proxies) = (false, [UInt8](), [Proxy]())
+    try read(snapshot) { (reader) throws(RecordFault) in
+      broker.now = try reader.number()
+      isGone = try reader.flag()
+      configure(try reader.table())
+      append(try reader.list(TransientStateReader.entry))
+      state = try reader.array()
+      proxies = try reader.list(Self.readProxy)
+      for _ in 0..<(try reader.count()) {
+        let node: Int = try reader.number()
+        clients[node] = Client(
+          boot: try reader.number(), commandCount: try reader.number(),
+          receivedCount: try reader.number(), events: Deque(try reader.list(QueueEvent.read)),
+          isSuspended: try reader.flag())
+      }
+    }
+    guard !isGone else { return broker.delete(queue) }
+    var reader = TransientStateReader(broker)
+    guard state.withUnsafeBytes({ (try? reader.read($0)) == true }) else {
+      throw EngineError("corruption", .corruption, "a snapshot of \(queue.description) is damaged")
+    }
+    for proxy in proxies { restore(proxy) }
+  }
+
+  private static func readProxy(_ reader: inout RecordReader) throws(RecordFault) -> Proxy {
+    Proxy(
+      name: try reader.text(), origin: try reader.number(), isSuspended: try reader.flag(),
+      orphans: try reader.list { (reader) throws(RecordFault) in
+        (tag: try reader.varint(), consumer: try reader.text())
+      })
+  }
+
+  private func restore(_ proxy: Proxy) {
+    let connection = broker.connections[Connection.place(ofSession: proxy.name).connection]
+    guard let channel = connection?.channels[proxy.name] else { return }
+    (channel.connection.origin, channel.isClosing) = (proxy.origin, proxy.isSuspended)
+    var canceled: [String: Consumer] = [:]
+    var deliveries: [Delivery] = []
+    for (tag, name) in proxy.orphans {
+      guard var delivery = channel.unacked.take(tag) else { continue }
+      delivery.consumer =
+        canceled[name]
+        ?? Consumer(
+          tag: name, channel: channel, queue: queue, isAutomatic: false, isExclusive: false,
+          prefetchCount: 1, arguments: [], isBrief: false)
+      canceled[name] = delivery.consumer
+      deliveries.append(delivery)
+    }
+    channel.unacked.putBack(deliveries)
+  }
+}
