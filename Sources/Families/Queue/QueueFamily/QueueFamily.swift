@@ -10,6 +10,7 @@ public var queueFamily: Family {
   queueEngineFamily
     .adding { amqpWire }
     .adding { ReplicationSupport.rabbitMQ }
+    .adding { ClusterSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }
     .adding { shellSupport }
 }

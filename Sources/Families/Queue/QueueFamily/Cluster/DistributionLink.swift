@@ -1,0 +1,113 @@
+import Simulation
+
+/// One end of the connection between two Erlang nodes: messages arrive once and in order for as
+/// long as it is up, and are discarded when it goes down.
+///
+/// Each end has an epoch, which increases when it gives the connection up. A packet carries the
+/// sender's epoch and the receiver's as the sender last saw it. The connection is up once both are
+/// current, and goes down when the other end's epoch changes.
+struct DistributionLink {
+  struct Packet {
+    var epoch: Int
+    var echo = 0
+    /// How many messages the sender has received.
+    var receivedCount = 0
+    var payload: (number: Int, message: NodeMessage)?
+  }
+
+  /// What a packet has caused, in this order.
+  struct Arrival {
+    var wentDown = false
+    var needsReply = false
+    var cameUp = false
+    var messages: [NodeMessage] = []
+  }
+
+  /// Erlang's `net_ticktime`. An idle connection sends a tick every quarter of it.
+  static let tickTime = 60 * Ticks.second
+  private static let resentCountMax = 32
+
+  private(set) var isUp = false
+  private var epoch: Int
+  private var peerEpoch = 0
+  private var lastHeard: Tick = 0
+  private var lastSent: Tick = 0
+  private var unacknowledged: [Int: NodeMessage] = [:]
+  private var early: [Int: NodeMessage] = [:]
+  private var (sentCount, acknowledgedCount, receivedCount) = (0, 0, 0)
+  private var owesAcknowledgment = false
+  /// Polls since the oldest unacknowledged message became the oldest.
+  private var stalledCount = 0
+
+  /// - Parameter life: how often the node has started.
+  init(life: Int) { epoch = life << 32 }
+
+  /// What the other end gets when the operating system closes a dead process's socket.
+  var closingPacket: Packet { Packet(epoch: epoch + 1) }
+
+  mutating func packet(at now: Tick, _ payload: (number: Int, message: NodeMessage)? = nil)
+    -> Packet
+  {
+    (lastSent, owesAcknowledgment) = (now, false)
+    return Packet(epoch: epoch, echo: peerEpoch, receivedCount: receivedCount, payload: payload)
+  }
+
+  /// - Returns: nil if the connection is down.
+  mutating func send(_ message: NodeMessage, at now: Tick) -> Packet? {
+    guard isUp else { return nil }
+    sentCount += 1
+    unacknowledged[sentCount] = message
+    return packet(at: now, (sentCount, message))
+  }
+
+  mutating func receive(_ packet: Packet, at now: Tick) -> Arrival {
+    var arrival = Arrival()
+    guard packet.epoch >= peerEpoch else { return arrival }
+    if packet.epoch > peerEpoch {
+      (arrival.wentDown, arrival.needsReply) = (isUp, true)
+      if isUp { reset() }
+      peerEpoch = packet.epoch
+    }
+    guard packet.echo == epoch else { return arrival }
+    if !isUp { (isUp, arrival.cameUp, arrival.needsReply) = (true, true, true) }
+    lastHeard = now
+    while acknowledgedCount < packet.receivedCount {
+      acknowledgedCount += 1
+      (unacknowledged[acknowledgedCount], stalledCount) = (nil, 0)
+    }
+    guard let (number, message) = packet.payload else { return arrival }
+    owesAcknowledgment = true
+    if number > receivedCount { early[number] = message }
+    while let next = early.removeValue(forKey: receivedCount + 1) {
+      receivedCount += 1
+      arrival.messages.append(next)
+    }
+    return arrival
+  }
+
+  /// Gives the connection up if the other end has been silent for ``tickTime``.
+  /// - Returns: whether it did.
+  mutating func expire(at now: Tick) -> Bool {
+    guard isUp, now - lastHeard >= Self.tickTime else { return false }
+    reset()
+    return true
+  }
+
+  /// The retransmissions, acknowledgment, tick or connection attempt that are due.
+  mutating func poll(at now: Tick) -> [Packet] {
+    stalledCount = unacknowledged.isEmpty ? 0 : stalledCount + 1
+    if stalledCount > 2 {
+      return (acknowledgedCount..<sentCount).prefix(Self.resentCountMax).compactMap { index in
+        unacknowledged[index + 1].map { packet(at: now, (index + 1, $0)) }
+      }
+    }
+    let interval = isUp ? Self.tickTime / 4 : Ticks.second
+    return owesAcknowledgment || now - lastSent >= interval ? [packet(at: now)] : []
+  }
+
+  private mutating func reset() {
+    let epochs = (epoch + 1, peerEpoch)
+    self = DistributionLink(life: 0)
+    (epoch, peerEpoch) = epochs
+  }
+}

@@ -1,0 +1,164 @@
+import EngineAPI
+import QueueEngine
+import Simulation
+import Topologies
+
+/// `\topology queue cluster`: RabbitMQ nodes that share their definitions. A classic queue is
+/// stored on one node, and a quorum queue is a Raft group.
+///
+///     client ─► RabbitConnection ─► RabbitNode ─► NodeBroker
+///                                       │ DistributionLink
+///                                   RabbitNode ─► NodeBroker, or QuorumMember ─► RaftGroup
+///
+/// Invariants:
+/// 1. A publish to a quorum queue is confirmed only after a majority of its members has synced it.
+/// 2. A change of definitions is acknowledged after all nodes that are thought to run have it.
+///
+/// **Source:** RabbitMQ 3.10: Clustering Guide, Quorum Queues, Clustering and Network Partitions.
+final class RabbitCluster: ClusterModel {
+  unowned let cluster: NativeCluster
+  let pausesMinority: Bool
+  /// The nodes whose process exists.
+  private(set) var nodes: [Int: RabbitNode] = [:]
+  /// By queue.
+  private var groups: [String: RaftGroup] = [:]
+
+  init(_ cluster: NativeCluster) throws(EngineError) {
+    self.cluster = cluster
+    pausesMinority = try Self.pausesMinority(cluster.settings)
+  }
+
+  static func pausesMinority(_ settings: ClusterSettings) throws(EngineError) -> Bool {
+    try settings.choice("partition_handling", of: ["ignore", "pause_minority"]) == "pause_minority"
+  }
+
+  static func pausedError(_ node: Int) -> EngineError {
+    var error = EngineError(
+      "320", .conflict,
+      "CONNECTION_FORCED - broker forced connection closure with reason 'shutdown'",
+      hint: "n\(node + 1) is in a minority, and pause_minority has stopped its broker. See \\nodes."
+    )
+    error.scope = .connection
+    return error
+  }
+
+  var sortedNodes: [RabbitNode] { nodes.sorted { $0.key < $1.key }.map(\.value) }
+
+  // MARK: - Nodes
+
+  func load(_ standalone: DiskImage) throws(EngineError) {
+    let first = cluster.nodes[0]
+    try first.replaceData(with: standalone)
+    let conversion = try NodeBroker.convert(
+      cluster.environment(of: 0, disk: try first.dataDisk()), nodes: cluster.present.map(\.id))
+    for node in cluster.present {
+      try NodeLog(RabbitNode.catalogName, on: node.disk).append(conversion.catalogRecord)
+    }
+    for (queue, messages) in conversion.quorumQueues {
+      for node in queue.nodes {
+        try cluster.nodes[node].write(messages, to: RabbitNode.initialName(of: queue))
+      }
+    }
+  }
+
+  func start(_ node: Int) throws(EngineError) {
+    let started = RabbitNode(node, of: self)
+    nodes[node] = started
+    try started.start()
+  }
+
+  func stop(_ node: Int) {
+    guard let stopped = nodes.removeValue(forKey: node) else { return }
+    stopped.closeSockets()
+    stopped.stopBroker()
+  }
+
+  func bootstrap() throws(EngineError) {
+    cluster.wait(atMost: Ticks.second) {
+      nodes.values.allSatisfy { $0.broker != nil && $0.runningNodes.count == nodes.count }
+    }
+    let sorted = groups.sorted { $0.key < $1.key }.map(\.value)
+    for group in sorted where group.leader == nil {
+      // Only a member with the most recent log is sure to win.
+      let logs = sortedNodes.compactMap { node in
+        group[node.id].map { ($0.log.term(at: $0.log.lastIndex) ?? 0, $0.log.lastIndex, -node.id) }
+      }
+      if let best = logs.max(by: { $0 < $1 }) { group.campaign(-best.2) }
+    }
+    cluster.wait(atMost: Ticks.second) {
+      sorted.allSatisfy { $0.leader.map($0.isReadyLeader) == true } && isQuiet
+    }
+  }
+
+  func prepareToJoin(_ node: Int) throws(EngineError) {
+    guard let broker = nodes[defaultNode]?.broker else { throw ReplicationErrors.down(defaultNode) }
+    try NodeLog(RabbitNode.catalogName, on: cluster.nodes[node].disk).append(broker.catalogRecord)
+  }
+
+  func prepareToLeave(_ node: Int) throws(EngineError) {
+    let others = sortedNodes.filter { $0.id != node }.compactMap(\.broker)
+    guard !others.isEmpty else { throw ReplicationErrors.down(defaultNode) }
+    let known = (others + [nodes[node]?.broker].compactMap { $0 }).flatMap(\.queues)
+    guard let queue = known.first(where: { $0.isDurable && $0.placement.nodes.contains(node) })
+    else { return }
+    throw .cluster(
+      "n\(node + 1) cannot leave, because it stores the queue '\(queue.name)'",
+      hint: "Loupe cannot move a queue or a quorum queue's member. Delete the queue first.")
+  }
+
+  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+    try RabbitConnection(client, of: self)
+  }
+
+  /// How many nodes a node can reach, itself included; 0 if it does not serve clients.
+  func reach(of node: Int) -> Int {
+    guard cluster.isRunning(node), nodes[node]?.broker != nil else { return 0 }
+    return nodes.keys.count { cluster.isRunning($0) && cluster.network.areLinked(node, $0) }
+  }
+
+  /// The first node on the largest side of a partition.
+  var defaultNode: Int {
+    cluster.present.map(\.id).max { (reach(of: $0), $1) < (reach(of: $1), $0) } ?? 0
+  }
+
+  func engine(of node: Int) -> (any Engine)? { nodes[node]?.broker?.engine }
+
+  /// Whether no node waits for another one.
+  var isQuiet: Bool {
+    nodes.values.allSatisfy { node in
+      node.broker?.hasPendingCommands != true
+        && node.peers.values.allSatisfy { $0.storedCount >= $0.sentCount }
+        && node.maintainingCount == 0
+    }
+  }
+
+  // MARK: - Quorum queues
+
+  /// Ra has no election timeout, but a failure detector that needs about five seconds.
+  func group(of queue: QueuePlacement, named name: String) -> RaftGroup {
+    if let group = groups[queue.id] { return group }
+    let group = RaftGroup(
+      "queue \(name)", on: cluster.network, voters: NodeSet(queue.nodes),
+      electionTimeout: 4 * Ticks.second...6 * Ticks.second, heartbeatInterval: Ticks.second)
+    groups[queue.id] = group
+    return group
+  }
+
+  func forgetGroupIfUnused(of queue: QueuePlacement) {
+    if nodes.values.allSatisfy({ $0.members[queue.id] == nil }) { groups[queue.id] = nil }
+  }
+
+  /// The members that are not stopped, by node.
+  func members(of queue: QueuePlacement) -> [QuorumMemberState] {
+    queue.nodes.sorted().compactMap { node in
+      guard let member = nodes[node]?.members[queue.id], let raft = member.group[node] else {
+        return nil
+      }
+      return QuorumMemberState(
+        node: node, role: raft.role == .preCandidate ? "pre_vote" : "\(raft.role)",
+        term: raft.currentTerm,
+        index: (raft.log.lastIndex, raft.commitIndex, raft.log.snapshotIndex),
+        replica: member.replica)
+    }
+  }
+}
