@@ -59,10 +59,13 @@ package struct CatalogEntry {
 /// version's time and node, a flag for a tombstone, and an optional ``QueuePlacement``.
 ///
 /// **Differs:** RabbitMQ 3.10 keeps these in Mnesia, where a restarted node replaces its copy with
-/// a peer's. Here two copies are merged, and the later version of each definition wins.
+/// a peer's. Here it does so only after a partition. Otherwise two copies are merged, and the later
+/// version of each definition wins.
 struct Catalog {
   private(set) var entries: [String: CatalogEntry] = [:]
   private(set) var latestTime: Int64 = 0
+  /// The IDs of quorum queues that this node has deleted, along with its Raft logs.
+  private(set) var deletedQuorumQueues: Set<String> = []
   /// Durable changes that have not been stored yet.
   private var unstored: [CatalogEntry] = []
 
@@ -91,6 +94,9 @@ struct Catalog {
     let old = entries[key]
     if let old, !entry.supersedes(old) { return false }
     entries[key] = entry
+    if let old = old?.placement, old.isQuorum, entry.isDeleted || entry.placement != old {
+      deletedQuorumQueues.insert(old.id)
+    }
     latestTime = max(latestTime, entry.version.time)
     if entry.isDurable {
       unstored.append(entry)

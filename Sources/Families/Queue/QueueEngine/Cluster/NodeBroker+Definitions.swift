@@ -113,6 +113,26 @@ extension NodeBroker {
     return changes.map(\.new)
   }
 
+  /// Replaces this node's definitions with another node's. Each change that only this node has is
+  /// overwritten by a new version, so that no later merge brings it back.
+  package func adopt(_ entries: [CatalogEntry]) throws(EngineError) {
+    var adopted = Dictionary(entries.map { ($0.definition.key, $0) }) { first, _ in first }
+    let time = max(context.catalog.latestTime, entries.map(\.version.time).max() ?? 0) + 1
+    for own in definitions {
+      let key = own.definition.key
+      guard var other = adopted[key] else {
+        adopted[key] = own.tombstone
+        continue
+      }
+      // A Raft member that has lost its log must not return.
+      let isLost = other.placement.map { context.catalog.deletedQuorumQueues.contains($0.id) }
+      guard own.supersedes(other), isLost != true else { continue }
+      other.version = (time, context.node)
+      adopted[key] = other
+    }
+    _ = try merge(adopted.sorted { $0.key < $1.key }.map(\.value))
+  }
+
   /// Exchanges and queues cannot be changed, so another version is another object.
   private static func isRebuilt(_ entry: CatalogEntry, after old: CatalogEntry) -> Bool {
     entry.definition.kind == .exchange

@@ -2,8 +2,18 @@ import QueueEngine
 
 /// What one node sends to another over a ``DistributionLink``. Raft's own messages go directly.
 enum NodeMessage {
-  /// The sender's broker is running. `knownBoot` is the receiver's boot when they last met.
-  case join(boot: Int, knownBoot: Int?, [CatalogEntry])
+  /// What a node says when its broker meets another one.
+  struct Join {
+    var boot: Int
+    /// The receiver's boot when they last met.
+    var knownBoot: Int?
+    /// Empty if the sender has restarted after a partition, and may have to discard its own.
+    var definitions: [CatalogEntry]
+    /// The sender has kept running since a partition began.
+    var hasOutlastedPartition: Bool
+  }
+
+  case join(Join)
   /// The sender has paused its broker.
   case leave
   case definitions([CatalogEntry])

@@ -53,7 +53,10 @@ extension RabbitNode {
   func pollLinks() {
     let now = network.now
     for node in otherNodes where model.nodes[id] === self {
-      if withLink(to: node, { $0.expire(at: now) }) { linkWentDown(node, "net_tick_timeout") }
+      if withLink(to: node, { $0.expire(at: now) }) {
+        setHasSeenPartition(true)
+        linkWentDown(node, "net_tick_timeout")
+      }
       for packet in withLink(to: node, { $0.poll(at: now) }) {
         transmit(packet, as: packet.payload?.message.name ?? "heartbeat", to: node)
       }
@@ -101,27 +104,46 @@ extension RabbitNode {
 
   private func sendJoin(to node: Int) {
     guard let broker else { return }
-    send(.join(boot: boot, knownBoot: peers[node]?.boot, broker.definitions), to: node)
+    let join = NodeMessage.Join(
+      boot: boot, knownBoot: peers[node]?.boot,
+      definitions: yieldsDefinitions ? [] : broker.definitions,
+      hasOutlastedPartition: hasSeenPartition && !yieldsDefinitions)
+    send(.join(join), to: node)
   }
 
-  private func peerJoined(_ node: Int, boot: Int, knownBoot: Int?, _ entries: [CatalogEntry]) {
+  private func peerJoined(_ node: Int, _ join: NodeMessage.Join) {
     let isNew = peers[node]?.state == .down
     if isNew {
-      let isSplit = peers[node]?.boot == boot && knownBoot == self.boot
+      let isSplit = peers[node]?.boot == join.boot && join.knownBoot == boot
       // The reply must name the earlier boot too, so that both nodes come to the same conclusion.
       sendJoin(to: node)
       peers[node]?.state = isSplit ? .partitioned : .running
-      peers[node]?.boot = boot
+      peers[node]?.boot = join.boot
       if isSplit {
+        setHasSeenPartition(true)
         network.note(
           "inconsistent_database: stays partitioned from \(rabbitName(of: node)) until one of "
             + "them restarts", at: id)
       }
     }
-    if peers[node]?.state == .running {
-      perform { (broker) throws(EngineError) in share(try broker.merge(entries), except: node) }
-    }
+    if peers[node]?.state == .running { takeDefinitions(join, of: node) }
+    if runningNodes.count == allNodes.count { setHasSeenPartition(false) }
     if isNew { resumeQuorumQueues(with: node) }
+  }
+
+  private func takeDefinitions(_ join: NodeMessage.Join, of node: Int) {
+    let entries = join.definitions
+    perform { (broker) throws(EngineError) in
+      guard yieldsDefinitions else { return share(try broker.merge(entries), except: node) }
+      yieldsDefinitions = false
+      // A peer that has restarted too may be out of date, so it does not win.
+      if join.hasOutlastedPartition {
+        try broker.adopt(entries)
+      } else {
+        _ = try broker.merge(entries)
+      }
+      share(broker.definitions)
+    }
   }
 
   private func peerWentDown(_ node: Int) {
@@ -136,9 +158,7 @@ extension RabbitNode {
 
   private func handle(_ message: NodeMessage, from node: Int) {
     guard broker != nil else { return }
-    if case .join(let boot, let knownBoot, let entries) = message {
-      return peerJoined(node, boot: boot, knownBoot: knownBoot, entries)
-    }
+    if case .join(let join) = message { return peerJoined(node, join) }
     guard isConnected(node) else { return }
     switch message {
     case .join: break

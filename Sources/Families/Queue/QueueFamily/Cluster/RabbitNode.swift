@@ -8,7 +8,8 @@ import Topologies
 ///
 /// Files besides the broker's own: `boot` counts the broker's starts, `catalog-…` is the log of the
 /// definitions, `quorumID-…` is a quorum queue's Raft log, and `initialID` has the messages that a
-/// quorum queue had before the cluster was formed.
+/// quorum queue had before the cluster was formed. `partition` has a 1 from a network partition
+/// until all nodes have joined again.
 final class RabbitNode {
   /// What this node knows about another one.
   struct Peer {
@@ -30,6 +31,7 @@ final class RabbitNode {
 
   static let catalogName = "catalog"
   private static let bootName = "boot"
+  private static let partitionName = "partition"
   /// A catalog with more records is rewritten as one when the broker starts.
   private static let catalogRecordCountMax = 256
 
@@ -40,6 +42,10 @@ final class RabbitNode {
   private(set) var broker: NodeBroker?
   private(set) var boot = 0
   private var catalog: NodeLog?
+  /// Whether the node has been in a partition that is not over yet.
+  private(set) var hasSeenPartition = false
+  /// The broker has restarted after a partition, and has not met a peer since.
+  var yieldsDefinitions = false
   /// By queue.
   var members: [String: QuorumMember] = [:]
   /// By quorum queue: the last leader that announced itself.
@@ -69,6 +75,8 @@ final class RabbitNode {
     }
     boot = (stored ?? 0) + 1
     try machine.write(Array("\(boot)".utf8), to: Self.bootName)
+    hasSeenPartition = try machine.read(Self.partitionName) == [1]
+    yieldsDefinitions = hasSeenPartition
     let log = try NodeLog(Self.catalogName, on: machine.disk)
     let records = log.takeRecords()
     let started = try NodeBroker(
@@ -78,6 +86,14 @@ final class RabbitNode {
     started.didAdvance = { [weak self] in self?.didAdvance() }
     (broker, catalog) = (started, log)
     try sendOutput(of: started)
+  }
+
+  func setHasSeenPartition(_ value: Bool) {
+    guard value != hasSeenPartition, model.nodes[id] === self else { return }
+    hasSeenPartition = value
+    cluster.attempt(on: id) { () throws(EngineError) in
+      try machine.write([value ? 1 : 0], to: Self.partitionName)
+    }
   }
 
   /// Discards the broker and everything that belongs to it.
