@@ -10,6 +10,8 @@ package struct ClusterSupport: Sendable {
   package var settings: [String] = []
   /// Examples of the settings that only `\shake` takes.
   package var workloadSettings: [String] = []
+  /// Settings that apply under `\shake` unless the user gives another value.
+  package var workloadDefaults: [String] = []
   /// The workload of `\shake`, which receives both kinds of settings.
   package var makeWorkload: (@Sendable (ClusterSettings) throws(EngineError) -> SetWorkload)?
   /// The real system's port. Status commands show it unless the nodes have real ports.

@@ -19,7 +19,8 @@ struct NativeTarget: ShakeTarget {
   {
     (self.family, self.support, self.budget) = (family, support, budget)
     settings = try ClusterSettings(
-      words, of: family.name, examples: support.settings + support.workloadSettings)
+      [words[0]] + support.workloadDefaults + words.dropFirst(), of: family.name,
+      examples: support.settings + support.workloadSettings)
     guard let makeWorkload = support.makeWorkload, support.servesReplicas || !settings.isReplicas
     else {
       throw EngineError(
