@@ -61,11 +61,21 @@ extension PostgreSQLHandler {
   func admit(_ request: StartupRequest, to database: String, _ opened: ClientSession)
     throws(EngineError)
   {
-    let client = connection.client
     session = opened
     let connect = DriverRequest.connect(
       database: database, user: request.user, settings: request.settings)
-    if case .failure(let error)? = ask(connect).result {
+    let answer = ask(connect)
+    guard let result = answer.result else {
+      activity = Admission(answer, of: self)
+      return
+    }
+    try welcome(after: result)
+  }
+
+  fileprivate func welcome(after result: ClientSession.Answer) throws(EngineError) {
+    let client = connection.client
+    guard let opened = session else { return }
+    if case .failure(let error) = result {
       client.close(opened)
       session = nil
       throw error
@@ -76,6 +86,25 @@ extension PostgreSQLHandler {
     key = connection.cancellations.add(opened.interrupt, process: process, client: client.number)
     MessageWriter.write("K", to: &connection.output) { $0 += key }
     writeReady()
+  }
+}
+
+/// A login that waits, because the client's node in a cluster is paused.
+private final class Admission: Activity {
+  private unowned let handler: PostgreSQLHandler
+  private let answer: PendingAnswer
+
+  init(_ answer: PendingAnswer, of handler: PostgreSQLHandler) {
+    (self.answer, self.handler) = (answer, handler)
+  }
+
+  func proceed() -> ActivityProgress {
+    guard let result = answer.result else { return .waits }
+    do throws(EngineError) { try handler.welcome(after: result) } catch {
+      MessageWriter.write(error, severity: "FATAL", to: &handler.connection.output)
+      handler.connection.end()
+    }
+    return .done
   }
 }
 

@@ -173,11 +173,18 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   func interrupt() {
-    if session?.isWaiting == true {
-      session?.endWait(EngineError("57014", .interrupted, MessageWriter.cancelled))
-    } else {
+    guard let session, session.isWaiting else {
       activity?.interrupt()
+      return
     }
+    // A commit that waits for standbys cannot be rolled back, so it succeeds with a warning.
+    if preparing?.setting("synchronous_standby_names")?.isEmpty == false,
+      case .tag(let tag, _)? = try? session.runUnlisted(words: DriverRequest.cancelCommitWaitWords),
+      !tag.isEmpty
+    {
+      return session.takePushes()
+    }
+    session.endWait(EngineError("57014", .interrupted, MessageWriter.cancelled))
   }
 
   // Ready.

@@ -11,6 +11,7 @@ public var sqlFamily: Family {
   sqlEngineFamily
     .adding { postgresWire }
     .adding { ReplicationSupport.postgres }
+    .adding { ClusterSupport.postgres }
     .adding { ShardingSupport { SQLRouter(by: $0) } }
     .adding { SQLSample() as any SampleWriter }
     .adding { ChangeCaptureSupport(sources: { [LogSource(table: $0), TriggerSource(table: $0)] }) }
@@ -32,7 +33,7 @@ private let shellSupport: ShellSupport = {
   for level in ["read uncommitted", "read committed", "repeatable read", "serializable"] {
     shell.namedSettings[level] = "SET default_transaction_isolation = '\(level)'"
   }
-  for value in ["on", "off"] {
+  for value in ["on", "off", "local", "remote_write", "remote_apply"] {
     shell.namedSettings["synchronous_commit \(value)"] = "SET synchronous_commit = \(value)"
   }
   shell.equivalents = [

@@ -13,6 +13,9 @@ extension SessionAccess {
     guard session.roles.isSuperuser || session.roles.current.has(.replication) else {
       throw .sql("42501", "must be superuser or replication role to use replication slots")
     }
+    guard !session.engine.isStandby else {
+      throw .sql("0A000", "logical decoding cannot be used while in recovery")
+    }
     switch request {
     case .create(let name, let plugin): return [try create(name, plugin)]
     case .drop(let name):

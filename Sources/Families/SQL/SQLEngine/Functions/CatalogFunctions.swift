@@ -123,7 +123,6 @@ enum CatalogFunctions {
     function("pg_encoding_to_char(int4) name") { a, _ in
       .text(a[0].integer == 6 ? "UTF8" : "")
     },
-    function("pg_is_in_recovery() bool", .stable) { _, _ in .bool(false) },
     function("pg_my_temp_schema() oid", .stable) { _, _ in .int(0) },
     function("inet_server_port() int4", .stable) { _, _ in .null },
   ]

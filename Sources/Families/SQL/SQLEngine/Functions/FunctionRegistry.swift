@@ -34,7 +34,7 @@ enum FunctionTables {
       TextSearchFunctions.functions, NetworkFunctions.functions, GeometricFunctions.functions,
       NormalFormFunctions.functions,
       MiscellaneousFunctions.functions, LockFunctions.functions, NotificationFunctions.functions,
-      ToolFunctions.functions, SlotFunctions.functions,
+      ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
       CatalogFunctions.functions,
     ]
   }

@@ -95,8 +95,9 @@ enum LockFunctions {
     },
     ending("pg_terminate_backend(int4) bool"), ending("pg_terminate_backend(int4, int8) bool"),
     ending("pg_cancel_backend(int4) bool"),
-    function("txid_current() int8", .stable) { _, context in
-      .int(context.catalog.transactionNumber)
+    function("txid_current() int8", .stable) { _, context throws(EngineError) in
+      try context.refuseDuringRecovery("pg_current_xact_id()")
+      return .int(context.catalog.transactionNumber)
     },
   ]
 }

@@ -87,8 +87,9 @@ enum SlotFunctions {
 
   private static let places: [FunctionDefinition] =
     ["pg_current_wal_lsn", "pg_current_wal_insert_lsn", "pg_current_wal_flush_lsn"].map { name in
-      function("\(name)() pg_lsn", .volatile) { _, context in
-        LogSequenceNumber.value(context.catalog.logEndLSN)
+      function("\(name)() pg_lsn", .volatile) { _, context throws(EngineError) in
+        try context.requireWritableWAL()
+        return LogSequenceNumber.value(context.catalog.logEndLSN)
       }
     } + [
       function("pg_wal_lsn_diff(pg_lsn, pg_lsn) numeric") { a, _ throws(EngineError) in

@@ -24,7 +24,6 @@ enum ToolFunctions {
     },
     function("pg_is_other_temp_schema(oid) bool", .stable) { _, _ in .bool(false) },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
-    function("pg_reload_conf() bool", .volatile) { _, _ in .bool(true) },
     function("inet_client_addr() inet", .stable) { _, _ in .null },
     function("inet_client_port() int4", .stable) { _, _ in .null },
     function("inet_server_addr() inet", .stable) { _, _ in .null },

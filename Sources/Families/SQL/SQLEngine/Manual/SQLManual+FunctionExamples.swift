@@ -22,6 +22,16 @@ extension SQLManual {
         (1 row)
         """),
     ],
+    "replication": [
+      .init(
+        "SELECT pg_is_in_recovery(), count(*) AS standbys FROM pg_stat_replication",
+        """
+         pg_is_in_recovery | standbys
+        -------------------+----------
+         f                 |        0
+        (1 row)
+        """)
+    ],
     "slots": [
       .init(
         "SELECT slot_name FROM pg_create_logical_replication_slot('s', 'test_decoding')",

@@ -348,6 +348,16 @@ extension SQLManual {
         (3 rows)
         """),
     ],
+    "ALTER SYSTEM": [
+      .init(
+        "SHOW synchronous_commit",
+        """
+         synchronous_commit
+        --------------------
+         on
+        (1 row)
+        """)
+    ],
     "ANALYZE": [
       .init(
         "ANALYZE orders (sku)",

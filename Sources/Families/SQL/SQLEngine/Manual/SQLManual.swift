@@ -179,6 +179,10 @@ enum SQLManual {
     page("SHOW", "sessions", "name | ALL", "Shows a setting."),
     page("RESET", "sessions", "name | ALL", "Restores a setting to its default."),
     page(
+      "ALTER SYSTEM", "sessions", "SET name TO value | RESET name | RESET ALL",
+      "Changes synchronous_standby_names, synchronous_commit or primary_conninfo on one node of "
+        + "`\\topology sql cluster`. The change takes effect after SELECT pg_reload_conf()."),
+    page(
       "PREPARE", "sessions", "name [(types)] AS statement",
       "Creates a prepared statement for EXECUTE."),
     page("EXECUTE", "sessions", "name [(values)]", "Runs a prepared statement."),
@@ -230,6 +234,13 @@ enum SQLManual {
       "pg_create_logical_replication_slot pg_logical_slot_peek_changes "
         + "pg_logical_slot_get_changes pg_drop_replication_slot pg_current_wal_lsn",
       "Read committed changes from the WAL through a replication slot (logical decoding)."),
+    page(
+      "replication", "functions",
+      "pg_is_in_recovery pg_last_wal_receive_lsn pg_last_wal_replay_lsn "
+        + "pg_last_xact_replay_timestamp pg_wal_lsn_diff pg_wal_replay_pause pg_wal_replay_resume "
+        + "pg_control_checkpoint pg_promote pg_reload_conf loupe_rewind",
+      "Monitor and control the standbys of `\\topology sql cluster`. loupe_rewind is Loupe's own "
+        + "replacement for running pg_rewind."),
     page(
       "catalog", "functions",
       "pg_get_viewdef pg_get_indexdef pg_get_constraintdef format_type to_regclass obj_description",

@@ -50,7 +50,9 @@ extension Recovery {
   private func rebuild(_ session: SQLSession) throws(StorageError) {
     let relations = database.catalog.userRelations
     let used = Set(relations.map(\.heap)).union(preparedHeaps)
-    for id in database.heaps.keys.sorted() where !used.contains(id) {
+    // On a standby, a running transaction may yet commit the table of a heap.
+    let keepsAll = engine.isStandby && unfinished.contains { !$0.open.changes.isEmpty }
+    for id in database.heaps.keys.sorted() where !used.contains(id) && !keepsAll {
       database.heaps[id] = nil
       database.statistics.forget(id)
     }

@@ -39,6 +39,10 @@ final class Recovery {
   /// Those that wait for COMMIT PREPARED, until they are taken up.
   var prepared: [(id: TransactionID, open: OpenTransaction)] = []
 
+  /// The other transactions without an end record. On a standby they are still running, and
+  /// include the prepared ones.
+  private(set) var unfinished: [(id: TransactionID, open: OpenTransaction)] = []
+
   /// A transaction that has written and not ended yet.
   struct OpenTransaction {
     /// A change of the catalog: what it replaced, and by what.
@@ -86,11 +90,13 @@ final class Recovery {
     ) { lsn, payload in try redo(try LogRecord(payload), lsn) }
     report.log = found
     undo()
+    var running = prepared.map { (id: $0.id, parts: $0.open.parts) }
+    if engine.isStandby { running = unfinished.map { (id: $0.id, parts: [$0.id] + $0.open.parts) } }
     database.transactions.restore(
-      nextID: counters.nextTransaction, aborted: aborted,
-      running: prepared.map { ($0.id, $0.open.parts) })
+      nextID: counters.nextTransaction, aborted: aborted, running: running)
     try readCatalog()
     database.log.adopt(log, counters, commitCount: report.committedCount)
+    guard !engine.isStandby else { return }
     for heap in database.heaps.values { heap.changes = database.heapLog }
   }
 
@@ -150,9 +156,7 @@ final class Recovery {
     open[writer.transaction] = transaction
   }
 
-  private func redo(_ change: LogRecord.RowChange, _ writer: LogRecord.Writer)
-    throws(RecordFault)
-  {
+  func redo(_ change: LogRecord.RowChange, _ writer: LogRecord.Writer) throws(RecordFault) {
     let heap = heap(change.heap)
     switch change {
     case .insert(_, let first, let rowCount, let columnCount, let bytes):
@@ -285,10 +289,12 @@ final class Recovery {
       where committedChanges[change.id, default: 0] <= change.number {
         objects[change.id] = change.before
       }
-      guard transaction.prepared == nil else {
+      guard transaction.prepared == nil || engine.isStandby else {
         prepared.append((id, transaction))
         continue
       }
+      unfinished.append((id, transaction))
+      if engine.isStandby { continue }
       aborted += transaction.parts
       report.noteLost(id, transaction)
     }

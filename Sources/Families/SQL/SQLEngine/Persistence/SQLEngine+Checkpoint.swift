@@ -12,9 +12,10 @@ extension SQLEngine {
   func checkpoint() throws(EngineError) {
     let log = database.log
     if let failure = log.failure { throw failure }
-    guard let file = log.log else { return }
+    // A standby skips a restartpoint that would have to describe the primary's open transactions.
+    guard let file = log.log, replication?.redo?.allowsRestartpoint != false else { return }
     let lsn: UInt64
-    let counters = database.counters
+    let counters = replication?.redo?.counters ?? database.counters
     do throws(StorageError) {
       log.appendSequences(database.sequences)
       try log.sync(now: environment.time.nowMilliseconds)
@@ -27,7 +28,8 @@ extension SQLEngine {
     do throws(StorageError) {
       try CheckpointFile.format.publish(lsn: lsn, on: environment.disk)
       try file.startSegment()
-      try file.removeSegments(before: min(lsn, database.oldestPositionWanted))
+      let retained = min(database.oldestPositionWanted, replication?.retainedLSN ?? .max)
+      try file.removeSegments(before: min(lsn, retained))
       try CheckpointFile.format.remove(before: lsn, on: environment.disk)
       log.noteCheckpoint(counters)
     } catch {
@@ -131,7 +133,7 @@ extension SQLEngine {
   }
 
   private func write(_ heap: Heap, _ writer: inout CheckpointRecordWriter) throws(StorageError) {
-    let manager = database.transactions
+    let (manager, isStandby) = (database.transactions, self.isStandby)
     for index in 0..<heap.versionCount {
       let version = heap.version(index)
       guard !version.isRemoved, manager.status(of: version.xmin) != .aborted else { continue }
@@ -146,7 +148,7 @@ extension SQLEngine {
       try writer.add(.version) { bytes in
         bytes.append(number: heap.id)
         bytes.append(count: index)
-        bytes.append(number: version.xmin)
+        bytes.append(number: isStandby ? TransactionManager.frozen : version.xmin)
         bytes.append(number: ender)
         let isElsewhere = version.next == RowVersion.elsewhere
         bytes.append(count: isElsewhere ? 0 : max(0, version.next - index))

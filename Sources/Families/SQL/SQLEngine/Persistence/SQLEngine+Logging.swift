@@ -3,7 +3,7 @@ import Storage
 
 /// What sessions tell the log.
 extension SQLEngine {
-  private var microseconds: Int64 {
+  var microseconds: Int64 {
     environment.time.nowMicroseconds - SQLSession.epochMicroseconds
   }
 
@@ -14,7 +14,7 @@ extension SQLEngine {
     guard log.isWriting(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
       return
     }
-    try append(.commit, transaction, of: session, session.settings.durability)
+    try append(.commit, transaction, of: session, session.durability)
     log.forget(transaction.id)
   }
 

@@ -26,6 +26,8 @@ final class TransactionLog {
   var log: WriteAheadLog?
   /// Why nothing can be written any more; nil while all is well.
   var failure: EngineError?
+  /// On a standby the log holds only the primary's records.
+  var isReadOnly = false
   /// Transactions that have records in the log and have not ended.
   var writing: Set<TransactionID> = []
   /// The row version that was written or deleted last. Views without arguments follow it.
@@ -98,7 +100,7 @@ final class TransactionLog {
   /// Puts the record that was begun into the log.
   @inline(__always)
   func end(isChange: Bool = true) {
-    guard let log, failure == nil else { return }
+    guard let log, failure == nil, !isReadOnly else { return }
     if isChange { recordCount += 1 }
     log.append(scratch)
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
@@ -158,8 +160,8 @@ final class TransactionLog {
     }
   }
 
-  func append(counters new: LogRecord.Counters) {
-    guard new != counters else { return }
+  func append(counters new: LogRecord.Counters, evenIfUnchanged: Bool = false) {
+    guard evenIfUnchanged || new != counters else { return }
     begin(.counters)
     appendCounters(new)
     end(isChange: false)

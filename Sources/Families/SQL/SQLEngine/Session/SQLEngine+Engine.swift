@@ -21,7 +21,8 @@ extension SQLEngine {
 
   func settle() throws(EngineError) {
     isAttended = true
-    guard failure == nil, let log = database.log.log else { return }
+    // A node's WAL is replicated, so it must not depend on when the shell is idle.
+    guard failure == nil, replication == nil, let log = database.log.log else { return }
     database.log.appendSequences(database.sequences)
     database.log.append(counters: database.counters)
     do throws(StorageError) { try log.write() } catch {
@@ -50,7 +51,7 @@ extension SQLEngine {
   func close() throws(EngineError) {
     guard failure == nil else { return }
     database.log.appendSequences(database.sequences)
-    database.log.append(counters: database.counters)
+    if replication == nil { database.log.append(counters: database.counters) }
     try makeDurable()
     do throws(StorageError) { try database.log.log?.close() } catch { throw error.engineError }
   }

@@ -15,6 +15,8 @@ final class SQLEngine: Engine {
   let environment: Environment
   /// Replaced by what the disk holds when the disk has refused a commit.
   private(set) var database: Database
+  /// Nil for a standalone engine.
+  let replication: Replication?
   var sessions: [SQLSession] = []
   /// In the order in which they were prepared.
   var prepared: [PreparedTransaction] = []
@@ -40,21 +42,31 @@ final class SQLEngine: Engine {
   weak var pulledRows: PulledRows?
   var events = EventQueue()
 
-  init(environment: Environment) throws(EngineError) {
+  init(environment: Environment, replication: Replication? = nil) throws(EngineError) {
     self.environment = environment
+    self.replication = replication
     seed = environment.seed
     database = Database(environment: environment)
     do throws(StorageError) { try recover() } catch { throw error.engineError }
   }
 
-  deinit { for session in holders { session.letGo() } }
+  deinit {
+    for session in holders { session.letGo() }
+    replication?.redo?.letGo()
+  }
 
   private func recover() throws(StorageError) {
     for part in prepared { part.holder.letGo() }
     prepared = []
+    replication?.heldCommits = []
     let recovery = Recovery(self, database)
     try recovery.run()
     recoveryReport = recovery.report
+    if let redo = replication?.redo {
+      redo.resume(after: recovery, at: database.log.log?.endLSN ?? 0)
+    } else if replication != nil {
+      logAborts(of: recovery.unfinished.map { (id: $0.id, parts: $0.open.parts) })
+    }
   }
 
   func openSession(named name: String) -> any Session {

@@ -99,7 +99,7 @@ extension SQLSession {
   private func isCommittingByItself(_ statement: Statement) -> Bool {
     guard settings.values["loupe.autocommit"] == "off" else { return true }
     switch statement {
-    case .set, .reset, .show, .vacuum, .checkpoint, .createDatabase: return true
+    case .set, .reset, .show, .vacuum, .checkpoint, .alterSystem, .createDatabase: return true
     case .cluster(let statement): return statement.table == nil
     case .reindex(let statement): return statement.isAlone
     default: return false
@@ -173,6 +173,9 @@ extension SQLSession {
   }
 
   private func perform(_ run: StatementRun) throws(EngineError) -> Outcome {
+    if replication != nil, let conflict = recoveryConflict.take() {
+      guard case .transaction(.rollback) = run.statement else { throw conflict }
+    }
     if case .transaction(let control) = run.statement {
       let before = transaction.map { UtilityResult.Block($0, database.log) }
       let outcome = try runControl(control)
@@ -244,6 +247,9 @@ extension SQLSession {
     guard statement.looksAtData else { return }
     transaction.hasQueried = true
     guard transaction.isolation.keepsReadView else { return }
+    if transaction.isolation == .serializable {
+      try refuseOnStandby(mode: .isolation(.serializable))
+    }
     if transaction.readView == nil { takeView(transaction) }
     guard let tracked = transaction.serializable, transaction.isDeferrable, tracked.isReadOnly,
       !transaction.isViewSafe

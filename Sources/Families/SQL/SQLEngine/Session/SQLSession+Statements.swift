@@ -5,6 +5,7 @@ import SQLSyntax
 extension SQLSession {
   func perform(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     try refuseIfReadOnly(statement)
+    if replication != nil { try refuseOnStandby(statement) }
     try OwnershipCheck(session: self).requireOwnership(for: statement)
     try StatementLocks(session: self).takeLocks(for: statement)
     switch statement {
@@ -136,6 +137,7 @@ extension SQLSession {
     case .checkpoint:
       try engine.checkpoint()
       return tag("CHECKPOINT")
+    case .alterSystem(let name, let values): return try alterSystem(name, values)
     case .reindex(let statement): return try ReindexCommand(session: self).reindex(statement)
     case .cluster(let statement): return try ClusterCommand(session: self).cluster(statement)
     default: throw .unsupported(statement.words)

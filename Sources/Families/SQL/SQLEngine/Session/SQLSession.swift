@@ -21,6 +21,12 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   unowned let engine: SQLEngine
   /// The engine's.
   var database: Database
+  /// The engine's; nil unless it is part of a cluster.
+  let replication: Replication?
+  /// The confirmation that the last statement needs before the client gets its result.
+  var commitWait: CommitWait?
+  /// The error for the next statement, after replay has canceled the idle transaction.
+  var recoveryConflict: EngineError?
   var evaluation: EvaluationContext
   private(set) lazy var access = SessionAccess(session: self)
   /// Runs the functions and procedures that users made.
@@ -74,6 +80,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     self.number = number
     self.engine = engine
     database = engine.database
+    replication = engine.replication
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     evaluation = EvaluationContext(
       random: engine.random(for: name),
@@ -137,7 +144,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   }
 
   func setting(_ name: String) -> String? {
-    settings.values[name] ?? SettingNames.defaults[name]
+    settings.values[name] ?? replication?.setting(name) ?? SettingNames.defaults[name]
   }
 
   // Session.

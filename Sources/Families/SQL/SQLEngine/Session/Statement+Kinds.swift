@@ -55,6 +55,7 @@ extension Statement {
     case .define(let statement): "CREATE \(statement.kind.rawValue.uppercased())"
     case .alterRole: "ALTER ROLE"
     case .alterDatabase: "ALTER DATABASE"
+    case .alterSystem: "ALTER SYSTEM"
     case .listen: "LISTEN"
     case .unlisten: "UNLISTEN"
     case .notify: "NOTIFY"
@@ -71,7 +72,7 @@ extension Statement {
   var looksAtData: Bool {
     switch self {
     case .transaction, .lock, .set, .show, .reset, .setConstraints, .discard, .deallocate, .fetch,
-      .closeCursor, .checkpoint, .listen, .notify, .unlisten:
+      .closeCursor, .checkpoint, .alterSystem, .listen, .notify, .unlisten:
       false
     default: true
     }

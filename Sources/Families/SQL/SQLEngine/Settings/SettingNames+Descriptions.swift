@@ -33,7 +33,9 @@ extension SettingNames {
     "server_version_num": "The same as a number.",
     "standard_conforming_strings": "Whether a backslash in a string is only a backslash.",
     "statement_timeout": "How long a statement may take, waits and all; 0 for ever.",
-    "synchronous_commit": "Whether COMMIT waits for the disk.",
+    "synchronous_commit": "Whether COMMIT waits for the disk and for standbys.",
+    "synchronous_standby_names": "The standbys that COMMIT waits for.",
+    "primary_conninfo": "The server from which a standby streams WAL.",
     "timezone": "The zone in which times are shown and read.",
     "transaction_deferrable": "Whether this transaction is deferrable.",
     "transaction_isolation": "The isolation level of this transaction.",
@@ -64,6 +66,7 @@ extension SettingNames {
 
   /// pg_settings.vartype.
   static func kind(of name: String) -> String {
+    if name == "synchronous_commit" { return "enum" }
     if let setting = NumericSetting.named(name) { return setting.isInteger ? "integer" : "real" }
     let value = defaults[name] ?? ""
     if value == "on" || value == "off" { return "bool" }

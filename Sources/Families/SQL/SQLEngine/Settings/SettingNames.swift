@@ -23,7 +23,7 @@ enum SettingNames {
     "max_prepared_transactions": "\(PreparedTransaction.countMax)",
     "constraint_exclusion": "partition", "row_security": "on", "synchronous_commit": "on",
     "durability": "fsync", "role": "none", "session_authorization": "postgres",
-    "log_min_duration_statement": "-1",
+    "synchronous_standby_names": "", "primary_conninfo": "", "log_min_duration_statement": "-1",
     "log_min_statement_work": "1000",
   ].merging(planner) { first, _ in first }.merging(dumps) { first, _ in first }
 
@@ -51,7 +51,7 @@ enum SettingNames {
   /// which number it knows the role that SET ROLE has looked up.
   private static let fixed: Set<String> = [
     "server_version", "server_version_num", "server_encoding", "loupe.database", "loupe.user",
-    "loupe.role", "loupe.session_authorization", SettingNames.client,
+    "loupe.role", "loupe.session_authorization", SettingNames.client, "in_hot_standby",
   ]
   private static let decidedAtStart: Set<String> = [
     "max_connections", "max_locks_per_transaction", "max_pred_locks_per_transaction",
@@ -60,6 +60,11 @@ enum SettingNames {
 
   /// - Throws: 55P02 for a setting that SET and RESET leave alone.
   static func requireChangeable(_ name: String) throws(EngineError) {
+    if name == "synchronous_standby_names" || name == "primary_conninfo" {
+      throw .sql(
+        "55P02", "parameter \"\(name)\" cannot be changed now",
+        hint: "In a cluster, use ALTER SYSTEM SET and then SELECT pg_reload_conf().")
+    }
     guard fixed.contains(name) || decidedAtStart.contains(name) else { return }
     throw .sql(
       "55P02",

@@ -24,6 +24,13 @@ enum SettingRules {
       throw invalid(key, text, detail: "Tablespace \"\(text)\" does not exist.")
     case "default_table_access_method" where text != "heap":
       throw invalid(key, text, detail: "Table access method \"\(text)\" does not exist.")
+    case "synchronous_commit":
+      let levels = ["local", "remote_write", "remote_apply", "on", "off"]
+      if levels.contains(text.lowercased()) { return text.lowercased() }
+      guard let isOn = try? flag(key, text) else {
+        throw invalid(key, text, hint: "Available values: \(levels.joined(separator: ", ")).")
+      }
+      return isOn ? "on" : "off"
     case "default_with_oids":
       if try flag(key, text) { throw .sql("0A000", "tables declared WITH OIDS are not supported") }
       return "off"

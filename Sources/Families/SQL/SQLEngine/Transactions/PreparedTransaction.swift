@@ -66,8 +66,13 @@ struct PreparedTransaction {
 }
 
 extension SQLEngine {
-  /// All that may have a transaction: sessions, and what stands for prepared ones.
-  var holders: [SQLSession] { prepared.isEmpty ? sessions : sessions + prepared.map(\.holder) }
+  /// All that may have a transaction: sessions, and the holders of prepared transactions and of
+  /// commits that wait for standbys.
+  var holders: [SQLSession] {
+    let own = prepared.isEmpty ? sessions : sessions + prepared.map(\.holder)
+    guard let held = replication?.heldCommits, !held.isEmpty else { return own }
+    return own + held.map(\.holder)
+  }
 
   /// After an opening nobody knows what a serializable transaction that is prepared has read, and
   /// whom it came before. What goes on beside an image must not know more.

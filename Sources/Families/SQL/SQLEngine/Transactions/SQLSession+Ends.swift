@@ -76,12 +76,14 @@ extension SQLSession {
     let begun = Transaction(
       id: id, isolation: settings.defaultModes.isolation, isExplicit: isExplicit,
       startMicroseconds: evaluation.statementTime)
-    begun.isReadOnly = settings.defaultModes.isReadOnly
+    begun.beganInRecovery = replication?.redo != nil
+    begun.isReadOnly = settings.defaultModes.isReadOnly || begun.beganInRecovery
     begun.isDeferrable = settings.defaultModes.isDeferrable
     transaction = begun
   }
 
-  func commit() throws(EngineError) {
+  /// - Parameter isInProcedure: the statement continues, and must see what it has committed.
+  func commit(isInProcedure: Bool = false) throws(EngineError) {
     guard let transaction else { return }
     do throws(EngineError) {
       try runDeferredChecks(transaction)
@@ -98,7 +100,7 @@ extension SQLSession {
       if !error.isWait { rollBack() }
       throw error
     }
-    do throws(EngineError) { try complete(transaction) } catch {
+    do throws(EngineError) { try complete(transaction, mayHold: !isInProcedure) } catch {
       if self.transaction === transaction { rollBack() }
       throw error
     }
@@ -106,14 +108,25 @@ extension SQLSession {
   }
 
   /// Commits a transaction in whose way nothing stands but the disk.
-  func complete(_ transaction: Transaction) throws(EngineError) {
+  /// - Parameter mayHold: it stays invisible while it waits for synchronous standbys.
+  func complete(_ transaction: Transaction, mayHold: Bool = false) throws(EngineError) {
+    let isReplicated =
+      replication != nil && !isHolder
+      && (database.log.isWriting(transaction.id) || database.log.hasMovedSequences)
     try engine.makeDurable(transaction, of: self)
+    if isReplicated, let wait = awaitStandbys(), mayHold { return hold(transaction, until: wait) }
+    publish(transaction, process: number)
+  }
+
+  /// Makes a committed transaction visible to other sessions.
+  /// - Parameter process: the sender that its notifications name.
+  func publish(_ transaction: Transaction, process: Int) {
     catalogEditor.publishDefinitions(of: transaction)
     if transaction.hasWritten { database.changeCount += 1 }
     database.transactions.end(transaction.liveIDs, as: .committed)
     if settings.hasLocal { settings.endTransaction() }
     if let tracked = transaction.serializable { database.serializable.commit(tracked) }
-    if !transaction.notifications.isEmpty { notifications.deliver(of: transaction) }
+    if !transaction.notifications.isEmpty { notifications.deliver(of: transaction, from: process) }
     finish(transaction)
   }
 

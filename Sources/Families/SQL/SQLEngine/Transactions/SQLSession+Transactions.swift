@@ -17,6 +17,7 @@ extension SQLSession {
         try apply(modes)
         return .tag("BEGIN", notices: ["WARNING:  there is already a transaction in progress"])
       }
+      for mode in modes { try refuseOnStandby(mode: mode) }
       try begin(isExplicit: true)
       try apply(modes)
       return .tag("BEGIN", notices: [])
@@ -59,6 +60,7 @@ extension SQLSession {
   func apply(_ modes: [TransactionMode]) throws(EngineError) {
     guard let transaction else { return }
     for mode in modes {
+      try refuseOnStandby(mode: mode)
       switch mode {
       case .isolation(let level):
         let wanted = IsolationLevel(rawValue: level.rawValue) ?? .readCommitted
@@ -82,6 +84,9 @@ extension SQLSession {
         }
         if transaction.isReadOnly, transaction.hasQueried {
           throw .sql("25001", "transaction read-write mode must be set before any query")
+        }
+        if transaction.beganInRecovery {
+          throw .sql("0A000", "cannot set transaction read-write mode during recovery")
         }
         transaction.isReadOnly = false
       case .deferrable, .notDeferrable:
@@ -192,17 +197,17 @@ extension SQLSession {
     }
   }
 
+  private var isReadOnly: Bool { transaction?.isReadOnly == true || replication?.redo != nil }
+
   /// - Throws: 25006 for a kind of statement that a read-only transaction never runs.
   func refuseIfReadOnly(_ statement: Statement) throws(EngineError) {
-    guard transaction?.isReadOnly == true, let command = statement.commandRefusedIfReadOnly else {
-      return
-    }
+    guard isReadOnly, let command = statement.commandRefusedIfReadOnly else { return }
     try requireReadWrite(command)
   }
 
   /// - Throws: 25006 in a read-only transaction.
   func requireReadWrite(_ command: String) throws(EngineError) {
-    guard transaction?.isReadOnly == true else { return }
+    guard isReadOnly else { return }
     throw .sql("25006", "cannot execute \(command) in a read-only transaction")
   }
 }

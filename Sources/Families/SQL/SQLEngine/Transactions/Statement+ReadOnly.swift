@@ -20,6 +20,8 @@ extension Statement {
       nil
     // Maintenance changes how data is stored, but not the data.
     case .vacuum, .analyze, .reindex, .cluster, .checkpoint: nil
+    // It changes a configuration file, not the database.
+    case .alterSystem: nil
     case .truncate: "TRUNCATE TABLE"
     case .createTable: "CREATE TABLE"
     case .createTableAs(let statement):

@@ -70,6 +70,8 @@ final class Transaction {
   let id: TransactionID
   var isolation: IsolationLevel
   var isReadOnly = false
+  /// It began on a standby. Its ID may occur in the WAL, so it stays read-only after a promotion.
+  var beganInRecovery = false
   var isDeferrable = false
   /// The view of a deferrable transaction can't show an anomaly.
   var isViewSafe = false

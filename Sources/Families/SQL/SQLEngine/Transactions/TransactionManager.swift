@@ -102,6 +102,14 @@ final class TransactionManager {
     }
   }
 
+  /// Uses up the IDs below one, without a transaction.
+  func skip(to id: TransactionID) {
+    while nextID < id {
+      tops.append(nextID)
+      statuses.append(.committed)
+    }
+  }
+
   // What need not be remembered.
 
   /// Gives the number of a transaction again that has ended and wrote nothing, if no other was

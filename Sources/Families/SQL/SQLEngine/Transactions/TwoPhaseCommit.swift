@@ -17,6 +17,7 @@ struct TwoPhaseCommit {
     }
     let state: PreparedTransaction.State
     do throws(EngineError) {
+      try session.refuseDuringRecovery("PREPARE TRANSACTION")
       try session.runDeferredChecks(transaction)
       try session.catalogEditor.awaitRivals()
       try refusePreparing(transaction)
@@ -37,6 +38,7 @@ struct TwoPhaseCommit {
     session.database.locks.handOver(
       from: session.number, to: prepared.holder.number, part: transaction.id)
     session.transaction = nil
+    session.awaitStandbys()
     if session.settings.hasLocal { session.settings.endTransaction() }
     session.engine.checkpointIfDue(session)
     return session.tag("PREPARE TRANSACTION")
@@ -107,6 +109,7 @@ struct TwoPhaseCommit {
   func endPrepared(_ name: String, isCommitted: Bool) throws(EngineError) -> Outcome {
     let words = isCommitted ? "COMMIT PREPARED" : "ROLLBACK PREPARED"
     if session.transaction?.isFailed == true { throw .failedTransaction() }
+    try session.refuseDuringRecovery(words)
     try session.refuseBlock(words)
     guard let prepared = session.engine.prepared.first(where: { $0.state.name == name }) else {
       throw .sql("42704", "prepared transaction with identifier \"\(name)\" does not exist")
@@ -124,6 +127,7 @@ struct TwoPhaseCommit {
     try prepared.holder.endHeld(isCommitted: isCommitted)
     session.engine.prepared.removeAll { $0.holder === prepared.holder }
     prepared.holder.letGo()
+    session.awaitStandbys()
     session.engine.checkpointIfDue(session)
     return session.tag(words)
   }

@@ -15,6 +15,10 @@ package enum DriverRequest: Request {
   /// The driver has made a mistake that no statement made: an open transaction fails by it.
   case fail
 
+  /// A command for a cluster, not for an engine: it ends a commit's wait for synchronous standbys.
+  /// The result's tag is empty if there is no such wait.
+  package static let cancelCommitWaitWords = ["cancel"]
+
   package var summary: RequestSummary {
     let words = storedWords.prefix(2).map { String(decoding: $0, as: UTF8.self) }
     return RequestSummary(operation: words[0], targets: Array(words.dropFirst()))

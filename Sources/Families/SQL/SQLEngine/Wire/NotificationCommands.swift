@@ -38,6 +38,7 @@ struct NotificationCommands {
 
   /// - Throws: 22023.
   func notify(_ channel: String, payload: String) throws(EngineError) {
+    try session.refuseDuringRecovery("NOTIFY")
     guard !channel.isEmpty else { throw .sql("22023", "channel name cannot be empty") }
     guard channel.utf8.count < 64 else { throw .sql("22023", "channel name too long") }
     guard payload.utf8.count <= Self.payloadSizeMax else {
@@ -55,12 +56,12 @@ struct NotificationCommands {
   }
 
   /// The transaction has committed: whoever listens hears what it said.
-  func deliver(of transaction: Transaction) {
+  func deliver(of transaction: Transaction, from process: Int) {
     for notification in transaction.notifications
     where transaction.liveIDs.contains(notification.part) {
       let push = Push.record([
         "channel": .text(notification.channel), "payload": .text(notification.payload),
-        "process": .int64(Int64(session.number)),
+        "process": .int64(Int64(process)),
       ])
       for other in session.engine.sessions
       where other.databaseID == session.databaseID

@@ -67,7 +67,10 @@ extension SQLSession: Preparing {
 
   var processNumber: Int { number }
 
-  var givenSettings: [String: String] { settings.values }
+  var givenSettings: [String: String] {
+    guard replication?.redo != nil else { return settings.values }
+    return settings.values.merging(["in_hot_standby": "on"]) { $1 }
+  }
 }
 
 extension Column {

@@ -12,7 +12,7 @@ extension Parser {
     case .function, .procedure, .routine: return try alterFunction()
     case .role, .user, .group: return try alterRole()
     case .database: return try alterDatabase()
-    case .system: return try unsupported("ALTER SYSTEM")
+    case .system: return try alterSystem()
     case .default: return try defaultPrivileges()
     case .policy where ahead().keyword != .if: return try policy(isAlter: true)
     default: return try alterOther()

@@ -117,12 +117,23 @@ extension Parser {
       try expect(.current)
       return .fromCurrent(name)
     }
+    return .variable(name, try assignedValues())
+  }
+
+  /// `TO a, b` or `= a, b`; none for `DEFAULT`.
+  private mutating func assignedValues() throws(EngineError) -> [SettingValue] {
     guard take(.to) || takeMark(.equals) else { throw unexpected() }
-    if take(.default) { return .variable(name, []) }
-    let values = try list { (parser: inout Parser) throws(EngineError) in
-      try parser.settingValue()
-    }
-    return .variable(name, values)
+    if take(.default) { return [] }
+    return try list { (parser: inout Parser) throws(EngineError) in try parser.settingValue() }
+  }
+
+  /// Starts at `SYSTEM`.
+  mutating func alterSystem() throws(EngineError) -> Statement {
+    advance()
+    if take(.reset) { return .alterSystem(take(.all) ? nil : try settingName(), []) }
+    try expect(.set)
+    let name = try settingName()
+    return .alterSystem(name, try assignedValues())
   }
 
   /// `var_name`: names with dots between them.

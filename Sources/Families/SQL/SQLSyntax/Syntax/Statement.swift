@@ -79,6 +79,8 @@ public indirect enum Statement: Equatable, Sendable {
   case reindex(ReindexStatement)
   case cluster(ClusterStatement)
   case checkpoint
+  /// `ALTER SYSTEM SET name = values`. `RESET` has no values, and `RESET ALL` has no name.
+  case alterSystem(Identifier?, [SettingValue])
   case refresh(RefreshStatement)
   case listen(Identifier)
   case notify(channel: Identifier, payload: String?)

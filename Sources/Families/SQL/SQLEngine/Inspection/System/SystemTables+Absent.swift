@@ -64,10 +64,6 @@ extension SystemTables {
         + " provider text, label text"),
     absent(2600, "pg_aggregate", "aggfnoid regproc, aggkind char, aggnumdirectargs int2"),
     absent(
-      12_060, "pg_stat_replication",
-      "pid int4, usesysid oid, usename name, application_name text, client_addr inet, state text,"
-        + " sync_priority int4, sync_state text"),
-    absent(
       12_062, "pg_stat_ssl",
       "pid int4, ssl bool, version text, cipher text, bits int4, client_dn text"),
     absent(12_063, "pg_stat_gssapi", "pid int4, gss_authenticated bool, principal text"),

@@ -68,7 +68,7 @@ enum SystemTables {
   static let all: [SystemTable] =
     classTables + typeTables + operatorTables + otherTables + activityTables + statisticsTables
     + listViews
-    + schemaViews + ruleTables + searchTables + absentTables
+    + schemaViews + ruleTables + searchTables + replicationTables + absentTables
 
   private static let byID: [ObjectID: SystemTable] =
     Dictionary(uniqueKeysWithValues: all.map { ($0.id, $0) })

@@ -22,7 +22,7 @@ final class TransactionStep: PLpgSQLStep {
     }
     if isCommit {
       try session.catalogEditor.readBackDefinitions()
-      try session.commit()
+      try session.commit(isInProcedure: true)
     } else {
       session.rollBack()
     }

@@ -1,0 +1,71 @@
+import EngineAPI
+import SQLSyntax
+
+/// The statements whose behavior depends on a node's role.
+extension SQLSession {
+  /// The settings that `ALTER SYSTEM` can change.
+  private static let serverSettings = [
+    "primary_conninfo", "synchronous_commit", "synchronous_standby_names",
+  ]
+
+  /// Refuses what a read-only transaction may run on a primary but not on a standby.
+  ///
+  /// **Source:** PostgreSQL 15, `ClassifyUtilityCommandAsReadOnly`.
+  func refuseOnStandby(_ statement: Statement) throws(EngineError) {
+    switch statement {
+    case .vacuum: try refuseDuringRecovery("VACUUM")
+    case .analyze: try refuseDuringRecovery("ANALYZE")
+    case .reindex: try refuseDuringRecovery("REINDEX")
+    case .cluster: try refuseDuringRecovery("CLUSTER")
+    case .listen: try refuseDuringRecovery("LISTEN")
+    case .notify: try refuseDuringRecovery("NOTIFY")
+    case .lock(let lock) where ![.accessShare, .rowShare, .rowExclusive].contains(lock.mode):
+      try refuseDuringRecovery("LOCK TABLE")
+    default: break
+    }
+  }
+
+  /// - Throws: 0A000 on a standby.
+  func refuseOnStandby(mode: TransactionMode) throws(EngineError) {
+    guard replication?.redo != nil else { return }
+    switch mode {
+    case .readWrite: throw .sql("0A000", "cannot set transaction read-write mode during recovery")
+    case .isolation(.serializable):
+      throw .sql(
+        "0A000", "cannot use serializable mode in a hot standby",
+        hint: "You can use REPEATABLE READ instead.")
+    default: break
+    }
+  }
+
+  /// `ALTER SYSTEM SET` and `RESET`.
+  /// - Parameter name: nil for `RESET ALL`.
+  func alterSystem(_ name: Identifier?, _ values: [SettingValue]) throws(EngineError) -> Outcome {
+    guard let host = replication?.host else { throw .unsupported("ALTER SYSTEM") }
+    try refuseBlock("ALTER SYSTEM")
+    guard routines.subtransactionCount == 0, case .alterSystem? = run?.statement else {
+      throw .sql("25001", "ALTER SYSTEM cannot be executed from a function")
+    }
+    let key = name?.text.lowercased()
+    guard roles.isSuperuser else {
+      throw .sql("42501", "permission denied to set parameter \"\(key ?? "ALL")\"")
+    }
+    var value: String?
+    if let key {
+      guard SettingNames.defaults[key] != nil else {
+        throw .sql("42704", "unrecognized configuration parameter \"\(key)\"")
+      }
+      guard Self.serverSettings.contains(key) else {
+        throw .sql(
+          "0A000", "ALTER SYSTEM is not supported for parameter \"\(key)\"",
+          hint: "Loupe supports it for \(Self.serverSettings.joined(separator: ", ")).")
+      }
+      guard values.count <= 1 else { throw .sql("22023", "SET \(key) takes only one argument") }
+      if let given = values.first {
+        value = try SettingRules.canonical(key, [given.text], current: nil)
+      }
+    }
+    try host.submit(.alterSystem(name: key, value: value))
+    return tag("ALTER SYSTEM")
+  }
+}

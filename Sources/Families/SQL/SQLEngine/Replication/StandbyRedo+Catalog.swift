@@ -1,0 +1,141 @@
+import EngineAPI
+import Storage
+
+/// Definitions and indexes on a standby.
+extension StandbyRedo {
+  /// The catalog as a transaction of the primary leaves it.
+  struct Definitions {
+    let catalog: Catalog
+    /// The objects that it has changed, ascending.
+    let ids: [ObjectID]
+  }
+
+  /// - Returns: nil if the transaction has changed no definition.
+  func definitions(of transaction: Running, _ recovery: Recovery, _ session: SQLSession)
+    throws(EngineError) -> Definitions?
+  {
+    guard !transaction.changes.isEmpty else { return nil }
+    var images: [ObjectID: [UInt8]?] = [:]
+    for change in transaction.changes { images.updateValue(change.after, forKey: change.id) }
+    let draft = Transaction(
+      id: transaction.localID, isolation: .readCommitted, isExplicit: true, startMicroseconds: 0)
+    draft.catalog = recovery.database.catalog
+    session.transaction = draft
+    defer { session.transaction = nil }
+    let (ids, present) = (images.keys.sorted(), images.compactMapValues { $0 })
+    for id in ids where present[id] == nil { _ = draft.catalog?.remove(id) }
+    do throws(StorageError) {
+      try recovery.read(present, session) { _ = draft.catalog?.put($0) }
+    } catch { throw error.engineError }
+    return draft.catalog.map { Definitions(catalog: $0, ids: ids) }
+  }
+
+  /// Makes a catalog the committed one, builds its new indexes and frees the storage it has left.
+  func publish(_ definitions: Definitions, _ recovery: Recovery, _ session: SQLSession)
+    throws(EngineError)
+  {
+    let database = recovery.database
+    var storages: [ObjectID: ObjectID] = [:]
+    for id in definitions.ids {
+      if let storage = database.catalog.objects[id]?.storageID { storages[storage] = id }
+    }
+    database.catalog = definitions.catalog
+    recovery.engine.rebaseCatalogs()
+    for relation in definitions.ids.compactMap({ database.catalog.relation($0) })
+    where relation.heap != 0 && (relation.kind == .table || relation.kind == .materializedView) {
+      _ = recovery.heap(relation.heap)
+    }
+    for index in definitions.ids.compactMap({ database.catalog.index($0) })
+    where database.indexes[index.storage] == nil {
+      guard let relation = database.catalog.relation(index.relation) else { continue }
+      do throws(StorageError) { try recovery.fill(index, relation, session) } catch {
+        throw error.engineError
+      }
+    }
+    database.release(storages)
+  }
+
+  /// The committed table that is stored in a heap.
+  func table(of heap: ObjectID, _ database: Database) -> IndexedTable? {
+    if tables.catalogVersion != database.catalog.version {
+      tables = (database.catalog.version, [:])
+      for relation in database.catalog.userRelations where relation.heap != 0 {
+        tables.byHeap[relation.heap] = IndexedTable(id: relation.id)
+      }
+    }
+    return tables.byHeap[heap]
+  }
+
+  /// Adds new row versions to the indexes of their table. As in recovery, a row whose key cannot be
+  /// computed is left out.
+  func index(_ versions: Range<Int>, of heap: Heap, _ session: SQLSession) {
+    let database = session.database
+    guard !versions.isEmpty, let table = table(of: heap.id, database) else { return }
+    let indexes = table.indexes ?? compileIndexes(of: table.id, session)
+    tables.byHeap[heap.id]?.indexes = indexes
+    guard !indexes.isEmpty else { return }
+    let context = session.plainContext()
+    for version in versions where !heap.version(version).isRemoved {
+      let row = heap.row(version)
+      for (tree, keys) in indexes {
+        if let key = try? keys.key(of: row, context) { tree.insert(key, version: version) }
+      }
+    }
+  }
+
+  private func compileIndexes(of id: ObjectID, _ session: SQLSession)
+    -> [(tree: BTreeIndex, keys: IndexKeys)]
+  {
+    guard let relation = session.catalog.relation(id) else { return [] }
+    var found: [(tree: BTreeIndex, keys: IndexKeys)] = []
+    for id in relation.indexes {
+      guard let index = session.catalog.index(id),
+        let tree = session.database.indexes[index.storage],
+        let keys = try? IndexKeys(index, relation, session)
+      else { continue }
+      found.append((tree, keys))
+    }
+    return found
+  }
+}
+
+/// Conflicts between replay and a standby's transactions.
+extension SQLEngine {
+  /// The sessions that have locked a table which new definitions drop, rewrite or restructure.
+  func sessions(conflictingWith definitions: StandbyRedo.Definitions) -> [SQLSession] {
+    var owners: Set<Int> = []
+    for id in definitions.ids {
+      var table: ObjectID?
+      if let index = database.catalog.index(id) {
+        if definitions.catalog.index(id)?.storage != index.storage { table = index.relation }
+      } else if let old = database.catalog.relation(id) {
+        if definitions.catalog.relation(id)?.hasLayout(of: old) != true { table = id }
+      }
+      guard let table, let state = database.locks.states[.relation(table)] else { continue }
+      owners.formUnion(state.blockers(of: .accessExclusive, owner: 0))
+    }
+    return sessions.filter { owners.contains($0.number) }
+  }
+
+  /// Fails a session's transaction. Its running statement, or else its next one, gets the error.
+  func cancelForRecovery(_ session: SQLSession) {
+    let error = EngineError.sql(
+      "40001", "canceling statement due to conflict with recovery",
+      detail: "User was holding a relation lock for too long.")
+    session.transaction?.savepoints = []
+    guard session.run == nil else { return fail(session, error) }
+    if session.transaction?.isExplicit == true {
+      session.failTransaction()
+    } else {
+      session.rollBack()
+    }
+    session.recoveryConflict = error
+  }
+}
+
+extension Relation {
+  fileprivate func hasLayout(of other: Relation) -> Bool {
+    heap == other.heap && name == other.name
+      && columns.elementsEqual(other.columns) { $0.name == $1.name && $0.isDropped == $1.isDropped }
+  }
+}

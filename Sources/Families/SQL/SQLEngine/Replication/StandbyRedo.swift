@@ -1,0 +1,224 @@
+import EngineAPI
+import Storage
+
+/// Applies a primary's WAL to a running engine, whose read-only sessions keep their snapshots.
+///
+/// Each of the primary's transactions runs here as a local transaction, which begins with its first
+/// record. The ordinary visibility rules then hide its rows until its commit record arrives. Its
+/// catalog changes are collected, and applied at the commit.
+///
+/// Invariants:
+/// 1. Row versions have the same heap and index as on the primary. Their transaction IDs are local,
+///    and never reach the disk while the node is a standby.
+/// 2. Every committed index has an entry for each version that is not dead.
+///
+/// **Source:** PostgreSQL 15, manual, "Hot Standby". **Differs:** a standby runs its own VACUUM
+/// when the primary's has finished, so removing old versions never cancels a query.
+final class StandbyRedo {
+  /// A transaction of the primary that has not ended.
+  struct Running {
+    let localID: TransactionID
+    /// The local IDs of the transaction and its subtransactions, by the primary's.
+    var parts: [TransactionID: TransactionID]
+    /// Catalog objects as they are after each change, oldest first.
+    var changes: [(part: TransactionID, id: ObjectID, after: [UInt8]?)] = []
+    /// Heaps that were created for its rows. They may belong to no table when it ends.
+    var newHeaps: [ObjectID] = []
+    var isPrepared = false
+  }
+
+  /// A table's indexes, ready for new rows.
+  struct IndexedTable {
+    let id: ObjectID
+    var indexes: [(tree: BTreeIndex, keys: IndexKeys)]?
+  }
+
+  /// Records that have been flushed and not replayed.
+  var backlog: [WALRecord] = []
+  var isPaused = false
+  private(set) var replayLSN: UInt64 = 0
+  /// The time of the last replayed commit or abort, in microseconds since 2000.
+  private(set) var lastTransactionTime: Int64?
+  /// The primary's next IDs.
+  private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
+  /// By the primary's ID.
+  private var running: [TransactionID: Running] = [:]
+  /// By heap, for one version of the catalog.
+  var tables: (catalogVersion: Int, byHeap: [ObjectID: IndexedTable]) = (-1, [:])
+  /// Evaluates index expressions and reads definitions.
+  private var session: SQLSession?
+
+  var hasPrepared: Bool { running.values.contains { $0.isPrepared } }
+  /// Whether the engine's state is exactly the committed state at the end of its WAL.
+  var allowsRestartpoint: Bool { running.isEmpty && backlog.isEmpty }
+
+  /// Continues where recovery from the disk has stopped.
+  func resume(after recovery: Recovery, at lsn: UInt64) {
+    (replayLSN, counters, backlog, running) = (lsn, recovery.counters, [], [:])
+    (tables, session) = ((-1, [:]), nil)
+    for (id, open) in recovery.unfinished {
+      var transaction = Running(localID: id, parts: [id: id])
+      for part in open.parts { transaction.parts[part] = part }
+      // A checkpoint has only an object's last state, and the state before each change.
+      var later: [ObjectID: [UInt8]?] = [:]
+      for change in open.changes.reversed() {
+        let after: [UInt8]? = later.updateValue(change.before, forKey: change.id) ?? change.after
+        transaction.changes.append((change.part, change.id, after))
+      }
+      transaction.changes.reverse()
+      transaction.isPrepared = open.prepared != nil
+      running[id] = transaction
+    }
+    recovery.database.log.isReadOnly = true
+  }
+
+  /// See ``ReplicatedDatabase/replay(cancelsConflicts:)``.
+  func replay(in engine: SQLEngine, cancelsConflicts: Bool) throws(EngineError) -> Bool {
+    guard !backlog.isEmpty else { return true }
+    engine.pulledRows?.finish()
+    let session = self.session ?? SQLSession(name: "startup", number: 0, engine: engine)
+    self.session = session
+    session.stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
+    let recovery = Recovery(engine, engine.database)
+    var doneCount = 0
+    defer { backlog.removeFirst(doneCount) }
+    for entry in backlog {
+      let record: LogRecord
+      do throws(RecordFault) { record = try LogRecord(entry.payload) } catch {
+        throw .internalError("a WAL record is invalid: \(error.reason)")
+      }
+      if case .commit(let end) = record, let transaction = running[end.transaction] {
+        let definitions = try definitions(of: transaction, recovery, session)
+        let conflicts = definitions.map { engine.sessions(conflictingWith: $0) } ?? []
+        guard conflicts.isEmpty || cancelsConflicts else { return false }
+        for other in conflicts { engine.cancelForRecovery(other) }
+        if let definitions { try publish(definitions, recovery, session) }
+      }
+      do throws(RecordFault) { try apply(record, recovery, session) } catch {
+        throw .internalError("a WAL record cannot be replayed: \(error.reason)")
+      }
+      (replayLSN, doneCount) = (entry.endLSN, doneCount + 1)
+    }
+    engine.settleWaits()
+    engine.vacuumWhereDue()
+    if allowsRestartpoint { engine.checkpointIfDue(session) }
+    return true
+  }
+
+  private func apply(_ record: LogRecord, _ recovery: Recovery, _ session: SQLSession)
+    throws(RecordFault)
+  {
+    let database = recovery.database
+    switch record {
+    case .change(let change, let writer):
+      let local = localWriter(writer, database)
+      if database.heaps[change.heap] == nil {
+        running[writer.transaction]?.newHeaps.append(change.heap)
+      }
+      let heap = recovery.heap(change.heap)
+      let first = heap.versionCount
+      try recovery.redo(change, local)
+      index(first..<heap.versionCount, of: heap, session)
+    case .object(let images, let writer):
+      _ = localWriter(writer, database)
+      running[writer.transaction]?.changes.append((writer.part, images.id, images.after))
+      counters.nextObject = max(counters.nextObject, images.id + 1)
+    case .sequence(let id, let state):
+      database.setSequence(id, state, isTemporary: true)
+      counters.nextObject = max(counters.nextObject, id + 1)
+    case .commit(let end): commit(end, database)
+    case .abort(let end): abort(end, database)
+    case .prepare(let end, _):
+      _ = localWriter(.init(transaction: end.transaction, part: end.transaction), database)
+      running[end.transaction]?.isPrepared = true
+      advance(to: end.counters)
+    case .counters(let new): advance(to: new)
+    case .vacuum(let heap, _, let mark):
+      if mark != nil, let table = table(of: heap, database) { database.vacuumDue.insert(table.id) }
+    case .statistics(let heap, let bytes):
+      database.statistics.put(try StatisticsCodec.read(bytes, of: heap))
+    case .note(.slot(let slot)): database.slots[slot.name] = slot
+    case .note(.dropped(let name)): database.slots[name] = nil
+    case .note: break
+    case .rewrite, .fill, .empty: throw RecordFault(offset: 0, reason: "it changes rows in place")
+    }
+    counters.nextObject = max(counters.nextObject, recovery.counters.nextObject)
+  }
+
+  private func localWriter(_ writer: LogRecord.Writer, _ database: Database) -> LogRecord.Writer {
+    counters.nextTransaction = max(counters.nextTransaction, writer.part + 1)
+    if running[writer.transaction] == nil {
+      let id = database.transactions.begin()
+      running[writer.transaction] = Running(localID: id, parts: [writer.transaction: id])
+    }
+    let top = running[writer.transaction]?.localID ?? TransactionManager.none
+    if let part = running[writer.transaction]?.parts[writer.part] {
+      return LogRecord.Writer(transaction: top, part: part)
+    }
+    let part = database.transactions.begin(under: top)
+    running[writer.transaction]?.parts[writer.part] = part
+    return LogRecord.Writer(transaction: top, part: part)
+  }
+
+  private func advance(to new: LogRecord.Counters) {
+    counters.nextObject = max(counters.nextObject, new.nextObject)
+    counters.nextTransaction = max(counters.nextTransaction, new.nextTransaction)
+  }
+
+  private func commit(_ end: LogRecord.TransactionEnd, _ database: Database) {
+    advance(to: end.counters)
+    lastTransactionTime = end.time
+    guard let transaction = running.removeValue(forKey: end.transaction) else { return }
+    for (part, local) in transaction.parts {
+      database.transactions.end([local], as: end.includes(part) ? .committed : .aborted)
+    }
+    dropUnused(transaction.newHeaps, database)
+    database.changeCount += 1
+  }
+
+  private func abort(_ end: LogRecord.TransactionEnd, _ database: Database) {
+    advance(to: end.counters)
+    guard var transaction = running.removeValue(forKey: end.transaction) else { return }
+    let isWhole = end.includes(end.transaction)
+    for (part, local) in transaction.parts where isWhole || end.includes(part) {
+      database.transactions.end([local], as: .aborted)
+      transaction.parts[part] = nil
+    }
+    guard !isWhole else {
+      lastTransactionTime = end.time
+      return dropUnused(transaction.newHeaps, database)
+    }
+    transaction.changes.removeAll { end.includes($0.part) }
+    running[end.transaction] = transaction
+  }
+
+  private func dropUnused(_ heaps: [ObjectID], _ database: Database) {
+    for heap in heaps where table(of: heap, database) == nil {
+      database.heaps[heap] = nil
+      database.statistics.forget(heap)
+    }
+  }
+
+  /// Ends recovery: rolls back the primary's unfinished transactions and enables logging.
+  func finish(in engine: SQLEngine) {
+    let database = engine.database
+    let unfinished = running.sorted { $0.key < $1.key }
+    for (_, transaction) in unfinished {
+      database.transactions.end(transaction.parts.values.sorted(), as: .aborted)
+      dropUnused(transaction.newHeaps, database)
+    }
+    // New transactions must not reuse an ID that occurs in the WAL.
+    database.transactions.skip(to: counters.nextTransaction)
+    database.catalog.numbers.skip(to: counters.nextObject)
+    database.log.isReadOnly = false
+    for heap in database.heaps.values { heap.changes = database.heapLog }
+    engine.logAborts(of: unfinished.map { (id: $0.key, parts: Array($0.value.parts.keys)) })
+    letGo()
+  }
+
+  /// Releases the compiled index expressions, which may retain the session.
+  func letGo() {
+    tables = (-1, [:])
+    session?.letGo()
+  }
+}

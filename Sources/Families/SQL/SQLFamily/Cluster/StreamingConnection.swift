@@ -1,0 +1,195 @@
+import EngineAPI
+import SQLEngine
+import Simulation
+import Topologies
+
+/// A client of a ``StreamingCluster``. Without a node of its own, it connects to the primary, as
+/// libpq does with `target_session_attrs=read-write`, and waits out an automatic failover.
+final class StreamingConnection: ClusterConnection {
+  private static let retryInterval = 250 * Ticks.millisecond
+  private static let cancelWarning =
+    "WARNING:  canceling wait for synchronous replication due to user request\n"
+    + "DETAIL:  The transaction has already committed locally, but might not have been replicated "
+    + "to the standby."
+
+  private let client: ClusterClient
+  private unowned let model: StreamingCluster
+  /// The engine of ``local``. Its server may have stopped.
+  private var database: ReplicatedDatabase
+  private(set) var local: any Session
+  /// The running statement, and those that arrived while it waited.
+  private var current: PendingStatement?
+  private var queue: [PendingStatement] = []
+  /// Ends the current statement's wait for standbys, and returns its result with a warning.
+  private var cancelCommitWait: (() -> Result<Outcome, EngineError>)?
+
+  init(_ client: ClusterClient, to model: StreamingCluster) throws(EngineError) {
+    let database: ReplicatedDatabase
+    if let server = model.servers[client.node ?? model.defaultNode] {
+      database = server.database
+    } else {
+      database = try ReplicatedDatabase(
+        model.cluster.environment(of: 0, disk: MemoryDisk()), isStandby: false)
+    }
+    (self.client, self.model, self.database) = (client, model, database)
+    local = try database.engine.openSession(named: client.name)
+  }
+
+  private var cluster: NativeCluster { model.cluster }
+  private var server: StreamingServer? { model.servers.values.first { $0.database === database } }
+
+  private var isInTransaction: Bool {
+    local.preparing.map { $0.transactionState != TransactionState.none } ?? false
+  }
+
+  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
+    statement.request == nil ? try local.peek(words: statement.allWords) : nil
+  }
+
+  func close() {
+    local.close()
+    if let server, cluster.isRunning(server.id) { server.didRunStatement() }
+  }
+
+  func execute(_ pending: PendingStatement) throws(EngineError) {
+    if pending.statement.words == DriverRequest.cancelCommitWaitWords, pending.statement.text == nil
+    {
+      guard let current, !current.isFinished, let cancel = cancelCommitWait.take() else {
+        return pending.finish(.tag("", notices: []))
+      }
+      pending.finish(.tag("CANCEL", notices: []))
+      return current.finish(cancel())
+    }
+    queue.append(pending)
+    startNext()
+    guard !queue.isEmpty else { return }
+    pending.patience = 0
+    if queue.count == 1 { watchQueue() }
+  }
+
+  private func startNext() {
+    while current?.isFinished != false, !queue.isEmpty {
+      let pending = queue.removeFirst()
+      (current, cancelCommitWait) = (pending, nil)
+      let leaseTime = model.store?.leaseTime ?? 0
+      route(pending, deadline: cluster.network.now + leaseTime + 10 * Ticks.second)
+    }
+  }
+
+  /// A statement that fails with its node does not tell its connection.
+  private func watchQueue() {
+    cluster.network.after(Self.retryInterval, on: nil) { [self] in
+      startNext()
+      if !queue.isEmpty { watchQueue() }
+    }
+  }
+
+  // MARK: - Finding a node
+
+  private var target: Int? {
+    if let node = client.node { return node }
+    if let server {
+      let isUsable = model.store == nil && !server.isStandby && cluster.isRunning(server.id)
+      if isInTransaction || isUsable { return server.id }
+    }
+    // Without automatic failover, a client can only wait for a paused primary.
+    return model.primary.flatMap { cluster.isRunning($0.id) || model.store == nil ? $0.id : nil }
+  }
+
+  private func route(_ pending: PendingStatement, deadline: Tick) {
+    guard !pending.isFinished else { return }
+    if let node = target {
+      if Self.isBookkeeping(pending.statement), let server, server.id == node {
+        return run(pending, on: server)
+      }
+      return cluster.deliver(pending, to: node) { [self] () throws(EngineError) in
+        guard let server = model.servers[node] else { throw ReplicationErrors.down(node) }
+        try move(to: server)
+        run(pending, on: server)
+      }
+    }
+    guard model.store != nil, cluster.network.now < deadline else {
+      return pending.fail(
+        EngineError(
+          "08001", .conflict, "could not connect: no primary is available",
+          hint: model.store == nil
+            ? "Start the primary, or run SELECT pg_promote() on a standby. See \\nodes."
+            : "No standby could be promoted. \\nodes shows why."))
+    }
+    pending.patience = max(pending.patience, deadline - cluster.network.now + Ticks.second)
+    cluster.network.after(Self.retryInterval, on: nil) { [self] in
+      route(pending, deadline: deadline)
+    }
+  }
+
+  /// The protocol handler does not wait for these requests, so they run even on a paused node.
+  private static func isBookkeeping(_ statement: ClientStatement) -> Bool {
+    guard statement.text == nil,
+      let request = statement.request as? DriverRequest ?? DriverRequest(statement.allWords)
+    else { return false }
+    switch request {
+    case .connect, .end: return false
+    default: return true
+    }
+  }
+
+  /// Reconnects if the client's session is in another engine.
+  private func move(to server: StreamingServer) throws(EngineError) {
+    guard server.database !== database else { return }
+    let (hadTransaction, moved) = (isInTransaction, server.database.openSession(continuing: local))
+    local.close()
+    (local, database) = (moved, server.database)
+    if hadTransaction { throw cluster.family.replication.errors.lostTransaction() }
+  }
+
+  // MARK: - Running
+
+  private func run(_ pending: PendingStatement, on server: StreamingServer) {
+    let changeCount = database.engine.changeCount
+    let wasPaused = database.isReplayPaused
+    cluster.execute(pending, in: local, of: database.engine) { [self] result in
+      if database.engine.changeCount != changeCount || database.isReplayPaused != wasPaused {
+        cluster.changes += 1
+      }
+      if let wait = database.takeCommitWait(of: local), !server.isConfirmed(wait) {
+        hold(result, of: pending, until: wait, on: server)
+      } else {
+        pending.finish(result)
+      }
+      if cluster.isRunning(server.id) { server.didRunStatement() }
+      startNext()
+    }
+  }
+
+  /// Delays a result until the synchronous standbys have confirmed its commit. There is no timeout.
+  private func hold(
+    _ result: Result<Outcome, EngineError>, of pending: PendingStatement, until wait: CommitWait,
+    on server: StreamingServer
+  ) {
+    pending.waitsFor = nil
+    let done: () -> Void = { [weak self] in
+      self?.cancelCommitWait = nil
+      pending.finish(result)
+      self?.startNext()
+    }
+    server.commitWaits.append((wait, done))
+    cancelCommitWait = { [unowned self, weak server] in
+      server?.cancel(wait)
+      return result.map(warning)
+    }
+    pending.onCancel = { [weak self] in
+      guard let self, let result = cancelCommitWait.take()?(), !client.isDriver else { return }
+      cluster.events.append(FinishedWait(session: client.name, result: result))
+    }
+  }
+
+  private func warning(_ outcome: Outcome) -> Outcome {
+    if case .tag(let tag, let notices) = outcome {
+      return .tag(tag, notices: notices + [Self.cancelWarning])
+    }
+    guard case .rows(let source) = outcome, let rows = try? FetchedRows(source, cluster.budget)
+    else { return outcome }
+    rows.notices.append(Self.cancelWarning)
+    return .rows(rows)
+  }
+}

@@ -1,0 +1,87 @@
+import EngineAPI
+import Simulation
+import Topologies
+
+/// The settings of `\topology sql cluster` and `\topology sql replicas`.
+struct StreamingOptions {
+  /// Patroni's default `ttl`.
+  private static let defaultLeaseTime = 30 * Ticks.second
+
+  let nodeCount: Int
+  let mode: Topology.Mode
+  /// How long the primary's lease lasts; nil for manual failover.
+  let leaseTime: Tick?
+
+  init(_ settings: ClusterSettings) throws(EngineError) {
+    (nodeCount, mode) = (try settings.nodeCount(), settings.mode ?? .asynchronous)
+    let failover = try settings.choice("failover", of: ["manual", "auto"])
+    let isAutomatic = failover.map { $0 == "auto" } ?? settings.isReplicas
+    let given = try settings.duration("ttl")
+    if let given {
+      guard isAutomatic else { throw .cluster("ttl= applies only with failover=auto") }
+      guard given >= 3 * Ticks.second else { throw .cluster("ttl= must be at least 3s") }
+    }
+    leaseTime = isAutomatic ? given ?? Self.defaultLeaseTime : nil
+  }
+
+  var summary: String { "\(mode.rawValue), \(leaseTime == nil ? "manual" : "auto") failover" }
+
+  /// The default of `synchronous_standby_names`. It lists all nodes, so that it holds on whichever
+  /// one is the primary.
+  func standbyNames(among names: [String]) -> String {
+    let count =
+      switch mode {
+      case .asynchronous: 0
+      case .semiSynchronous: min(1, names.count - 1)
+      case .majority: names.count / 2
+      case .synchronous: names.count - 1
+      }
+    return count > 0 ? "ANY \(count) (\(names.joined(separator: ", ")))" : ""
+  }
+}
+
+extension ClusterSupport {
+  /// PostgreSQL's streaming replication.
+  static var postgres: ClusterSupport {
+    var support = ClusterSupport(
+      port: StreamingCluster.port,
+      nodeCount: { (settings) throws(EngineError) in try StreamingOptions(settings).nodeCount },
+      makeModel: { (cluster) throws(EngineError) in try StreamingCluster(cluster) })
+    support.servesReplicas = true
+    support.settings = ["failover=auto", "failover=manual", "ttl=10s"]
+    support.workloadSettings = ["synchronous_commit=local"]
+    // No client of the workload promotes a standby.
+    support.workloadDefaults = ["failover=auto"]
+    support.makeWorkload = { (settings) throws(EngineError) in try .postgres(settings) }
+    return support
+  }
+}
+
+extension SetWorkload {
+  fileprivate static func postgres(_ settings: ClusterSettings) throws(EngineError) -> SetWorkload {
+    let options = try StreamingOptions(settings)
+    let level = try settings.choice(
+      "synchronous_commit", of: ["off", "local", "remote_write", "on", "remote_apply"])
+    var workload = SetWorkload(
+      summary: "\(counted(options.nodeCount, "node")), \(options.summary)"
+        + (level.map { ", synchronous_commit=\($0)" } ?? ""),
+      failoverTime: (options.leaseTime ?? 0) + 3 * Ticks.second,
+      add: { ["INSERT INTO items VALUES (\($0));"] }, read: ["SELECT n FROM items;"],
+      values: { (outcome) throws(EngineError) in
+        guard case .rows(let rows) = outcome else { return [] }
+        return try rows.cellTexts().compactMap { row in row[0].flatMap { Int($0) } }
+      })
+    workload.schema = ["CREATE TABLE items (n integer);"]
+    workload.sessionSetup = level.map { ["SET synchronous_commit = \($0);"] } ?? []
+    workload.isReadableOnEveryNode = true
+    workload.staleReason = "a standby serves reads before it has replayed the latest WAL"
+    if level == "off" {
+      workload.lossReason = "a commit is acknowledged before its WAL is flushed"
+    } else if options.leaseTime != nil, options.nodeCount > 1,
+      options.mode == .asynchronous || level == "local"
+    {
+      workload.lossReason = "a failover can promote a standby that lacks the latest commits"
+    }
+    return workload
+  }
+}

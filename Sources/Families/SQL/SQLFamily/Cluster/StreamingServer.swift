@@ -1,0 +1,212 @@
+import EngineAPI
+import SQLEngine
+import Simulation
+import Topologies
+
+/// The PostgreSQL server on one node, from its start until it stops. Its extensions are the WAL
+/// senders, the WAL receiver, and the failover manager that runs beside it.
+final class StreamingServer {
+  /// `wal_writer_delay`.
+  private static let writerDelay = 200 * Ticks.millisecond
+
+  let id: Int
+  unowned let model: StreamingCluster
+  let database: ReplicatedDatabase
+  let disk: any Disk
+  var file: NodeFile
+  /// The settings of ``file`` as of the last start or reload.
+  private var loadedSettings: [String: String]
+  private(set) var synchronous = SynchronousStandbys()
+
+  /// By standby.
+  var senders: [Int: WALSender] = [:]
+  /// How far each standby has flushed, even if it is not connected, as a replication slot records.
+  var slots: [Int: UInt64] = [:]
+  /// How far the synchronous standbys have flushed and replayed.
+  var confirmed: (flushLSN: UInt64, replayLSN: UInt64) = (0, 0)
+  /// Clients whose commits wait for standbys.
+  var commitWaits: [(wait: CommitWait, done: () -> Void)] = []
+  var receiver = WALReceiver()
+  /// The node that the failover manager has told this one to follow.
+  var leader: Int?
+  var lastRenewal: Tick = 0
+  /// Work that a statement has asked for, which runs when the statement has ended.
+  var requests: [() throws(EngineError) -> Void] = []
+  private var isWakeScheduled = false
+  private var isFlushScheduled = false
+
+  init(_ id: Int, in model: StreamingCluster) throws(EngineError) {
+    let disk = try model.cluster.nodes[id].dataDisk()
+    var file = try NodeFile(on: disk)
+    if let store = model.store, !file.isStandby, store.holder != id || !store.isReachable(from: id)
+    {
+      model.cluster.network.note("starts as a standby, because it cannot renew the lease", at: id)
+      file.isStandby = true
+      try file.write(to: disk)
+    }
+    (self.id, self.model, self.disk, self.file) = (id, model, disk, file)
+    loadedSettings = file.settings
+    database = try ReplicatedDatabase(
+      model.cluster.environment(of: id, disk: disk), isStandby: file.isStandby)
+  }
+
+  var cluster: NativeCluster { model.cluster }
+  var network: ClusterNetwork { model.cluster.network }
+  var name: String { cluster.nodes[id].name }
+  var isStandby: Bool { database.isStandby }
+  var history: TimelineHistory { file.history }
+  var position: TimelineHistory.Position { history.position(endingAt: database.flushLSN) }
+  var standbyNames: String { database.settings[SynchronousStandbys.settingName] ?? "" }
+  /// False once the server has stopped or restarted.
+  var isAlive: Bool { model.servers[id] === self }
+
+  func begin() throws(EngineError) {
+    database.host = self
+    if !isStandby, history.forks.last?.startLSN == database.flushLSN {
+      try database.logEndOfRecovery()
+    }
+    try database.flush()
+    try retry()
+    network.every(Ticks.second, on: id) { [self] in
+      run { () throws(EngineError) in try tick() }
+    }
+  }
+
+  /// Runs the server's own work. It crashes if that fails.
+  func run(_ work: () throws(EngineError) -> Void) {
+    if isAlive { cluster.attempt(on: id, work) }
+  }
+
+  /// Sends a message to whichever server runs on another node when it arrives.
+  func send(
+    _ verb: String, to node: Int, _ work: @escaping (StreamingServer) throws(EngineError) -> Void
+  ) {
+    network.send(verb, from: id, to: node) { [model] in
+      guard let server = model.servers[node] else { return }
+      server.run { () throws(EngineError) in try work(server) }
+    }
+  }
+
+  private func tick() throws(EngineError) {
+    try manageFailover()
+    guard isAlive else { return }
+    checkSenders()
+    if isStandby { try checkReceiver() }
+  }
+
+  /// Does at once what timers would do later, after a change of the links or of the members.
+  func retry() throws(EngineError) {
+    if let store = model.store, isStandby, store.isReachable(from: id) {
+      let holder = store.currentHolder()
+      leader = holder == id ? nil : holder
+    }
+    let connection = receiver.connection
+    try configure()
+    probeSenders()
+    if isStandby, !receiver.isStreaming, receiver.connection == connection { connect() }
+  }
+
+  // MARK: - Configuration
+
+  func reloadConfiguration() throws(EngineError) {
+    loadedSettings = file.settings
+    try configure()
+  }
+
+  func configure() throws(EngineError) {
+    var settings = loadedSettings
+    let key = SynchronousStandbys.settingName
+    settings[key] = settings[key] ?? model.options.standbyNames(among: model.members.map(\.name))
+    if model.store != nil {
+      settings[ConnectionInfo.settingName] = leader.map { "host=n\($0 + 1)" }
+    }
+    database.settings = settings
+    synchronous = try SynchronousStandbys(parsing: standbyNames)
+    if let store = model.store, !isStandby, store.isReachable(from: id),
+      try store.renew(by: id, standbyNames: standbyNames)
+    {
+      lastRenewal = network.now
+    }
+    let info = try ConnectionInfo(parsing: settings[ConnectionInfo.settingName] ?? "")
+    follow(isStandby ? model.node(at: info) : nil, as: info.values["application_name"] ?? name)
+    updateConfirmations()
+  }
+
+  // MARK: - After statements
+
+  /// Carries out a statement's requests and streams its WAL.
+  func didRunStatement() {
+    while isAlive, !requests.isEmpty {
+      cluster.changes += 1
+      run(requests.removeFirst())
+    }
+    guard isAlive else { return }
+    if receiver.conflictStart != nil { run { () throws(EngineError) in try replayAndReport() } }
+    guard isAlive else { return }
+    stream()
+    updateConfirmations()
+    guard database.endLSN > database.flushLSN, !isFlushScheduled else { return }
+    isFlushScheduled = true
+    network.after(Self.writerDelay, on: id) { [self] in
+      isFlushScheduled = false
+      run { () throws(EngineError) in try database.flush() }
+      didRunStatement()
+    }
+  }
+
+  /// A copy of the data directory, with all WAL so far.
+  func baseBackup() throws(EngineError) -> DiskImage {
+    try database.flush()
+    stream()
+    do throws(DiskError) { return try disk.contents() } catch { throw .device(error) }
+  }
+}
+
+extension StreamingServer: ReplicationHost {
+  var timelines: (current: Int, previous: Int) { (history.current, history.previous) }
+
+  /// A statement that the engine resumes after a lock wait commits without a client's call.
+  func didCommit() {
+    guard !isWakeScheduled else { return }
+    isWakeScheduled = true
+    network.after(0, on: id) { [self] in
+      isWakeScheduled = false
+      didRunStatement()
+    }
+  }
+
+  func submit(_ request: ReplicationRequest) throws(EngineError) {
+    switch request {
+    case .alterSystem(let name, let value): try alterSystem(name, value)
+    case .reloadConfiguration:
+      requests.append { [unowned self] () throws(EngineError) in try reloadConfiguration() }
+    case .resumeReplay:
+      requests.append { [unowned self] () throws(EngineError) in try replayAndReport() }
+    case .promote:
+      guard model.store?.isReachable(from: id) != false else {
+        throw EngineError(
+          "55000", .conflict, "\(name) cannot take the primary's lease",
+          hint: "With failover=auto, a primary must be linked to a majority of the nodes.")
+      }
+      requests.append { [unowned self] () throws(EngineError) in try promote() }
+    }
+    didCommit()
+  }
+
+  private func alterSystem(_ name: String?, _ value: String?) throws(EngineError) {
+    if name == ConnectionInfo.settingName, model.store != nil {
+      throw EngineError(
+        "55P02", .usage, "parameter \"\(ConnectionInfo.settingName)\" cannot be changed",
+        hint: "With failover=auto, standbys follow the node that holds the lease.")
+    }
+    if let value {
+      if name == SynchronousStandbys.settingName { _ = try SynchronousStandbys(parsing: value) }
+      if name == ConnectionInfo.settingName { _ = try ConnectionInfo(parsing: value) }
+    }
+    var changed = file
+    if let name { changed.settings[name] = value } else { changed.settings = [:] }
+    try changed.write(to: disk)
+    file = changed
+    cluster.changes += 1
+  }
+}
