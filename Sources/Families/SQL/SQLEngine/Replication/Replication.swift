@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// The state of an engine that is one node of a cluster. A standalone engine has none.
 ///

@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// The functions that report and control streaming replication.
 ///

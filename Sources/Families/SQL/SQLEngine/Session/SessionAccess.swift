@@ -137,7 +137,10 @@ final class SessionAccess: CatalogAccess {
   func nextSequenceValue(_ id: UInt32) throws(EngineError) -> Int64 {
     if let relation = catalog.relation(id), relation.sequence != nil {
       try require(.usage, .update, on: relation)
-      if !session.temporaryTables.contains(id) { try session.requireReadWrite("nextval()") }
+      if !session.temporaryTables.contains(id) {
+        try session.requireReadWrite("nextval()")
+        session.transaction?.hasMovedSequence = true
+      }
     }
     try session.lock(id, .rowExclusive)
     let entry = try session.once { () throws(EngineError) in .number(try advanceSequence(id)) }
@@ -206,7 +209,10 @@ final class SessionAccess: CatalogAccess {
       throw notSequence(id)
     }
     try require(.update, on: relation)
-    if !session.temporaryTables.contains(id) { try session.requireReadWrite("setval()") }
+    if !session.temporaryTables.contains(id) {
+      try session.requireReadWrite("setval()")
+      session.transaction?.hasMovedSequence = true
+    }
     guard value >= parameters.minimum, value <= parameters.maximum else {
       throw .sql(
         "22003",

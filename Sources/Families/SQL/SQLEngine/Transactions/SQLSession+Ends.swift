@@ -112,7 +112,7 @@ extension SQLSession {
   func complete(_ transaction: Transaction, mayHold: Bool = false) throws(EngineError) {
     let isReplicated =
       replication != nil && !isHolder
-      && (database.log.isWriting(transaction.id) || database.log.hasMovedSequences)
+      && (database.log.isWriting(transaction.id) || transaction.hasMovedSequence)
     try engine.makeDurable(transaction, of: self)
     if isReplicated, let wait = awaitStandbys(), mayHold { return hold(transaction, until: wait) }
     publish(transaction, process: number)

@@ -110,6 +110,8 @@ final class Transaction {
   var hasNotified = false
   /// Something was written: COMMIT has something to make durable.
   var hasWritten = false
+  /// It has called nextval or setval, which are logged even if it writes nothing else.
+  var hasMovedSequence = false
   /// Somebody asked for its number: no other transaction may get the same.
   var isNumberKnown = false
   /// The table lock that was taken last and is still held: most statements want it again.

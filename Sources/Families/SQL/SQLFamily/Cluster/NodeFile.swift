@@ -1,4 +1,5 @@
 import EngineAPI
+import Simulation
 import Topologies
 
 /// The file `node.json` beside a node's WAL. It stands for PostgreSQL's `standby.signal`, timeline

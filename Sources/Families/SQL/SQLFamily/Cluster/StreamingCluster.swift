@@ -65,12 +65,13 @@ final class StreamingCluster: ClusterModel {
   /// The node that a `primary_conninfo` names.
   func node(at info: ConnectionInfo) -> Int? {
     let port = info.values["port"].map { Int($0) ?? 0 } ?? Self.port
-    return cluster.present.first { node in
-      let address = cluster.address(of: node.id)
-      let host = info.values["host"] == "localhost" ? "127.0.0.1" : info.values["host"]
-      return host == node.name && (port == Self.port || port == address.port)
-        || host == address.host && port == address.port
-    }?.id
+    let given = info.values["host"] ?? ""
+    let host = given == "localhost" ? "127.0.0.1" : given
+    return cluster.present.map(\.id).first { node in
+      let address = cluster.address(of: node)
+      let isNamed = host == cluster.nodes[node].name
+      return port == address.port ? isNamed || host == address.host : isNamed && port == Self.port
+    }
   }
 
   /// Shuts a server down cleanly and starts it again, with a new data directory if one is given.
@@ -105,7 +106,10 @@ final class StreamingCluster: ClusterModel {
     try server.begin()
   }
 
-  func stop(_ node: Int) { servers.removeValue(forKey: node)?.database.host = nil }
+  func stop(_ node: Int) {
+    guard let server = servers.removeValue(forKey: node) else { return }
+    (server.database.host, server.commitWaits, server.requests) = (nil, [], [])
+  }
 
   func bootstrap() throws(EngineError) {
     cluster.wait(atMost: 100 * Ticks.millisecond) { isCaughtUp }
@@ -155,7 +159,7 @@ final class StreamingCluster: ClusterModel {
     let old = primary.flatMap { $0.id == node ? $0 : nil }
     let successor = sortedServers.first { server in
       server.id != node && cluster.isRunning(server.id) && server.position == old?.position
-        && store?.isReachable(from: server.id) == true
+        && store?.isReachable(from: server.id) != false
     }
     guard old == nil || successor != nil else {
       throw .cluster(

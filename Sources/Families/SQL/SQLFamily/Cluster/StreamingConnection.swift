@@ -52,7 +52,7 @@ final class StreamingConnection: ClusterConnection {
   }
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
-    if pending.statement.words == DriverRequest.cancelCommitWaitWords, pending.statement.text == nil
+    if pending.statement.text == nil, pending.statement.words == DriverRequest.cancelCommitWaitWords
     {
       guard let current, !current.isFinished, let cancel = cancelCommitWait.take() else {
         return pending.finish(.tag("", notices: []))
@@ -139,7 +139,7 @@ final class StreamingConnection: ClusterConnection {
     let (hadTransaction, moved) = (isInTransaction, server.database.openSession(continuing: local))
     local.close()
     (local, database) = (moved, server.database)
-    if hadTransaction { throw cluster.family.replication.errors.lostTransaction() }
+    if hadTransaction { throw ReplicationSupport.postgres.errors.lostTransaction() }
   }
 
   // MARK: - Running
@@ -175,10 +175,12 @@ final class StreamingConnection: ClusterConnection {
     server.commitWaits.append((wait, done))
     cancelCommitWait = { [unowned self, weak server] in
       server?.cancel(wait)
-      return result.map(warning)
+      return result.map { self.warning($0) }
     }
     pending.onCancel = { [weak self] in
-      guard let self, let result = cancelCommitWait.take()?(), !client.isDriver else { return }
+      guard let self, let cancel = self.cancelCommitWait.take() else { return }
+      let result = cancel()
+      guard !client.isDriver else { return }
       cluster.events.append(FinishedWait(session: client.name, result: result))
     }
   }

@@ -105,9 +105,7 @@ extension StreamingServer {
     else { throw EngineError("08001", .conflict, "could not connect to server \(sourceName)") }
     guard !source.isStandby else { throw refusal("source server must not be in recovery mode") }
     try database.flush()
-    requests.append { [unowned self] () throws(EngineError) in
-      try rejoin(node, try source.baseBackup(), history: source.history)
-    }
+    requests.append(.rewind(source: node))
     didCommit()
     return history.divergence(from: source.history, endingAt: database.flushLSN).map {
       (lsn: $0.lsn, timeline: $0.timeline)

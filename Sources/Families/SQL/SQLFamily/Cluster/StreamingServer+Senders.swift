@@ -162,11 +162,14 @@ extension StreamingServer {
   /// The connected standbys whose confirmations count.
   private var synchronousSenders: [(node: Int, sender: WALSender)] {
     guard synchronous.count > 0, !isStandby else { return [] }
-    let listed = senders.map { (priority: synchronous.priority(of: $0.value.name), node: $0.key) }
-      .filter { $0.priority > 0 }.sorted { ($0.priority, $0.node) < ($1.priority, $1.node) }
-    return listed.prefix(synchronous.isQuorum ? .max : synchronous.count).compactMap { entry in
-      senders[entry.node].map { (node: entry.node, sender: $0) }
+    var listed: [(priority: Int, node: Int, sender: WALSender)] = []
+    for (node, sender) in senders {
+      let priority = synchronous.priority(of: sender.name)
+      if priority > 0 { listed.append((priority, node, sender)) }
     }
+    listed.sort { ($0.priority, $0.node) < ($1.priority, $1.node) }
+    let count = synchronous.isQuorum ? listed.count : synchronous.count
+    return listed.prefix(count).map { (node: $0.node, sender: $0.sender) }
   }
 
   func isConfirmed(_ wait: CommitWait) -> Bool {

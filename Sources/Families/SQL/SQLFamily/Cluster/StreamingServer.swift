@@ -6,6 +6,12 @@ import Topologies
 /// The PostgreSQL server on one node, from its start until it stops. Its extensions are the WAL
 /// senders, the WAL receiver, and the failover manager that runs beside it.
 final class StreamingServer {
+  /// Work that a statement has asked for, which runs when the statement has ended.
+  enum Deferred {
+    case reloadConfiguration, replay, promote
+    case rewind(source: Int)
+  }
+
   /// `wal_writer_delay`.
   private static let writerDelay = 200 * Ticks.millisecond
 
@@ -30,8 +36,7 @@ final class StreamingServer {
   /// The node that the failover manager has told this one to follow.
   var leader: Int?
   var lastRenewal: Tick = 0
-  /// Work that a statement has asked for, which runs when the statement has ended.
-  var requests: [() throws(EngineError) -> Void] = []
+  var requests: [Deferred] = []
   private var isWakeScheduled = false
   private var isFlushScheduled = false
 
@@ -138,7 +143,8 @@ final class StreamingServer {
   func didRunStatement() {
     while isAlive, !requests.isEmpty {
       cluster.changes += 1
-      run(requests.removeFirst())
+      let request = requests.removeFirst()
+      run { () throws(EngineError) in try carryOut(request) }
     }
     guard isAlive else { return }
     if receiver.conflictStart != nil { run { () throws(EngineError) in try replayAndReport() } }
@@ -151,6 +157,18 @@ final class StreamingServer {
       isFlushScheduled = false
       run { () throws(EngineError) in try database.flush() }
       didRunStatement()
+    }
+  }
+
+  private func carryOut(_ request: Deferred) throws(EngineError) {
+    switch request {
+    case .reloadConfiguration: try reloadConfiguration()
+    case .replay: try replayAndReport()
+    case .promote: try promote()
+    case .rewind(let node):
+      guard let source = model.servers[node] else { return }
+      let backup = try source.baseBackup()
+      try rejoin(node, backup, history: source.history)
     }
   }
 
@@ -179,16 +197,16 @@ extension StreamingServer: ReplicationHost {
     switch request {
     case .alterSystem(let name, let value): try alterSystem(name, value)
     case .reloadConfiguration:
-      requests.append { [unowned self] () throws(EngineError) in try reloadConfiguration() }
+      requests.append(.reloadConfiguration)
     case .resumeReplay:
-      requests.append { [unowned self] () throws(EngineError) in try replayAndReport() }
+      requests.append(.replay)
     case .promote:
       guard model.store?.isReachable(from: id) != false else {
         throw EngineError(
           "55000", .conflict, "\(name) cannot take the primary's lease",
           hint: "With failover=auto, a primary must be linked to a majority of the nodes.")
       }
-      requests.append { [unowned self] () throws(EngineError) in try promote() }
+      requests.append(.promote)
     }
     didCommit()
   }
