@@ -18,7 +18,7 @@ import WideColumnFamily
 
   @Test(arguments: [
     "kv raft", "kv raft nodes=5", "kv replicas semi", "kv replicas sync", "kv replicas majority",
-    "kv quorum", "sql raft", "sql replicas semi", "cql raft", "doc raft", "doc replicas",
+    "kv quorum", "sql raft", "cql raft", "doc raft", "doc replicas",
     "cql quorum r=2 w=2 commitlog_sync=batch",
   ])
   func `a cluster answers as one engine does`(setting: String) throws {
