@@ -6,6 +6,7 @@ extension KeyValueEngine {
   func makeRoom(
     for command: Command, _ index: Int, _ session: KeyValueSession
   ) throws(EngineError) {
+    guard !keyspace.isReplica else { return }
     try evict()
     guard keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes else { return }
     if keyspace.interrupt.isSet {
@@ -28,7 +29,7 @@ extension KeyValueEngine {
   /// Removes keys until memory is under `maxmemory`, or the policy allows no more. After an
   /// interrupt the next command removes the rest.
   func evict() throws(EngineError) {
-    guard keyspace.settings.pointee.maxMemoryBytes > 0 else { return }
+    guard keyspace.settings.pointee.maxMemoryBytes > 0, !keyspace.isReplica else { return }
     let now = environment.time.nowMilliseconds
     while keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes,
       !keyspace.interrupt.isSet
@@ -46,7 +47,9 @@ extension KeyValueEngine {
     withWord(key) { key in
       keyspace.changed(key, databaseIndex: databaseIndex, "evicted", .evicted)
     }
-    store.append([[Array("DEL".utf8), key]], databaseIndex: databaseIndex, at: now)
+    let deletion = [[Array("DEL".utf8), key]]
+    store.append(deletion, databaseIndex: databaseIndex, at: now)
     try commitLog()
+    propagate(deletion, databaseIndex: databaseIndex, at: now)
   }
 }

@@ -32,6 +32,13 @@ extension KeyValueEngine {
   private func run(_ words: Words, for session: KeyValueSession) throws(EngineError) -> Reply {
     let table = CommandTable.shared
     guard let index = table.index(of: words[0]) else {
+      // SENTINEL is not in the table, because a standalone server does not have it.
+      if session.queuedCommands == nil,
+        let reply = try Call(keyspace: keyspace, client: session, words: words, now: 0)
+          .delegatedReply()
+      {
+        return reply
+      }
       session.breakQueue()
       throw .unknownCommand(words, nearest: table.nearest(to: words[0].text))
     }
@@ -66,6 +73,7 @@ extension KeyValueEngine {
     {
       throw .onlyWhileSubscribed(command.name)
     }
+    if let delegate { try admit(command, words, for: session, by: delegate) }
     if command.flags.contains(.write), store.needsCare(keyspace.settings.pointee.logSync) {
       do throws(EngineError) { try prepareLog() } catch {
         session.breakQueue()
@@ -181,11 +189,13 @@ extension KeyValueEngine {
       store.append(words, databaseIndex: databaseIndex, at: now)
     }
     try commitLog()
+    guard delegate != nil else { return }
+    propagate(replaced ?? [words.map(\.copied)], databaseIndex: databaseIndex, at: now)
   }
 
   /// A transaction may change the database in its course, so its record says it before each
   /// command.
-  private func selecting(_ databaseIndex: Int, _ commands: [[[UInt8]]]) -> [[[UInt8]]] {
+  func selecting(_ databaseIndex: Int, _ commands: [[[UInt8]]]) -> [[[UInt8]]] {
     [[Array("SELECT".utf8), Array(String(databaseIndex).utf8)]] + commands
   }
 
@@ -198,6 +208,7 @@ extension KeyValueEngine {
     store.append(record, databaseIndex: 0, at: now)
     session.lastTrace.logged = start..<max(start, store.log?.endLSN ?? 0)
     try commitLog()
+    propagate(record, databaseIndex: 0, at: now)
   }
 
   /// Makes the newest records durable if they are to be before they are acknowledged (`always`); if

@@ -25,6 +25,8 @@ final class KeyValueEngine: Engine {
   var stepMilliseconds: Int64?
   /// Set while the engine is a shard.
   var clusterMode: ClusterMode?
+  /// Set on a primary or a replica.
+  var delegate: (any ServerDelegate)?
   /// Set on a node of a ring: builds the keyspace of the whole cluster, for `\dump`.
   var dumpSource: (() throws(EngineError) -> Keyspace)?
   var isRingNode: Bool { dumpSource != nil }

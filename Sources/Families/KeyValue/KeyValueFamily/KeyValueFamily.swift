@@ -11,6 +11,7 @@ public var keyValueFamily: Family {
   keyValueEngineFamily
     .adding { respWire }
     .adding { ReplicationSupport.redis }
+    .adding { ClusterSupport.redis }
     .adding { RingSupport.dynamo }
     .adding { ShardingSupport { _ in KeyValueRouter() } }
     .adding { KeyValueSample() as any SampleWriter }

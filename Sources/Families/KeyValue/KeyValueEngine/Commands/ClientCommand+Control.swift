@@ -206,7 +206,7 @@ extension KeyValueEngine {
     reset(session)
     renumber(session)
     // A client on a port must see its connection end, or it would go on without its WATCH.
-    if session.name.hasPrefix("client"), Int(session.name.dropFirst("client".count)) != nil {
+    if session.name.hasPrefix("client"), session.name.dropFirst(6).first?.isNumber == true {
       events.append(
         .reply(.error("ERR the connection was closed by CLIENT KILL")), to: session.name)
     }
@@ -221,6 +221,7 @@ extension KeyValueEngine {
     session.protocolVersion = 2
     session.clientName = []
     session.silence = .none
+    (session.isAsking, session.readsFromReplica) = (false, false)
     session.isMonitoring = false
   }
 }

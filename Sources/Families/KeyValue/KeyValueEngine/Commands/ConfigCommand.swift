@@ -143,7 +143,12 @@ enum ConfigCommand {
     case "resetstat":
       call.keyspace.statistics.pointee.reset()
       return .ok
-    case "rewrite": throw .reply("ERR The server is running without a config file")
+    case "rewrite":
+      guard let server = call.client.engine.delegate else {
+        throw .reply("ERR The server is running without a config file")
+      }
+      try server.saveConfiguration()
+      return .ok
     case "help":
       return .array(
         [
@@ -171,9 +176,29 @@ enum ConfigCommand {
       }
       guard isWanted else { continue }
       fields.append(.text(parameter.name))
-      fields.append(.text(parameter.get(call.keyspace.settings.pointee)))
+      fields.append(.text(value(of: parameter, call)))
     }
     return call.client.protocolVersion == 3 ? .map(fields) : .array(fields)
+  }
+
+  private static func value(of parameter: Parameter, _ call: Call) -> String {
+    let settings = call.keyspace.settings.pointee
+    guard let server = call.client.engine.delegate else { return parameter.get(settings) }
+    return server.fixedSetting(parameter.name)
+      ?? ReplicationSetting(name: parameter.name)?.text(in: settings) ?? parameter.get(settings)
+  }
+
+  /// - Returns: what is wrong; nil if the setting was changed.
+  private static func set(
+    _ parameter: Parameter, to word: Word, in settings: inout Settings, _ call: Call
+  ) -> String? {
+    guard call.client.engine.delegate != nil else { return parameter.set(&settings, word) }
+    if let own = ReplicationSetting(name: parameter.name) { return own.set(&settings, to: word) }
+    guard ReplicationSetting.concernsReplication(parameter.name) else {
+      return parameter.set(&settings, word)
+    }
+    let current = value(of: parameter, call)
+    return word.text == current ? nil : "Loupe keeps this setting at '\(current)'"
   }
 
   /// Sets all or none.
@@ -193,13 +218,14 @@ enum ConfigCommand {
         throw .reply(
           "ERR CONFIG SET failed (possibly related to argument '\(name)') - duplicate parameter")
       }
-      if let fault = parameter.set(&settings, call[index + 1]) {
+      if let fault = set(parameter, to: call[index + 1], in: &settings, call) {
         throw .reply("ERR CONFIG SET failed (possibly related to argument '\(name)') - \(fault)")
       }
     }
     call.keyspace.settings.pointee = settings
     call.keyspace.slowlog.lengthMax = settings.slowlogLengthMax
     call.keyspace.slowlog.trim()
+    try call.client.engine.delegate?.saveConfiguration()
     try call.client.engine.evict()
     return .ok
   }

@@ -65,10 +65,13 @@ enum ConnectionCommands {
     }
     call.client.protocolVersion = version
     if let clientName { call.client.clientName = clientName }
+    let engine = call.client.engine
+    let mode = engine.delegate != nil && engine.clusterMode != nil ? "cluster" : "standalone"
+    let role = call.keyspace.isReplica ? "replica" : "master"
     let fields: [Reply] = [
       .text("server"), .text("redis"), .text("version"), .text(ServerFacts.version),
       .text("proto"), .integer(Int64(version)), .text("id"), .integer(call.client.id),
-      .text("mode"), .text("standalone"), .text("role"), .text("master"),
+      .text("mode"), .text(mode), .text("role"), .text(role),
       .text("modules"), .array([]),
     ]
     return version == 3 ? .map(fields) : .array(fields)

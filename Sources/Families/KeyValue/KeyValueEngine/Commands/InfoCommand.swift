@@ -21,11 +21,22 @@ enum InfoCommand {
     if wanted.isEmpty { wanted = standard }
     let sections = everything.filter(wanted.contains).map { name in
       "# \(name.prefix(1).uppercased() + name.dropFirst())\r\n"
-        + lines(of: name, call).map { $0 + "\r\n" }.joined()
+        + serverLines(of: name, call).map { $0 + "\r\n" }.joined()
     }
     let text = sections.joined(separator: "\r\n")
     return call.client.protocolVersion == 3
       ? .verbatim(format: "txt", Array(text.utf8)) : .text(text)
+  }
+
+  /// The lines of a section, with the values that depend on the server's role.
+  private static func serverLines(of section: String, _ call: Call) -> [String] {
+    let standalone = lines(of: section, call)
+    guard let own = call.client.engine.delegate?.infoLines(of: section) else { return standalone }
+    guard section != "replication" else { return own }
+    return standalone.map { line in
+      let name = String(line.prefix { $0 != ":" }) + ":"
+      return own.first { $0.hasPrefix(name) } ?? line
+    }
   }
 
   private static func lines(of section: String, _ call: Call) -> [String] {

@@ -5,11 +5,16 @@ extension CommandTable {
   static let publishSubscribe: [Command] = [
     Command("publish", 3, [.publishSubscribe, .fast], .none) { call in
       let (channel, message) = (call[1].copied, call[2].copied)
-      call.client.engine.clusterMode?.published.append((channel, message))
+      if call.client.engine.delegate == nil {
+        call.client.engine.clusterMode?.published.append((channel, message))
+      }
+      call.propagatePublication(.publication)
       return .integer(Int64(call.keyspace.publications.publish(message, to: channel)))
     },
     Command("spublish", 3, [.publishSubscribe, .fast], .one) { call in
-      .integer(Int64(call.keyspace.publications.publish(call[2].copied, toShard: call[1].copied)))
+      call.propagatePublication(.shardPublication)
+      let count = call.keyspace.publications.publish(call[2].copied, toShard: call[1].copied)
+      return .integer(Int64(count))
     },
     Command("ssubscribe", -2, [.publishSubscribe, .whileSubscribed], .all) { call in
       Subscriptions.change(call, "ssubscribe", call.words(from: 1).map(\.copied)) {

@@ -38,10 +38,14 @@ extension CommandTable {
         try call.client.engine.checkpoint()
         return .status("Background append only file rewriting started")
       },
-      Command("role", 1, .fast, .none) { _ in
-        .array([.text("master"), .integer(0), .array([])])
+      Command("role", 1, .fast, .none) { (call) throws(EngineError) in
+        if let reply = try call.delegatedReply() { return reply }
+        return .array([.text("master"), .integer(0), .array([])])
       },
-      Command("wait", 3, [], .none) { _ in .integer(0) },
+      Command("wait", 3, [], .none) { (call) throws(EngineError) in
+        if let reply = try call.delegatedReply() { return reply }
+        return .integer(0)
+      },
       Command("lolwut", -1, [.readOnly, .fast], .none) { _ in
         .text("Redis ver. \(ServerFacts.version), as implemented by Loupe\n")
       },
@@ -59,6 +63,7 @@ extension CommandTable {
   ].map { name, what in
     let flags: Command.Flags = name == "shutdown" ? [.admin, .notInTransaction] : .admin
     return Command(name, -1, flags, .none) { (call) throws(EngineError) in
+      if let reply = try call.delegatedReply() { return reply }
       // Clients look at these when they connect, and the answer is true.
       let subcommand = call.count == 2 ? call[1].text.lowercased() : ""
       switch (name, subcommand) {

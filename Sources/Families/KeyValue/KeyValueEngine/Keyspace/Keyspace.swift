@@ -21,6 +21,12 @@ final class Keyspace {
   /// Set while the log is replayed: no notifications, no evictions, nothing is due by the real
   /// clock.
   var isReplaying = false
+  /// Set while a replica applies the primary's commands, which do cause notifications.
+  var notifiesWhileReplaying = false
+  /// A replica hides expired keys from its clients, but only the primary's DEL removes them.
+  var isReplica = false
+  /// Receives the key and the database of each key that expires.
+  var didExpire: (([UInt8], Int) -> Void)?
   /// The latest end of a key that went by itself.
   var expiredUntil = Int64.min
   /// What commands draw from.
@@ -139,6 +145,7 @@ final class Keyspace {
   /// Removes a key whose time has come. Not a change that is logged: replaying at the same times
   /// expires the same keys.
   func expire(_ entry: Entry, in database: UnsafeMutablePointer<Database>) {
+    guard !isReplica || isReplaying else { return }
     let key = entry.key.copied
     let isStream = entry.kind == .stream
     departures.append(Departure(key: key, reason: "expired", time: entry.expiry ?? 0))
@@ -146,6 +153,7 @@ final class Keyspace {
     database.pointee.remove(entry)
     statistics.pointee.expiredKeys += 1
     let index = self.index(of: database)
+    didExpire?(key, index)
     withWord(key) { key in
       watches.touched(key, databaseIndex: index)
       if isStream { waits.becameReady(key, databaseIndex: index) }
@@ -185,7 +193,7 @@ final class Keyspace {
   /// Publishes a keyspace notification, if its class is on.
   func notify(_ key: Word, databaseIndex: Int, _ event: StaticString, _ kind: EventClass) {
     let on = settings.pointee.notifications
-    guard !isReplaying, on.contains(kind) else { return }
+    guard !isReplaying || notifiesWhileReplaying, on.contains(kind) else { return }
     let eventName = Array("\(event)".utf8)
     if on.contains(.keyspace) {
       publications.publish(eventName, to: Array("__keyspace@\(databaseIndex)__:".utf8) + key.copied)
@@ -219,6 +227,7 @@ final class Keyspace {
   /// Removes the keys that are due, soonest first.
   /// - Parameter limit: how many at most, so that one call stays short.
   func expireDue(now: Int64, limit: Int) {
+    guard !isReplica else { return }
     var left = limit
     for index in 0..<Self.databaseCount {
       let database = databases[index]
@@ -241,6 +250,7 @@ final class Keyspace {
 
   /// When the next key is due in any database.
   var nextExpiry: Int64? {
+    guard !isReplica else { return nil }
     var soonest: Int64?
     for index in 0..<Self.databaseCount {
       guard let expiry = databases[index].pointee.expiries.first?.expiry else { continue }

@@ -14,11 +14,13 @@ extension KeyValueEngine {
     let previous = keyspace
     keyspace = Keyspace(
       environment: environment, hashSeed: previous.hashSeed, succeeding: previous)
+    keyspace.isReplica = previous.isReplica
     do throws(StorageError) { try readDisk() } catch {
       keyspace = previous
       throw error
     }
     keyspace.settings.pointee = previous.settings.pointee
+    keyspace.didExpire = previous.didExpire
     keepStatistics(of: previous)
   }
 
@@ -75,7 +77,7 @@ extension KeyValueEngine {
 
   /// Runs the commands of a record at its time. What failed then fails again, and changes as
   /// little.
-  private func replay(_ record: CommandLog.Record, for session: KeyValueSession) {
+  func replay(_ record: CommandLog.Record, for session: KeyValueSession) {
     session.databaseIndex = record.databaseIndex
     let table = CommandTable.shared
     for command in record.commands {

@@ -62,6 +62,12 @@ package struct CommandDescription {
 package protocol ClusterNodeSession: Session {
   /// The database that SELECT has chosen.
   var databaseIndex: Int { get }
+  /// The commands since MULTI; nil outside of a transaction.
+  var queuedCommands: [[[UInt8]]]? { get }
+  /// Whether the transaction cannot move to another node, because of WATCH or an error.
+  var isTransactionBound: Bool { get }
+  /// Whether the session accepts only the commands of pub/sub.
+  var isSubscriber: Bool { get }
   /// - Parameter text: a line as typed, or a RESP array.
   func describe(text: [UInt8]) -> CommandDescription
   func describe(words: [[UInt8]]) -> CommandDescription
@@ -70,6 +76,10 @@ package protocol ClusterNodeSession: Session {
 }
 
 extension KeyValueSession: ClusterNodeSession {
+  var isTransactionBound: Bool { isQueueBroken || !watchedKeys.isEmpty }
+
+  var isSubscriber: Bool { protocolVersion == 2 && subscriptionCount + shardChannels.count > 0 }
+
   func describe(text: [UInt8]) -> CommandDescription {
     text.withUnsafeBytes { CommandDescription((try? words(of: $0)) ?? Words(start: nil, count: 0)) }
   }

@@ -8,14 +8,14 @@ import EngineAPI
 /// The key is the table's name with the row's key behind it, or the row's number where no column
 /// tells the rows apart. Cells without a value are no fields.
 final class HashLoader: BulkLoader {
-  private static let keysPerRemoval = 1000
-
   let columns: [TableShape.Column]
   let target: String
   let assumptions: [Assumption]
   private let session: KeyValueSession
   private let prefix: [UInt8]
   private let keyIndex: Int?
+  /// In a cluster, the keys of one command must be in one slot.
+  private let keysPerRemoval: Int
   private var rowCount = 0
   /// Keys made so far, in case they have to go again.
   private var made = RowBatch(columnCount: 1)
@@ -24,7 +24,8 @@ final class HashLoader: BulkLoader {
     guard session.queuedCommands == nil else {
       throw .reply("ERR a file can't be imported between MULTI and EXEC")
     }
-    self.session = session
+    self.session = try session.sessionOverAllKeys()
+    keysPerRemoval = session.engine.clusterMode == nil ? 1000 : 1
     columns = table.columns
     keyIndex = table.keyIndex
     prefix = Array("\(table.name):".utf8)
@@ -68,8 +69,8 @@ final class HashLoader: BulkLoader {
   var closing: [RawStatement] { [] }
 
   var abandoning: [RawStatement] {
-    stride(from: 0, to: made.rowCount, by: Self.keysPerRemoval).map { start in
-      let end = min(start + Self.keysPerRemoval, made.rowCount)
+    stride(from: 0, to: made.rowCount, by: keysPerRemoval).map { start in
+      let end = min(start + keysPerRemoval, made.rowCount)
       return .words(
         [Array("UNLINK".utf8)]
           + (start..<end).compactMap { made.cell(row: $0, column: 0).map { Array($0) } })
@@ -85,6 +86,6 @@ extension KeyValueSession {
   }
 
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
-    .rows(try HashRows(named: text, in: self))
+    .rows(try HashRows(named: text, in: sessionOverAllKeys()))
   }
 }

@@ -43,8 +43,8 @@ package final class KeyValueNode {
     package var changes: [KeyAddress: EncodedValue?] = [:]
   }
 
-  private let base: KeyValueEngine
-  private lazy var internalSession = KeyValueSession(name: "ring", id: 0, engine: base)
+  let base: KeyValueEngine
+  lazy var internalSession = KeyValueSession(name: "ring", id: 0, engine: base)
 
   package init(_ environment: Environment) throws(EngineError) {
     base = try KeyValueEngine(environment: environment)

@@ -12,7 +12,10 @@ extension KeyValueSession {
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     guard name == "dump" else { return nil }
     let now = engine.environment.time.nowMilliseconds
-    return .rows(KeyspaceDump(try engine.dumpSource?() ?? engine.keyspace, nowMilliseconds: now))
+    let source = try sessionOverAllKeys()
+    defer { withExtendedLifetime(source) {} }
+    let keyspace = try engine.dumpSource?() ?? source.engine.keyspace
+    return .rows(KeyspaceDump(keyspace, nowMilliseconds: now))
   }
 
   func tokens(in text: String) -> [Token] {

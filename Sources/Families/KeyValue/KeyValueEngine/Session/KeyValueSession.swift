@@ -38,6 +38,12 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   }
   /// What CLIENT REPLY has asked for.
   var silence = Silence.none
+  /// Set by ASKING, for the next command.
+  var isAsking = false
+  /// Set by READONLY.
+  var readsFromReplica = false
+  /// Keeps a temporary engine alive.
+  var ownedEngine: KeyValueEngine?
   /// Set by CLIENT TRACKING.
   var tracking: KeyTracking.Options?
   var splitter = WordSplitter()

@@ -1,0 +1,57 @@
+import EngineAPI
+import KeyValueEngine
+import Topologies
+
+/// The commands that a client without a node sends to several nodes, as cluster drivers do.
+extension RedisConnection {
+  /// - Returns: nil if the command still has to run on one node.
+  func replyFromAllNodes(to description: CommandDescription) throws(EngineError) -> Reply? {
+    guard let name = description.name, let session, session.queuedCommands == nil,
+      !session.isSubscriber
+    else { return nil }
+    let command = RedisCommand(description.words)
+    if name == "config", command[1] == "set" {
+      for server in deployment.running { try server.node.run(command.words) }
+      return nil
+    }
+    guard server.bus != nil else { return nil }
+    switch name {
+    case "dbsize": return .integer(try replies(to: command).reduce(0) { $0 + ($1.count ?? 0) })
+    case "keys": return .array(try replies(to: command).flatMap(\.elements))
+    case "randomkey":
+      let keys = try replies(to: command).filter { $0.words != nil }
+      return keys.isEmpty ? .null : keys[deployment.network.random.below(keys.count)]
+    case "scan": return try scan(command)
+    case "flushall", "flushdb": return try replies(to: command).first
+    case "script", "function":
+      guard ["load", "delete", "flush", "restore"].contains(command[1]) else { return nil }
+      return try replies(to: command).first
+    default: return nil
+    }
+  }
+
+  private func replies(to command: RedisCommand) throws(EngineError) -> [Reply] {
+    var replies: [Reply] = []
+    for server in try deployment.shardPrimaries() {
+      replies.append(try server.node.run(command.words))
+    }
+    return replies
+  }
+
+  /// Scans one primary after another. The last two digits of the cursor are the primary's index.
+  private func scan(_ command: RedisCommand) throws(EngineError) -> Reply {
+    let primaries = try deployment.shardPrimaries()
+    guard let cursor = UInt64(command[1]), cursor % 100 < primaries.count else {
+      throw .redis("ERR invalid cursor")
+    }
+    var words = command.words
+    words[1] = Array("\(cursor / 100)".utf8)
+    let index = cursor % 100
+    let parts = try primaries[Int(index)].node.run(words).elements
+    guard parts.count == 2, let next = parts[0].words.flatMap({ UInt64($0) }) else {
+      throw .redis("ERR invalid cursor")
+    }
+    let new = next == 0 ? (index + 1) % UInt64(primaries.count) : next &* 100 &+ index
+    return .array([.text("\(new)"), parts[1]])
+  }
+}

@@ -1,0 +1,239 @@
+import EngineAPI
+import KeyValueEngine
+import Simulation
+import Topologies
+
+/// Redis on several nodes: one primary with replicas and sentinels, or a Redis Cluster.
+///
+/// Each running node has a ``RedisServer``. The members that look at all servers are for views and
+/// for clients that name no node. The servers themselves use only messages.
+final class RedisDeployment: ClusterModel {
+  unowned let cluster: NativeCluster
+  let network: ClusterNetwork
+  let options: RedisOptions
+  /// By node; nil while the node is stopped.
+  private(set) var servers = [RedisServer?](repeating: nil, count: NativeCluster.nodeCountMax)
+  private(set) var isBootstrapped = false
+  private var counter = 0
+  /// The last server that was stopped. Its engine serves the prompt while all nodes are down.
+  private var lastStopped: RedisServer?
+
+  init(_ cluster: NativeCluster) throws(EngineError) {
+    (self.cluster, network) = (cluster, cluster.network)
+    options = try RedisOptions(cluster.settings)
+  }
+
+  // MARK: - Names
+
+  /// Numbers connections and waits.
+  func nextNumber() -> Int {
+    counter += 1
+    return counter
+  }
+
+  /// A run ID or a replication ID.
+  func randomID() -> String { Self.hexadecimalID(network.random.next()) }
+
+  static func nodeID(_ node: Int) -> String { hexadecimalID(UInt64(node)) }
+
+  private static func hexadecimalID(_ seed: UInt64) -> String {
+    (1...5).map { (part: UInt64) in
+      String(String(StableHash.hash(seed, seed: part) | 1 << 63, radix: 16).suffix(8))
+    }.joined()
+  }
+
+  /// The node at an address. Servers never connect to anything else.
+  func node(host: String, port: Int) throws(EngineError) -> Int {
+    let found = cluster.present.first {
+      let address = cluster.address(of: $0.id)
+      return host == $0.name || port == address.port && [address.host, "localhost"].contains(host)
+    }
+    guard let found else {
+      throw .redis(
+        "ERR \(host):\(port) is not a node of this cluster, and Loupe connects to no other server",
+        .reference, hint: "Name a node as in `n2 6379`.")
+    }
+    return found.id
+  }
+
+  func lostConnection(to node: Int) -> EngineError {
+    ReplicationSupport.redis.errors.lostConnection(to: node)
+  }
+
+  func send(_ verb: String, from: Int, to: Int, _ handle: @escaping (RedisServer) -> Void) {
+    var isHandled = false
+    network.send(verb, from: from, to: to) { [unowned self] in
+      guard !isHandled, let server = servers[to] else { return }
+      isHandled = true
+      handle(server)
+    }
+  }
+
+  /// For an engine that belongs to no node.
+  var scratchEnvironment: Environment {
+    Environment(time: cluster.nodes[0], disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 0)
+  }
+
+  // MARK: - Starting and stopping
+
+  func load(_ standalone: DiskImage) throws(EngineError) {
+    var configuration = NodeConfiguration()
+    guard let shardCount = options.shardCount else {
+      try cluster.nodes[0].replaceData(with: standalone)
+      for machine in cluster.nodes {
+        configuration.primary = machine.id == 0 ? nil : 0
+        try configuration.write(to: machine)
+      }
+      return
+    }
+    (configuration.slots, configuration.currentEpoch) = (SlotMap(shardCount: shardCount), shardCount)
+    configuration.settingCommands = [
+      "CONFIG SET cluster-node-timeout \(options.nodeTimeout / Ticks.millisecond)"
+    ]
+    for node in cluster.nodes.indices {
+      configuration.roles[node] =
+        node < shardCount
+        ? ClusterRole(configEpoch: node + 1) : ClusterRole(primary: node % shardCount)
+    }
+    if !standalone.files.isEmpty { try distribute(standalone, over: configuration.slots) }
+    for machine in cluster.nodes {
+      configuration.primary = configuration.roles[machine.id].primary
+      try configuration.write(to: machine)
+    }
+  }
+
+  private func distribute(_ standalone: DiskImage, over slots: SlotMap) throws(EngineError) {
+    let all = try KeyValueNode(cluster.environment(of: 0, disk: MemoryDisk(standalone))).dataset
+    if let other = all.values.first(where: { $0.address.database != 0 }) {
+      throw EngineError(
+        "ERR", .unsupported,
+        "a cluster supports only database 0, but there are keys in db\(other.address.database)",
+        hint: "MOVE KEY 0 moves a key to database 0.")
+    }
+    let owners = all.values.map { slots.owner(of: SlotMap.slot(of: $0.address.key)) }
+    for owner in slots.owners {
+      var part = all
+      part.values = zip(all.values, owners).filter { $0.1 == owner }.map { $0.0 }
+      let disk = try cluster.nodes[owner].dataDisk()
+      let node = try KeyValueNode(cluster.environment(of: owner, disk: disk))
+      try node.load(part)
+      try node.engine.close()
+    }
+  }
+
+  func start(_ node: Int) throws(EngineError) {
+    let server = try RedisServer(node, of: self)
+    servers[node] = server
+    try server.start()
+  }
+
+  func stop(_ node: Int) {
+    guard let server = servers[node].take() else { return }
+    server.stop()
+    lastStopped = server
+  }
+
+  func bootstrap() throws(EngineError) {
+    cluster.wait(atMost: 10 * Ticks.millisecond) {
+      running.allSatisfy { $0.primary == nil || $0.link?.isUp == true }
+    }
+    isBootstrapped = true
+  }
+
+  func didApply(_ fault: Fault) {
+    guard case .stop(let node) = fault else { return }
+    for other in cluster.present where other.id != node {
+      send("connection reset", from: node, to: other.id) { $0.connectionsWereReset(by: node) }
+    }
+  }
+
+  /// A new node is a replica, or in a Redis Cluster a primary without slots.
+  func prepareToJoin(_ node: Int) throws(EngineError) {
+    guard let source = servers[defaultNode] else { throw ReplicationErrors.down(defaultNode) }
+    var configuration = source.configuration
+    configuration.primary = source.sentinel?.primary
+    (configuration.migrating, configuration.importing) = ([:], [:])
+    try configuration.write(to: cluster.nodes[node])
+  }
+
+  func prepareToLeave(_ node: Int) throws(EngineError) {
+    guard let view = newestView else { throw ReplicationErrors.down(node) }
+    if let bus = view.bus {
+      guard !bus.slots.hasSlots(node), bus.replicas(of: node).isEmpty else {
+        throw .cluster(
+          "n\(node + 1) cannot leave, because it has slots or replicas",
+          hint: "Move its slots with CLUSTER MOVESLOTS, or run CLUSTER FAILOVER on its replica.")
+      }
+      return
+    }
+    guard view.sentinel?.primary == node else { return }
+    let resume = servers[node]?.pauseWrites()
+    defer { resume?() }
+    // The sentinels need a heartbeat to learn the replicas' final offsets.
+    cluster.wait(atMost: 2 * Ticks.second) { false }
+    if newestView?.sentinel?.primary == node {
+      try (running.first { $0.id != node } ?? view).sentinel?.forceFailover()
+    }
+    let isReplaced = cluster.wait(atMost: 5 * Ticks.second) {
+      running.allSatisfy { $0.id == node || $0.sentinel?.primary != node && $0.primary != node }
+    }
+    guard isReplaced else { throw .cluster("no replica took over from n\(node + 1) in time") }
+  }
+
+  // MARK: - The whole deployment
+
+  var running: [RedisServer] { servers.compactMap { $0 }.filter { cluster.isRunning($0.id) } }
+
+  /// The running server whose sentinel or slot map is the most recent.
+  var newestView: RedisServer? {
+    func age(_ server: RedisServer) -> (Int, Int) {
+      let owners = server.configuration.slots.owners
+      let epochs = owners.map { server.configuration.roles[$0].configEpoch }
+      return (server.sentinel?.configEpoch ?? epochs.max() ?? 0, server.bus?.isOK == true ? 1 : 0)
+    }
+    return running.max { age($0) < age($1) }
+  }
+
+  /// The primary that the sentinels name, or the owner of a slot.
+  func primary(ofSlot slot: Int) -> Int? {
+    guard options.shardCount != nil else { return newestView?.sentinel?.primary }
+    let claims = running.map { server -> (epoch: Int, owner: Int) in
+      let owner = server.configuration.slots.owner(of: slot)
+      return (server.configuration.roles[owner].configEpoch, owner)
+    }
+    return claims.max { $0.epoch < $1.epoch }?.owner
+  }
+
+  /// The primaries that have slots, which must all be running.
+  func shardPrimaries() throws(EngineError) -> [RedisServer] {
+    guard let view = newestView else { throw ReplicationErrors.down(defaultNode) }
+    var primaries: [RedisServer] = []
+    for owner in view.configuration.slots.owners {
+      guard cluster.isRunning(owner), let server = servers[owner] else {
+        throw ReplicationErrors.down(owner)
+      }
+      primaries.append(server)
+    }
+    return primaries
+  }
+
+  /// How many replicas a primary should have, whether or not they are connected.
+  func replicaCount(of server: RedisServer) -> Int {
+    server.bus?.replicas(of: server.id).count ?? cluster.present.count - 1
+  }
+
+  var defaultNode: Int {
+    if let primary = primary(ofSlot: 0), cluster.isRunning(primary) { return primary }
+    return running.first?.id ?? cluster.present.first?.id ?? 0
+  }
+
+  func engine(of node: Int) -> (any Engine)? { servers[node]?.node.engine }
+
+  func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {
+    let home = client.node ?? defaultNode
+    guard let server = servers[home] ?? servers.compactMap({ $0 }).first ?? lastStopped else {
+      throw ReplicationErrors.down(home)
+    }
+    return try RedisConnection(client, at: server)
+  }
+}

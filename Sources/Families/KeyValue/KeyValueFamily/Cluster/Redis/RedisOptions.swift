@@ -1,0 +1,123 @@
+import EngineAPI
+import Simulation
+import Topologies
+
+/// The settings of `\topology kv replicas` and `\topology kv cluster`.
+struct RedisOptions {
+  private static let sentinelNames = ["down_after", "failover_timeout", "quorum"]
+  private static let clusterNames = ["shards", "replicas", "node_timeout"]
+
+  let nodeCount: Int
+  /// The number of primaries of a new Redis Cluster; nil for one primary with sentinels.
+  let shardCount: Int?
+  let mode: Topology.Mode
+  /// Sentinel's `down-after-milliseconds`.
+  let downAfter: Tick
+  let failoverTimeout: Tick
+  /// How many sentinels must agree that the primary is down; nil for a majority.
+  let quorum: Int?
+  /// The initial `cluster-node-timeout`.
+  let nodeTimeout: Tick
+
+  init(_ settings: ClusterSettings) throws(EngineError) {
+    let (own, other) = settings.isReplicas ? ("replicas", "cluster") : ("cluster", "replicas")
+    let foreign = settings.isReplicas ? Self.clusterNames : Self.sentinelNames
+    if let name = foreign.first(where: { settings[$0] != nil }) {
+      throw .cluster(
+        "kv \(own) has no setting '\(name)'", hint: "It belongs to `\\topology kv \(other)`.")
+    }
+    mode = settings.mode ?? .asynchronous
+    downAfter = try Self.timeout("down_after", settings, standard: 30)
+    failoverTimeout = try Self.timeout("failover_timeout", settings, standard: 180)
+    nodeTimeout = try Self.timeout("node_timeout", settings, standard: 15)
+    guard !settings.isReplicas else {
+      let count = try settings.nodeCount()
+      quorum = try settings.number("quorum", in: 1...count)
+      (nodeCount, shardCount) = (count, nil)
+      return
+    }
+    let nodes = try settings.number("nodes", in: 1...18)
+    let shards = try settings.number("shards", in: 1...9)
+    let replicas = try settings.number("replicas", in: 0...5)
+    let size = (replicas ?? nodes.map { $0 / (shards ?? $0) - 1 } ?? 1) + 1
+    let count = shards ?? nodes.map { $0 / size } ?? 3
+    guard count * size == nodes ?? count * size, count * size <= 18 else {
+      throw .cluster(
+        "a kv cluster has shards × (replicas + 1) nodes, and at most 18",
+        hint: "Try `\\topology kv cluster shards=3 replicas=1`.")
+    }
+    (nodeCount, shardCount, quorum) = (count * size, count, nil)
+  }
+
+  private static func timeout(_ name: String, _ settings: ClusterSettings, standard seconds: Int)
+    throws(EngineError) -> Tick
+  {
+    guard let duration = try settings.duration(name) else { return seconds * Ticks.second }
+    guard duration >= 100 * Ticks.millisecond else {
+      throw .cluster("\(name)= must be at least 100ms")
+    }
+    return duration
+  }
+
+  /// The number of replicas that a write waits for, of those that its primary should have.
+  func awaitedCount(of replicaCount: Int) -> Int {
+    switch mode {
+    case .asynchronous: 0
+    case .semiSynchronous: min(1, replicaCount)
+    case .majority: (replicaCount + 1) / 2
+    case .synchronous: replicaCount
+    }
+  }
+
+  var summary: String {
+    let waiting = mode == .asynchronous ? "" : " (implicit WAIT)"
+    return "\(shardCount == nil ? "replicas" : "Redis Cluster"), \(mode.rawValue)\(waiting)"
+  }
+}
+
+extension ClusterSupport {
+  static var redis: ClusterSupport {
+    var support = ClusterSupport(
+      port: 6379,
+      nodeCount: { (settings) throws(EngineError) in try RedisOptions(settings).nodeCount },
+      makeModel: { (cluster) throws(EngineError) in try RedisDeployment(cluster) })
+    support.servesReplicas = true
+    support.settings = [
+      "shards=3", "replicas=1", "node_timeout=5s", "down_after=5s", "failover_timeout=60s",
+      "quorum=2",
+    ]
+    support.workloadSettings = ["wait=1"]
+    support.makeWorkload = { (settings) throws(EngineError) in try SetWorkload(redis: settings) }
+    return support
+  }
+}
+
+extension SetWorkload {
+  /// SADD, followed by WAIT if `wait=` is set. An addition counts as acknowledged only if WAIT
+  /// returns at least that number.
+  fileprivate init(redis settings: ClusterSettings) throws(EngineError) {
+    let options = try RedisOptions(settings)
+    let replicaCount = options.nodeCount / (options.shardCount ?? 1) - 1
+    let count = try settings.number("wait", in: 0...replicaCount) ?? 0
+    let waiting = count == 0 ? [] : ["WAIT \(count) 1000"]
+    let timeout = options.shardCount == nil ? options.downAfter : options.nodeTimeout * 3 / 2
+    self.init(
+      summary: "\(counted(options.nodeCount, "node")), \(options.summary)"
+        + (count == 0 ? "" : ", WAIT \(count)"),
+      failoverTime: timeout + 3 * Ticks.second, add: { ["SADD numbers \($0)"] + waiting },
+      read: ["SMEMBERS numbers"],
+      values: { (outcome) throws(EngineError) in
+        guard case .reply(let reply) = outcome else { throw .cluster("SMEMBERS returned no set") }
+        return reply.elements.compactMap { $0.words.flatMap { Int($0) } }
+      })
+    isAcknowledged = { outcome in
+      guard case .reply(.integer(let number)) = outcome else { return false }
+      return number >= count
+    }
+    lossReason =
+      count == 0 && options.mode == .asynchronous
+      ? "Redis acknowledges a write before any replica has it"
+      : "WAIT neither syncs the append-only file nor decides which node is the next primary"
+    staleReason = "replicas and replaced primaries serve reads from their own data"
+  }
+}
