@@ -33,7 +33,9 @@ extension ClusterBus {
     case "count-failure-reports": return .number(failureReportCount(of: try namedNode(command)))
     case "replicas", "slaves":
       let node = try namedNode(command)
-      guard roles[node].primary == nil else { throw .redis("ERR The specified node is not a master") }
+      guard roles[node].primary == nil else {
+        throw .redis("ERR The specified node is not a master")
+      }
       return .array(replicas(of: node).map { .text(line(of: $0)) })
     case "setslot": try setSlot(command)
     case "failover": try failOver(command)

@@ -61,7 +61,9 @@ extension ClusterBus {
     guard server.primary == nil, slots.hasSlots(id), request.currentEpoch >= epoch,
       server.configuration.lastVoteEpoch < epoch, isManual || peers[claim.owner].health == .failed,
       peers[claim.owner].voteTime.map({ now - $0 >= 2 * nodeTimeout }) ?? true,
-      slots.runs(within: claim.slots).allSatisfy({ roles[$0.owner].configEpoch <= claim.configEpoch })
+      slots.runs(within: claim.slots).allSatisfy({
+        roles[$0.owner].configEpoch <= claim.configEpoch
+      })
     else { return false }
     (server.configuration.lastVoteEpoch, peers[claim.owner].voteTime) = (epoch, now)
     server.save()

@@ -106,7 +106,9 @@ extension ClusterBus {
   }
 
   private func primary(named name: String) throws(EngineError) -> Int {
-    guard let node = member(named: name) else { throw .redis("ERR I don't know about node \(name)") }
+    guard let node = member(named: name) else {
+      throw .redis("ERR I don't know about node \(name)")
+    }
     guard roles[node].primary == nil else { throw .redis("ERR Target node is not a master") }
     return node
   }

@@ -184,7 +184,8 @@ final class ClusterBus {
     let primary = claim.owner == sender ? nil : claim.owner
     peers[sender].offset = header.offset
     if header.currentEpoch > server.configuration.currentEpoch || roles[sender].primary != primary {
-      server.configuration.currentEpoch = max(server.configuration.currentEpoch, header.currentEpoch)
+      server.configuration.currentEpoch = max(
+        server.configuration.currentEpoch, header.currentEpoch)
       server.configuration.roles[sender].primary = primary
       server.save()
     }
@@ -305,7 +306,8 @@ final class ClusterBus {
     let isUncovered =
       owners.contains { peers[$0].health == .failed }
       && server.node.setting(.requiresFullCoverage) == 1
-    let new = !isInMinority && !isUncovered && (isOK || server.primary != nil || now >= writableTime)
+    let new =
+      !isInMinority && !isUncovered && (isOK || server.primary != nil || now >= writableTime)
     guard new != isOK else { return }
     isOK = new
     if server.deployment.isBootstrapped { server.note("cluster_state: \(new ? "ok" : "fail")") }

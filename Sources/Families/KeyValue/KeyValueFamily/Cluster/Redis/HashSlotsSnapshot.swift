@@ -35,7 +35,8 @@ struct HashSlotsSnapshot: Snapshot {
         replicas: bus.replicas(of: run.owner).map { "n\($0 + 1)" }, state: state ?? "ok")
     }
     guard let key else {
-      words = "a key's slot is CRC16(key) mod 16384, and only that slot's primary accepts its writes"
+      words =
+        "a key's slot is CRC16(key) mod 16384, and only that slot's primary accepts its writes"
       return
     }
     let own = SlotMap.slot(of: Array(key.utf8))
@@ -48,7 +49,9 @@ struct HashSlotsSnapshot: Snapshot {
   func figure() -> Figure {
     let rows = runs.map { run in
       let width = Self.mapColumnCount
-      let (start, end) = (run.first * width / SlotMap.slotCount, run.last * width / SlotMap.slotCount)
+      let (start, end) = (
+        run.first * width / SlotMap.slotCount, run.last * width / SlotMap.slotCount
+      )
       var map = FigureText(String(repeating: "·", count: start), .dim)
       map.append(String(repeating: "█", count: end - start + 1), .participant(run.primary))
       map.append(String(repeating: "·", count: width - 1 - end), .dim)

@@ -1,5 +1,6 @@
 import EngineAPI
 import KeyValueEngine
+import Simulation
 import Topologies
 
 /// The commands that a client without a node sends to several nodes, as cluster drivers do.

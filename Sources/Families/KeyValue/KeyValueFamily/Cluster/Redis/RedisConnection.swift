@@ -30,6 +30,7 @@ final class RedisConnection: ClusterConnection {
   private(set) var server: RedisServer
   /// The server's offset after the client's last write, which WAIT waits for.
   private var lastOffset: Int?
+  private var followedDatabase = 0
 
   init(_ client: ClusterClient, at server: RedisServer) throws(EngineError) {
     (self.client, deployment, self.server) = (client, server.deployment, server)
@@ -90,13 +91,15 @@ final class RedisConnection: ClusterConnection {
     guard server.bus == nil else { return run(attempt, on: fallback, followsRedirects: false) }
     attempt.pending.fail(
       EngineError(
-        "no-leader", .conflict, "the primary, n\(primary + 1), is down and was not replaced in time",
+        "no-leader", .conflict,
+        "the primary, n\(primary + 1), is down and was not replaced in time",
         hint: "A failover needs a majority of the sentinels. See \\nodes, \\heal and \\start."))
   }
 
   /// The slot whose owner should run a command; nil if any node can.
   private static func slot(of command: RedisCommand, keys: [[UInt8]]) -> Int? {
-    if command[0] == "cluster", ["countkeysinslot", "getkeysinslot", "moveslots"].contains(command[1])
+    if command[0] == "cluster",
+      ["countkeysinslot", "getkeysinslot", "moveslots"].contains(command[1])
     {
       return Int(command[2]).flatMap { (0..<SlotMap.slotCount).contains($0) ? $0 : nil }
     }
@@ -176,7 +179,8 @@ final class RedisConnection: ClusterConnection {
 
   /// Starts a command that waits for other servers.
   /// - Returns: false for other commands.
-  private func runInServer(_ command: RedisCommand, _ attempt: Attempt) throws(EngineError) -> Bool {
+  private func runInServer(_ command: RedisCommand, _ attempt: Attempt) throws(EngineError) -> Bool
+  {
     guard session?.queuedCommands == nil, session?.isSubscriber == false else { return false }
     let (pending, server) = (attempt.pending, server)
     let finish: Completion<Reply> = { pending.finish($0.map(Outcome.reply)) }
@@ -204,11 +208,15 @@ final class RedisConnection: ClusterConnection {
   private func runInEngine(_ attempt: Attempt, followsRedirects: Bool) {
     let (pending, server) = (attempt.pending, server)
     let writeCount = server.writeCount
+    followSelectedDatabase()
     if attempt.isAsking { _ = try? local.execute("ASKING") }
     cluster.execute(pending, in: local, of: server.node.engine) { [self] result in
       guard !pending.isFinished else { return }
       if case .failure(let error) = result, followsRedirects, recover(from: error, attempt) {
         return
+      }
+      if client.node == nil, !client.isDriver {
+        deployment.selectedDatabases[client.name] = session?.databaseIndex
       }
       guard server.writeCount != writeCount else { return pending.finish(result) }
       lastOffset = server.history.offset
@@ -219,6 +227,16 @@ final class RedisConnection: ClusterConnection {
           $0.flatMap { $0 >= count ? result : .failure(Self.unacknowledged($0, of: count)) })
       }
     }
+  }
+
+  /// At the prompt, SELECT also applies to the client's sessions at named nodes.
+  private func followSelectedDatabase() {
+    guard client.node != nil, session?.queuedCommands == nil,
+      let database = deployment.selectedDatabases[ClusterCommand.client(of: client.name)],
+      database != followedDatabase
+    else { return }
+    followedDatabase = database
+    _ = try? local.execute("SELECT \(database)")
   }
 
   private static func unacknowledged(_ count: Int, of needed: Int) -> EngineError {

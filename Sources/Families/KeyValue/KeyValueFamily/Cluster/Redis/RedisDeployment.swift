@@ -14,6 +14,8 @@ final class RedisDeployment: ClusterModel {
   /// By node; nil while the node is stopped.
   private(set) var servers = [RedisServer?](repeating: nil, count: NativeCluster.nodeCountMax)
   private(set) var isBootstrapped = false
+  /// The database that each client has selected. Its sessions such as `@n2` follow it.
+  var selectedDatabases: [String: Int] = [:]
   private var counter = 0
   /// The last server that was stopped. Its engine serves the prompt while all nodes are down.
   private var lastStopped: RedisServer?
@@ -86,7 +88,9 @@ final class RedisDeployment: ClusterModel {
       }
       return
     }
-    (configuration.slots, configuration.currentEpoch) = (SlotMap(shardCount: shardCount), shardCount)
+    (configuration.slots, configuration.currentEpoch) = (
+      SlotMap(shardCount: shardCount), shardCount
+    )
     configuration.settingCommands = [
       "CONFIG SET cluster-node-timeout \(options.nodeTimeout / Ticks.millisecond)"
     ]

@@ -52,10 +52,12 @@ extension Sentinel {
     let count = members.count { !isDown($0) }
     var problems: [String] = []
     if count < quorum {
-      problems.append("Not enough available Sentinels to reach the specified quorum for this master")
+      problems.append(
+        "Not enough available Sentinels to reach the specified quorum for this master")
     }
     if count < majority {
-      problems.append("Not enough available Sentinels to reach the majority and authorize a failover")
+      problems.append(
+        "Not enough available Sentinels to reach the majority and authorize a failover")
     }
     guard problems.isEmpty else {
       throw .redis("NOQUORUM \(count) usable Sentinels. \(problems.joined(separator: ". "))")
