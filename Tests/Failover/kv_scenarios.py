@@ -90,8 +90,7 @@ class RealCluster(ProcessCluster):
             for node in range(count):
                 self.configure(node)
                 self.start(node)
-            for node in range(count):
-                self.until(lambda node=node: send(self, node, "PING"))  # type: ignore[misc]
+            self.until(lambda: [send(self, node, "PING") for node in range(count)])
             if self.is_sharded:
                 self.form_cluster()
             else:
@@ -118,7 +117,7 @@ class RealCluster(ProcessCluster):
         )
 
     def is_monitored(self) -> bool:
-        states = [connect(address).sentinel_master("mymaster") for address in self.sentinel_addresses]
+        states = [connect(each).sentinel_master("mymaster") for each in self.sentinel_addresses]
         known = all(state["num-slaves"] == state["num-other-sentinels"] == 2 for state in states)
         return known and is_linked(self, 1) and is_linked(self, 2)
 
@@ -134,8 +133,10 @@ class RealCluster(ProcessCluster):
         for node in nodes[3:]:
             send(self, node, f"CLUSTER REPLICATE {send(self, node - 3, 'CLUSTER MYID')[0]}")
         self.until(lambda: all(is_linked(self, node) for node in nodes[3:]))
-        listings = lambda: [send(self, node, "CLUSTER NODES")[0] for node in nodes]  # noqa: E731
-        self.until(lambda: all(text.count("slave") == len(nodes) - 3 for text in listings()))
+        self.until(lambda: all(self.replica_count(node) == len(nodes) - 3 for node in nodes))
+
+    def replica_count(self, node: int) -> int:
+        return int(send(self, node, "CLUSTER NODES")[0].count("slave"))
 
     def launch(self, node: int) -> subprocess.Popen[bytes]:
         def run(name: str, *options: str) -> subprocess.Popen[bytes]:

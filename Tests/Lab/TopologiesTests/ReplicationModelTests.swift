@@ -17,7 +17,7 @@ import WideColumnFamily
     ProcessInfo.processInfo.environment["REPLICATION_SEEDS"].flatMap(UInt64.init) ?? 8
 
   @Test(arguments: [
-    "kv raft", "kv raft nodes=5", "kv replicas semi", "kv replicas sync", "kv replicas majority",
+    "kv raft", "kv raft nodes=5", "cql replicas semi", "cql replicas sync",
     "kv quorum", "sql raft", "sql replicas semi", "cql raft", "doc raft", "doc replicas",
     "cql quorum r=2 w=2 commitlog_sync=batch",
   ])

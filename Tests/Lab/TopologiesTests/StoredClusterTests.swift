@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import KeyValueEngine
 import KeyValueFamily
 import SQLFamily
 import TestKit
@@ -64,7 +65,9 @@ import Testing
   @Test(arguments: ["raft", "replicas async"])
   func `nodes that joined and left are remembered`(topology: String) throws {
     let bench = try ClusterBench(keyValueFamily, topology)
-    for line in ["SET a 1", "\\join", "\\leave n1", "INCR a", "\\crash"] { _ = bench.run(line) }
+    for line in [
+      "CONFIG SET appendfsync always", "SET a 1", "\\join", "\\leave n1", "INCR a", "\\crash",
+    ] { _ = bench.run(line) }
     #expect(NodeViews.nodeNames(of: bench.host.engine) == ["n2", "n3", "n4"])
     #expect(bench.run("n4: GET a") == "2")
   }
@@ -79,10 +82,11 @@ import Testing
     #expect(bench.run("SELECT min(n) FROM t;") == "2")
   }
 
+  /// Without its support values, kv uses the generic `replicas`.
   @Test(arguments: ["raft", "replicas async"])
   func `a write is not acknowledged while the disk refuses it`(topology: String) throws {
     let disk = FullDisk()
-    let bench = try ClusterBench(keyValueFamily, topology, disk: disk)
+    let bench = try ClusterBench(keyValueEngineFamily, topology, disk: disk)
     #expect(bench.run("SET a 1") == "OK")
     disk.isFull = true
     #expect(bench.run("SET b 2").hasPrefix("error device"))

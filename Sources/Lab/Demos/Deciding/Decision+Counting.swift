@@ -58,10 +58,13 @@ extension Decision {
     _ = try databases.run(
       .text("advance 2s"), in: candidate.family, as: ClusterCommand.sessionName)
     if !hasLeader {
-      // All three nodes are replicas, and the reader's is a few milliseconds behind.
+      // All three nodes are replicas.
       let replication = "{'class': 'SimpleStrategy', 'replication_factor': 3}"
       _ = try databases.run(
         .text("ALTER KEYSPACE app WITH replication = \(replication)"), in: candidate.family)
+    }
+    if !hasLeader || reads != .latest {
+      // The reader's node is a few milliseconds behind.
       _ = try databases.run(
         .text("slow n2 8ms"), in: candidate.family, as: ClusterCommand.sessionName)
     }

@@ -1,6 +1,6 @@
 /// Settings of Redis that clients and scripts set as a matter of course, and that have nothing to
 /// do here: there are no sockets, no replicas and no processes in the background. What is set is
-/// kept and answered.
+/// kept and answered. On a primary or a replica, ``ReplicationSetting`` takes precedence.
 enum IdleSettings {
   enum Form {
     case number, flag, text

@@ -23,7 +23,7 @@ enum KeyValueManual {
     let groups: [[ManualPage]] = [
       strings, bitmaps, hyperLogLogs, lists, sets, hashes, sortedSets, sortedSetOperations, geo,
       streams, streamGroups, keyspace, expiry, transactions, publications, connection, server,
-      scripting,
+      scripting, replication,
     ]
     return groups.flatMap { $0 }
   }

@@ -136,7 +136,7 @@ extension KeyValueManual {
           "Streams every command that other sessions run. RESET stops it.", "O(1)"),
         page(
           "ROLE", "",
-          "Reports that this server is a master without replicas.", "O(1)"),
+          "Reports whether this server is a primary or a replica, and its offset.", "O(1)"),
         page(
           "SAVE", "",
           "Writes a snapshot of the data and shortens the log.", "O(N), N keys"),
