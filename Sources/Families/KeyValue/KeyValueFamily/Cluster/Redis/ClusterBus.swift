@@ -195,7 +195,7 @@ final class ClusterBus {
     }
     if let newer {
       let update = self.claim(of: newer.owner)
-      send("UPDATE", to: [sender]) { bus, _ in bus.acceptUpdate(update) }
+      server.send("UPDATE", to: sender) { $0.bus?.acceptUpdate(update) }
     }
     guard primary == nil else {
       // The cluster has no chains of replicas.

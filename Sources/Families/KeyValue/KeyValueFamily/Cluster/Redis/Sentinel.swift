@@ -115,6 +115,7 @@ final class Sentinel {
 
   private func sendHeartbeats() {
     let (id, monitored) = (server.id, server.configuration.monitored)
+    let epoch = server.configuration.currentEpoch
     for node in members {
       expectReply(from: node)
       guard node != id else {
@@ -123,6 +124,10 @@ final class Sentinel {
       }
       server.send("heartbeat PING", to: node) { other in
         guard let sentinel = other.sentinel else { return }
+        if epoch > other.configuration.currentEpoch {
+          other.configuration.currentEpoch = epoch
+          other.save()
+        }
         sentinel.adopt(monitored)
         let (report, own) = (sentinel.report, other.configuration.monitored)
         other.send("heartbeat PONG", to: id) {
