@@ -61,7 +61,8 @@ import Testing
       let shown = try output(setup, ["\\view \(view) @n2", "\\prove"])
       #expect(shown.contains("✓") && !shown.contains("✗"), "\(shown)")
     }
-    #expect(try output(Self.lagging, ["\\view wal", "\\prove"]).contains("cannot be tested"))
+    let raft = ["\\topology kv raft", "SET a 1"]
+    #expect(try output(raft, ["\\view wal", "\\prove"]).contains("cannot be tested"))
   }
 
   @Test func `nodes are completed`() throws {

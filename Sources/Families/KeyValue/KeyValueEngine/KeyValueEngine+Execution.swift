@@ -73,7 +73,9 @@ extension KeyValueEngine {
     {
       throw .onlyWhileSubscribed(command.name)
     }
-    if let delegate { try admit(command, words, for: session, by: delegate) }
+    if session.needsAdmission, let delegate {
+      try admit(command, words, for: session, by: delegate)
+    }
     if command.flags.contains(.write), store.needsCare(keyspace.settings.pointee.logSync) {
       do throws(EngineError) { try prepareLog() } catch {
         session.breakQueue()

@@ -30,6 +30,7 @@ extension KeyValueNode {
   @discardableResult
   package func run(_ words: [[UInt8]]) throws(EngineError) -> Reply {
     let session = KeyValueSession(name: "server", id: 0, engine: base)
+    session.needsAdmission = true
     // MIGRATE restores keys in a slot that is still being imported.
     session.isAsking = true
     guard case .reply(let reply) = try session.execute(words: words) else {

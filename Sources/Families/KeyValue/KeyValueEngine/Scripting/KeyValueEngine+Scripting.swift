@@ -21,7 +21,9 @@ extension KeyValueEngine {
       throw .reply("ERR Write commands are not allowed from read-only scripts.")
     }
     if command.flags.contains(.write), let logRefusal { throw logRefusal }
-    if command.flags.contains(.write), !run.hasWritten { try delegate?.admitWrite() }
+    if command.flags.contains(.write), !run.hasWritten, run.caller.needsAdmission {
+      try delegate?.admitWrite()
+    }
     if run.isOverMemory, !run.hasWritten, command.flags.contains(.denyOutOfMemory) {
       throw .outOfMemory
     }

@@ -68,6 +68,8 @@ package protocol ClusterNodeSession: Session {
   var isTransactionBound: Bool { get }
   /// Whether the session accepts only the commands of pub/sub.
   var isSubscriber: Bool { get }
+  /// Subjects the session to ``ServerDelegate/admit(_:)``.
+  func requireAdmission()
   /// - Parameter text: a line as typed, or a RESP array.
   func describe(text: [UInt8]) -> CommandDescription
   func describe(words: [[UInt8]]) -> CommandDescription
@@ -76,6 +78,8 @@ package protocol ClusterNodeSession: Session {
 }
 
 extension KeyValueSession: ClusterNodeSession {
+  func requireAdmission() { needsAdmission = true }
+
   var isTransactionBound: Bool { isQueueBroken || !watchedKeys.isEmpty }
 
   var isSubscriber: Bool { protocolVersion == 2 && subscriptionCount + shardChannels.count > 0 }

@@ -38,6 +38,8 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   }
   /// What CLIENT REPLY has asked for.
   var silence = Silence.none
+  /// Whether the server's role restricts this session. The experiments of `\prove` are exempt.
+  var needsAdmission = false
   /// Set by ASKING, for the next command.
   var isAsking = false
   /// Set by READONLY.

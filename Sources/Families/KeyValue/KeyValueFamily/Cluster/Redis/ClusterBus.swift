@@ -72,7 +72,9 @@ final class ClusterBus {
   init(_ server: RedisServer) {
     let now = server.network.now
     (self.server, lastRoutinePing) = (server, now)
-    writableTime = server.deployment.isBootstrapped ? now + 2 * Ticks.second : now
+    let isRestart = server.deployment.isBootstrapped
+    let waits = isRestart && server.configuration.slots.hasSlots(server.id)
+    writableTime = waits ? now + 2 * Ticks.second : now
   }
 
   var id: Int { server.id }
@@ -159,6 +161,9 @@ final class ClusterBus {
       other.send("heartbeat PONG", to: [ping.sender]) { bus, pong in
         bus.didReceivePong(from: pong.sender)
       }
+      // Redis reconnects to a node within 100 ms of its return.
+      let peer = other.peers[ping.sender]
+      if peer.health != .ok, peer.pingSent != nil { other.ping(ping.sender) }
     }
   }
 

@@ -208,6 +208,7 @@ final class RedisConnection: ClusterConnection {
   private func runInEngine(_ attempt: Attempt, followsRedirects: Bool) {
     let (pending, server) = (attempt.pending, server)
     let writeCount = server.writeCount
+    session?.requireAdmission()
     followSelectedDatabase()
     if attempt.isAsking { _ = try? local.execute("ASKING") }
     cluster.execute(pending, in: local, of: server.node.engine) { [self] result in
@@ -241,9 +242,9 @@ final class RedisConnection: ClusterConnection {
 
   private static func unacknowledged(_ count: Int, of needed: Int) -> EngineError {
     .redis(
-      "NOREPLICAS \(count) of \(counted(needed, "replica")) acknowledged the write in time",
+      "NOREPLICAS only \(count) of \(counted(needed, "replica")) acknowledged the write in time",
       .conflict,
-      hint: "The primary has applied the write, and Redis never rolls it back. This error is "
+      hint: "The primary has applied the write and does not roll it back. This error is "
         + "Loupe's own: the mode runs WAIT after each write and checks its result.")
   }
 }

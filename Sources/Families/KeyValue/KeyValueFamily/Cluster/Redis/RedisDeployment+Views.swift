@@ -94,6 +94,10 @@ extension RedisDeployment {
     case (false, true):
       return "\(name) is still a primary, but the sentinels that cannot reach it will replace it"
     case (false, false):
+      let awaited = options.awaitedCount(of: cluster.present.count - 1)
+      guard running.count - cutOff.count - 1 >= awaited else {
+        return "writes wait for \(counted(awaited, "replica")), so none is acknowledged now"
+      }
       return "\(name) is the primary, and a failover can lose writes that a replica is missing"
     }
   }
@@ -102,7 +106,8 @@ extension RedisDeployment {
     guard let bus = newestView?.bus else { return "no node is running" }
     if let owner = bus.slots.owners.first(where: { !cluster.isRunning($0) }) {
       let replicas = bus.replicas(of: owner).filter(cluster.isRunning)
-      return "the slots of n\(owner + 1) are unavailable until it returns"
+      let slots = bus.isOK ? "its slots are" : "all slots are"
+      return "n\(owner + 1) is down, so \(slots) unavailable until it returns"
         + (replicas.isEmpty ? "" : " or a replica wins an election")
     }
     let down = running.filter { $0.bus?.isOK == false }.map { "n\($0.id + 1)" }

@@ -163,7 +163,8 @@ final class RedisDeployment: ClusterModel {
   func prepareToLeave(_ node: Int) throws(EngineError) {
     guard let view = newestView else { throw ReplicationErrors.down(node) }
     if let bus = view.bus {
-      guard !bus.slots.hasSlots(node), bus.replicas(of: node).isEmpty else {
+      let isImporting = servers[node]?.configuration.importing.isEmpty == false
+      guard !bus.slots.hasSlots(node), bus.replicas(of: node).isEmpty, !isImporting else {
         throw .cluster(
           "n\(node + 1) cannot leave, because it has slots or replicas",
           hint: "Move its slots with CLUSTER MOVESLOTS, or run CLUSTER FAILOVER on its replica.")

@@ -190,6 +190,7 @@ final class Sentinel {
     guard old != primary else { return }
     (failover, nextAttempt, lastSwitch) = (nil, 0, now)
     (agreements, unconfigured, wasDown) = ([:], [], false)
+    silentSince[monitored.primary] = nil
     server.note("sentinel: +switch-master from n\(old + 1) to n\(primary + 1)")
     publish("+switch-master", "\(Self.primaryName) \(endpoint(old)) \(endpoint(primary))")
   }
