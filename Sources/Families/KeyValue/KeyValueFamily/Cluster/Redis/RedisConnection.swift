@@ -31,6 +31,7 @@ final class RedisConnection: ClusterConnection {
   /// The server's offset after the client's last write, which WAIT waits for.
   private var lastOffset: Int?
   private var followedDatabase = 0
+  private(set) var isClosed = false
 
   init(_ client: ClusterClient, at server: RedisServer) throws(EngineError) {
     (self.client, deployment, self.server) = (client, server.deployment, server)
@@ -42,7 +43,18 @@ final class RedisConnection: ClusterConnection {
   var local: any Session { moving.session }
   var session: (any ClusterNodeSession)? { moving.session as? any ClusterNodeSession }
 
-  func close() { moving.close() }
+  func close() {
+    moving.close()
+    isClosed = true
+  }
+
+  /// Published messages reach every node, so a subscriber can continue on any of them.
+  func resubscribe() {
+    guard !isClosed, server.isStopped, session?.isSubscriber == true,
+      let target = deployment.newestView
+    else { return }
+    try? move(to: target)
+  }
 
   func execute(_ pending: PendingStatement) throws(EngineError) {
     guard let session else { throw .cluster("this engine cannot be replicated") }

@@ -16,6 +16,8 @@ final class RedisDeployment: ClusterModel {
   private(set) var isBootstrapped = false
   /// The database that each client has selected. Its sessions such as `@n2` follow it.
   var selectedDatabases: [String: Int] = [:]
+  /// The clients without a node, whose subscriptions survive the loss of a server.
+  private var roamingClients: [RedisConnection] = []
   private var counter = 0
   /// The last server that was stopped. Its engine serves the prompt while all nodes are down.
   private var lastStopped: RedisServer?
@@ -145,6 +147,7 @@ final class RedisDeployment: ClusterModel {
   }
 
   func didApply(_ fault: Fault) {
+    for connection in roamingClients { connection.resubscribe() }
     guard case .stop(let node) = fault else { return }
     for other in cluster.present where other.id != node {
       send("connection reset", from: node, to: other.id) { $0.connectionsWereReset(by: node) }
@@ -239,6 +242,9 @@ final class RedisDeployment: ClusterModel {
     guard let server = servers[home] ?? servers.compactMap({ $0 }).first ?? lastStopped else {
       throw ReplicationErrors.down(home)
     }
-    return try RedisConnection(client, at: server)
+    let connection = try RedisConnection(client, at: server)
+    roamingClients.removeAll(where: \.isClosed)
+    if client.node == nil { roamingClients.append(connection) }
+    return connection
   }
 }
