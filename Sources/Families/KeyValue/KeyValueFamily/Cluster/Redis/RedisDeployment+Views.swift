@@ -114,6 +114,14 @@ extension RedisDeployment {
     guard down.isEmpty else {
       return "commands with keys fail with CLUSTERDOWN on \(down.joined(separator: ", "))"
     }
+    let owners = bus.slots.owners
+    let isolated = owners.first { one in
+      owners.count { network.areLinked(one, $0) } < bus.quorum
+    }
+    if let isolated {
+      return "n\(isolated + 1) cannot reach most primaries, so it accepts writes only until "
+        + "the node timeout"
+    }
     let count = counted(bus.slots.owners.count, "primary serves", "primaries serve")
     return "\(count) all 16,384 slots"
   }
