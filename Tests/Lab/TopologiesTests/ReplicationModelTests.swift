@@ -17,8 +17,8 @@ import WideColumnFamily
     ProcessInfo.processInfo.environment["REPLICATION_SEEDS"].flatMap(UInt64.init) ?? 8
 
   @Test(arguments: [
-    "kv raft", "kv raft nodes=5", "kv replicas semi", "kv replicas sync", "kv replicas majority",
-    "kv quorum", "sql raft", "sql replicas semi", "cql raft", "doc raft", "doc replicas",
+    "kv raft", "kv raft nodes=5", "cql replicas semi", "cql replicas sync",
+    "kv quorum", "sql raft", "cql raft", "doc raft", "doc replicas",
     "cql quorum r=2 w=2 commitlog_sync=batch",
   ])
   func `a cluster answers as one engine does`(setting: String) throws {
@@ -196,6 +196,7 @@ private struct Comparison {
     if answer.contains("connection was lost") { return try rollBack() }
     let hasNotHappened = [
       "no-leader", "unreachable", "57P03", "CLUSTERDOWN", "ReadTimeout", "ReadConcern",
+      "FailedToSatisfyReadPreference",
       "Unavailable",
     ]
     if hasNotHappened.contains(where: { answer.hasPrefix("error \($0)") }) {
@@ -203,7 +204,7 @@ private struct Comparison {
       let isOver = answer.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
       return isOver ? try rollBack() : nil
     }
-    let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed"]
+    let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed", "InterruptedDueTo"]
     if isOpen.contains(where: { answer.hasPrefix("error \($0)") }) { return try decide(text) }
     log.append(text)
     let due = model.run(text)

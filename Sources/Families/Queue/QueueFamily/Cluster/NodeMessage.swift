@@ -1,0 +1,42 @@
+import QueueEngine
+
+/// What one node sends to another over a ``DistributionLink``. Raft's own messages go directly.
+enum NodeMessage {
+  /// What a node says when its broker meets another one.
+  struct Join {
+    var boot: Int
+    /// The receiver's boot when they last met.
+    var knownBoot: Int?
+    /// Empty if the sender has restarted after a partition, and may have to discard its own.
+    var definitions: [CatalogEntry]
+    /// The sender has kept running since a partition began.
+    var hasOutlastedPartition: Bool
+  }
+
+  case join(Join)
+  /// The sender has paused its broker.
+  case leave
+  case definitions([CatalogEntry])
+  case definitionsStored
+  case command(QueuePlacement, QueueCommand)
+  case event(queue: String, QueueEvent)
+  case events(queue: String, QuorumReplica.Batch)
+  case findLeader(queue: String)
+  case leader(queue: String, term: Int)
+  case reply(NodeBroker.DirectReply)
+
+  var name: String {
+    switch self {
+    case .join: "rabbit_up"
+    case .leave: "rabbit_down"
+    case .definitions: "commit definitions"
+    case .definitionsStored: "definitions committed"
+    case .command(_, let command): command.name
+    case .event(_, let event): event.name
+    case .events(_, let batch): batch.events.last?.name ?? "reply"
+    case .findLeader: "find leader"
+    case .leader: "leader_change"
+    case .reply: "deliver_reply"
+    }
+  }
+}
