@@ -111,9 +111,15 @@ final class GraphServer: RaftStateMachine {
     (recent, recentSizeBytes) = ([], 0)
     guard copy.lastID > replica.transactionID else { return }
     model.network.note("installs a store copy up to transaction \(copy.lastID)", at: node)
-    try model.cluster.nodes[node].replaceData(with: DiskImage())
+    // After a crash, the disk must hold either the old database or the whole copy.
+    let disk = MemoryDisk()
+    let staged = try GraphReplica(model.cluster.environment(of: node, disk: disk))
+    try staged.apply(copy)
+    try staged.engine.close()
+    let image: DiskImage
+    do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
+    try model.cluster.nodes[node].replaceData(with: image)
     replica = try model.openReplica(on: node)
-    try replica.apply(copy)
   }
 
   /// Changes the database, and continues the statements that waited for that. An error crashes the
