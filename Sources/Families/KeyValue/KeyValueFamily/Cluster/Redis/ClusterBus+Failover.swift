@@ -102,9 +102,7 @@ extension ClusterBus {
       throw .redis("ERR You should send CLUSTER FAILOVER to a replica")
     }
     switch command[2] {
-    case "takeover":
-      takeNewEpoch()
-      replacePrimary()
+    case "takeover": takeOver()
     case "force": requestVotes(isManual: true)
     default:
       guard peers[primary].health != .failed, server.link?.isUp == true else {
@@ -113,6 +111,12 @@ extension ClusterBus {
       manualFailover = (now + Self.manualFailoverTimeout, nil)
       send("MFSTART", to: [primary]) { bus, request in bus.pause(for: request.sender) }
     }
+  }
+
+  /// Replaces the primary without an election.
+  func takeOver() {
+    takeNewEpoch()
+    replacePrimary()
   }
 
   private func pause(for replica: Int) {

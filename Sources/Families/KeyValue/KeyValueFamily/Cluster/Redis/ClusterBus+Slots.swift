@@ -180,11 +180,16 @@ extension ClusterBus {
     guard !commands.isEmpty else { return done(.success(.status("NOKEY"))) }
     let resume = server.pauseWrites()
     call("RESTORE-ASKING", on: target, timeout: timeout) { other -> [EngineError?] in
-      commands.map { words -> EngineError? in
+      let errors = commands.map { words -> EngineError? in
         guard other.id != self.id else { return .redis("ERR the target is the source") }
         do throws(EngineError) { try other.server.node.run(words) } catch { return error }
         return nil
       }
+      // The keys must be in the target's log file before the source deletes them.
+      do throws(EngineError) { try other.server.node.engine.settle() } catch {
+        return errors.map { $0 ?? error }
+      }
+      return errors
     } done: { [self] errors in
       defer { resume() }
       guard let errors else { return done(.failure(Self.timeoutError)) }

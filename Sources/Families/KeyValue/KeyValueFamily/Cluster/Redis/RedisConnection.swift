@@ -101,10 +101,11 @@ final class RedisConnection: ClusterConnection {
     }
     guard !retryLater(attempt) else { return }
     guard server.bus == nil else { return run(attempt, on: fallback, followsRedirects: false) }
+    let state = cluster.isRunning(primary) ? "has become a replica" : "is down"
     attempt.pending.fail(
       EngineError(
         "no-leader", .conflict,
-        "the primary, n\(primary + 1), is down and was not replaced in time",
+        "the primary, n\(primary + 1), \(state) and was not replaced in time",
         hint: "A failover needs a majority of the sentinels. See \\nodes, \\heal and \\start."))
   }
 

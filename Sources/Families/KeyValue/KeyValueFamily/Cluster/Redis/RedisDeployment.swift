@@ -120,14 +120,19 @@ final class RedisDeployment: ClusterModel {
     for owner in slots.owners {
       var part = all
       part.values = zip(all.values, owners).filter { $0.1 == owner }.map { $0.0 }
-      let disk = try cluster.nodes[owner].dataDisk()
-      let node = try KeyValueNode(cluster.environment(of: owner, disk: disk))
-      try node.load(part)
-      try node.engine.close()
+      try store(part, on: owner)
     }
   }
 
+  /// Fills the disk of a node that is not running.
+  private func store(_ dataset: Dataset, on id: Int) throws(EngineError) {
+    let node = try KeyValueNode(cluster.environment(of: id, disk: try cluster.nodes[id].dataDisk()))
+    try node.load(dataset)
+    try node.engine.close()
+  }
+
   func start(_ node: Int) throws(EngineError) {
+    if isBootstrapped { try setSuccessors([], of: node) }
     let server = try RedisServer(node, of: self)
     servers[node] = server
     try server.start()
@@ -140,8 +145,14 @@ final class RedisDeployment: ClusterModel {
   }
 
   func bootstrap() throws(EngineError) {
+    try completeFailovers()
     cluster.wait(atMost: 10 * Ticks.millisecond) {
-      running.allSatisfy { $0.primary == nil || $0.link?.isUp == true }
+      let all = running
+      return all.allSatisfy {
+        ($0.primary == nil || $0.link?.isUp == true)
+          && $0.configuration.slots == all[0].configuration.slots
+          && $0.sentinel?.primary == all[0].sentinel?.primary
+      }
     }
     isBootstrapped = true
   }
@@ -149,6 +160,8 @@ final class RedisDeployment: ClusterModel {
   func didApply(_ fault: Fault) {
     for connection in roamingClients { connection.resubscribe() }
     guard case .stop(let node) = fault else { return }
+    // If a disk refuses the list, reopening restarts the primary, as `\start` does.
+    if let lastStopped, lastStopped.id == node { try? updateSuccessors(afterStopOf: lastStopped) }
     for other in cluster.present where other.id != node {
       send("connection reset", from: node, to: other.id) { $0.connectionsWereReset(by: node) }
     }
@@ -161,6 +174,11 @@ final class RedisDeployment: ClusterModel {
     configuration.primary = source.sentinel?.primary
     (configuration.migrating, configuration.importing) = ([:], [:])
     try configuration.write(to: cluster.nodes[node])
+    guard source.bus != nil else { return }
+    // `redis-cli --cluster add-node` also copies the function libraries.
+    var libraries = source.node.dataset
+    libraries.values = []
+    try store(libraries, on: node)
   }
 
   func prepareToLeave(_ node: Int) throws(EngineError) {

@@ -46,7 +46,9 @@ extension RedisServer {
       case .ping: "heartbeat PING"
       case .acknowledgmentRequest: "REPLCONF GETACK"
       }
-    send(verb, to: replica.node) { [id] in $0.receive(entries, on: replica.connection, from: id) }
+    send(verb, to: replica.node) { [id, historyID = history.id] in
+      $0.receive(entries, of: historyID, on: replica.connection, from: id)
+    }
   }
 
   private func handleSync(of replica: Int, on connection: Int, id known: String, offset: Int) {
@@ -76,11 +78,12 @@ extension RedisServer {
   }
 
   private func handleAcknowledgment(
-    _ offset: Int, _ reason: AcknowledgmentReason, on connection: Int, from sender: Int
+    _ offset: Int, of historyID: String, _ reason: AcknowledgmentReason, on connection: Int,
+    from sender: Int
   ) {
-    guard let index = replicas.firstIndex(where: { $0.connection == connection }) else {
-      return reset(connection, of: sender)
-    }
+    guard historyID == history.id,
+      let index = replicas.firstIndex(where: { $0.connection == connection })
+    else { return reset(connection, of: sender) }
     let replica = replicas[index]
     replicas[index].acknowledged = max(replica.acknowledged, offset)
     replicas[index].lastHeard = network.now
@@ -174,7 +177,7 @@ extension RedisServer {
       disconnectReplicas()
     }
     note("partial resynchronization with n\(primary + 1) from offset \(history.offset)")
-    receive(entries, on: connection, from: primary)
+    receive(entries, of: newID, on: connection, from: primary)
     acknowledge(.request)
   }
 
@@ -195,9 +198,13 @@ extension RedisServer {
     acknowledge(.request)
   }
 
-  private func receive(_ entries: [Entry], on connection: Int, from sender: Int) {
+  private func receive(
+    _ entries: [Entry], of historyID: String, on connection: Int, from sender: Int
+  ) {
     guard link?.connection == connection else { return reset(connection, of: sender) }
     guard link?.isUp == true else { return }
+    // A repeated PSYNC can reach a primary that has restarted since it answered the first one.
+    guard historyID == history.id else { return closeLink() }
     link?.lastHeard = network.now
     var isAcknowledgmentDue = entries.count > 1
     for entry in entries where entry.offsets.lowerBound >= history.offset {
@@ -223,8 +230,8 @@ extension RedisServer {
     guard let link, let primary else { return }
     let offset = history.offset
     let verb = reason == .heartbeat ? "heartbeat REPLCONF ACK" : "REPLCONF ACK \(offset)"
-    send(verb, to: primary) { [id] in
-      $0.handleAcknowledgment(offset, reason, on: link.connection, from: id)
+    send(verb, to: primary) { [id, historyID = history.id] in
+      $0.handleAcknowledgment(offset, of: historyID, reason, on: link.connection, from: id)
     }
   }
 }

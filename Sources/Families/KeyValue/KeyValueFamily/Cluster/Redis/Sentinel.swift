@@ -55,7 +55,8 @@ final class Sentinel {
   private var lastSwitch: Tick
   /// The replicas that this sentinel, as the leader, has yet to point at the new primary.
   private var unconfigured: Set<Int> = []
-  private var wasDown = false
+  /// When this sentinel flagged the primary as subjectively down.
+  private var downSince: Tick?
 
   init(_ server: RedisServer) { (self.server, lastSwitch) = (server, server.network.now) }
 
@@ -82,9 +83,13 @@ final class Sentinel {
 
   /// Subjectively down: in this sentinel's own opinion.
   func isDown(_ node: Int) -> Bool {
-    if let since = silentSince[node], now - since >= options.downAfter { return true }
+    if isSilent(node) { return true }
     guard node == primary, let report = reports[node], report.primary != nil else { return false }
     return now - max(report.stableSince, lastSwitch) > options.downAfter + 20 * Ticks.second
+  }
+
+  private func isSilent(_ node: Int) -> Bool {
+    silentSince[node].map { now - $0 >= options.downAfter } ?? false
   }
 
   /// Objectively down: in the opinion of a quorum.
@@ -96,9 +101,12 @@ final class Sentinel {
 
   private func tick() {
     sendHeartbeats()
-    if isDown(primary) != wasDown {
-      wasDown.toggle()
-      announce(wasDown ? "+sdown" : "-sdown", wasDown ? "does not respond" : "responds again")
+    if isDown(primary), downSince == nil {
+      downSince = now
+      announce("+sdown", isSilent(primary) ? "does not respond" : "reports that it is a replica")
+    } else if !isDown(primary), downSince != nil {
+      downSince = nil
+      announce("-sdown", "responds again")
     }
     if let failover {
       let limit = failover.candidate == nil ? 10 * Ticks.second : options.failoverTimeout
@@ -108,7 +116,7 @@ final class Sentinel {
       }
     }
     if failover?.candidate != nil { return promoteCandidate() }
-    guard wasDown else { return }
+    guard downSince != nil else { return }
     considerFailover()
     askOthers()
   }
@@ -181,15 +189,16 @@ final class Sentinel {
     }
   }
 
-  private func adopt(_ monitored: (primary: Int, configEpoch: Int)) {
+  func adopt(_ monitored: (primary: Int, configEpoch: Int)) {
     guard monitored.configEpoch > configEpoch else { return }
     let old = primary
     server.configuration.monitored = monitored
     server.configuration.currentEpoch = max(server.configuration.currentEpoch, configEpoch)
     server.save()
+    if let epoch = failover?.epoch, epoch <= configEpoch { failover = nil }
     guard old != primary else { return }
     (failover, nextAttempt, lastSwitch) = (nil, 0, now)
-    (agreements, unconfigured, wasDown) = ([:], [], false)
+    (agreements, unconfigured, downSince) = ([:], [], nil)
     silentSince[monitored.primary] = nil
     server.note("sentinel: +switch-master from n\(old + 1) to n\(primary + 1)")
     publish("+switch-master", "\(Self.primaryName) \(endpoint(old)) \(endpoint(primary))")
@@ -275,15 +284,17 @@ final class Sentinel {
     promoteCandidate()
   }
 
-  /// Of the reachable replicas, the one with the lowest priority and then the highest offset.
+  /// Of the reachable replicas, the one with the lowest priority and then the highest offset. A
+  /// server that claims to be a primary comes last, because its offset can be from another history.
   private var bestReplica: Int? {
-    let linkDownTimeMax = 10 * options.downAfter + now - (silentSince[primary] ?? now)
-    let eligible = members.compactMap { node -> (priority: Int, lag: Int, node: Int)? in
-      guard node != primary, !isDown(node), let report = reports[node], report.primary != nil,
-        report.priority > 0, now - report.received <= Self.validity,
+    let failureStart = min(silentSince[primary] ?? now, downSince ?? now)
+    let linkDownTimeMax = 10 * options.downAfter + now - failureStart
+    let eligible = members.compactMap { node -> (role: Int, priority: Int, lag: Int, node: Int)? in
+      guard node != primary, !isDown(node), let report = reports[node], report.priority > 0,
+        now - report.received <= Self.validity,
         now - (silentSince[node] ?? now) <= Self.validity, report.linkDownTime <= linkDownTimeMax
       else { return nil }
-      return (report.priority, -report.offset, node)
+      return (report.primary == nil ? 1 : 0, report.priority, -report.offset, node)
     }
     return eligible.min { $0 < $1 }?.node
   }
