@@ -184,19 +184,22 @@ final class Coordination {
     }
   }
 
-  /// `wait_for_active_shards` of the request, or of the index, or of the topology's mode.
+  /// `wait_for_active_shards` of the request, or of the index, or of the topology's mode. A mode
+  /// counts at most one copy per node, because the others can never be assigned.
   private func requiredCopies(of index: IndexRouting, _ plan: RequestPlan) -> (
     text: String, count: Int
   ) {
-    let total = index.replicaCount + 1
-    let standard =
+    if let text = plan.activeShards ?? node.catalog.activeShards(of: index.name) {
+      return (text, Int(text) ?? index.replicaCount + 1)
+    }
+    let total = min(index.replicaCount + 1, node.voters.count)
+    let text =
       switch node.cluster.settings.mode {
       case nil, .asynchronous?: "1"
       case .semiSynchronous?: "\(min(2, total))"
       case .majority?: "\(total / 2 + 1)"
       case .synchronous?: "all"
       }
-    let text = plan.activeShards ?? node.catalog.activeShards(of: index.name) ?? standard
     return (text, Int(text) ?? total)
   }
 
@@ -255,11 +258,8 @@ final class Coordination {
   // MARK: - Reads
 
   private func ask(_ question: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void) {
+    guard question.isBroadcast else { return askOneCopy(question, plan, done) }
     let shard = node.state[question.shard]
-    guard question.isBroadcast else {
-      let nodes = shard.map { plan.preference.nodes(for: $0, coordinator: node.id) } ?? []
-      return askFirst(of: nodes[...], question, done)
-    }
     var replies: [ShardReply] = []
     func rank(_ reply: ShardReply) -> Int { reply.isPrimary ? -1 : reply.node ?? 0 }
     func record() {
@@ -272,6 +272,18 @@ final class Coordination {
         if let reply { replies.append(reply) }
         done()
       }
+    }
+  }
+
+  /// Briefly waits for a primary that is starting, as it is right after its node has restarted.
+  private func askOneCopy(
+    _ question: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void
+  ) {
+    func isSettled() -> Bool { node.state[question.shard]?.primary?.isStarted != false }
+    node.wait(atMost: Ticks.second, until: isSettled) { [self] _ in
+      let shard = node.state[question.shard]
+      let nodes = shard.map { plan.preference.nodes(for: $0, coordinator: node.id) } ?? []
+      askFirst(of: nodes[...], question, done)
     }
   }
 

@@ -106,6 +106,7 @@ final class SearchCluster: ClusterModel {
   func prepareToLeave(_ node: Int) throws(EngineError) {
     let name = "n\(node + 1)"
     let hint = "\\nodes shows the state of the cluster."
+    cluster.wait(atMost: 2 * Ticks.second) { master != nil }
     guard change({ $0.leaving = node }, until: { $0.leaving == node }) else {
       throw .cluster("\(name) cannot leave while the cluster has no master", hint: hint)
     }

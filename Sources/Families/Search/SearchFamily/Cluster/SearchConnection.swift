@@ -29,10 +29,11 @@ final class SearchConnection: ClusterConnection {
     pending.patience = 150 * Ticks.second
     model.cluster.deliver(pending, to: node) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
-      Coordination(request, on: process) { result in
+      let coordination = Coordination(request, on: process) { result in
         if case .success(let response) = result { self?.last = (node, request, response) }
         pending.finish(result.map { Outcome.response($0) })
-      }.start()
+      }
+      process.runDueLifecycles { coordination.start() }
     }
   }
 

@@ -50,18 +50,34 @@ extension SearchNode {
       || state.indices.values.contains { $0.shards.contains { !$0.departed.isEmpty } }
     if isDue, duties.tasks.isEmpty { duties.tasks.append(MasterTask()) }
     runTasks()
-    runLifecycle(catalog.takeLifecycleRequests()[...])
+    runDueLifecycles {}
   }
 
-  private func runLifecycle(_ steps: ArraySlice<(index: String, request: RESTRequest)>) {
-    guard let step = steps.first else { return }
+  /// On the master, runs the lifecycle policies that are due. Requests call it too, because
+  /// `\clock` moves the date without running the nodes' timers.
+  /// - Parameter next: runs when they have finished, or after a second.
+  func runDueLifecycles(then next: @escaping () -> Void) {
+    let steps = master == id ? catalog.takeLifecycleRequests() : []
+    guard !steps.isEmpty else { return next() }
+    var isFinished = false
+    runLifecycle(steps[...]) { [self] in
+      isFinished = true
+      wakeWaiters()
+    }
+    wait(atMost: Ticks.second, until: { isFinished }, done: { _ in next() })
+  }
+
+  private func runLifecycle(
+    _ steps: ArraySlice<(index: String, request: RESTRequest)>, done: @escaping () -> Void
+  ) {
+    guard let step = steps.first else { return done() }
     Coordination(DistributedRequest(step.request), on: self) { [self] result in
       var remaining = steps.dropFirst()
       if case .success(let response) = result, response.status >= 400 {
         catalog.noteLifecycleFailure(response, of: step.index)
         remaining = remaining.drop { $0.index == step.index }
       }
-      network.after(0, on: id) { [self, remaining] in runLifecycle(remaining) }
+      network.after(0, on: id) { [self, remaining] in runLifecycle(remaining, done: done) }
     }.start()
   }
 
