@@ -9,8 +9,12 @@ enum NodeMessage {
     var knownBoot: Int?
     /// Empty if the sender has restarted after a partition, and may have to discard its own.
     var definitions: [CatalogEntry]
-    /// The sender has kept running since a partition began.
+    /// The sender's side has kept running since a partition began.
     var hasOutlastedPartition: Bool
+    /// The nodes that share the sender's definitions, including the sender.
+    var runningNodes: [Int]
+    /// The nodes that stay partitioned from the sender.
+    var partitionedNodes: [Int]
   }
 
   case join(Join)

@@ -107,7 +107,8 @@ extension RabbitNode {
     let join = NodeMessage.Join(
       boot: boot, knownBoot: peers[node]?.boot,
       definitions: yieldsDefinitions ? [] : broker.definitions,
-      hasOutlastedPartition: hasSeenPartition && !yieldsDefinitions)
+      hasOutlastedPartition: hasSeenPartition && !mayBeOutdated, runningNodes: runningNodes,
+      partitionedNodes: partitionedNodes)
     send(.join(join), to: node)
   }
 
@@ -136,14 +137,25 @@ extension RabbitNode {
     perform { (broker) throws(EngineError) in
       guard yieldsDefinitions else { return share(try broker.merge(entries), except: node) }
       yieldsDefinitions = false
-      // A peer that has restarted too may be out of date, so it does not win.
-      if join.hasOutlastedPartition {
+      if shouldAdopt(join) {
+        mayBeOutdated = false
         try broker.adopt(entries)
       } else {
         _ = try broker.merge(entries)
       }
       share(broker.definitions)
     }
+  }
+
+  /// Whether a peer's definitions replace this node's. A minority's do so only if no other node is
+  /// running, because that node could still be serving the queues that would be deleted.
+  private func shouldAdopt(_ join: NodeMessage.Join) -> Bool {
+    guard join.hasOutlastedPartition else { return false }
+    let side = join.runningNodes.filter { $0 != id }
+    return 2 * side.count > allNodes.count
+      || otherNodes.allSatisfy {
+        side.contains($0) || peers[$0]?.link.isUp != true && !join.partitionedNodes.contains($0)
+      }
   }
 
   private func peerWentDown(_ node: Int) {

@@ -46,6 +46,9 @@ final class RabbitNode {
   private(set) var hasSeenPartition = false
   /// The broker has restarted after a partition, and has not met a peer since.
   var yieldsDefinitions = false
+  /// The broker has restarted after a partition, and has not adopted a running side's definitions.
+  /// Its own may be out of date, so they must not replace another node's.
+  var mayBeOutdated = false
   /// By queue.
   var members: [String: QuorumMember] = [:]
   /// By quorum queue: the last leader that announced itself.
@@ -76,7 +79,7 @@ final class RabbitNode {
     boot = (stored ?? 0) + 1
     try machine.write(Array("\(boot)".utf8), to: Self.bootName)
     hasSeenPartition = try machine.read(Self.partitionName) == [1]
-    yieldsDefinitions = hasSeenPartition
+    (yieldsDefinitions, mayBeOutdated) = (hasSeenPartition, hasSeenPartition)
     let log = try NodeLog(Self.catalogName, on: machine.disk)
     let records = log.takeRecords()
     let started = try NodeBroker(
@@ -91,6 +94,7 @@ final class RabbitNode {
   func setHasSeenPartition(_ value: Bool) {
     guard value != hasSeenPartition, model.nodes[id] === self else { return }
     hasSeenPartition = value
+    if !value { mayBeOutdated = false }
     cluster.attempt(on: id) { () throws(EngineError) in
       try machine.write([value ? 1 : 0], to: Self.partitionName)
     }
