@@ -90,7 +90,8 @@ package final class NodeCatalog {
     do throws(RecordFault) { try apply(Self.metadata(of: source)) } catch {
       throw Self.damaged(error)
     }
-    do throws(SearchFault) { try checkShardCount(nodeCount: nodeCount) } catch {
+    // Existing data may exceed the limit for new indices, as long as its routing table fits.
+    do throws(SearchFault) { try checkShardCount(nodeCount: 100 * nodeCount) } catch {
       throw EngineError("unsupported", .unsupported, error.reason)
     }
     var state = ClusterState()
