@@ -216,9 +216,9 @@ final class StandbyRedo {
     letGo()
   }
 
-  /// Releases the compiled index expressions, which may retain the session.
+  /// Breaks the reference cycles through the session, which retains the ``Replication``.
   func letGo() {
     tables = (-1, [:])
-    session?.letGo()
+    session.take()?.letGo()
   }
 }

@@ -52,6 +52,7 @@ final class SQLEngine: Engine {
 
   deinit {
     for session in holders { session.letGo() }
+    replication?.heldCommits = []
     replication?.redo?.letGo()
   }
 
