@@ -122,7 +122,13 @@ final class Settlement: Activity {
   func proceed() -> ActivityProgress {
     if let end {
       guard let result = end.result else { return .waits }
-      if case .failure(let error) = result { dialogue.write(error) }
+      switch result {
+      case .failure(let error): dialogue.write(error)
+      case .success(let outcome):
+        for notice in outcome.notices {
+          MessageWriter.write(notice: notice, to: &dialogue.connection.output)
+        }
+      }
     }
     (dialogue.isGrouping, dialogue.hasFailedGroup) = (false, false)
     dialogue.writeReady()
