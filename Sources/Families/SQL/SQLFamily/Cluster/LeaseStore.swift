@@ -112,6 +112,12 @@ final class LeaseStore {
     return (voters.map(\.id), max(1, voters.count - standbys.count))
   }
 
+  /// Whether the next failover may need a standby's WAL to find every acknowledged commit.
+  func dependsOnStandby(_ node: Int) -> Bool {
+    let (voters, neededCount) = quorum
+    return neededCount > 1 && node != lastHolder && voters.contains(node)
+  }
+
   private func save() throws(EngineError) {
     let json = JSON.object([
       .init("holder", .int(lastHolder + 1)), .init("timeline", .int(timeline)),

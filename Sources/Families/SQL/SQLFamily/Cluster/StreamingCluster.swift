@@ -168,6 +168,7 @@ final class StreamingCluster: ClusterModel {
           ? "Stop it and run SELECT pg_promote() on a standby first."
           : "A switchover needs a standby that has all of its WAL. See \\view replication.")
     }
+    try requireEnoughCopies(without: node)
     leaving = node
     // The node is stopped right after this, so it acknowledges nothing beyond the successor's WAL.
     if let successor { try successor.promote() }
@@ -179,6 +180,32 @@ final class StreamingCluster: ClusterModel {
       }
       server.run { () throws(EngineError) in try server.retry() }
     }
+  }
+
+  /// An automatic failover assumes that each acknowledged commit is on k + 1 of the current nodes.
+  /// - Throws: if that might not hold once a node has left.
+  private func requireEnoughCopies(without node: Int) throws(EngineError) {
+    guard let store else { return }
+    let name = cluster.nodes[node].name
+    guard let primary else {
+      guard store.dependsOnStandby(node) else { return }
+      throw .cluster(
+        "\(name) cannot leave during a failover, because it may have commits that the others lack",
+        hint: "Wait for a new primary, or run SELECT pg_promote() on a standby. See \\nodes.")
+    }
+    let remaining = members.filter { $0.id != node }
+    let names =
+      primary.file.settings[SynchronousStandbys.settingName]
+      ?? options.standbyNames(among: remaining.map(\.name))
+    let neededCount = min(try SynchronousStandbys(parsing: names).count, remaining.count - 1) + 1
+    let flushLSN = primary.database.flushLSN
+    let lsn = node == primary.id ? flushLSN : primary.slots[node] ?? flushLSN
+    let lagging = remaining.filter { $0.id != primary.id && primary.slots[$0.id] ?? 0 < lsn }
+    guard remaining.count - lagging.count < neededCount else { return }
+    throw .cluster(
+      "\(name) cannot leave yet, because a failover could then lose acknowledged commits",
+      hint: "Let \(lagging.map(\.name).joined(separator: " or ")) catch up first. "
+        + "See \\view replication.")
   }
 
   func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection {

@@ -68,6 +68,10 @@ extension StreamingServer {
   func didConnect(_ connection: Int, history: TimelineHistory) throws(EngineError) {
     guard connection == receiver.connection, let upstream = receiver.upstream else { return }
     if history != self.history {
+      // More WAL may have arrived since the request that the upstream node has checked.
+      guard self.history.divergence(from: history, endingAt: database.flushLSN) == nil else {
+        return disconnect()
+      }
       network.note("follows n\(upstream + 1) on timeline \(history.current)", at: id)
       file.history = history
       try file.write(to: disk)
