@@ -1,6 +1,7 @@
 import EngineAPI
 import EngineHost
 import ImportExport
+import Topologies
 import Workbench
 
 extension MetaCommand {
@@ -125,6 +126,11 @@ private struct ImportRun {
         }
       if case .blocked(let holder) = outcome {
         workbench.cancelWait(of: conversation)
+        if holder == nil, Topology.isReplicated(conversation.host.engine) {
+          throw EngineError(
+            "waiting", .conflict, "the import stopped waiting for other nodes",
+            hint: "Its rows may be committed. Check them before you retry, and see \\nodes.")
+        }
         throw EngineError(
           "waiting", .conflict, "the import is blocked by \(holder ?? "another session")",
           hint: "Retry the import after its transaction ends.")
