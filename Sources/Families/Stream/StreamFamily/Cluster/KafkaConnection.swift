@@ -155,8 +155,10 @@ final class KafkaConnection: ClusterConnection {
         return afterBackground(run) { run.pending.finish(outcome) }
       }
       for case .failed(let failure) in statuses { return run.pending.fail(failure) }
-      guard run.attempts.allSatisfy({ $0.effects.records.isEmpty }) else {
-        return run.pending.finish(run.attempts[0].outcome)
+      // A statement that has changed the metadata cannot run again.
+      if let changed = run.attempts.first(where: { !$0.effects.records.isEmpty }) {
+        guard !changed.effects.hasProduced else { return run.pending.fail(.recordsLost) }
+        return run.pending.finish(changed.outcome)
       }
       if error == nil { session.rollBack(to: run.savepoint) }
       guard network.now < run.deadline else {
@@ -188,5 +190,13 @@ final class KafkaConnection: ClusterConnection {
       case .pending, .lost: run.pending.fail(.coordinatorNotAvailable)
       }
     }
+  }
+}
+
+extension EngineError {
+  fileprivate static var recordsLost: EngineError {
+    EngineError(
+      "NotLeaderOrFollowerException", .conflict,
+      "The leader failed before it had replicated the records, so they were not written.")
   }
 }
