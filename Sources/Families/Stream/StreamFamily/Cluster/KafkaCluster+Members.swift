@@ -35,8 +35,8 @@ extension KafkaCluster {
         "n\(node + 1) cannot leave yet, because its partitions are still being reassigned",
         hint: "kafka-reassign-partitions.sh --list shows them.")
     }
-    nodes[node]?.isLeaving = true
-    defer { nodes[node]?.isLeaving = false }
+    leavingNode = node
+    defer { leavingNode = nil }
     try commitNow(.unregister(node))
     for _ in 0..<100 where isVoter(node) {
       if let controller, controller.id != node {
@@ -49,6 +49,10 @@ extension KafkaCluster {
     }
     guard !isVoter(node) else { throw .controllerUnavailable }
   }
+
+  /// Whether the controller must ignore a broker's heartbeats. A delayed one would otherwise
+  /// register the broker again, and make it a voter that never answers.
+  func isRemoved(_ node: Int) -> Bool { node == leavingNode || cluster.nodes[node].hasLeft }
 
   private func isVoter(_ node: Int) -> Bool {
     guard let controller else { return true }

@@ -31,6 +31,8 @@ final class KafkaCluster: ClusterModel {
   private(set) var isServing = false
   /// By session: receives the result of a statement that waits in the gateway.
   var blocked: [String: (Result<Outcome, EngineError>) -> Void] = [:]
+  /// The node that `\leave` is unregistering.
+  var leavingNode: Int?
   private var gatewayIndex = 0
   private var gatewayChangeCount = 0
   private var waiters: [Waiter] = []

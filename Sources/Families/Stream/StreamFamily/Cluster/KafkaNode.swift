@@ -29,8 +29,6 @@ final class KafkaNode: RaftStateMachine {
   let broker: ClusterBroker
   unowned let model: KafkaCluster
   private(set) var appliedIndex = 0
-  /// Stops the heartbeats, which would register the broker again.
-  var isLeaving = false
   /// As a follower, by leader: the last fetch that it sent.
   var sentFetches: [Int: (number: Int, time: Tick)] = [:]
   var fetchCount = 0
@@ -148,7 +146,7 @@ final class KafkaNode: RaftStateMachine {
   // MARK: - The broker's requests
 
   func sendHeartbeat() {
-    guard model.isServing, !isLeaving else { return }
+    guard model.isServing else { return }
     let (id, incarnation, knowsFenced) = (id, incarnation, metadata.brokers[id]?.isFenced == true)
     let verb = isRegistered ? "heartbeat BrokerHeartbeat" : "BrokerRegistration"
     // A broker that knows no controller tries every node.
@@ -189,7 +187,9 @@ final class KafkaNode: RaftStateMachine {
   /// A fenced broker is unfenced only when it has read the metadata log up to its fencing.
   private func receiveHeartbeat(from node: Int, _ incarnation: Int, knowsFenced: Bool) {
     let known = metadata.brokers[node]
-    guard isController, incarnation >= known?.incarnation ?? 0 else { return }
+    guard isController, !model.isRemoved(node), incarnation >= known?.incarnation ?? 0 else {
+      return
+    }
     heartbeats[node] = network.now
     if incarnation != known?.incarnation || known?.isFenced == true && knowsFenced {
       propose(.register(node, incarnation: incarnation, keepsRoles: false))
