@@ -100,7 +100,13 @@ extension ClusterBroker {
   {
     if position.offset < log.startOffset { return .outOfRange }
     // Retention and compaction remove batches, and with them the evidence of their epochs.
-    if position.offset <= log.cleanedOffset { return nil }
+    // A follower that is behind the high watermark then keeps only what it knows to be committed.
+    if position.offset <= log.cleanedOffset {
+      if position.offset <= position.highWatermark { return nil }
+      if position.offset < log.highWatermark {
+        return .diverging(epoch: position.lastEpoch, endOffset: position.highWatermark)
+      }
+    }
     let lastEpoch = try log.lastLeaderEpoch()
     if position.lastEpoch == lastEpoch || position.lastEpoch < 0 {
       guard position.offset > log.endOffset else { return nil }
