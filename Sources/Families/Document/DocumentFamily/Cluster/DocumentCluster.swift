@@ -46,6 +46,15 @@ final class DocumentCluster: ClusterModel {
     primary(of: shard) ?? members(of: shard).max { $0.store.last < $1.store.last }
   }
 
+  func canTalk(_ one: Int, _ other: Int) -> Bool {
+    cluster.isRunning(one) && cluster.isRunning(other) && cluster.network.areLinked(one, other)
+  }
+
+  /// Whether a member can exchange messages with a majority of the voters.
+  func hasMajority(_ member: ReplicaMember) -> Bool {
+    member.configuration.voters.count { canTalk(member.id, $0) } >= member.configuration.majority
+  }
+
   // MARK: - Nodes
 
   func load(_ standalone: DiskImage) throws(EngineError) {
@@ -92,16 +101,19 @@ final class DocumentCluster: ClusterModel {
   func prepareToJoin(_ node: Int) throws(EngineError) {
     let shard = shards.min { nodes(of: $0).count < nodes(of: $1).count } ?? 0
     let primary = try reconfigurablePrimary(of: shard)
-    primary.reconfigure { if !$0.members.contains(node) { $0.members.append(node) } }
-    let file = MemberFile(configuration: primary.configuration)
+    // The file comes first, so that a disk error leaves no member without a node.
+    var file = MemberFile(configuration: primary.configuration)
+    if !file.configuration.members.contains(node) { file.configuration.members.append(node) }
+    file.configuration.version += 1
     try cluster.nodes[node].write(file.bytes, to: MemberFile.name)
+    primary.reconfigure { $0.members = file.configuration.members }
   }
 
   func prepareToLeave(_ node: Int) throws(EngineError) {
     let shard = shardOfNode[node] ?? 0
     var primary = try reconfigurablePrimary(of: shard)
     let voters = primary.configuration.voters.filter { $0 != node }
-    guard voters.count(where: primary.isHealthy) > voters.count / 2 else {
+    guard voters.count(where: { canTalk(primary.id, $0) }) > voters.count / 2 else {
       throw .cluster(
         "without n\(node + 1), \(primary.configuration.name) would have no majority of running"
           + " members")
@@ -118,12 +130,13 @@ final class DocumentCluster: ClusterModel {
       $0.members.removeAll { $0 == node }
       $0.voters.removeAll { $0 == node }
     }
-    cluster.wait(atMost: Ticks.second) { primary.canReconfigure }
+    cluster.wait(atMost: settings.electionTimeout) { primary.canReconfigure }
   }
 
+  /// A change on a primary that is cut off would be undone by the next primary.
   private func reconfigurablePrimary(of shard: Int) throws(EngineError) -> ReplicaMember {
     func ready() -> ReplicaMember? {
-      primary(of: shard).flatMap { cluster.isRunning($0.id) && $0.canReconfigure ? $0 : nil }
+      primary(of: shard).flatMap { hasMajority($0) && $0.canReconfigure ? $0 : nil }
     }
     cluster.wait(atMost: 3 * settings.electionTimeout) { ready() != nil }
     guard let primary = ready() else {

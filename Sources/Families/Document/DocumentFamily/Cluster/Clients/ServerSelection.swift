@@ -32,10 +32,15 @@ struct ServerSelection {
     request.allowsSecondary = preference != .primary
     let command = request.command
     let mayRetry = command.isRetryableWrite || command.isReadCommand && command["autocommit"] == nil
+    // A router counts its wait toward `maxTimeMS`. A driver does not.
+    let limit = router == nil ? 0 : min(command["maxTimeMS"]?.integer ?? 0, Int(Int32.max))
+    let deadline = limit > 0 ? network.now + limit * Ticks.millisecond : Tick.max
     func attempt(_ retryCount: Int, after earlier: MemberResponse?) {
-      select(in: shard, preference, until: network.now + Self.timeout) { member in
+      select(in: shard, preference, until: min(network.now + Self.timeout, deadline)) { member in
         guard let member else {
-          return done(earlier ?? MemberResponse(.failure(Self.noMember(in: shard, preference))))
+          let error: EngineError =
+            network.now < deadline ? Self.noMember(in: shard, preference) : .timeLimitExceeded
+          return done(earlier ?? MemberResponse(.failure(error)))
         }
         call(member, request) { response in
           let isRetryable = (response.error ?? response.concernError)?.isRetryable == true

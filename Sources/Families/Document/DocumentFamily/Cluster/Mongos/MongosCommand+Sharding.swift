@@ -33,7 +33,16 @@ extension MongosCommand {
     {
       throw ShardingErrors.localDatabase
     }
+    if command.database == "config", let name = command[command.name]?.text,
+      ["shards", "chunks", "collections", "databases"].contains(name)
+    {
+      throw .server(
+        .commandNotSupported, "the collection config.\(name) is not supported",
+        hint: "sh.status() returns the shards and the chunks.")
+    }
     switch command.name {
+    case "isdbgrid":
+      return ["isdbgrid": 1, "hostname": .string(model.cluster.address(of: node).host), "ok": 1.0]
     case "ping", "buildInfo", "buildinfo": return try command.runLocally()
     case "profile" where command["profile"]?.double ?? 0 > 0: throw ShardingErrors.profiling
     case "listShards": return ["shards": shardList, "ok": 1.0]
@@ -117,7 +126,9 @@ extension MongosCommand {
       throw .server(.illegalOperation, "can't shard collection \(namespace.text)")
     }
     let key = command["key"]?.document ?? [:]
-    guard let field = key.firstName, key[field] == "hashed" || key[field]?.double == 1 else {
+    guard let field = key.firstName, !field.isEmpty,
+      key[field] == "hashed" || key[field]?.double == 1
+    else {
       throw .server(.badValue, "a shard key must be {FIELD: 1} or {FIELD: 'hashed'}")
     }
     guard key.count == 1, !field.contains("."), !field.hasPrefix("$") else {
@@ -135,11 +146,15 @@ extension MongosCommand {
     guard let value = command[isSplit ? "middle" : "find"]?.document?[layout.field] else {
       throw .server(.shardKeyNotFound, "the query must contain the shard key '\(layout.field)'")
     }
+    guard value.array == nil else { throw .server(.badValue, "a shard key cannot be an array") }
     var changed = layout
     // As in MongoDB, the split point of a hashed key is a hash.
     let index = layout.chunkIndex(at: isSplit ? value : layout.point(of: value))
     if isSplit {
-      guard BSONOrder.compare(layout.chunks[index].lowerBound, value) != 0 else {
+      guard !layout.isHashed || value.integer != nil else {
+        throw .server(.badValue, "the split point of a hashed key must be a 64-bit integer")
+      }
+      guard BSONOrder.compare(layout.chunks[index].lowerBound, value) != 0, value != .maxKey else {
         throw .server(.badValue, "the new split key is a boundary key of an existing chunk")
       }
       changed.chunks.insert(
@@ -174,6 +189,10 @@ extension MongosCommand {
       throw .server(.commandNotSupported, "a view or a time series collection cannot be sharded")
     }
     if options["capped"]?.isTrue == true { throw ShardingErrors.capped(namespace) }
+    // The router compares keys byte by byte, so it would send queries to the wrong shard.
+    guard options["collation"].isSimpleCollation else {
+      throw .server(.commandNotSupported, "a collection with a default collation cannot be sharded")
+    }
     if let index = indexes.first(where: { !key.allows(index: $0) }) {
       var error = ShardingErrors.existingUniqueIndex(index, of: namespace, key)
       error.hint = "Drop the index, or choose one of its fields as the shard key."

@@ -68,7 +68,9 @@ final class MongosCommand {
   ) {
     let involved = involvedLayouts
     guard !involved.isEmpty else {
-      return send(request(command.document, in: command.database), to: 0, done: done)
+      return send(request(command.document, in: command.database), to: 0) { [self] in
+        done(addingSnapshotTime(to: $0))
+      }
     }
     if let error = refusal { return done(MemberResponse(.failure(error))) }
     let unfinished = involved.filter { $0.hasOrphans && $0.namespace.database == command.database }
@@ -87,6 +89,22 @@ final class MongosCommand {
     var response = MemberResponse(result)
     response.merge(merged)
     statement.connection.explanation = .route(route)
+    return response
+  }
+
+  /// A driver's snapshot session sends the time of its first read with all later reads.
+  private func addingSnapshotTime(to response: MemberResponse) -> MemberResponse {
+    guard statement.isFromDriver, command["autocommit"] == nil,
+      let concern = command["readConcern"]?.document, concern["level"] == "snapshot"
+    else { return response }
+    let time = concern["atClusterTime"] ?? .timestamp(response.operationTime)
+    var response = response
+    response.result = response.result.map { reply in
+      guard let cursor = reply["cursor"]?.document else {
+        return reply.setting("atClusterTime", time)
+      }
+      return reply.setting("cursor", .document(cursor.setting("atClusterTime", time)))
+    }
     return response
   }
 
@@ -177,7 +195,12 @@ final class MongosCommand {
       { [self] (exchange) throws(EngineError) in
         let router = CommandRouter(command, exchange)
         if let plan = try explain(router) { return plan }
+        exchange.allowsPartialResults =
+          command.name == "find" && command["allowPartialResults"]?.isTrue == true
         let reply = try router.run()
+        if exchange.isPartial, let cursor = reply["cursor"]?.document {
+          return reply.setting("cursor", .document(cursor.setting("partialResultsReturned", true)))
+        }
         guard command.name == "drop" || command.name == "dropDatabase" else { return reply }
         try model.catalog.remove {
           command.name == "drop" ? $0 == router.namespace : $0.database == command.database

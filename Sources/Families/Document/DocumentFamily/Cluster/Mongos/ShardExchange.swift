@@ -31,6 +31,10 @@ final class ShardExchange: ShardTransport {
   var readConcern: BSONValue?
   /// Whether a write fails if its write concern is not satisfied.
   var throwsConcernErrors = false
+  /// Whether a shard that is unavailable counts as having no documents.
+  var allowsPartialResults = false
+  /// Whether a shard was left out because of ``allowsPartialResults``.
+  private(set) var isPartial = false
 
   init(_ router: MongosCommand) {
     (self.router, layouts) = (router, router.model.catalog.layouts)
@@ -46,7 +50,8 @@ final class ShardExchange: ShardTransport {
     (position, effects.position, isSuspended, isRoundComplete) = (0, 0, false, false)
     let result = Result { () throws(EngineError) in try body(self) }
     guard isSuspended else { return done(result) }
-    resume = { self.run(body, done: done) }
+    // The pending requests keep the exchange alive, and are dropped if the router stops.
+    resume = { [unowned self] in run(body, done: done) }
     // A request can fail without waiting.
     if calls.allSatisfy({ $0.response != nil }) {
       model.cluster.network.after(0, on: router.node) { [self] in resume.take()?() }
@@ -70,6 +75,10 @@ final class ShardExchange: ShardTransport {
     position += 1
     if position <= calls.count, let response = calls[position - 1].response {
       for (old, new) in calls[position - 1].checked { try? check?(old, new) }
+      if allowsPartialResults, mode == .fetch, response.error?.isUnavailable == true {
+        isPartial = true
+        return response
+      }
       if let error = response.error ?? (throwsConcernErrors ? response.concernError : nil) {
         throw error
       }
@@ -127,10 +136,15 @@ final class ShardExchange: ShardTransport {
   func createEverywhere(_ namespace: Namespace) {}
   func synchronizeCatalogs() {}
 
-  /// Reads a member's catalog directly, in place of the cache that a `mongos` keeps.
+  /// Reads a member's catalog directly, in place of the cache that a `mongos` keeps. Every shard
+  /// has a sharded collection, but a member that lags may not have created it yet.
   func definition(of namespace: Namespace) -> GatheredCollection? {
     if let known = definitions[namespace] { return known }
-    let found = shards.lazy.compactMap(model.freshestMember).first?.store.collection(namespace)
+    let freshest = shards.compactMap(model.freshestMember)
+    let members =
+      layout(of: namespace) == nil
+      ? Array(freshest.prefix(1)) : freshest.filter(\.isPrimary) + freshest
+    let found = members.lazy.compactMap { $0.store.collection(namespace) }.first
     definitions.updateValue(found, forKey: namespace)
     return found
   }
@@ -173,5 +187,13 @@ final class ShardExchange: ShardTransport {
     func fetch(_ command: BSONDocument, in database: String) throws(EngineError) -> [BSONDocument] {
       try exchange.send(command, in: database, to: shard, .fetch, check: nil).documents
     }
+  }
+}
+
+extension EngineError {
+  /// Whether a shard could not be reached, or did not respond in time.
+  fileprivate var isUnavailable: Bool {
+    isRetryable || code == ErrorCode.failedToSatisfyReadPreference.name
+      || code == ErrorCode.maxTimeMSExpired.name
   }
 }

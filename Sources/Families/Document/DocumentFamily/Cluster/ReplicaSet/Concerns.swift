@@ -55,6 +55,8 @@ struct WriteConcern {
 struct ReadConcern {
   enum Level: String { case local, available, majority, linearizable, snapshot }
 
+  private static let fieldNames = ["level", "afterClusterTime", "atClusterTime", "provenance"]
+
   var level = Level.local
   /// The read must see all writes up to this cluster time.
   var afterTime: BSONTimestamp?
@@ -63,6 +65,12 @@ struct ReadConcern {
     guard let value = command["readConcern"] else { return }
     guard let fields = value.document else {
       throw .server(.typeMismatch, "readConcern field should be an object")
+    }
+    if let name = fields.names.first(where: { !Self.fieldNames.contains($0) }) {
+      throw .server(.invalidOptions, "Unrecognized option in readConcern: \(name)")
+    }
+    if let time = fields["afterClusterTime"], time.asTimestamp == nil {
+      throw .server(.typeMismatch, "afterClusterTime must be a timestamp")
     }
     if let name = fields["level"] {
       guard let known = name.text.flatMap(Level.init) else {

@@ -70,7 +70,7 @@ extension ReplicaMember {
 
   private func timeLimits(of command: BSONDocument) -> [Limit] {
     guard let limit = command["maxTimeMS"]?.integer, limit > 0 else { return [] }
-    return [(limit, .server(.maxTimeMSExpired, "operation exceeded time limit"))]
+    return [(limit, .timeLimitExceeded)]
   }
 
   private func readsCommitted(_ request: MemberRequest, _ concern: ReadConcern) -> Bool {
@@ -123,7 +123,7 @@ extension ReplicaMember {
     if readsCommitted(request, read) { response.operationTime = store.commitPoint.timestamp }
     if store.last != before { model.cluster.changes += 1 }
     // A write that changed nothing, such as a retry, still waits for the entries before it.
-    let isWrite = command["autocommit"] == nil ? command.isWriteCommand : command.endsTransaction
+    let isWrite = command.endsTransaction || command["autocommit"] == nil && command.isWriteCommand
     if isWrite, isPrimary { didWrite(isJournaled: write.isJournaled) }
     guard response.error == nil, request.mode != .dryRun else { return done(response) }
     if isWrite, request.name != "abortTransaction" {
@@ -147,7 +147,10 @@ extension ReplicaMember {
     let (command, database) = (request.command, request.database)
     switch request.mode {
     case .command:
-      return try store.run(command, in: database, for: request.caller, check: request.check)
+      let reply = try store.run(command, in: database, for: request.caller, check: request.check)
+      guard request.name == "serverStatus", !model.isSharded else { return reply }
+      let section = setFields.setting("isWritablePrimary", .bool(isPrimary))
+      return reply.removing("ok").setting("repl", .document(section)).setting("ok", 1.0)
     case .fetch: documents = try store.shard.fetch(command, in: database)
     case .dryRun: try store.shard.dryRun(command, in: database, check: request.check ?? { _, _ in })
     }

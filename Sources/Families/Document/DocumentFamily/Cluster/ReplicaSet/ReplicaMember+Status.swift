@@ -9,6 +9,8 @@ extension ReplicaMember {
     "enableSharding", "shardCollection", "shardingStatus", "listShards", "split", "moveChunk",
   ]
 
+  private static let concernCommands = ["getDefaultRWConcern", "setDefaultRWConcern"]
+
   /// - Returns: nil for the commands that the engine runs.
   func statusReply(to request: MemberRequest) throws(EngineError) -> BSONDocument? {
     if request.command.isHello { return hello(request.command) }
@@ -17,7 +19,9 @@ extension ReplicaMember {
         .commandNotFound, "no such command: '\(request.name)'. Are you connected to mongos?",
         hint: "`\\topology doc cluster shards=2` starts a sharded cluster.")
     }
-    guard request.name.hasPrefix("replSet") else { return nil }
+    guard request.name.hasPrefix("replSet") || Self.concernCommands.contains(request.name) else {
+      return nil
+    }
     guard request.database == "admin" else {
       throw .server(.unauthorized, "\(request.name) may only be run against the admin database.")
     }
@@ -26,6 +30,11 @@ extension ReplicaMember {
     case "replSetGetConfig": return ["config": .document(configurationDocument), "ok": 1.0]
     case "replSetInitiate": throw .server(.alreadyInitialized, "already initialized")
     case "replSetStepDown": return nil
+    case "getDefaultRWConcern": return defaultConcerns
+    case "setDefaultRWConcern":
+      throw .server(
+        .commandNotSupported, "setDefaultRWConcern is not supported",
+        hint: "`\\topology doc cluster async` starts a replica set whose default is w: 1.")
     default:
       throw .server(
         .commandNotSupported, "\(request.name) is not supported",
@@ -37,7 +46,24 @@ extension ReplicaMember {
     .string(model.cluster.address(of: node).description)
   }
 
+  private var defaultConcerns: BSONDocument {
+    var (members, source): (BSONValue, BSONValue) = ("majority", "implicit")
+    if case .count(let count) = model.settings.defaultMembers(of: configuration.members.count) {
+      (members, source) = (.integer(count), "global")
+    }
+    return [
+      "defaultReadConcern": ["level": "local"],
+      "defaultWriteConcern": ["w": members, "wtimeout": 0], "defaultWriteConcernSource": source,
+      "defaultReadConcernSource": "implicit", "ok": 1.0,
+    ]
+  }
+
   func hello(_ command: BSONDocument) -> BSONDocument {
+    model.hello(command, at: id, isWritable: isPrimary, version: topologyVersion, setFields)
+  }
+
+  /// The description of the replica set in `hello` and `serverStatus`.
+  var setFields: BSONDocument {
     var fields: BSONDocument = [
       "hosts": .array(configuration.members.filter(configuration.voters.contains).map(host))
     ]
@@ -59,7 +85,7 @@ extension ReplicaMember {
         "opTime": last.value, "lastWriteDate": last.date, "majorityOpTime": committed.value,
         "majorityWriteDate": committed.date,
       ])
-    return model.hello(command, at: id, isWritable: isPrimary, version: topologyVersion, fields)
+    return fields
   }
 
   private var setStatus: BSONDocument {

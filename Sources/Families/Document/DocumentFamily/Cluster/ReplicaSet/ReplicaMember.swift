@@ -253,6 +253,10 @@ extension EngineError {
       hint: "The command may have run. \\nodes shows the state of each node.")
   }
 
+  static var timeLimitExceeded: EngineError {
+    .server(.maxTimeMSExpired, "operation exceeded time limit")
+  }
+
   static var notWritablePrimary: EngineError {
     .server(
       .notWritablePrimary, "not primary",

@@ -51,15 +51,8 @@ extension DocumentCluster {
     return "n\(primary.id + 1) is the primary, and the set tolerates \(tolerance)"
   }
 
-  private func canTalk(_ one: Int, _ other: Int) -> Bool {
-    cluster.isRunning(one) && cluster.isRunning(other) && cluster.network.areLinked(one, other)
-  }
-
   /// Why a replica set cannot commit writes; nil if it can.
   private func problem(of shard: Int) -> String? {
-    func hasMajority(_ member: ReplicaMember) -> Bool {
-      member.configuration.voters.count { canTalk(member.id, $0) } >= member.configuration.majority
-    }
     let (name, all) = (ReplicaSetConfiguration.name(ofShard: shard), members(of: shard))
     if let stale = all.first(where: { $0.isPrimary && cluster.isRunning($0.id) && !hasMajority($0) }
     ) {
