@@ -1,0 +1,73 @@
+import EngineAPI
+import Testing
+
+@testable import Simulation
+@testable import Topologies
+
+/// `\shake` on each family's own kind of cluster.
+@Suite struct NativeShakeTests {
+  private let budget = StatementBudget(interrupt: InterruptFlag())
+
+  private func target(_ subject: String) throws -> any ShakeTarget {
+    try Shake.target(
+      subject.split(separator: " ").map(String.init), among: ReplicationScriptTests.families, budget
+    )
+  }
+
+  @Test(arguments: [
+    "sql majority", "doc", "stream min.insync.replicas=2", "queue type=quorum", "search", "cypher",
+  ])
+  func `a strong setting loses no acknowledged write`(subject: String) throws {
+    let report = try Shake.test(try target(subject), seeds: 0..<2, budget.interrupt).report
+    #expect(report.checks.first { $0.property == .durability }?.isGuaranteed == true)
+    #expect(report.totals.acknowledgedCount > 0)
+    #expect(report.breaks.filter(\.isGuaranteed) == [])
+  }
+
+  @Test(arguments: [
+    "sql async", "doc w=1", "stream acks=1", "stream unclean=on", "queue type=classic",
+    "kv replicas wait=2", "kv cluster wait=1",
+  ])
+  func `a weak setting loses one, and its schedule file replays the loss`(subject: String) throws {
+    let target = try target(subject)
+    for seed in 0..<UInt64(20) {
+      let schedule = target.schedule(seed: seed)
+      guard let loss = try target.run(schedule, isRecorded: false).violations[.durability] else {
+        continue
+      }
+      let replayed = try Shake.replay(
+        schedule.lines.joined(separator: "\n"), among: ReplicationScriptTests.families, budget)
+      let check = (replayed as? ShakeReport)?.breaks.first { $0.property == .durability }
+      #expect(check?.witness == loss, "seed \(seed)")
+      #expect(check?.isGuaranteed == false)
+      return
+    }
+    Issue.record("no schedule lost a write")
+  }
+
+  @Test func `the checkers tell stale, lost and invented values from indeterminate ones`() {
+    var history = SetHistory()
+    func read(_ values: [Int]) -> Int {
+      let index = history.begin(adding: nil, at: nil, 0)
+      history.end(index, values: values, 0)
+      return index
+    }
+    let (acknowledged, _) = (history.begin(adding: 1, at: 0, 0), history.begin(adding: 2, at: 0, 0))
+    _ = read([])
+    history.end(acknowledged, values: [], 0)
+    for values in [[1], [2, 1]] {
+      let index = read(values)
+      #expect(history.loss(by: index) == nil)
+    }
+    #expect(history.staleRead == nil && history.unexpectedValue == nil)
+    let last = read([2])
+    #expect(history.loss(by: last)?.contains("value 1") == true)
+    #expect(history.staleRead != nil)
+    let valid = history
+    for (values, words) in [([1, 1], "twice"), ([1, 3], "no client wrote")] {
+      history = valid
+      _ = read(values)
+      #expect(history.unexpectedValue?.contains(words) == true)
+    }
+  }
+}
