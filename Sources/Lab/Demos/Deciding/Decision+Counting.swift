@@ -68,11 +68,13 @@ extension Decision {
       _ = try databases.run(
         .text("slow n2 8ms"), in: candidate.family, as: ClusterCommand.sessionName)
     }
+    // A Kafka consumer reads from the partition's leader, because followers do not serve it.
+    let reader = candidate.family == "stream" ? "reader" : "reader@n2"
     var oldCount = 0
     for number in 1...replicaReadCount {
       _ = try databases.run(
         candidate.write.replacing("#", with: "\(number)"), in: candidate.family)
-      if try count(candidate, databases, as: "reader@n2") < number { oldCount += 1 }
+      if try count(candidate, databases, as: reader) < number { oldCount += 1 }
     }
     return oldCount
   }
