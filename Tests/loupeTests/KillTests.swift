@@ -19,21 +19,26 @@ import Testing
     try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 8)
   }
 
-  @Test(arguments: Workload.tested)
+  /// stream has a test of its own, because this workload writes to several brokers at once.
+  @Test(arguments: Workload.tested.filter { $0 != "stream" })
   func `a replicated cluster keeps acknowledged writes through a kill`(name: String) throws {
     var workload = try #require(Workload.all.first { $0.family == name })
-    // A statement that writes to several Kafka brokers is not atomic, which the loop would expect.
     let kind = ["kv", "cql"].contains(name) ? "replicas async" : "raft"
     workload.setup.append("\\topology \(name) \(kind)")
-    // A kill can leave the empty segment that an unacknowledged record was about to start. The
-    // other questions compare the offsets and the records without counting segments.
-    workload.questions.removeAll { $0.hasPrefix("log offsets") }
     let statement = workload.statement
     workload.statement = { random in
       guard random.chance(1, in: 20) else { return statement(&random) }
       return random.chance(1, in: 2) ? "\\join" : "\\leave n\(1 + random.below(5))"
     }
     try kill(workload, as: "\(name)-replicated", count: 3)
+  }
+
+  @Test func `a Kafka cluster keeps acknowledged records through a kill`() throws {
+    let workload = Workload(
+      family: "stream", setup: ["\\topology stream cluster", "topic create t partitions=1"],
+      questions: ["consume t from=beginning"], chance: { _ in "topic describe t" },
+      statement: { "produce t timestamp=1000 v\($0.below(1000))" })
+    try kill(workload, as: "stream-cluster", count: 3)
   }
 
   @Test(arguments: Workload.sharded.map(\.family))
