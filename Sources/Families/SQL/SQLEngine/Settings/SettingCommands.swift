@@ -7,6 +7,11 @@ struct SettingCommands {
   let session: SQLSession
 
   func set(_ statement: SetStatement) throws(EngineError) -> Outcome {
+    if statement.scope == .local, session.transaction?.isExplicit != true,
+      session.routines.depth == 0
+    {
+      session.notices.append("WARNING:  SET LOCAL can only be used in transaction blocks")
+    }
     switch statement.target {
     case .variable(let name, let values):
       let key = name.text.lowercased()
@@ -30,22 +35,29 @@ struct SettingCommands {
     }
   }
 
-  /// Puts a setting, or its default for no values.
+  /// Applies a setting of the client's startup message. RESET returns to this value.
+  func setInitial(_ key: String, _ value: String) throws(EngineError) {
+    try change(key, [value], isLocal: false)
+    session.settings.put(Self.initialPrefix + key, session.settings.values[key], isLocal: false)
+  }
+
+  /// Initial values are stored among the settings, so that they are saved with the session.
+  private static let initialPrefix = "loupe.initial."
+
+  /// Changes a setting. With no values, restores the connection's initial value or the default.
   /// - Parameter isLocal: only until the transaction ends.
   /// - Throws: 22023, 55P02.
   func change(_ key: String, _ values: [String], isLocal: Bool) throws(EngineError) {
     try SettingNames.requireChangeable(key)
     if let mode = try modeSet(by: key, values) { return try session.apply([mode]) }
-    if isLocal, session.transaction?.isExplicit != true {
-      session.notices.append("WARNING:  SET LOCAL can only be used in transaction blocks")
-      return
-    }
+    if isLocal, session.transaction == nil { return }
+    let initial = session.settings.values[Self.initialPrefix + key]
     if ["role", "session_authorization"].contains(key) {
-      return try session.roles.changeRole(key, to: values.first, isLocal: isLocal)
+      return try session.roles.changeRole(key, to: values.first ?? initial, isLocal: isLocal)
     }
     let text =
       values.isEmpty
-      ? nil : try SettingRules.canonical(key, values, current: session.setting(key))
+      ? initial : try SettingRules.canonical(key, values, current: session.setting(key))
     session.settings.put(key, text, isLocal: isLocal)
   }
 
@@ -84,9 +96,13 @@ struct SettingCommands {
     case .variable(let name): try change(name.text.lowercased(), [], isLocal: false)
     case .all:
       var fresh = Settings()
+      for (key, value) in session.settings.values where key.hasPrefix(Self.initialPrefix) {
+        fresh.put(key, value, isLocal: false)
+        fresh.put(String(key.dropFirst(Self.initialPrefix.count)), value, isLocal: false)
+      }
       // A reset keeps the session's database and role.
       for key in Self.identitySettings {
-        if let value = session.settings.values[key] { fresh.put(key, value, isLocal: false) }
+        fresh.put(key, session.settings.values[key], isLocal: false)
       }
       session.settings = fresh
     case .sessionAuthorization:

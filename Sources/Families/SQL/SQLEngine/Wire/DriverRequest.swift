@@ -101,7 +101,7 @@ extension SQLSession {
       guard SettingNames.defaults[key] != nil || key.contains(".") else {
         throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")
       }
-      try settingCommands.change(key, [value], isLocal: false)
+      try settingCommands.setInitial(key, value)
     }
   }
 }
