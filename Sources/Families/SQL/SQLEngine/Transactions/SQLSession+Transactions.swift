@@ -137,6 +137,13 @@ extension SQLSession {
     guard let index = transaction.savepoints.lastIndex(where: { $0.name == name.text }) else {
       throw noSavepoint(name)
     }
+    if let modes = transaction.savepoints[index...].compactMap(\.constraintModes).first {
+      (transaction.constraintModes, transaction.allConstraintsDeferred) = modes
+      transaction.savepoints[index].constraintModes = nil
+    }
+    if let checks = transaction.savepoints[index].deferredChecks.take() {
+      transaction.deferredChecks = checks
+    }
     rollBack(to: Undo(transaction.savepoints[index]), transaction)
     transaction.savepoints.removeSubrange((index + 1)...)
     let id = database.transactions.begin(under: transaction.id)
@@ -157,6 +164,16 @@ extension SQLSession {
     guard let transaction, transaction.isExplicit else {
       notices.append("WARNING:  SET CONSTRAINTS can only be used in transaction blocks")
       return tag("SET CONSTRAINTS")
+    }
+    if let last = transaction.savepoints.indices.last,
+      transaction.savepoints[last].constraintModes == nil
+    {
+      let modes = (transaction.constraintModes, transaction.allConstraintsDeferred)
+      transaction.savepoints[last].constraintModes = modes
+    }
+    for index in transaction.savepoints.indices.reversed() {
+      guard transaction.savepoints[index].deferredChecks == nil else { break }
+      transaction.savepoints[index].deferredChecks = transaction.deferredChecks
     }
     if statement.constraints.isEmpty {
       transaction.allConstraintsDeferred = statement.isDeferred

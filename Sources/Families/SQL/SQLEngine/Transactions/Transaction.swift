@@ -65,6 +65,11 @@ final class Transaction {
     var settings: Settings
     /// The access mode when it was set. RELEASE restores this too.
     var isReadOnly: Bool
+    /// The modes before the first SET CONSTRAINTS directly under it. As in PostgreSQL, RELEASE
+    /// discards them, so rolling back to an outer savepoint then keeps the new modes.
+    var constraintModes: (byID: [ObjectID: Bool], allDeferred: Bool?)?
+    /// The deferred checks before the first SET CONSTRAINTS after it, which may have run them.
+    var deferredChecks: [DeferredCheck]?
   }
 
   let id: TransactionID
