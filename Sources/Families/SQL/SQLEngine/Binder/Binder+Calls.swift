@@ -58,8 +58,7 @@ extension Binder {
     _ call: FunctionCall, _ arguments: [BoundExpression], at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression? {
     guard call.name.name.text == "pg_typeof", arguments.count == 1 else { return nil }
-    let name = typeName(arguments[0].type)
-    return .cast(.constant(.text(name), .text), to: SQLType(.regtype), isExplicit: true)
+    return .constant(.int(Int64(arguments[0].type.id.rawValue)), SQLType(.regtype))
   }
 
   /// `f(x)` where `f` is a type: a cast.

@@ -11,12 +11,59 @@ struct DefinitionPrinter {
   func defaultText(of column: RelationColumn, in relation: Relation) -> String? {
     guard let value = column.defaultValue, column.identity == nil else { return nil }
     if let sequence = value.sequence, let object = session.catalog.objects[sequence] {
-      return "nextval('\(session.describer.shownName(object))'::regclass)"
+      return "nextval(\(Deparser.literal(session.describer.shownName(object)))::regclass)"
     }
     if case .literal(.string) = value.syntax.kind {
-      return Deparser.text(value.syntax) + "::" + session.access.displayName(of: column.type)
+      return Deparser.text(value.syntax) + "::" + constantTypeName(column.type.id)
     }
-    return Deparser.text(value.syntax, style: .catalog)
+    if case .cast(let operand, _) = value.syntax.kind, case .literal(.string) = operand.kind,
+      case .constant(_, let type) = value.bound, type.id >= .firstUserDefined
+    {
+      return Deparser.text(operand) + "::" + constantTypeName(type.id)
+    }
+    return Deparser.text(namingSequences(in: value.syntax, as: value.bound), style: .catalog)
+  }
+
+  /// The name of a type in a cast. Without a length, `character` and `bit` would mean length 1.
+  private func constantTypeName(_ type: TypeID) -> String {
+    switch type {
+    case .bpchar: "bpchar"
+    case .bit: "\"bit\""
+    default: TypeNames.display(SQLType(type), session.access)
+    }
+  }
+
+  /// Replaces the names in calls such as `nextval('s')` by the current names of the sequences that
+  /// they were bound to, qualified as the search path requires.
+  private func namingSequences(in syntax: Expression, as bound: BoundExpression) -> Expression {
+    func relations(in node: BoundExpression) -> [ObjectID] {
+      guard case .constant(.int(let id), let type) = node, type.id == .regclass else {
+        return node.children.flatMap(relations)
+      }
+      return [ObjectID(truncatingIfNeeded: id)]
+    }
+    let objects = relations(in: bound).compactMap { session.catalog.objects[$0] }
+    var count = 0
+    var mapping = SyntaxMapping()
+    mapping.expression = { node in
+      guard case .call(var call) = node.kind, call.arguments.count == 1,
+        ["nextval", "currval"].contains(call.name.name.text)
+      else { return nil }
+      var argument = call.arguments[0].value
+      if case .cast(let operand, let type) = argument.kind, type.name.name.text == "regclass" {
+        argument = operand
+      }
+      guard case .literal(.string) = argument.kind else { return nil }
+      count += 1
+      guard count <= objects.count else { return nil }
+      let name = Expression(.literal(.string(session.describer.shownName(objects[count - 1]))))
+      call.arguments[0].value = Expression(
+        .cast(name, TypeName(QualifiedName(Identifier("regclass")))))
+      return Expression(.call(call))
+    }
+    let named = mapping.map(syntax)
+    // Calls and constants are paired in order, which is wrong if there are other constants.
+    return count == objects.count ? named : syntax
   }
 
   func indexDefinition(of index: IndexDefinition, style: Deparser.Style = .catalog) -> String? {

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The texts of regclass, regtype and their kin: a name, or a number.
 enum RegistryNames {
@@ -53,27 +54,12 @@ enum RegistryNames {
 
   /// A type by the SQL name or the catalog's.
   static func typeID(_ name: String, _ catalog: any CatalogAccess) -> TypeID? {
-    let lower = name.lowercased().split(separator: " ").joined(separator: " ")
-    if lower.hasSuffix("[]") {
-      guard let element = typeID(String(lower.dropLast(2)), catalog) else { return nil }
-      return catalog.typeInfo(element)?.arrayID
-    }
-    let head = lower.prefix { $0 != "(" }.trimmingBlanks
-    if let alias = aliases[head] { return alias }
-    let path = head.split(separator: ".").map(String.init)
-    if path.count == 2 { return catalog.typeID(named: path[1], schema: path[0]) }
-    if let found = catalog.typeID(named: head, schema: nil) { return found }
-    return BuiltinTypes.byID.values.first { $0.displayName == lower }?.id
+    guard let parsed = try? SQLParser.parseTypeName(name), !parsed.isSetOf,
+      let id = catalog.typeID(named: parsed.name.name.text, schema: parsed.name.schema?.text)
+    else { return nil }
+    guard parsed.isArray, let info = catalog.typeInfo(id), !info.isArray else { return id }
+    return info.arrayID
   }
-
-  private static let aliases: [String: TypeID] = [
-    "int": .int4, "integer": .int4, "smallint": .int2, "bigint": .int8, "real": .float4,
-    "float": .float8, "double precision": .float8, "decimal": .numeric, "dec": .numeric,
-    "boolean": .bool, "character varying": .varchar, "character": .bpchar, "char": .bpchar,
-    "timestamp": .timestamp, "timestamp without time zone": .timestamp,
-    "timestamp with time zone": .timestamptz, "time without time zone": .time,
-    "time with time zone": .timetz, "bit varying": .varbit,
-  ]
 
   static func printed(_ number: Int64, as type: TypeID, _ context: inout EvaluationContext)
     -> [UInt8]
@@ -83,7 +69,9 @@ enum RegistryNames {
       switch type {
       case .regclass: context.catalog.relationName(UInt32(truncatingIfNeeded: number))
       case .regtype:
-        context.catalog.typeInfo(TypeID(UInt32(truncatingIfNeeded: number)))?.displayName
+        context.catalog.typeInfo(TypeID(UInt32(truncatingIfNeeded: number))).map {
+          TypeNames.display(SQLType($0.id), context.catalog)
+        }
       case .regnamespace:
         context.catalog.schemaName(UInt32(truncatingIfNeeded: number))
       case .regrole:
