@@ -84,10 +84,6 @@ import Testing
     ("SELECT /* a", "unterminated /* comment at or near \"/* a\"", 7, nil),
     ("CREATE TABLE select (a int)", "syntax error at or near \"select\"", 13, nil),
     ("INSERT INTO t VALUES (1,)", "syntax error at or near \")\"", 24, nil),
-    (
-      "SELECT * FROM (SELECT 1)", "subquery in FROM must have an alias", 14,
-      "For example, FROM (SELECT ...) [AS] foo."
-    ),
   ]
 
   @Test(arguments: failures)

@@ -38,7 +38,7 @@ extension Binder {
     return result ?? FromItem(plan: .single, source: Source())
   }
 
-  private func checkAliases(_ a: Source, _ b: Source, at span: SyntaxSpan) throws(EngineError) {
+  func checkAliases(_ a: Source, _ b: Source, at span: SyntaxSpan) throws(EngineError) {
     for table in b.tables where !table.alias.isEmpty {
       let hasSame = a.tables.contains { other in
         guard other.alias == table.alias else { return false }
@@ -86,13 +86,7 @@ extension Binder {
   private func derived(_ query: BoundQuery, _ reference: SubqueryReference, isLateral: Bool)
     throws(EngineError) -> FromItem
   {
-    guard let alias = reference.alias else {
-      throw .sql(
-        "42601", "subquery in FROM must have an alias", at: reference.span,
-        hint: "For example, FROM (SELECT ...) [AS] foo.")
-    }
-    let table = try named(
-      query.columns, alias, fallback: "", kind: "table")
+    let table = try named(query.columns, reference.alias, fallback: "", kind: "table")
     return FromItem(plan: query.plan, source: Source(table), isLateral: isLateral)
   }
 

@@ -138,9 +138,7 @@ extension Binder {
       level.source = hidden
       let others = try bindFrom(from)
       level.source = outer
-      for table in others.source.tables where table.alias == rows.alias && !table.alias.isEmpty {
-        throw .duplicateAlias(table.alias, at: reference.span)
-      }
+      try checkAliases(rows.source, others.source, at: reference.span)
       rows.plan = .join(
         JoinNode(
           kind: .inner, left: rows.plan, right: others.plan, condition: nil,

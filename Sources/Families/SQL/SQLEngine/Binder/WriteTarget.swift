@@ -202,6 +202,8 @@ extension Binder {
       table = next
     }
     if let alias { table.alias = alias }
+    let named = target.levels.first?.view ?? target.relation
+    table.schema = table.alias == named.name ? session.catalog.schemaName(named.schema) : nil
     return marked(table, target)
   }
 

@@ -211,16 +211,7 @@ extension Parser {
   private mutating func subquery(
     _ query: Query, isLateral: Bool, from start: LexicalToken
   ) throws(EngineError) -> SubqueryReference {
-    let place = span(from: start)
-    guard let alias = try tableAliasIfAny() else {
-      var isValues = false
-      if case .values = query.body { isValues = true }
-      let subject = isValues ? "VALUES" : "subquery"
-      let example = isValues ? "VALUES ..." : "SELECT ..."
-      throw EngineError(
-        "42601", .syntax, "\(subject) in FROM must have an alias", at: place.source,
-        hint: "For example, FROM (\(example)) [AS] foo.")
-    }
+    let alias = try tableAliasIfAny()
     return SubqueryReference(
       query: query, isLateral: isLateral, alias: alias, span: span(from: start))
   }
