@@ -35,10 +35,13 @@ extension MessageWriter {
         field("c", name(behind: "column", in: error.message))
         field("n", name(behind: "constraint", in: error.message))
       }
+      // Its SQLSTATE is a general one, so drivers recognize it by the function that reports it.
+      if error.message == stalePlan { field("R", "RevalidateCachedQuery") }
       body.append(0)
     }
   }
 
+  static let stalePlan = "cached plan must not change result type"
   static let cancelled = "canceling statement due to user request"
 
   /// `constraint "shop_pkey"`: what stands in the quotes.

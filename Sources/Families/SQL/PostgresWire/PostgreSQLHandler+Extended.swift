@@ -83,7 +83,7 @@ extension PostgreSQLHandler {
     let outline =
       try preparing?.outline(of: statement.text.span, parameterTypes: statement.types) ?? .nothing
     if !source.isEmpty, let before = statement.columns, outline.columns != before {
-      throw EngineError("0A000", .unsupported, "cached plan must not change result type")
+      throw EngineError("0A000", .unsupported, MessageWriter.stalePlan)
     }
     portals[name] = Portal(
       statement: statement, outline: outline,
