@@ -23,7 +23,10 @@ import Testing
 
   @Test func `a copied program plays a lesson that reads a data file`() throws {
     let home = try ScratchHome(["Tutorials/notes.txt": "an unrelated folder"])
-    try FileManager.default.copyItem(at: ProgramTests.program, to: home.url.appending(path: "copy"))
+    // A file that is open for writing cannot be run. If this process wrote the copy, a program that
+    // another test starts at that moment would inherit the open file.
+    let copying = try home.run(shell: "cp '\(ProgramTests.program.path)' copy")
+    try #require(copying.status == 0, "\(copying.output)")
     let list = try home.run(shell: "./copy learn").output
     #expect(list.contains("first-steps") && list.contains("which-one"), "\(list)")
     let help = try home.run(shell: "./copy -c '\\help mvcc'").output
