@@ -63,7 +63,7 @@ extension PostgreSQLHandler {
   {
     session = opened
     let connect = DriverRequest.connect(
-      database: database, user: request.user, settings: request.settings)
+      database: database, user: request.user, settings: request.settings + [(DriverRequest.addressKey, connection.client.address)])
     let answer = ask(connect)
     guard let result = answer.result else {
       activity = Admission(answer, of: self)

@@ -29,6 +29,9 @@ struct CatalogEditor {
     if change.before == nil { session.owners.settleOwner(of: object) }
   }
 
+  /// Adds an object whose owner and privileges are already decided.
+  func putCopy(_ object: CatalogObject) { change { $0.put(object) } }
+
   func remove(_ id: ObjectID) { change { $0.remove(id) } }
 
   @discardableResult

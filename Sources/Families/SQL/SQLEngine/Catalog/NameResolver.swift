@@ -232,20 +232,6 @@ struct NameResolver {
     return .record
   }
 
-  /// Whether an object is in the database that the session is connected to, or in none: databases
-  /// and roles are everybody's, and so is 0, which stands for the first database.
-  func isHere(_ id: ObjectID) -> Bool {
-    guard let object = session.catalog.objects[id] else { return id == 0 }
-    switch object {
-    case .schema where Catalog.isTemporary(id):
-      return session.engine.sessions.contains {
-        $0.temporarySchema == id && $0.databaseName == session.databaseName
-      }
-    case .schema, .extension: return object.schemaID == session.databaseID
-    default: return object.schemaID == 0 || isHere(object.schemaID)
-    }
-  }
-
   /// What a name means; nil, with a notice, if there is nothing and that is allowed.
   func target(_ name: QualifiedName, ifExists: Bool) throws(EngineError) -> CatalogObject? {
     try refuseOtherDatabase(name)

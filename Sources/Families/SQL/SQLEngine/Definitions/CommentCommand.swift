@@ -70,11 +70,14 @@ struct CommentCommand {
         throw .sql(
           "42501", role.has(.superuser) ? "must be superuser" : "must have CREATEROLE privilege")
       }
-      if role.id >= Catalog.firstUserID { try commentOnEntry(.role, name.name, in: 0, text) }
-    case (.database, .name(let name)):
-      if try session.databases.databaseObject(named: name.name).id != 0 {
-        try commentOnEntry(.database, name.name, in: 0, text)
+      guard role.id >= Catalog.firstUserID || role.id == Role.superuserID else {
+        throw .unsupported("a comment on a predefined role", at: name.span)
       }
+      var entry = role.entry
+      entry.comment = text
+      session.catalogEditor.put(.entry(entry))
+    case (.database, .name(let name)):
+      try session.databases.comment(on: name.name, text)
     case (.cast, .cast(let source, let target)):
       var cast = try session.casts.findCast(source, target)
       cast.comment = text

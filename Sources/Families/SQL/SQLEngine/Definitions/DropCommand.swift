@@ -44,6 +44,9 @@ struct DropCommand {
           + "\(session.describer.describe(error.owner)) requires it",
         hint: "You can drop \(session.describer.describe(error.owner)) instead.")
     }
+    if DatabaseDefinition.templateSchemas.contains(where: { parts.contains(.object($0)) }) {
+      throw .unsupported("dropping the schema public of a built-in template")
+    }
     let reported = plan.reported
     if !reported.isEmpty {
       guard isCascade else { throw obstacles(reported, to: parts) }

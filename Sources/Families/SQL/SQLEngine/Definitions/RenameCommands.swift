@@ -26,6 +26,8 @@ struct RenameCommands {
     case (.type, .name(let name)), (.domain, .name(let name)):
       try renameType(name, to: new, statement.kind)
     case (.schema, .name(let name)): try renameSchema(name.name, to: new)
+    case (.database, .name(let name)):
+      try session.databases.rename(name.name, to: statement.newName)
     case (.role, .name(let name)): try session.roleCommands.renameRole(name.name, to: new)
     case (.policy, .on(let name, let table)):
       try session.policies.renamePolicy(name, on: table, to: new)

@@ -2,15 +2,23 @@ import EngineAPI
 
 /// A lock on a key that means something to the application only.
 struct AdvisoryLock: Equatable, Sendable {
-  var target: LockTarget
+  /// One key of 64 bits, or two of 32.
+  var keys: [Int64]
   var isShared = false
   /// Held until the end of the transaction, and not of the session.
   var isOfTransaction = false
+
+  func target(in database: ObjectID) -> LockTarget {
+    keys.count == 1
+      ? .advisory(keys[0], database: database)
+      : .advisoryPair(
+        Int32(truncatingIfNeeded: keys[0]), Int32(truncatingIfNeeded: keys[1]), database: database)
+  }
 }
 
 /// Advisory locks, waiting, and what a session knows of its transaction.
 enum LockFunctions {
-  static let functions: [FunctionDefinition] = advisory + others
+  static let functions: [FunctionDefinition] = advisory + others + AdministrationFunctions.functions
 
   /// `pg_[try_]advisory_[xact_]lock[_shared]` and `pg_advisory_unlock[_shared]`, each over one key
   /// of 64 bits and over two of 32.
@@ -22,7 +30,7 @@ enum LockFunctions {
         for scope in ["", "xact_"] {
           let isOfTransaction = scope == "xact_"
           @Sendable func lock(_ a: [SQLValue]) -> AdvisoryLock {
-            AdvisoryLock(target: target(a), isShared: isShared, isOfTransaction: isOfTransaction)
+            AdvisoryLock(keys: a.map(\.integer), isShared: isShared, isOfTransaction: isOfTransaction)
           }
           result.append(
             function("pg_advisory_\(scope)lock\(suffix)(\(keys)) void", .volatile) {
@@ -39,7 +47,7 @@ enum LockFunctions {
         result.append(
           function("pg_advisory_unlock\(suffix)(\(keys)) bool", .volatile) {
             a, context throws(EngineError) in
-            let lock = AdvisoryLock(target: target(a), isShared: isShared)
+            let lock = AdvisoryLock(keys: a.map(\.integer), isShared: isShared)
             let isHeld = try context.catalog.releaseLock(lock)
             if !isHeld {
               context.notices.append(
@@ -52,25 +60,6 @@ enum LockFunctions {
     }
     return result
   }()
-
-  private static func target(_ keys: [SQLValue]) -> LockTarget {
-    keys.count == 1
-      ? .advisory(Int64(keys[0].integer))
-      : .advisoryPair(
-        Int32(truncatingIfNeeded: keys[0].integer), Int32(truncatingIfNeeded: keys[1].integer))
-  }
-
-  /// Scripts end the sessions of a database before they drop it: there are none, as a rule.
-  private static func ending(_ signature: String) -> FunctionDefinition {
-    function(signature, .volatile) { a, context throws(EngineError) in
-      let number = a[0].integer
-      if try context.catalog.answer(.hasSession(number), &context).boolean {
-        throw .unsupported("ending another session").withHint("\\close NAME ends it.")
-      }
-      context.notices.append("WARNING:  PID \(number) is not a PostgreSQL server process")
-      return .bool(false)
-    }
-  }
 
   private static let others: [FunctionDefinition] = [
     function("pg_advisory_unlock_all() void", .volatile) { _, context throws(EngineError) in
@@ -93,8 +82,6 @@ enum LockFunctions {
     function("pg_backend_pid() int4", .stable) { _, context in
       .int(Int64(context.catalog.sessionNumber))
     },
-    ending("pg_terminate_backend(int4) bool"), ending("pg_terminate_backend(int4, int8) bool"),
-    ending("pg_cancel_backend(int4) bool"),
     function("txid_current() int8", .stable) { _, context throws(EngineError) in
       try context.refuseDuringRecovery("pg_current_xact_id()")
       return .int(context.catalog.transactionNumber)

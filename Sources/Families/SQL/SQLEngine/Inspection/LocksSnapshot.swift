@@ -155,14 +155,16 @@ struct LockReader {
       ("transaction T\(parts.first.map { database.transactions.top(of: $0) } ?? 0)", "its end")
     case .safeSnapshot: ("a safe snapshot", "DEFERRABLE")
     case .time: ("time", "pg_sleep")
+    case .departure(let id, _):
+      ("database \(database.catalog.database(id)?.name ?? "\(id)")", "no other sessions")
     }
   }
 
   private func name(of target: LockTarget) -> String {
     switch target {
     case .relation(let id): "table \(database.catalog.objects[id]?.name ?? "\(id)")"
-    case .advisory(let key): "advisory \(key)"
-    case .advisoryPair(let high, let low): "advisory \(high), \(low)"
+    case .advisory(let key, _): "advisory \(key)"
+    case .advisoryPair(let high, let low, _): "advisory \(high), \(low)"
     }
   }
 
@@ -265,14 +267,14 @@ struct LockReader {
           (4, "a DROP or ALTER of \(relation.name)", ["BEGIN", "LOCK TABLE \(name)"])
         }
       return (rank, .init(who: who, holder: session.name, statements: statements))
-    case .advisory(let key):
+    case .advisory(let key, _):
       return (
         3,
         .init(
           who: "a request for advisory lock \(key)", holder: session.name,
           statements: ["SELECT pg_advisory_lock(\(key))"])
       )
-    case .advisoryPair(let high, let low):
+    case .advisoryPair(let high, let low, _):
       return (
         3,
         .init(

@@ -8,7 +8,7 @@ struct AnalyzeCommand {
   /// Draws samples of the tables named, or of all.
   func analyze(_ statement: AnalyzeStatement) throws(EngineError) {
     guard !statement.tables.isEmpty else {
-      for relation in session.catalog.relations
+      for relation in session.names.relations
       where session.database.heaps[relation.heap] != nil
         && VacuumCommand(session: session).mayMaintain(relation, "analyze")
       {

@@ -54,7 +54,7 @@ struct ReindexCommand {
   private func reindexTables(_ options: ReindexOptions, _ isMeant: (Relation) -> Bool)
     throws(EngineError)
   {
-    for relation in session.catalog.relations
+    for relation in session.names.relations
     where isMeant(relation) && !relation.indexes.isEmpty
       && session.privileges.owns(.relation(relation))
     {

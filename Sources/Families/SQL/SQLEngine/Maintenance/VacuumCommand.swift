@@ -26,7 +26,7 @@ struct VacuumCommand {
       targets.append((relation, attributes.isEmpty ? nil : Set(attributes)))
     }
     if statement.tables.isEmpty {
-      targets = session.catalog.relations.filter {
+      targets = session.names.relations.filter {
         session.database.heaps[$0.heap] != nil && $0.heap != 0 && mayMaintain($0, "vacuum")
       }.map { ($0, nil) }
     }

@@ -20,10 +20,10 @@ extension PreparedTransaction.State {
       case .relation(let id):
         bytes.append(0)
         bytes.append(number: id)
-      case .advisory(let key):
+      case .advisory(let key, _):
         bytes.append(1)
         bytes.append(number: key)
-      case .advisoryPair(let high, let low):
+      case .advisoryPair(let high, let low, _):
         bytes.append(2)
         bytes.append(number: Int64(high))
         bytes.append(number: Int64(low))
@@ -42,8 +42,8 @@ extension PreparedTransaction.State {
     owner = try reader.number()
     database = try reader.number()
     isSerializable = try reader.flag()
-    locks = try reader.list { (reader) throws(RecordFault) in
-      let target = try Self.target(&reader)
+    locks = try reader.list { [database] (reader) throws(RecordFault) in
+      let target = try Self.target(&reader, in: database)
       guard let mode = LockMode(rawValue: try reader.index()) else {
         throw reader.fault("unknown lock mode")
       }
@@ -58,14 +58,14 @@ extension PreparedTransaction.State {
     }
   }
 
-  private static func target(_ reader: inout RecordReader) throws(RecordFault) -> LockTarget {
+  private static func target(_ reader: inout RecordReader, in database: ObjectID) throws(RecordFault) -> LockTarget {
     switch try reader.byte() {
     case 0: return .relation(try reader.number())
-    case 1: return .advisory(try reader.signed())
+    case 1: return .advisory(try reader.signed(), database: database)
     case 2:
       return .advisoryPair(
         Int32(truncatingIfNeeded: try reader.signed()),
-        Int32(truncatingIfNeeded: try reader.signed()))
+        Int32(truncatingIfNeeded: try reader.signed()), database: database)
     default: throw reader.fault("unknown kind of lock")
     }
   }

@@ -72,7 +72,11 @@ extension Recovery {
   {
     database.openIndex(index)
     do throws(EngineError) {
-      try session.indexBuilder.fill(index, relation, isRecovery: true)
+      var home: ObjectID = 0
+      if case .database(let id) = session.catalog.scope(of: .index(index)) { home = id }
+      try session.within(database: home) { () throws(EngineError) in
+        try session.indexBuilder.fill(index, relation, isRecovery: true)
+      }
     } catch {
       throw .damaged(
         file: report.checkpointFile ?? TransactionLog.prefix, offset: 0,

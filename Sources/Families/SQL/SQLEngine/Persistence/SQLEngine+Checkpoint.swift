@@ -57,7 +57,7 @@ extension SQLEngine {
       bytes.append(number: counters.nextObject)
       bytes.append(number: counters.nextTransaction)
     }
-    for object in loggedCatalog.sorted where object.isLogged {
+    for object in loggedCatalog.sorted where object.isLogged && !DatabaseDefinition.isUnchanged(object) {
       try writer.add(.object) { bytes in
         bytes.append(number: object.id)
         bytes.append(sized: ObjectCodec.encoded(object))
@@ -163,7 +163,7 @@ extension CatalogObject {
   var isLogged: Bool {
     if id < Catalog.firstUserID {
       return id == Catalog.publicSchema || id == Catalog.proceduralLanguage
-        || id == Role.superuserID
+        || id == Role.superuserID || DatabaseDefinition.isBuiltInObject(id)
     }
     if case .relation(let relation) = self, relation.isTemporary { return false }
     if case .schema = self { return !Catalog.isTemporary(id) }

@@ -31,7 +31,8 @@ struct AccessControl {
     case .schema(let schema) where schema.name == "public" || schema.id < Catalog.firstUserID:
       return everybody(.usage)
     case .relation(let relation) where SystemTables.isSystem(relation): return everybody(.select)
-    case .entry(let entry) where entry.kind == .database: return everybody(.temporary, .connect)
+    case .entry(let entry) where entry.kind == .database:
+      return entry.id < Catalog.firstUserID ? everybody(.connect) : everybody(.temporary, .connect)
     default: return []
     }
   }

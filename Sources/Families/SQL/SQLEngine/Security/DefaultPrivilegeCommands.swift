@@ -22,8 +22,8 @@ struct DefaultPrivilegeCommands {
       for schema in schemas {
         let name = "\(owner) \(schema) \(kind.rawValue)"
         var rules = DefaultPrivileges(
-          id: session.database.newObjectID(), owner: owner, schema: schema, kind: kind)
-        if case .entry(let entry)? = session.catalog.find(.entry(.defaultPrivileges), name, in: 0) {
+          id: session.database.newObjectID(), owner: owner, schema: schema, database: session.databaseID, kind: kind)
+        if let entry = session.names.entries(of: .defaultPrivileges).first(where: { $0.name == name }) {
           rules = DefaultPrivileges(entry)
         }
         for grantee in grant.grantees {

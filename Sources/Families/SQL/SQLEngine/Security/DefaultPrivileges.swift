@@ -7,12 +7,15 @@ struct DefaultPrivileges {
   var owner: ObjectID
   /// 0 for all.
   var schema: ObjectID
+  /// The schema, or else the database. Earlier releases stored 0 in both cases.
+  var home: ObjectID
   var kind: ObjectKind
   var grants: [AccessRules.Grant]
   /// What everybody usually has on new functions and types has been taken away.
   var isWithoutPublic = false
 
-  init(id: ObjectID, owner: ObjectID, schema: ObjectID, kind: ObjectKind) {
+  init(id: ObjectID, owner: ObjectID, schema: ObjectID, database: ObjectID, kind: ObjectKind) {
+    home = schema == 0 ? database : schema
     self.id = id
     self.owner = owner
     self.schema = schema
@@ -23,6 +26,7 @@ struct DefaultPrivileges {
   /// The grants lie as those of an object do.
   init(_ entry: CatalogEntry) {
     id = entry.id
+    home = entry.home
     owner = entry["owner"].flatMap { ObjectID($0) } ?? Role.superuserID
     schema = entry["schema"].flatMap { ObjectID($0) } ?? 0
     kind = entry["kind"].flatMap(ObjectKind.init) ?? .table
@@ -36,7 +40,7 @@ struct DefaultPrivileges {
     rules.owner = owner
     let texts = rules.entry[all: "grants"]
     var entry = CatalogEntry(
-      id: id, kind: .defaultPrivileges, name: "\(owner) \(schema) \(kind.rawValue)")
+      id: id, kind: .defaultPrivileges, home: home, name: "\(owner) \(schema) \(kind.rawValue)")
     entry["owner"] = String(owner)
     entry["schema"] = String(schema)
     entry["kind"] = kind.rawValue

@@ -51,7 +51,7 @@ struct OwnerCommands {
     }
     if owner != Role.superuserID { setOwner(of: object.id, to: owner) }
     guard let kind = object.defaultPrivilegeKind else { return }
-    let defaults = session.catalog.entries(of: .defaultPrivileges).map(DefaultPrivileges.init)
+    let defaults = session.names.entries(of: .defaultPrivileges).map(DefaultPrivileges.init)
       .filter {
         $0.owner == owner && $0.kind == kind && ($0.schema == 0 || $0.schema == object.schemaID)
       }
@@ -83,6 +83,9 @@ struct OwnerCommands {
     default: object = nil
     }
     guard let object else { return result }
+    if statement.kind == .database, owner != session.privileges.owner(of: object.id) {
+      try session.databases.requireCreationRight("change owner of database")
+    }
     if object.schemaID != 0 {
       try session.privileges.requireCreation(in: object.schemaID, as: owner)
     }
@@ -147,8 +150,7 @@ struct OwnerCommands {
         session.catalogEditor.put(.entry(policy.entry))
       }
     }
-    for entry in session.catalog.entries(of: .defaultPrivileges)
-    where session.names.isHere(DefaultPrivileges(entry).schema) {
+    for entry in session.names.entries(of: .defaultPrivileges) {
       var rules = DefaultPrivileges(entry)
       rules.grants.removeAll { ids.contains($0.grantee) }
       if ids.contains(rules.owner) || rules.isEmpty {

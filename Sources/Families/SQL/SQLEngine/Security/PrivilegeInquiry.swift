@@ -87,6 +87,7 @@ struct PrivilegeInquiry {
   {
     if case .int(let number) = question.object {
       let id = ObjectID(truncatingIfNeeded: number)
+      if question.kind == .database { return id == 0 ? nil : session.catalog.database(id)?.id }
       return session.catalog.objects[id] == nil ? nil : id
     }
     let name = Self.string(question.object)

@@ -39,7 +39,7 @@ struct Completer {
     case .function:
       guard context.qualifier.isEmpty, !context.prefix.isEmpty else { return [] }
       let own = session.catalog.sorted.compactMap { object -> String? in
-        if case .routine(let routine) = object { routine.name } else { nil }
+        if case .routine(let routine) = object, session.names.isHere(object) { routine.name } else { nil }
       }
       // What operators call has names with blanks.
       let builtIn = FunctionRegistry.names.filter { !$0.contains(" ") }
@@ -48,13 +48,13 @@ struct Completer {
       }
     case .type:
       let own = session.catalog.sorted.compactMap { object -> String? in
-        guard case .type(let type) = object, !type.info.isArray else { return nil }
+        guard case .type(let type) = object, !type.info.isArray, session.names.isHere(object) else { return nil }
         return Deparser.quoted(type.name)
       }
       return (own + Self.commonTypes).map { CompletionList.Candidate($0, summary: "type") }
     case .schema:
       return session.catalog.sorted.compactMap { object in
-        guard case .schema(let schema) = object else { return nil }
+        guard case .schema(let schema) = object, session.names.isHere(object) else { return nil }
         return CompletionList.Candidate(Deparser.quoted(schema.name), summary: "schema")
       }
     case .setting:

@@ -55,11 +55,14 @@ final class Database {
 
   /// - Parameter isTemporary: what is in it is not logged.
   func newHeap(isTemporary: Bool) -> ObjectID {
-    let id = newObjectID()
+    openHeap(newObjectID(), isTemporary: isTemporary).id
+  }
+
+  func openHeap(_ id: ObjectID, isTemporary: Bool) -> Heap {
     let heap = Heap(id: id)
     if !isTemporary { heap.changes = heapLog }
     heaps[id] = heap
-    return id
+    return heap
   }
 
   /// Gives an index a storage of its own, with nothing in it.

@@ -73,8 +73,10 @@ struct UtilityResult {
     self.statement = statement
     self.before = before
     var seen: Set<ObjectID> = []
+    var lastIndices: [ObjectID: Int] = [:]
+    for index in changes.indices { lastIndices[changes[index].id] = index }
     for first in changes where seen.insert(first.id).inserted {
-      let after = changes.last { $0.id == first.id }?.after
+      let after = lastIndices[first.id].flatMap { changes[$0].after }
       guard let object = after ?? first.before, !object.belongsToTable else { continue }
       changeCount += 1
       guard self.changes.count < Self.changesMax else { continue }

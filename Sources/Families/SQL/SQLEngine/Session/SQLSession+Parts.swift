@@ -21,6 +21,7 @@ extension SQLSession {
   var domains: DomainCommands { DomainCommands(session: self) }
   var casts: CastCommands { CastCommands(session: self) }
   var schemas: SchemaCommands { SchemaCommands(session: self) }
+  var signals: SessionSignals { SessionSignals(session: self) }
   var databases: DatabaseCommands { DatabaseCommands(session: self) }
   var extensions: ExtensionCommands { ExtensionCommands(session: self) }
   var textSearch: TextSearchCommands { TextSearchCommands(session: self) }

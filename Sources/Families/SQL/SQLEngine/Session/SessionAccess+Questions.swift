@@ -43,8 +43,6 @@ extension SessionAccess {
       return CatalogReader.id(try routineID(of: text, withTypes: withTypes))
     case .routineName(let id, let withTypes):
       return CatalogReader.optional(routineName(id, withTypes: withTypes))
-    case .hasSession(let number):
-      return .bool(session.engine.sessions.contains { $0.number == Int(number) })
     case .privilege(let question):
       return try PrivilegeInquiry(session: session).answer(question, &context)
     case .triggerDefinition(let id, let style):

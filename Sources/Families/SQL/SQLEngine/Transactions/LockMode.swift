@@ -1,10 +1,10 @@
 /// What a lock of the lock manager is on.
 enum LockTarget: Hashable, Sendable {
   case relation(ObjectID)
-  /// One key of 64 bits.
-  case advisory(Int64)
+  /// One key of 64 bits. Each database has its own keys.
+  case advisory(Int64, database: ObjectID)
   /// Two keys of 32 bits: a space of its own.
-  case advisoryPair(Int32, Int32)
+  case advisoryPair(Int32, Int32, database: ObjectID)
 }
 
 /// How strong a lock is. Raw values order them as PostgreSQL's manual does.

@@ -62,6 +62,10 @@ struct PreparedTransaction {
       name: "PREPARED " + Deparser.literal(state.name), number: -Int(transaction.id),
       engine: engine)
     holder.transaction = transaction
+    if state.database != 0 {
+      let name = engine.database.catalog.database(state.database)?.name
+      holder.settings.put("loupe.database", name, isLocal: false)
+    }
   }
 }
 

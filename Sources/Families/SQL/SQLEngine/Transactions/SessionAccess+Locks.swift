@@ -5,12 +5,12 @@ extension SessionAccess {
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let part = lock.isOfTransaction ? session.lockPart : TransactionManager.none
-    let locks = session.database.locks
+    let (locks, target) = (session.database.locks, lock.target(in: session.databaseID))
     let entry = try session.once { () throws(EngineError) in
-      if locks.take(lock.target, mode, owner: session.number, part: part) { return .done }
+      if locks.take(target, mode, owner: session.number, part: part) { return .done }
       guard waits else { return .refused }
       session.run?.isSessionLock = !lock.isOfTransaction
-      throw session.wait(for: .lock(lock.target, mode))
+      throw session.wait(for: .lock(target, mode))
     }
     return entry == .done
   }
@@ -19,7 +19,7 @@ extension SessionAccess {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let entry = try session.once { () throws(EngineError) in
       session.database.locks.release(
-        lock.target, mode, owner: session.number, isOfSession: true) ? .done : .refused
+        lock.target(in: session.databaseID), mode, owner: session.number, isOfSession: true) ? .done : .refused
     }
     return entry == .done
   }

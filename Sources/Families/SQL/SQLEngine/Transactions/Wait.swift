@@ -10,6 +10,16 @@ enum Wait: Equatable, Sendable {
   case safeSnapshot([TransactionID])
   /// A moment, by the environment's clock.
   case time(milliseconds: Int64)
+  /// The other sessions of a database to disconnect, but no longer than until a moment.
+  case departure(database: ObjectID, untilMilliseconds: Int64)
+
+  /// When it is over at the latest; nil for a wait that only `lock_timeout` limits.
+  var endMilliseconds: Int64? {
+    switch self {
+    case .time(let end), .departure(_, let end): end
+    case .lock, .parts, .safeSnapshot: nil
+    }
+  }
 }
 
 extension EngineError {

@@ -53,7 +53,7 @@ struct WaitGraph {
           Edge(waiter: waiter, blocker: owner.number, wait: .parts([part]), isSoft: false))
       }
       return found
-    case .time: return []
+    case .time, .departure: return []
     }
   }
 
@@ -136,16 +136,24 @@ extension SQLEngine {
   func description(of wait: Wait) -> String {
     switch wait {
     case .lock(.relation(let id), let mode):
-      "\(mode.catalogName) on relation \(id) of database 1"
-    case .lock(.advisory(let key), let mode):
-      "\(mode.catalogName) on advisory lock [1,\(UInt64(bitPattern: key) >> 32),"
-        + "\(UInt64(bitPattern: key) & 0xFFFF_FFFF),1]"
-    case .lock(.advisoryPair(let high, let low), let mode):
-      "\(mode.catalogName) on advisory lock [1,\(UInt32(bitPattern: high)),"
-        + "\(UInt32(bitPattern: low)),2]"
+      "\(mode.catalogName) on relation \(id) of database \(databaseOID(of: id))"
+    case .lock(.advisory(let key, let database), let mode):
+      "\(mode.catalogName) on advisory lock [\(DatabaseDefinition.oid(of: database)),"
+        + "\(UInt64(bitPattern: key) >> 32),\(UInt64(bitPattern: key) & 0xFFFF_FFFF),1]"
+    case .lock(.advisoryPair(let high, let low, let database), let mode):
+      "\(mode.catalogName) on advisory lock [\(DatabaseDefinition.oid(of: database)),"
+        + "\(UInt32(bitPattern: high)),\(UInt32(bitPattern: low)),2]"
     case .parts(let parts), .safeSnapshot(let parts):
       "ShareLock on transaction \(database.transactions.top(of: parts.first ?? 0))"
     case .time: "a moment"
+    case .departure(let database, _):
+      "other sessions to leave database \(DatabaseDefinition.oid(of: database))"
     }
+  }
+
+  private func databaseOID(of relation: ObjectID) -> ObjectID {
+    let catalog = database.catalog
+    guard case .database(let id)? = catalog.objects[relation].map(catalog.scope) else { return 0 }
+    return DatabaseDefinition.oid(of: id)
   }
 }

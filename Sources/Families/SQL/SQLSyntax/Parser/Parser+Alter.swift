@@ -225,10 +225,12 @@ extension Parser {
     }
     var statement = AlterDatabaseStatement(name: name)
     if token.keyword == .set, ahead().keyword == .tablespace {
-      return try unsupported("ALTER DATABASE")
-    }
-    if token.keyword == .refresh { return try unsupported("ALTER DATABASE") }
-    if take(.set) {
+      advance()
+      statement.options = [OptionSetting(name: try takeName(), value: .word(try columnID().text))]
+    } else if take(.refresh) {
+      try expect(.collation, .version)
+      statement.refreshesCollationVersion = true
+    } else if take(.set) {
       statement.set = SetStatement(scope: .unspecified, target: try setTarget())
     } else if token.keyword == .reset {
       statement.reset = try resetStatement()

@@ -225,16 +225,24 @@ extension Parser {
     var drop = DropStatement(kind: kind, objects: [])
     if kind == .index { drop.isConcurrent = take(.concurrently) }
     drop.ifExists = try takeIfExists()
+    if kind == .database { return .drop(try dropDatabase(drop)) }
     if kind == .userMapping || kind == .transform {
       return try unsupported("DROP " + kind.rawValue.uppercased())
     }
     drop.objects = try list { (parser: inout Parser) throws(EngineError) in
       try parser.droppedObject(kind)
     }
-    if kind == .database, take(.with) { _ = try optionList() }
-    if kind == .database, atMark(.leftParenthesis) { _ = try optionList() }
     drop.behavior = dropBehavior()
     return .drop(drop)
+  }
+
+  private mutating func dropDatabase(_ start: DropStatement) throws(EngineError) -> DropStatement {
+    var drop = start
+    drop.objects = [try droppedObject(.database)]
+    guard take(.with) || atMark(.leftParenthesis) else { return drop }
+    _ = try parenthesised { (parser: inout Parser) throws(EngineError) in try parser.expect(.force) }
+    drop.isForced = true
+    return drop
   }
 
   private mutating func droppedObject(_ kind: ObjectKind) throws(EngineError) -> ObjectAddress {

@@ -165,6 +165,8 @@ public struct DropStatement: Equatable, Sendable {
   public var objects: [ObjectAddress]
   public var ifExists = false
   public var isConcurrent = false
+  /// `DROP DATABASE … WITH (FORCE)`.
+  public var isForced = false
   public var behavior: DropBehavior?
 }
 
@@ -190,6 +192,7 @@ public struct AlterRoleStatement: Equatable, Sendable {
 public struct AlterDatabaseStatement: Equatable, Sendable {
   public var name: Identifier
   public var options: [OptionSetting] = []
+  public var refreshesCollationVersion = false
   public var set: SetStatement?
   public var reset: ResetStatement?
 }

@@ -108,7 +108,7 @@ extension Wait {
   fileprivate var isForAdvisoryLock: Bool {
     switch self {
     case .lock(.advisory, _), .lock(.advisoryPair, _): true
-    case .lock, .parts, .safeSnapshot, .time: false
+    case .lock, .parts, .safeSnapshot, .time, .departure: false
     }
   }
 }

@@ -51,15 +51,11 @@ extension DumpScript {
 
   /// ALTER DEFAULT PRIVILEGES.
   var defaultPrivileges: [String] {
-    session.catalog.sorted.flatMap { object -> [String] in
-      guard case .entry(let entry) = object, entry.kind == .defaultPrivileges else { return [] }
+    session.names.entries(of: .defaultPrivileges).flatMap { entry -> [String] in
       let rules = DefaultPrivileges(entry)
       var start = "ALTER DEFAULT PRIVILEGES FOR ROLE \(role(rules.owner))"
       if rules.schema != 0 {
-        guard case .schema(let schema)? = session.catalog.objects[rules.schema],
-          schema.database == session.databaseID
-        else { return [] }
-        start += " IN SCHEMA \(Deparser.quoted(schema.name))"
+        start += " IN SCHEMA \(Deparser.quoted(session.catalog.schemaName(rules.schema)))"
       }
       let things = rules.kind.rawValue.uppercased() + "S"
       let revoked =

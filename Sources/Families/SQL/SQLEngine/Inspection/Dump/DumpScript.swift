@@ -20,7 +20,7 @@ struct DumpScript {
     defer { session.settings = before }
     schemas = catalog.sorted.compactMap { object in
       guard case .schema(let schema) = object, schema.database == session.databaseID,
-        schema.id == Catalog.publicSchema || schema.id >= Catalog.firstUserID,
+        schema.name == "public" || schema.id >= Catalog.firstUserID,
         !Catalog.isTemporary(schema.id)
       else { return nil }
       return schema

@@ -38,7 +38,7 @@ extension SystemTables {
       ]
     }
     return builtin
-      + reader.catalog.entries(of: kind).map { entry in
+      + reader.session.names.entries(of: kind).map { entry in
         [
           CatalogReader.id(entry.id), .text(entry.name), CatalogReader.id(entry.home),
           reader.owner(of: entry.id),

@@ -1,11 +1,9 @@
-import SQLSyntax
-
 /// What goes on and what is known of the data: sessions, locks, how tables and indexes are used,
 /// the planner's statistics.
 ///
 /// Counts begin when the database is opened.
 extension SystemTables {
-  static let statisticsTables: [SystemTable] = [
+  static let statisticsTables: [SystemTable] = databaseTables + [
     SystemTable(
       12_013, "pg_stat_user_tables", isView: true,
       "relid oid, schemaname name, relname name, seq_scan int8, seq_tup_read int8, idx_scan int8,"
@@ -42,13 +40,6 @@ extension SystemTables {
       }
     },
     SystemTable(
-      12_014, "pg_stat_activity", isView: true,
-      "datid oid, datname name, pid int4, usesysid oid, usename name, application_name text,"
-        + " xact_start timestamptz, query_start timestamptz, wait_event_type text,"
-        + " wait_event text, state text, backend_xid xid, backend_xmin xid, query text,"
-        + " backend_type text"
-    ) { reader in reader.session.engine.sessions.map { activity(of: $0, reader) } },
-    SystemTable(
       12_017, "pg_locks", isView: true,
       "locktype text, database oid, relation oid, page int4, tuple int2, virtualxid text,"
         + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
@@ -62,9 +53,7 @@ extension SystemTables {
     ) { reader in
       reader.session.engine.prepared.map { part in
         let transaction = part.holder.transaction
-        let database =
-          part.state.database == 0
-          ? Catalog.defaultDatabaseName : reader.catalog.objects[part.state.database]?.name ?? ""
+        let database = reader.catalog.database(part.state.database)?.name ?? ""
         return [
           .int(Int64(transaction?.id ?? 0)), .text(part.state.name),
           .int(transaction?.startMicroseconds ?? 0),
@@ -107,38 +96,6 @@ extension SystemTables {
       known?.isRequested == true ? sampled : .null, known?.isRequested == false ? sampled : .null,
     ]
   }
-
-  /// A statement's text with one blank wherever it has any.
-  private static func oneLine(_ text: String) -> String {
-    text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-  }
-
-  private static func activity(of session: SQLSession, _ reader: CatalogReader) -> [SQLValue] {
-    let transaction = session.transaction
-    let isWaiting = session.run?.wait != nil
-    let state: String
-    if session === reader.session || isWaiting {
-      state = "active"
-    } else if let transaction {
-      state = transaction.isFailed ? "idle in transaction (aborted)" : "idle in transaction"
-    } else {
-      state = "idle"
-    }
-    let statement = session.run?.statement ?? session.recorder.lastPlan?.plan.statement
-    return [
-      .int(5), .text(Catalog.defaultDatabaseName), .int(session.number), CatalogReader.ownerID,
-      .text(session.roles.currentUser), CatalogReader.optional(session.setting("application_name")),
-      transaction.map { .int($0.startMicroseconds) } ?? .null,
-      .int(session.evaluation.statementTime), isWaiting ? .text("Lock") : .null,
-      CatalogReader.optional(session.run?.wait?.eventName), .text(state),
-      transaction.map { $0.hasWritten ? .int(Int64($0.id)) : .null } ?? .null,
-      (transaction?.readView ?? session.run?.readView).map {
-        .int(Int64($0.running.first ?? $0.end))
-      } ?? .null,
-      CatalogReader.optional(statement.flatMap { Deparser.text($0) }.map(Self.oneLine)),
-      .text("client backend"),
-    ]
-  }
 }
 
 /// The locks of a session as pg_locks shows them: rows' locks are in the rows, and not here.
@@ -173,7 +130,7 @@ private struct SystemLocks {
       let id = parts.first.map { session.database.transactions.top(of: $0) } ?? 0
       rows.append(
         row(Key(kind: "transactionid", transaction: .int(Int64(id))), .share, isGranted: false))
-    case .safeSnapshot, .time, nil: break
+    case .safeSnapshot, .time, .departure, nil: break
     }
     return rows
   }
@@ -197,11 +154,11 @@ private struct SystemLocks {
       case .relation(let id):
         self.init(kind: "relation")
         relation = CatalogReader.id(id)
-      case .advisory(let key):
+      case .advisory(let key, _):
         self.init(kind: "advisory")
         let bits = UInt64(bitPattern: key)
         parts = [.int(Int64(bits >> 32)), .int(Int64(bits & 0xFFFF_FFFF)), .int(1)]
-      case .advisoryPair(let high, let low):
+      case .advisoryPair(let high, let low, _):
         self.init(kind: "advisory")
         parts = [
           .int(Int64(UInt32(bitPattern: high))), .int(Int64(UInt32(bitPattern: low))), .int(2),
@@ -214,26 +171,13 @@ private struct SystemLocks {
     let isOfDatabase = key.kind == "relation" || key.kind == "advisory"
     let start = (session.run?.waitStartMilliseconds ?? 0) * 1000 - SQLSession.epochMicroseconds
     return [
-      .text(key.kind), isOfDatabase ? .int(5) : .null, key.relation, .null, .null, key.virtual,
+      .text(key.kind), isOfDatabase ? CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)) : .null, key.relation, .null, .null, key.virtual,
       key.transaction,
     ] + key.parts + [
       virtualID, session.isHolder ? .null : .int(session.number), .text(mode.catalogName),
       .bool(isGranted), .bool(false),
       isGranted ? .null : .int(start),
     ]
-  }
-}
-
-extension Wait {
-  /// pg_stat_activity.wait_event.
-  var eventName: String {
-    switch self {
-    case .lock(.relation, _): "relation"
-    case .lock: "advisory"
-    case .parts: "transactionid"
-    case .safeSnapshot: "SafeSnapshot"
-    case .time: "PgSleep"
-    }
   }
 }
 

@@ -20,7 +20,7 @@ struct Trigger {
   /// `ALTER TABLE … ENABLE | DISABLE TRIGGER`.
   enum State: UInt8 { case enabled, disabled, replica, always }
 
-  let id: ObjectID
+  var id: ObjectID
   var name: String
   var timing: Timing
   var operations: [Operation]

@@ -1,0 +1,92 @@
+/// Finds databases, and the database that an object belongs to.
+extension Catalog {
+  var databases: [DatabaseDefinition] { entries(of: .database).map(DatabaseDefinition.init) }
+
+  func database(named name: String) -> DatabaseDefinition? {
+    guard case .entry(let entry)? = find(.entry(.database), name, in: 0) else { return nil }
+    return DatabaseDefinition(entry)
+  }
+
+  /// - Parameter id: ``DatabaseDefinition/id`` or ``DatabaseDefinition/oid``.
+  func database(_ id: ObjectID) -> DatabaseDefinition? {
+    guard case .entry(let entry)? = objects[DatabaseDefinition.oid(of: id)], entry.kind == .database
+    else { return nil }
+    return DatabaseDefinition(entry)
+  }
+
+  /// Where an object is visible.
+  enum Scope: Equatable {
+    /// In all databases: roles, databases and the system's own objects.
+    case shared
+    case database(ObjectID)
+    /// In the database of the session that owns this temporary schema.
+    case temporary(schema: ObjectID)
+  }
+
+  func scope(of object: CatalogObject) -> Scope {
+    switch object {
+    case .schema(let schema):
+      if Self.isTemporary(schema.id) { return .temporary(schema: schema.id) }
+      let isSystem = schema.id == Self.systemSchema || schema.id == Self.informationSchema
+      return isSystem ? .shared : .database(schema.database)
+    case .extension(let found):
+      return found.id < Self.firstUserID ? .shared : .database(found.database)
+    case .entry(let entry): return scope(of: entry)
+    case .relation, .index, .type, .routine: return scope(ofID: object.schemaID)
+    }
+  }
+
+  private func scope(ofID id: ObjectID) -> Scope { objects[id].map(scope(of:)) ?? .shared }
+
+  private func scope(of entry: CatalogEntry) -> Scope {
+    let isOfDatabase = entry.home == 0 || database(entry.home) != nil
+    switch entry.kind {
+    case .role, .database, .settings: return .shared
+    case .access where isOfDatabase: return .shared
+    case .defaultPrivileges where DefaultPrivileges(entry).schema != 0:
+      return scope(ofID: DefaultPrivileges(entry).schema)
+    default: return isOfDatabase ? .database(entry.home) : scope(ofID: entry.home)
+    }
+  }
+
+  /// The permanent objects of a database, oldest first.
+  func contents(ofDatabase id: ObjectID) -> [CatalogObject] {
+    sorted.filter { scope(of: $0) == .database(id) }
+  }
+}
+
+extension NameResolver {
+  /// Whether the session's database sees an object. 0 stands for the initial database.
+  func isHere(_ id: ObjectID) -> Bool { session.catalog.objects[id].map(isHere) ?? (id == 0) }
+
+  func isHere(_ object: CatalogObject) -> Bool {
+    switch session.catalog.scope(of: object) {
+    case .shared: true
+    case .database(let id): id == session.databaseID
+    case .temporary(let schema):
+      session.engine.sessions.contains {
+        $0.temporarySchema == schema && $0.databaseName == session.databaseName
+      }
+    }
+  }
+
+  /// The entries of a kind that the session's database sees, oldest first.
+  func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {
+    session.catalog.entries(of: kind).filter { isHere(.entry($0)) }
+  }
+
+  /// The relations that the session's database sees, oldest first.
+  var relations: [Relation] { session.catalog.relations.filter { isHere($0.schema) } }
+}
+
+extension SQLSession {
+  /// Runs code as a new session of a database would: the bodies of functions resolve their names
+  /// there.
+  func within<Failure>(database id: ObjectID, _ body: () throws(Failure) -> Void) throws(Failure) {
+    let before = settings
+    defer { settings = before }
+    settings = Settings()
+    if id != 0 { settings.put("loupe.database", catalog.database(id)?.name, isLocal: false) }
+    try body()
+  }
+}

@@ -1,0 +1,56 @@
+import EngineAPI
+import SQLSyntax
+
+extension DatabaseCommands {
+  /// `\connect NAME ROLE`, or a driver's login: the session starts anew in a database.
+  func connect(to name: String?, as role: String?) throws(EngineError) -> Outcome {
+    try session.refuseBlock("\\connect")
+    let target = try existing(Identifier(name ?? session.databaseName))
+    let name = role ?? session.roles.sessionUser
+    guard let user = session.roles.role(named: name) else {
+      throw .sql("28000", "role \"\(name)\" does not exist")
+    }
+    try admit(user, to: target)
+    try enter(target, as: user)
+    return .tag(
+      "You are now connected to database \"\(target.name)\" as user \"\(user.name)\".", notices: [])
+  }
+
+  /// Discards the session's state and moves it to a database, without any checks.
+  func enter(_ database: DatabaseDefinition, as user: Role) throws(EngineError) {
+    try session.releaseResources()
+    var fresh = Settings()
+    if database.id != 0 { fresh.put("loupe.database", database.name, isLocal: false) }
+    session.settings = fresh
+    if user.id != Role.superuserID {
+      session.settings.put("loupe.user", String(user.id), isLocal: false)
+      session.roles.choose(user, "session_authorization", isLocal: false)
+    }
+    session.activity = SessionActivity(startMicroseconds: session.engine.microseconds)
+  }
+
+  private func admit(_ user: Role, to database: DatabaseDefinition) throws(EngineError) {
+    // A session knows its database by name, so it must not enter one whose name is going away.
+    let isLeaving = session.engine.loggedCatalog.database(database.id)?.name != database.name
+    guard database.allowsConnections, !isLeaving else {
+      throw .sql("55000", "database \"\(database.name)\" is not currently accepting connections")
+    }
+    guard database.connectionLimit >= 0, !user.has(.superuser) else { return }
+    guard session.engine.sessions(in: database, besides: session).count < database.connectionLimit
+    else { throw .sql("53300", "too many connections for database \"\(database.name)\"") }
+  }
+}
+
+extension SQLSession {
+  /// Whether a driver has opened the session, rather than the prompt or a script.
+  var isDriver: Bool { settings.values[SettingNames.client] != nil }
+
+  /// Releases everything that outlives a transaction but not a connection.
+  func releaseResources() throws(EngineError) {
+    cursors.removeAll()
+    prepared.removeAll()
+    sequences = SessionSequences()
+    database.locks.releaseAll(owner: number) { _, holder in holder.isOfSession }
+    try temporaryTables.dropAll()
+  }
+}

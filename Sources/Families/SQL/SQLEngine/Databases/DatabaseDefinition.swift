@@ -1,0 +1,98 @@
+import EngineAPI
+
+/// A database: one row of pg_database.
+///
+/// All databases are stored in one catalog. A schema belongs to the database in which it was
+/// created, and a session resolves names only in its own database. System schemas are shared.
+///
+///     postgres    public (2200) · app (16390)
+///     template1   public (16001)
+///     shop        public (16401)
+///
+/// **Source:** PostgreSQL 15, manual, "Managing Databases". **Differs:** `postgres`, `template0`
+/// and `template1` cannot be dropped or renamed.
+struct DatabaseDefinition {
+  /// The ID of its catalog entry, which the system catalogs show.
+  let oid: ObjectID
+  var name: String
+  var comment: String?
+  var isTemplate = false
+  var allowsConnections = true
+  /// -1 for none.
+  var connectionLimit = -1
+  var collation = Self.defaultLocale
+  var characterType = Self.defaultLocale
+
+  static let defaultLocale = "C.UTF-8"
+  static let template1OID: ObjectID = 1
+  static let template0OID: ObjectID = 4
+  static let initialOID: ObjectID = 5
+
+  /// How schemas, sessions and privileges refer to it: 0 for the initial database, else ``oid``.
+  var id: ObjectID { oid == Self.initialOID ? 0 : oid }
+
+  var isBuiltIn: Bool { oid < Catalog.firstUserID }
+
+  static func oid(of id: ObjectID) -> ObjectID { id == 0 ? initialOID : id }
+
+  init(oid: ObjectID, name: String) {
+    self.oid = oid
+    self.name = name
+  }
+
+  init(_ entry: CatalogEntry) {
+    oid = entry.id
+    name = entry.name
+    comment = entry.comment
+    isTemplate = entry[flag: "template"]
+    allowsConnections = !entry[flag: "refuses connections"]
+    connectionLimit = entry["connection limit"].flatMap { Int($0) } ?? -1
+    collation = entry["collation"] ?? Self.defaultLocale
+    characterType = entry["character type"] ?? Self.defaultLocale
+  }
+
+  var entry: CatalogEntry {
+    var entry = CatalogEntry(id: oid, kind: .database, name: name)
+    entry.comment = comment
+    entry[flag: "template"] = isTemplate
+    entry[flag: "refuses connections"] = !allowsConnections
+    if connectionLimit >= 0 { entry["connection limit"] = String(connectionLimit) }
+    if collation != Self.defaultLocale { entry["collation"] = collation }
+    if characterType != Self.defaultLocale { entry["character type"] = characterType }
+    return entry
+  }
+
+  /// The target of privileges and ownership.
+  var securedObject: CatalogObject { .entry(CatalogEntry(id: id, kind: .database, name: name)) }
+}
+
+extension DatabaseDefinition {
+  /// The schemas `public` of `template1` and `template0`.
+  static let templateSchemas: [ObjectID] = [16_001, 16_004]
+
+  /// The three databases that every catalog starts with, and the schemas of the two templates.
+  /// A checkpoint stores one of them only if it has changed.
+  static var builtInObjects: [CatalogObject] {
+    var template1 = Self(oid: template1OID, name: "template1")
+    (template1.isTemplate, template1.comment) = (true, "default template for new databases")
+    var template0 = Self(oid: template0OID, name: "template0")
+    (template0.isTemplate, template0.comment) = (true, "unmodifiable empty database")
+    template0.allowsConnections = false
+    var initial = Self(oid: initialOID, name: Catalog.defaultDatabaseName)
+    initial.comment = "default administrative connection database"
+    return [template1, template0, initial].map { .entry($0.entry) }
+      + zip(templateSchemas, [template1OID, template0OID]).map {
+        .schema(SchemaDefinition(id: $0, name: "public", database: $1))
+      }
+  }
+
+  static func isBuiltInObject(_ id: ObjectID) -> Bool {
+    id == template1OID || id == template0OID || id == initialOID || templateSchemas.contains(id)
+  }
+
+  /// Whether an object is one of ``builtInObjects`` in its initial state.
+  static func isUnchanged(_ object: CatalogObject) -> Bool {
+    isBuiltInObject(object.id)
+      && builtInObjects.contains { ObjectCodec.encoded($0) == ObjectCodec.encoded(object) }
+  }
+}

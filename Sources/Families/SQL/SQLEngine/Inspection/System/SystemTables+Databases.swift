@@ -1,0 +1,107 @@
+/// Databases, the comments on shared objects, and the sessions of each database.
+extension SystemTables {
+  static let databaseTables: [SystemTable] = [
+    SystemTable(
+      1262, "pg_database",
+      "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char=c,"
+        + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=0,"
+        + " datminmxid xid=0, dattablespace oid=1663, datcollate text, datctype text,"
+        + " daticulocale text=null, datcollversion text=null, datacl _text"
+    ) { reader in
+      reader.catalog.databases.map { database in
+        [
+          CatalogReader.id(database.oid), .text(database.name), reader.owner(of: database.id),
+          .bool(database.isTemplate), .bool(database.allowsConnections),
+          .int(database.connectionLimit), .text(database.collation), .text(database.characterType),
+          accessList(of: database, reader.session.privileges),
+        ]
+      }
+    },
+    SystemTable(2396, "pg_shdescription", "objoid oid, classoid oid, description text") { reader in
+      (reader.catalog.entries(of: .database) + reader.catalog.entries(of: .role)).compactMap {
+        entry in
+        entry.comment.map {
+          [CatalogReader.id(entry.id), CatalogReader.id(catalogID(of: .entry(entry))), .text($0)]
+        }
+      }
+    },
+    SystemTable(
+      12_014, "pg_stat_activity", isView: true,
+      "datid oid, datname name, pid int4, leader_pid int4=null, usesysid oid, usename name,"
+        + " application_name text, client_addr inet, client_hostname text=null, client_port int4,"
+        + " backend_start timestamptz, xact_start timestamptz, query_start timestamptz,"
+        + " state_change timestamptz, wait_event_type text, wait_event text, state text,"
+        + " backend_xid xid, backend_xmin xid, query_id int8=null, query text, backend_type text"
+    ) { reader in
+      reader.session.engine.connectedSessions.map { activity(of: $0, seenBy: reader.session) }
+    },
+  ]
+
+  /// PUBLIC comes first, as in PostgreSQL's default list for a database.
+  private static func accessList(of database: DatabaseDefinition, _ privileges: AccessControl)
+    -> SQLValue
+  {
+    guard let items = privileges.accessList(of: database.securedObject) else { return .null }
+    return CatalogReader.names(
+      items.filter { $0.hasPrefix("=") } + items.filter { !$0.hasPrefix("=") })
+  }
+
+  private static func activity(of session: SQLSession, seenBy viewer: SQLSession) -> [SQLValue] {
+    let (transaction, activity) = (session.transaction, session.activity)
+    let user = session.roles.connectedRole ?? Role.superuser
+    let identity: [SQLValue] = [
+      CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)), .text(session.databaseName),
+      .int(session.number), CatalogReader.id(user.id), .text(user.name),
+      CatalogReader.optional(session.setting("application_name")),
+    ]
+    let view = transaction?.readView ?? session.run?.readView
+    let horizon: [SQLValue] = [
+      transaction.map { $0.hasWritten ? .int(Int64($0.id)) : .null } ?? .null,
+      view.map { .int(Int64($0.running.first ?? $0.end)) } ?? .null,
+    ]
+    let held = viewer.roles.rolesHeld(by: viewer.roles.current.id)
+    guard viewer.roles.isSuperuser || held.contains(user.id) || held.contains(Role.readAllStatsID)
+    else {
+      let hidden = [SQLValue](repeating: .null, count: 9)
+      return identity + hidden + horizon + [.text("<insufficient privilege>"), .null]
+    }
+    let isActive = session === viewer || session.run != nil
+    let event = isActive ? session.run?.wait?.event : (type: "Client", name: "ClientRead")
+    let idleState =
+      transaction.map { $0.isFailed ? "idle in transaction (aborted)" : "idle in transaction" }
+    let progress: [SQLValue] = [
+      .int(activity.startMicroseconds), transaction.map { .int($0.startMicroseconds) } ?? .null,
+      activity.queryStartMicroseconds.map { .int($0) } ?? .null,
+      .int(activity.stateChangeMicroseconds), CatalogReader.optional(event?.type),
+      CatalogReader.optional(event?.name), .text(isActive ? "active" : idleState ?? "idle"),
+    ]
+    return identity + client(at: activity.clientAddress) + progress + horizon
+      + [.text(activity.query), .text("client backend")]
+  }
+
+  /// `client_addr` and `client_port`. A session without a socket appears as a local connection.
+  private static func client(at address: String) -> [SQLValue] {
+    var context = EvaluationContext()
+    guard let colon = address.lastIndex(of: ":"),
+      let port = Int(address[address.index(after: colon)...]),
+      let host = try? TextForm.parse(
+        Array(address[..<colon].filter { $0 != "[" && $0 != "]" }.utf8), as: SQLType(.inet),
+        &context)
+    else { return [.null, .int(-1)] }
+    return [host, .int(port)]
+  }
+}
+
+extension Wait {
+  /// `wait_event_type` and `wait_event` of pg_stat_activity.
+  fileprivate var event: (type: String, name: String)? {
+    switch self {
+    case .lock(.relation, _): ("Lock", "relation")
+    case .lock: ("Lock", "advisory")
+    case .parts: ("Lock", "transactionid")
+    case .safeSnapshot: ("IPC", "SafeSnapshot")
+    case .time: ("Timeout", "PgSleep")
+    case .departure: nil
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import EngineAPI
+
+/// What pg_stat_activity reports about a session besides its transaction and its wait.
+struct SessionActivity {
+  /// As PostgreSQL's default `track_activity_query_size` allows.
+  private static let querySizeMax = 1023
+
+  var startMicroseconds: Int64
+  /// When the last statement began; nil before the first one.
+  private(set) var queryStartMicroseconds: Int64?
+  /// When the last statement began or, if it had to wait, ended.
+  var stateChangeMicroseconds: Int64
+  /// The start of the last statement. The buffer is reused.
+  private var queryBytes: [UInt8] = []
+  /// Such as `127.0.0.1:51734`; empty for a session without a socket.
+  var clientAddress = ""
+  /// See ``SQLEngine/terminate(_:)``.
+  var isTerminated = false
+
+  init(startMicroseconds: Int64) {
+    self.startMicroseconds = startMicroseconds
+    stateChangeMicroseconds = startMicroseconds
+  }
+
+  mutating func begin(_ statement: Span<UInt8>, atMicroseconds time: Int64) {
+    (queryStartMicroseconds, stateChangeMicroseconds) = (time, time)
+    queryBytes.removeAll(keepingCapacity: true)
+    statement.extracting(0..<min(statement.count, Self.querySizeMax)).withUnsafeBufferPointer {
+      queryBytes.append(contentsOf: $0)
+    }
+  }
+
+  /// The last statement without the white space around it, or a character that was cut off.
+  var query: String {
+    var text = String(decoding: queryBytes, as: UTF8.self).drop(while: \.isWhitespace)
+    while let last = text.last, last.isWhitespace || last == "\u{FFFD}" { text.removeLast() }
+    return String(text)
+  }
+
+  func append(to bytes: inout [UInt8]) {
+    bytes.append(number: startMicroseconds)
+    bytes.append(number: stateChangeMicroseconds)
+    bytes.append(optional: queryStartMicroseconds) { $0.append(number: $1) }
+    bytes.append(sized: queryBytes)
+    bytes.append(text: clientAddress)
+    bytes.append(flag: isTerminated)
+  }
+
+  init(_ reader: inout RecordReader) throws(RecordFault) {
+    startMicroseconds = try reader.signed()
+    stateChangeMicroseconds = try reader.signed()
+    queryStartMicroseconds = try reader.optional { (reader) throws(RecordFault) in
+      try reader.signed()
+    }
+    queryBytes = try reader.array()
+    clientAddress = try reader.text()
+    isTerminated = try reader.flag()
+  }
+}

@@ -1,0 +1,120 @@
+import EngineAPI
+
+/// Runs `pg_cancel_backend` and `pg_terminate_backend`.
+///
+/// A signal takes effect when the statement that sent it ends or starts to wait, because it can
+/// wake other statements, and only one statement runs at a time.
+///
+/// **Source:** PostgreSQL 15, manual, "Server Signaling Functions".
+struct SessionSignals {
+  enum Signal: Sendable { case cancel, terminate }
+
+  let session: SQLSession
+
+  /// - Returns: false if there is no such session.
+  func send(_ signal: Signal, to process: Int) throws(EngineError) -> Bool {
+    let entry = try session.once { () throws(EngineError) in
+      guard let target = session.engine.connectedSessions.first(where: { $0.number == process })
+      else { return .refused }
+      try requirePermission(to: signal, target)
+      if target === session, signal == .cancel { throw .canceled }
+      session.engine.pendingSignals.append((signal, target))
+      if target === session { throw .terminated }
+      return .done
+    }
+    return entry == .done
+  }
+
+  /// - Throws: 42501.
+  func requirePermission(to signal: Signal, _ target: SQLSession) throws(EngineError) {
+    guard !session.roles.isSuperuser else { return }
+    let owner = target.roles.connectedRole ?? Role.superuser
+    let (verb, noun, participle) =
+      signal == .cancel ? ("cancel", "query", "canceled") : ("terminate", "process", "terminated")
+    if owner.has(.superuser) {
+      throw .sql("42501", "must be a superuser to \(verb) superuser \(noun)")
+    }
+    let held = session.roles.rolesHeld(by: session.roles.current.id)
+    guard held.contains(owner.id) || held.contains(Role.signalBackendID) else {
+      throw .sql(
+        "42501",
+        "must be a member of the role whose \(noun) is being \(participle) or member of "
+          + "pg_signal_backend")
+    }
+  }
+
+  /// `pg_blocking_pids`, where 0 stands for a prepared transaction.
+  func blockers(of process: Int) -> [Int] {
+    var found: [Int] = []
+    for edge in WaitGraph(engine: session.engine).edges[process] ?? []
+    where !found.contains(edge.blocker) {
+      found.append(edge.blocker)
+    }
+    return found.map { max(0, $0) }
+  }
+
+  /// Fails the first statement of a terminated session. A session at the prompt then reconnects, as
+  /// psql does, to the initial database if its own is gone.
+  func reportTermination() -> EngineError {
+    let name = session.databaseName
+    guard !session.isDriver,
+      let database = session.catalog.database(named: name) ?? session.catalog.database(0),
+      (try? session.databases.enter(database, as: session.roles.connectedRole ?? Role.superuser))
+        != nil
+    else { return .terminated }
+    return .terminated.withHint("The session has reconnected to database \"\(database.name)\".")
+  }
+}
+
+/// The message that tells a protocol handler to close the connection of a terminated session.
+package enum TerminationNotice {
+  package static let push = Push.record(["terminated": .boolean(true)])
+  package static let error = EngineError.terminated
+}
+
+extension SQLEngine {
+  /// The sessions that have not been terminated.
+  var connectedSessions: [SQLSession] {
+    sessions.filter { session in
+      !session.activity.isTerminated
+        && !pendingSignals.contains { $0.target === session && $0.signal == .terminate }
+    }
+  }
+
+  func deliverSignals() {
+    while !pendingSignals.isEmpty {
+      let (signal, target) = pendingSignals.removeFirst()
+      if signal == .terminate {
+        terminate(target)
+      } else if target.run?.wait != nil {
+        fail(target, .canceled)
+      }
+    }
+  }
+
+  /// Rolls back a session and releases its locks. It stays in ``sessions`` until it is closed.
+  func terminate(_ session: SQLSession) {
+    guard !session.activity.isTerminated else { return }
+    if session.isDriver { events.append(TerminationNotice.push, to: session.name) }
+    let waitCount = session.run == nil ? 0 : 1 + session.queue.count
+    forget(session)
+    session.rollBack()
+    session.isGrouping = false
+    _ = session.notifications.unlisten(nil)
+    // Only a damaged catalog can make this fail, and no client is left to report it to.
+    try? session.releaseResources()
+    session.activity.isTerminated = true
+    guard waitCount > 0 else { return }
+    let error = session.signals.reportTermination()
+    for _ in 0..<waitCount {
+      events.append(FinishedWait(session: session.name, result: .failure(error)))
+    }
+  }
+}
+
+extension EngineError {
+  static let canceled = EngineError.sql("57014", "canceling statement due to user request")
+
+  static let terminated = EngineError.sql(
+    "57P01", "terminating connection due to administrator command")
+}
