@@ -21,6 +21,8 @@ struct Relation {
   /// rewritten or truncated, or the sequence restarted.
   var heap: ObjectID = 0
   var isTemporary = false
+  /// Declared UNLOGGED. The catalog and dumps report it, but its rows are still logged.
+  var isUnlogged = false
   var onCommit: OnCommit = .preserve
   var view: View?
   var sequence: SequenceParameters?
@@ -226,6 +228,8 @@ struct IndexDefinition {
     var nullsFirst: Bool
     /// `text_pattern_ops`; nil for the type's own.
     var operatorClass: String?
+    /// The options of the operator class, such as `siglen=32`.
+    var classOptions: [String] = []
   }
 
   /// The attributes of its keys; nil if there are expressions.

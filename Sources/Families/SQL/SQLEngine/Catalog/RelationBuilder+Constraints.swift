@@ -49,12 +49,14 @@ extension RelationBuilder {
         PendingKey(
           name: name, columns: try attributes(names, of: .unique), isPrimary: false,
           timing: constraint.timing, isNullsDistinct: !nulls,
-          included: try attributes(settings.include, of: .include)))
+          included: try attributes(settings.include, of: .include),
+          options: try keyOptions(settings)))
     case .primaryKey(let names, let settings):
       try addPrimaryKey(
         PendingKey(
           name: name, columns: try attributes(names, of: .primaryKey), isPrimary: true,
-          timing: constraint.timing, included: try attributes(settings.include, of: .include)),
+          timing: constraint.timing, included: try attributes(settings.include, of: .include),
+          options: try keyOptions(settings)),
         at: constraint.span)
     case .foreignKey(let names, let reference):
       references.append(
@@ -68,6 +70,10 @@ extension RelationBuilder {
     case .primaryKeyUsingIndex(let index):
       try addKey(using: index, isPrimary: true, name: name, constraint)
     }
+  }
+
+  func keyOptions(_ settings: IndexSettings) throws(EngineError) -> [String] {
+    try StorageOptions.setting(settings.options, known: IndexMethod.btree.options)
   }
 
   func addPrimaryKey(_ key: PendingKey, at span: SyntaxSpan) throws(EngineError) {
@@ -152,7 +158,7 @@ extension RelationBuilder {
   }
 
   func addKey(_ key: PendingKey) throws(EngineError) {
-    let names = key.columns.map { relation.columns[$0].name }
+    let names = (key.columns + key.included).map { relation.columns[$0].name }
     try checkPartitionKey(key.columns, isPrimary: key.isPrimary)
     if let name = key.name, key.existing == nil,
       session.catalog.find(.relation, name, in: relation.schema) != nil
@@ -188,6 +194,7 @@ extension RelationBuilder {
       index.isConstraint = true
       index.isNullsDistinct = key.isNullsDistinct
       index.included = key.included
+      index.options = key.options
       session.database.makeIndex(&index)
       session.catalogEditor.put(.index(index))
       relation.indexes.append(index.id)

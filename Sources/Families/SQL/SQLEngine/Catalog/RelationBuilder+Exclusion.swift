@@ -17,18 +17,14 @@ extension RelationBuilder {
     _ method: Identifier?, _ parts: [TableConstraint.Exclusion], _ settings: IndexSettings,
     _ filter: Expression?, _ constraint: TableConstraint
   ) throws(EngineError) {
-    let name = method?.text ?? "btree"
-    guard ["btree", "hash", "gist", "spgist"].contains(name) else {
-      guard ["gin", "brin"].contains(name) else {
-        throw .sql("42704", "access method \"\(name)\" does not exist", at: method?.span ?? .none)
-      }
-      throw .sql(
-        "0A000", "access method \"\(name)\" does not support exclusion constraints",
-        at: method?.span ?? .none)
-    }
+    let access = try IndexMethod.named(method, session)
+    let name = access.name
+    if !settings.include.isEmpty { try access.require(.include) }
+    if parts.count > 1 { try access.require(.multicolumn) }
+    try access.require(.exclusion)
     var keys: [(key: IndexDefinition.Key, part: IndexDefinition.Exclusion)] = []
     for (place, part) in parts.enumerated() {
-      let key = try exclusionKey(part.element, method: name)
+      let key = try exclusionKey(part.element, method: access)
       try checkOperator(part.operatorName, key, method: name)
       keys.append((key, IndexDefinition.Exclusion(symbol: part.operatorName.symbol, place: place)))
     }
@@ -39,6 +35,7 @@ extension RelationBuilder {
       isUnique: false)
     index.exclusion = keys.map(\.part)
     index.method = name
+    index.options = try StorageOptions.setting(settings.options, known: access.options)
     index.included = try attributes(settings.include, of: .include)
     if let filter {
       let condition = try Binder(session: session).asBoolean(
@@ -49,7 +46,7 @@ extension RelationBuilder {
       PendingExclusion(name: constraint.name?.text, index: index, timing: constraint.timing))
   }
 
-  private func exclusionKey(_ element: IndexElement, method: String) throws(EngineError)
+  private func exclusionKey(_ element: IndexElement, method: IndexMethod) throws(EngineError)
     -> IndexDefinition.Key
   {
     var attribute: Int?
@@ -60,30 +57,11 @@ extension RelationBuilder {
     if bound.isVolatile {
       throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
     }
-    if method == "gist", element.operatorClass == nil { try requireClass(bound.type) }
     var key = IndexDefinition.Key(
       attribute: attribute, syntax: element.expression, bound: bound, isDescending: false,
       nullsFirst: false)
-    key.operatorClass = element.unusualClass
+    try session.operatorClasses.setClass(of: &key, element, method)
     return key
-  }
-
-  /// Plain values are no affair of GiST unless an extension makes them one.
-  private func requireClass(_ type: SQLType) throws(EngineError) {
-    let base = session.access.baseType(of: type)
-    guard let info = session.access.typeInfo(base.id),
-      session.extensions.findExtension("btree_gist") == nil
-    else { return }
-    let isPlain =
-      [.numeric, .string, .dateTime, .timespan, .boolean, .enumeration].contains(info.category)
-      || [.uuid, .bytea].contains(base.id)
-    guard isPlain else { return }
-    throw .sql(
-      "42704",
-      "data type \(session.access.displayName(of: base)) has no default operator class for access "
-        + "method \"gist\"",
-      hint: "You must specify an operator class for the index or define a default operator class "
-        + "for the data type. CREATE EXTENSION btree_gist brings one.")
   }
 
   private func checkOperator(
@@ -116,10 +94,7 @@ extension RelationBuilder {
     }
     let model = pending.index
     let places = model.writtenPlaces
-    let names = places.map { place in
-      model.keys[place].attribute.map { relation.columns[$0].name }
-        ?? model.keys[place].syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
-    }
+    let names = model.attributeNames(of: relation)
     let name = try constraintName(pending.name, [relation.name] + names + ["excl"])
     if session.catalog.find(.relation, name, in: relation.schema) != nil {
       throw .duplicateRelation(name)
@@ -129,6 +104,7 @@ extension RelationBuilder {
       relation: relation.id, keys: model.keys, isUnique: false)
     index.exclusion = model.exclusion
     index.method = model.method
+    index.options = model.options
     index.included = model.included
     index.predicate = model.predicate
     index.isConstraint = true
@@ -147,15 +123,5 @@ extension RelationBuilder {
         columns: columns,
         isDeferrable: pending.timing.isDeferrable ?? pending.timing.isInitiallyDeferred ?? false,
         isInitiallyDeferred: pending.timing.isInitiallyDeferred ?? false))
-  }
-}
-
-extension IndexElement {
-  /// The operator class if it is another than the type's own.
-  var unusualClass: String? {
-    guard let name = operatorClass?.name.text else { return nil }
-    let isUnusual = ["pattern_ops", "path_ops", "trgm_ops", "int_ops", "multi_ops", "bloom_ops"]
-      .contains { name.hasSuffix($0) }
-    return isUnusual && name != "int_ops" || name == "inet_ops" ? name : nil
   }
 }

@@ -100,16 +100,14 @@ extension RelationBuilder {
         isDeferrable: carried.isDeferrable, isInitiallyDeferred: carried.isInitiallyDeferred)
       key.isNullsDistinct = index.isNullsDistinct
       key.included = index.included.compactMap { places[$0] }
+      key.options = index.options
       keys.append(key)
     }
   }
 
   /// Makes an index like one of another table.
   func addCopy(of other: IndexDefinition) throws(EngineError) {
-    let names = other.keys.map { key in
-      key.attribute.map { relation.columns[$0].name }
-        ?? key.syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
-    }
+    let names = other.attributeNames(of: relation)
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: relation.schema,
       name: session.names.freeName([relation.name] + names + ["idx"], in: relation.schema),
@@ -118,6 +116,7 @@ extension RelationBuilder {
     index.predicate = other.predicate
     index.included = other.included
     index.method = other.method
+    index.options = other.options
     session.database.makeIndex(&index)
     session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)

@@ -26,6 +26,8 @@ final class RelationBuilder {
     var timing = ConstraintTiming()
     var isNullsDistinct = true
     var included: [Int] = []
+    /// The storage parameters of its index.
+    var options: [String] = []
     /// USING INDEX: what is there already.
     var existing: ObjectID?
   }
@@ -148,12 +150,14 @@ final class RelationBuilder {
       keys.append(
         PendingKey(
           name: name, columns: [index], isPrimary: false, timing: constraint.timing,
-          isNullsDistinct: !nulls, included: try attributes(settings.include, of: .include)))
+          isNullsDistinct: !nulls, included: try attributes(settings.include, of: .include),
+          options: try keyOptions(settings)))
     case .primaryKey(let settings):
       try addPrimaryKey(
         PendingKey(
           name: name, columns: [index], isPrimary: true, timing: constraint.timing,
-          included: try attributes(settings.include, of: .include)), at: constraint.span)
+          included: try attributes(settings.include, of: .include),
+          options: try keyOptions(settings)), at: constraint.span)
     case .references(let reference):
       references.append(
         PendingReference(

@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Triggers, rules, partitions and routines.
+/// Triggers, rules and partitions.
 extension DefinitionPrinter {
   /// A name with its schema, in quotes where it needs them.
   func qualifiedName(_ object: CatalogObject) -> String {
@@ -103,88 +103,5 @@ extension DefinitionPrinter {
     case .hash(let modulus, let remainder):
       return "FOR VALUES WITH (modulus \(modulus), remainder \(remainder))"
     }
-  }
-
-  func functionDefinition(of routine: Routine) -> String {
-    if case .aggregate(let aggregate) = routine.body {
-      return aggregateDefinition(of: routine, aggregate)
-    }
-    let isProcedure = routine.kind == .procedure
-    let parameters = routine.parameters.filter { $0.mode != .table }.map(parameterText)
-    var text =
-      "CREATE OR REPLACE \(isProcedure ? "PROCEDURE" : "FUNCTION") "
-      + "\(qualifiedName(.routine(routine)))(\(parameters.joined(separator: ", ")))\n"
-    if !isProcedure { text += " RETURNS \(resultText(of: routine))\n" }
-    text += " LANGUAGE \(routine.language.rawValue)\n"
-    var words: [String] = []
-    switch routine.volatility {
-    case .immutable: words.append("IMMUTABLE")
-    case .stable: words.append("STABLE")
-    case .volatile: break
-    }
-    if routine.isStrict { words.append("STRICT") }
-    if routine.isSecurityDefiner { words.append("SECURITY DEFINER") }
-    if routine.isLeakproof { words.append("LEAKPROOF") }
-    if !words.isEmpty { text += " " + words.joined(separator: " ") + "\n" }
-    for setting in routine.settings {
-      guard case .variable(let name, let values) = setting.target else { continue }
-      let list = values.map { Deparser.literal($0.text) }.joined(separator: ", ")
-      text += " SET \(name.text) TO \(list.isEmpty ? "DEFAULT" : list)\n"
-    }
-    guard routine.source.isEmpty, case .statements(let statements) = routine.body else {
-      return text + "AS \(Self.dollarQuoted(routine.source))\n"
-    }
-    let lines = statements.compactMap { Deparser.text($0) }.map { " \($0);\n" }
-    return text + "BEGIN ATOMIC\n" + lines.joined() + "END\n"
-  }
-
-  private func parameterText(_ parameter: Routine.Parameter) -> String {
-    let mode =
-      switch parameter.mode {
-      case .input, .table: ""
-      case .output: "OUT "
-      case .inputOutput: "INOUT "
-      case .variadic: "VARIADIC "
-      }
-    let name = parameter.name.isEmpty ? "" : Deparser.quoted(parameter.name) + " "
-    let value = parameter.defaultValue.map { " DEFAULT \(Deparser.text($0))" } ?? ""
-    return mode + name + session.access.displayName(of: parameter.type) + value
-  }
-
-  /// What stands behind RETURNS.
-  func resultText(of routine: Routine) -> String {
-    let columns = routine.parameters.filter { $0.mode == .table }
-    guard columns.isEmpty else {
-      let parts = columns.map {
-        "\(Deparser.quoted($0.name)) \(session.access.displayName(of: $0.type))"
-      }
-      return "TABLE(\(parts.joined(separator: ", ")))"
-    }
-    return (routine.returnsSet ? "SETOF " : "") + session.access.displayName(of: routine.result)
-  }
-
-  /// A text between dollars, with a word that does not stand in it.
-  private static func dollarQuoted(_ text: String) -> String {
-    var word = "function"
-    while text.contains("$\(word)$") { word += "_" }
-    return "$\(word)$\(text)$\(word)$"
-  }
-
-  private func aggregateDefinition(of routine: Routine, _ aggregate: UserAggregate) -> String {
-    let types = routine.parameters.map { parameter in
-      (parameter.mode == .variadic ? "VARIADIC " : "")
-        + session.access.displayName(of: parameter.type)
-    }
-    var settings = [
-      "SFUNC = \(Deparser.text(aggregate.transition))",
-      "STYPE = \(session.access.displayName(of: aggregate.stateType))",
-    ]
-    if let final = aggregate.final { settings.append("FINALFUNC = \(Deparser.text(final))") }
-    if let initial = aggregate.initial {
-      settings.append("INITCOND = \(Deparser.literal(initial))")
-    }
-    return "CREATE AGGREGATE \(qualifiedName(.routine(routine)))"
-      + "(\(types.isEmpty ? "*" : types.joined(separator: ", "))) (\n    "
-      + settings.joined(separator: ",\n    ") + "\n)"
   }
 }

@@ -78,7 +78,7 @@ struct DefinitionPrinter {
       text += " INCLUDE (\(columnList(index.included, relation)))"
     }
     if !index.isNullsDistinct { text += " NULLS NOT DISTINCT" }
-    if !index.options.isEmpty { text += " WITH (\(index.options.joined(separator: ", ")))" }
+    if !index.options.isEmpty { text += " WITH (\(StorageOptions.text(index.options)))" }
     if let predicate = index.predicate {
       text += " WHERE \(Deparser.text(predicate.syntax, style: style))"
     }
@@ -98,15 +98,7 @@ struct DefinitionPrinter {
     } else {
       text = ""
     }
-    let type = session.access.baseType(of: key.bound.type).id
-    if let name = key.operatorClass {
-      text += " \(name)"
-    } else if index.method == "gin" || index.method == "gist", index.exclusion.isEmpty,
-      [.text, .varchar, .bpchar, .citext].contains(type)
-    {
-      // Of the extension that brings the one way to index such a type so.
-      text += " \(index.method)_trgm_ops"
-    }
+    text += session.operatorClasses.clause(of: key, in: index)
     if key.isDescending { text += " DESC" }
     if key.nullsFirst != key.isDescending {
       text += key.nullsFirst ? " NULLS FIRST" : " NULLS LAST"
@@ -123,6 +115,7 @@ struct DefinitionPrinter {
     }
     var text = "EXCLUDE USING \(index.method) (\(parts.joined(separator: ", ")))"
     if !index.included.isEmpty { text += " INCLUDE (\(columnList(index.included, relation)))" }
+    if !index.options.isEmpty { text += " WITH (\(StorageOptions.text(index.options)))" }
     if let predicate = index.predicate {
       text += " WHERE (\(Deparser.text(predicate.syntax, style: style)))"
     }

@@ -17,28 +17,17 @@ struct IndexCommands {
     }
     try session.names.refuseSystem(relation)
     let builder = RelationBuilder(session: session, relation: relation)
-    let keys = try keys(of: statement, on: relation, builder)
-    let names = keys.map { $0.attribute.map { relation.columns[$0].name } ?? "expr" }
+    var index = try definition(statement, builder)
     let name =
       statement.name?.text
-      ?? session.names.freeName([relation.name] + names + ["idx"], in: relation.schema)
+      ?? session.names.freeName(
+        [relation.name] + index.attributeNames(of: relation) + ["idx"], in: relation.schema)
     if session.catalog.find(.relation, name, in: relation.schema) != nil {
       guard statement.ifNotExists else { throw .duplicateRelation(name) }
       session.notices.append("relation \"\(name)\" already exists, skipping")
       return session.tag("CREATE INDEX")
     }
-    var index = IndexDefinition(
-      id: session.database.newObjectID(), schema: relation.schema, name: name,
-      relation: relation.id, keys: keys, isUnique: statement.isUnique)
-    index.isNullsDistinct = !statement.nullsNotDistinct
-    index.method = statement.method?.text ?? "btree"
-    if let filter = statement.filter {
-      let binder = Binder(session: session)
-      index.predicate = (
-        filter,
-        try binder.asBoolean(try builder.bindOwn(filter, .index), of: "WHERE", at: filter.span)
-      )
-    }
+    index.name = name
     session.database.makeIndex(&index)
     try session.indexBuilder.fill(index, relation)
     session.catalogEditor.put(.index(index))
@@ -50,9 +39,59 @@ struct IndexCommands {
     return session.tag("CREATE INDEX")
   }
 
+  /// The index that a statement describes, still without a name.
+  private func definition(_ statement: CreateIndexStatement, _ builder: RelationBuilder)
+    throws(EngineError) -> IndexDefinition
+  {
+    let relation = builder.relation
+    let method = try IndexMethod.named(statement.method, session)
+    if statement.isUnique { try method.require(.unique) }
+    if !statement.include.isEmpty { try method.require(.include) }
+    if statement.elements.count > 1 { try method.require(.multicolumn) }
+    var index = IndexDefinition(
+      id: session.database.newObjectID(), schema: relation.schema, name: "",
+      relation: relation.id, keys: try keys(of: statement, method, builder),
+      isUnique: statement.isUnique)
+    index.isNullsDistinct = !statement.nullsNotDistinct
+    index.method = method.name
+    index.options = try StorageOptions.setting(statement.options, known: method.options)
+    for element in statement.include {
+      index.included.append(try includedAttribute(element, of: relation))
+    }
+    if let filter = statement.filter {
+      let binder = Binder(session: session)
+      index.predicate = (
+        filter,
+        try binder.asBoolean(try builder.bindOwn(filter, .index), of: "WHERE", at: filter.span)
+      )
+    }
+    return index
+  }
+
+  private func includedAttribute(_ element: IndexElement, of relation: Relation)
+    throws(EngineError) -> Int
+  {
+    guard case .column(let reference) = element.expression.kind, reference.table == nil else {
+      throw .sql("0A000", "expressions are not supported in included columns")
+    }
+    let refused: String? =
+      element.collation != nil
+      ? "a collation"
+      : element.operatorClass != nil
+        ? "an operator class"
+        : element.direction != .unspecified
+          ? "ASC/DESC options" : element.nulls != .unspecified ? "NULLS FIRST/LAST options" : nil
+    if let refused { throw .sql("42P17", "including column does not support \(refused)") }
+    guard let attribute = relation.attribute(named: reference.column.text) else {
+      throw .undefinedColumn(reference.column.text, at: reference.span)
+    }
+    return attribute
+  }
+
   private func keys(
-    of statement: CreateIndexStatement, on relation: Relation, _ builder: RelationBuilder
+    of statement: CreateIndexStatement, _ method: IndexMethod, _ builder: RelationBuilder
   ) throws(EngineError) -> [IndexDefinition.Key] {
+    let relation = builder.relation
     var keys: [IndexDefinition.Key] = []
     for element in statement.elements {
       var attribute: Int?
@@ -67,12 +106,14 @@ struct IndexCommands {
         throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
       }
       let isDescending = element.direction == .descending
-      keys.append(
-        IndexDefinition.Key(
-          attribute: attribute, syntax: element.expression, bound: bound,
-          isDescending: isDescending,
-          nullsFirst: element.nulls == .unspecified ? isDescending : element.nulls == .first,
-          operatorClass: element.unusualClass))
+      var key = IndexDefinition.Key(
+        attribute: attribute, syntax: element.expression, bound: bound, isDescending: isDescending,
+        nullsFirst: element.nulls == .unspecified ? isDescending : element.nulls == .first)
+      try session.operatorClasses.setClass(of: &key, element, method)
+      if element.direction != .unspecified || element.nulls != .unspecified {
+        try method.require(.order)
+      }
+      keys.append(key)
     }
     return keys
   }
@@ -97,14 +138,8 @@ struct IndexCommands {
         }
         changed.statisticsTargets[number] = Int(min(value, 10_000))
       case .setOptions(let options):
-        for option in options {
-          guard StorageOptions.isKnownOfIndex(option) else {
-            throw .sql(
-              "22023", "unrecognized parameter \"\(option.name.text)\"", at: option.name.span)
-          }
-          changed.options.removeAll { $0.hasPrefix(option.name.text + "=") }
-          changed.options.append("\(option.name.text)=\(option.value?.text ?? "true")")
-        }
+        changed.options = try StorageOptions.setting(
+          options, known: IndexMethod.of(index).options, in: changed.options)
       case .resetOptions(let options):
         for option in options {
           changed.options.removeAll { $0.hasPrefix(option.name.text + "=") }

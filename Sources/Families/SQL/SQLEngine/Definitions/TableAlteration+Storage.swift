@@ -18,7 +18,7 @@ extension TableAlteration {
       }
       throw .unsupported("a column's own figures for the planner")
     case .resetColumnOptions(let column, _): _ = try attribute(column)
-    case .setOptions(let options): try setOptions(options)
+    case .setOptions(let options): try StorageOptions.set(options, of: &builder.relation)
     case .resetOptions(let options):
       let names = options.map(\.name.text)
       builder.relation.options.removeAll { line in
@@ -89,24 +89,13 @@ extension TableAlteration {
     builder.relation.columns[index].storage = storage
   }
 
-  private func setOptions(_ options: [OptionSetting]) throws(EngineError) {
-    for option in options {
-      guard StorageOptions.isKnown(option, of: builder.relation.kind) else {
-        throw unrecognized(option)
-      }
-      let line = option.name.text + "=" + (option.value?.text ?? "true")
-      builder.relation.options.removeAll { $0.hasPrefix(option.name.text + "=") }
-      builder.relation.options.append(line)
-    }
-  }
-
   private func setLogged(_ isLogged: Bool) throws(EngineError) {
     if before.isTemporary {
       throw .sql(
         "42P16",
         "cannot change logged status of table \"\(self.name)\" because it is temporary")
     }
-    if !isLogged { throw .unsupported("an unlogged table") }
+    builder.relation.isUnlogged = !isLogged
   }
 
   private func checkReplicaIdentity(_ identity: AlterTableAction.ReplicaIdentity)
@@ -122,47 +111,5 @@ extension TableAlteration {
       throw .sql("42809", "cannot use non-unique index \"\(name.text)\" as replica identity")
     }
     throw .unsupported("logical replication")
-  }
-}
-
-/// Parameters of WITH (…) that PostgreSQL knows. They are kept and shown; what they steer there
-/// (fill factors, autovacuum) works by itself here.
-enum StorageOptions {
-  private static let tables: Set<String> = [
-    "fillfactor", "parallel_workers", "toast_tuple_target", "vacuum_truncate",
-    "vacuum_index_cleanup", "user_catalog_table", "log_autovacuum_min_duration",
-    "autovacuum_enabled", "autovacuum_vacuum_threshold", "autovacuum_vacuum_scale_factor",
-    "autovacuum_vacuum_insert_threshold", "autovacuum_vacuum_insert_scale_factor",
-    "autovacuum_analyze_threshold", "autovacuum_analyze_scale_factor",
-    "autovacuum_vacuum_cost_delay", "autovacuum_vacuum_cost_limit", "autovacuum_freeze_min_age",
-    "autovacuum_freeze_max_age", "autovacuum_freeze_table_age",
-    "autovacuum_multixact_freeze_min_age", "autovacuum_multixact_freeze_max_age",
-    "autovacuum_multixact_freeze_table_age",
-  ]
-  private static let views: Set<String> = ["check_option", "security_barrier", "security_invoker"]
-  private static let indexes: Set<String> = [
-    "fillfactor", "deduplicate_items", "fastupdate", "gin_pending_list_limit", "buffering",
-    "pages_per_range", "autosummarize",
-  ]
-
-  static func isKnown(_ option: OptionSetting, of kind: Relation.Kind) -> Bool {
-    if let space = option.namespace?.text, space != "toast" { return false }
-    return (kind == .view ? views : tables).contains(option.name.text)
-  }
-
-  static func isKnownOfIndex(_ option: OptionSetting) -> Bool {
-    indexes.contains(option.name.text)
-  }
-}
-
-extension OptionValue {
-  var text: String {
-    switch self {
-    case .word(let text), .string(let text), .number(let text): text
-    case .star: "*"
-    case .list(let values): values.map(\.text).joined(separator: ", ")
-    case .type(let name): Deparser.text(name)
-    case .operatorName(let name): name.symbol
-    }
   }
 }

@@ -19,6 +19,7 @@ struct TableCommands {
     var relation = Relation(
       id: session.database.newObjectID(), schema: schema, name: name, kind: .table)
     relation.isTemporary = isTemporary || Catalog.isTemporary(schema)
+    relation.isUnlogged = statement.persistence == .unlogged
     // A partitioned table has no rows of its own.
     if statement.partitionBy == nil {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
@@ -30,6 +31,7 @@ struct TableCommands {
     try builder.inherit(from: parents)
     try builder.add(statement.elements)
     if let key = statement.partitionBy { try builder.partition(by: key) }
+    try StorageOptions.set(statement.options, of: &builder.relation)
     if let parent = parents.first, statement.partitionOf != nil {
       builder.relation.partitionBound = try session.partitions.partitionBound(
         statement.partitionBound ?? .isDefault, of: name, in: parent)
@@ -46,22 +48,25 @@ struct TableCommands {
   /// A table that a query fills, however it was written.
   private struct FilledTable {
     var name: QualifiedName
-    var isTemporary: Bool
+    var persistence: Persistence
     var columns: [Identifier] = []
     var onCommit: CreateTableStatement.OnCommit?
     var isMaterializedView = false
     var withData = true
     var ifNotExists = false
+    var options: [OptionSetting] = []
+
+    var isTemporary: Bool { persistence == .temporary }
   }
 
   func createTableAs(_ statement: CreateTableAsStatement, _ values: [SQLValue])
     throws(EngineError) -> Outcome
   {
     let table = FilledTable(
-      name: statement.name, isTemporary: statement.persistence == .temporary,
+      name: statement.name, persistence: statement.persistence,
       columns: statement.columns, onCommit: statement.onCommit,
       isMaterializedView: statement.isMaterializedView, withData: statement.withData,
-      ifNotExists: statement.ifNotExists)
+      ifNotExists: statement.ifNotExists, options: statement.options)
     switch statement.source {
     case .query(let query):
       return try create(table, query, values, types: session.parameterTypes(of: values))
@@ -80,7 +85,7 @@ struct TableCommands {
     var plain = query
     plain.intoClause = nil
     return try create(
-      FilledTable(name: into.name, isTemporary: into.persistence == .temporary), plain, values,
+      FilledTable(name: into.name, persistence: into.persistence), plain, values,
       types: session.parameterTypes(of: values))
   }
 
@@ -105,6 +110,8 @@ struct TableCommands {
     relation.isTemporary = table.isTemporary || Catalog.isTemporary(schema)
     relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
     relation.isPopulated = table.withData
+    relation.isUnlogged = table.persistence == .unlogged
+    try StorageOptions.set(table.options, of: &relation)
     try session.temporaryTables.setCommitAction(table.onCommit, of: &relation)
     try addColumns(of: bound, to: &relation, table)
     if table.isMaterializedView {

@@ -21,7 +21,10 @@ extension ObjectCodec {
       bytes.append(count: owner.attribute)
     }
     bytes.append(optional: relation.comment) { $0.append(text: $1) }
-    bytes.append((relation.isPopulated ? 1 : 0) | (relation.skipsReferences ? 2 : 0))
+    var marks: UInt8 = relation.isPopulated ? 1 : 0
+    if relation.skipsReferences { marks |= 2 }
+    if relation.isUnlogged { marks |= 16 }
+    bytes.append(marks)
     bytes.append(list: relation.options) { $0.append(text: $1) }
     bytes.append(optional: relation.clusterIndex) { $0.append(number: $1) }
     bytes.append(list: relation.triggers) { append($1, to: &$0) }
@@ -135,9 +138,13 @@ extension ObjectCodec {
       bytes.append(optional: key.attribute) { $0.append(count: $1) }
       bytes.append(optional: key.syntax) { $0.append(text: Deparser.text($1)) }
       append(key.bound, to: &bytes)
-      bytes.append((key.isDescending ? 1 : 0) | (key.operatorClass == nil ? 0 : 2))
+      var marks: UInt8 = key.isDescending ? 1 : 0
+      if key.operatorClass != nil { marks |= 2 }
+      if !key.classOptions.isEmpty { marks |= 16 }
+      bytes.append(marks)
       bytes.append(flag: key.nullsFirst)
       if let name = key.operatorClass { bytes.append(text: name) }
+      if marks & 16 != 0 { bytes.append(list: key.classOptions) { $0.append(text: $1) } }
     }
     bytes.append(flag: index.isUnique)
     bytes.append(number: index.storage)

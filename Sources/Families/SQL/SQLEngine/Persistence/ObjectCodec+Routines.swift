@@ -33,6 +33,31 @@ extension ObjectCodec {
     bytes.append(optional: routine.comment) { $0.append(text: $1) }
     bytes.append(list: routine.named.sorted()) { $0.append(number: $1) }
     if case .aggregate(let aggregate) = routine.body { append(aggregate, to: &bytes) }
+    appendOptionalParts(of: routine, to: &bytes)
+  }
+
+  /// Each part starts with its own tag and is written only if it is set, so a record of an earlier
+  /// release is one without any.
+  private static func appendOptionalParts(of routine: Routine, to bytes: inout [UInt8]) {
+    let texts: [(tag: UInt8, text: String?)] = [
+      (1, routine.cost.map { "\($0)" }), (2, routine.rows.map { "\($0)" }),
+      (3, routine.parallel == .unsafe ? nil : routine.parallel.rawValue),
+    ]
+    for case (let tag, let text?) in texts {
+      bytes.append(tag)
+      bytes.append(text: text)
+    }
+    if routine.isReturnBody { bytes.append(4) }
+    guard case .aggregate(let aggregate) = routine.body else { return }
+    for (option, name) in aggregate.helpers.sorted(by: { $0.key < $1.key }) {
+      bytes.append(5)
+      bytes.append(text: option)
+      append(name, to: &bytes)
+    }
+    guard let moving = aggregate.moving else { return }
+    bytes.append(6)
+    TypeCodec.append(moving.type, to: &bytes)
+    bytes.append(optional: moving.initial) { $0.append(text: $1) }
   }
 
   private static func append(_ aggregate: UserAggregate, to bytes: inout [UInt8]) {

@@ -24,6 +24,7 @@ extension ObjectReader {
     let marks = try bytes.byte()
     relation.isPopulated = marks & 1 != 0
     relation.skipsReferences = marks & 2 != 0
+    relation.isUnlogged = marks & 16 != 0
     relation.options = try texts()
     relation.clusterIndex = try bytes.optional { (bytes) throws(RecordFault) in
       try bytes.number()
@@ -158,6 +159,7 @@ extension ObjectReader {
     let marks = try bytes.byte()
     return IndexDefinition.Key(
       attribute: attribute, syntax: syntax, bound: bound, isDescending: marks & 1 != 0,
-      nullsFirst: try bytes.flag(), operatorClass: marks & 2 != 0 ? try bytes.text() : nil)
+      nullsFirst: try bytes.flag(), operatorClass: marks & 2 != 0 ? try bytes.text() : nil,
+      classOptions: marks & 16 != 0 ? try texts() : [])
   }
 }

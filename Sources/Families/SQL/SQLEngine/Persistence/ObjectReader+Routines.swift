@@ -4,6 +4,22 @@ import SQLSyntax
 /// Functions and procedures.
 extension ObjectReader {
   mutating func routine() throws(RecordFault) -> Routine {
+    var routine = try declaration()
+    while !bytes.isAtEnd { try optionalPart(try bytes.byte(), of: &routine) }
+    return routine
+  }
+
+  private mutating func optionalPart(_ tag: UInt8, of routine: inout Routine) throws(RecordFault) {
+    switch tag {
+    case 1: routine.cost = Double(try bytes.text())
+    case 2: routine.rows = Double(try bytes.text())
+    case 3: routine.parallel = Routine.Parallel(rawValue: try bytes.text()) ?? .unsafe
+    case 4: routine.isReturnBody = true
+    default: throw bytes.fault("unknown part of a function")
+    }
+  }
+
+  private mutating func declaration() throws(RecordFault) -> Routine {
     let id: ObjectID = try bytes.number()
     let schema: ObjectID = try bytes.number()
     let name = try bytes.text()
@@ -30,12 +46,21 @@ extension ObjectReader {
   }
 
   mutating func aggregate() throws(RecordFault) -> Routine {
-    var found = try routine()
+    var found = try declaration()
     found.kind = .aggregate
-    found.body = .aggregate(
-      UserAggregate(
-        stateType: try bytes.type(), initial: try optionalText(), transition: try name(),
-        final: try optional { (reader) throws(RecordFault) in try reader.name() }))
+    var aggregate = UserAggregate(
+      stateType: try bytes.type(), initial: try optionalText(), transition: try name(),
+      final: try optional { (reader) throws(RecordFault) in try reader.name() })
+    while !bytes.isAtEnd {
+      switch try bytes.byte() {
+      case 5:
+        let option = try bytes.text()
+        aggregate.helpers[option] = try name()
+      case 6: aggregate.moving = (try bytes.type(), try optionalText())
+      case let tag: try optionalPart(tag, of: &found)
+      }
+    }
+    found.body = .aggregate(aggregate)
     return found
   }
 

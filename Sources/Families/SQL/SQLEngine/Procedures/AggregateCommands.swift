@@ -37,9 +37,10 @@ struct AggregateCommands {
     let final = try options["finalfunc"].map { (value) throws(EngineError) in
       try functionName(value)
     }
-    let aggregate = UserAggregate(
+    var aggregate = UserAggregate(
       stateType: stateType, initial: (options["initcond"] ?? options["initcond1"])?.text,
       transition: transition, final: final)
+    try addOptimizations(options, to: &aggregate)
     let types = CallTypes(arguments: parameters.map(\.type), result: stateType)
     let result = try resultType(aggregate, types, isPolymorphic: stateType.id.isPolymorphic)
     let schema = try session.names.creationSchema(signature.name, isTemporary: false)
@@ -47,13 +48,33 @@ struct AggregateCommands {
       id: 0, schema: schema, name: signature.name.name.text, kind: .aggregate,
       parameters: parameters, result: result, language: .internal, body: .aggregate(aggregate),
       source: "aggregate_dummy")
-    for name in [transition, final].compactMap({ $0 }) {
+    routine.volatility = .immutable
+    if let word = options["parallel"] { try routine.setParallel(word.text) }
+    for name in [transition, final].compactMap({ $0 }) + aggregate.helpers.values {
       let functions = session.catalog.routines(named: name.name.text)
         .filter { session.catalog.schemaName($0.schema) == name.schema?.text }
       routine.named.formUnion(functions.map(\.id))
     }
-    if case .routine(let old)? = session.catalog.find(.function, routine.identity, in: schema) {
-      guard statement.orReplace, old.kind == .aggregate else {
+    try store(routine, orReplace: statement.orReplace)
+    return session.tag("CREATE AGGREGATE")
+  }
+
+  private func addOptimizations(_ options: [String: OptionValue], to aggregate: inout UserAggregate)
+    throws(EngineError)
+  {
+    for name in UserAggregate.helperNames {
+      if let value = options[name] { aggregate.helpers[name] = try functionName(value) }
+    }
+    if let state = options["mstype"] {
+      aggregate.moving = (try type(state), options["minitcond"]?.text)
+    }
+  }
+
+  private func store(_ aggregate: Routine, orReplace: Bool) throws(EngineError) {
+    var routine = aggregate
+    let found = session.catalog.find(.function, routine.identity, in: routine.schema)
+    if case .routine(let old)? = found {
+      guard orReplace, old.kind == .aggregate else {
         throw .sql("42723", "function \"\(routine.name)\" already exists with same argument types")
       }
       try session.privileges.requireOwner(of: .routine(old), as: "function")
@@ -62,7 +83,6 @@ struct AggregateCommands {
       routine.id = session.database.newObjectID()
     }
     session.catalogEditor.put(.routine(routine))
-    return session.tag("CREATE AGGREGATE")
   }
 
   private func type(_ value: OptionValue) throws(EngineError) -> SQLType {

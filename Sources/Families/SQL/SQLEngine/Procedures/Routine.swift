@@ -27,6 +27,9 @@ struct Routine {
     case wrong(EngineError)
   }
 
+  /// PARALLEL. The first letter is pg_proc.proparallel.
+  enum Parallel: String { case unsafe, restricted, safe }
+
   /// One declared parameter; those of RETURNS TABLE come last.
   struct Parameter {
     enum Mode: Equatable { case input, output, inputOutput, variadic, table }
@@ -55,6 +58,12 @@ struct Routine {
   var volatility = Volatility.volatile
   var isSecurityDefiner = false
   var isLeakproof = false
+  /// COST, ROWS and PARALLEL are stored for the catalog and dumps; the planner does not use them.
+  var cost: Double?
+  var rows: Double?
+  var parallel = Parallel.unsafe
+  /// The body was written as `RETURN expression`.
+  var isReturnBody = false
   /// SET name = value: in force while it runs.
   var settings: [SetStatement] = []
   var comment: String?

@@ -205,6 +205,7 @@ struct RoutineBuilder {
       var core = SelectCore()
       core.items = [SelectItem(value)]
       routine.body = .statements([.query(Query(.select(core)))])
+      routine.isReturnBody = true
     case .atomic(let statements):
       guard routine.language == .sql else { throw notSQL() }
       guard statements.allSatisfy({ Deparser.text($0) != nil }) else {
@@ -271,16 +272,38 @@ extension Routine {
     case .securityDefiner: isSecurityDefiner = true
     case .securityInvoker: isSecurityDefiner = false
     case .leakproof(let flag): isLeakproof = flag
-    case .set(let setting): settings.append(setting)
+    case .set(let setting):
+      let place = settings.firstIndex { $0.variableName == setting.variableName ?? "" }
+      if let place { settings[place] = setting } else { settings.append(setting) }
     case .reset(.variable(let name)):
       settings.removeAll { $0.variableName == name.text.lowercased() }
     case .reset: settings = []
-    // The planner estimates by itself, and nothing runs in parallel.
-    case .language, .cost, .rows, .parallel: break
+    case .language: break
+    case .cost(let text): cost = try Self.estimate(text, "COST")
+    case .rows(let text):
+      rows = try Self.estimate(text, "ROWS")
+      guard returnsSet else {
+        throw .sql("22023", "ROWS is not applicable when function does not return a set")
+      }
+    case .parallel(let word): try setParallel(word.text)
     case .support: throw .unsupported("SUPPORT of a function")
     case .window: throw .unsupported("a WINDOW function in SQL")
     case .transform: throw .unsupported("TRANSFORM")
     }
+  }
+
+  mutating func setParallel(_ word: String) throws(EngineError) {
+    guard let found = Parallel(rawValue: word.lowercased()) else {
+      throw .syntax("parameter \"parallel\" must be SAFE, RESTRICTED, or UNSAFE")
+    }
+    parallel = found
+  }
+
+  private static func estimate(_ text: String, _ name: String) throws(EngineError) -> Double {
+    guard let number = Float(text), number > 0, number.isFinite else {
+      throw .sql("22023", "\(name) must be positive")
+    }
+    return Double(number)
   }
 }
 

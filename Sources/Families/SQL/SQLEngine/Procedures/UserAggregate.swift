@@ -5,8 +5,8 @@ import SQLSyntax
 ///
 ///     state = SFUNC(state, row…)   …   result = FINALFUNC(state)
 ///
-/// **Source:** PostgreSQL 15, manual, "CREATE AGGREGATE". Differs: what only serves speed
-/// (COMBINEFUNC, MSFUNC and their kin) is read and forgotten.
+/// **Source:** PostgreSQL 15, manual, "CREATE AGGREGATE". Differs: the optimizations
+/// (COMBINEFUNC, MSFUNC and so on) are stored for the catalog and dumps, but are not used.
 struct UserAggregate {
   var stateType: SQLType
   /// INITCOND; nil for NULL.
@@ -14,6 +14,12 @@ struct UserAggregate {
   /// SFUNC and FINALFUNC, by name: with the schema, if they are users' functions.
   var transition: QualifiedName
   var final: QualifiedName?
+  /// The functions of the optimizations, by option name, such as `combinefunc`.
+  var helpers: [String: QualifiedName] = [:]
+  /// MSTYPE and MINITCOND.
+  var moving: (type: SQLType, initial: String?)?
+
+  static let helperNames = ["combinefunc", "msfunc", "minvfunc", "mfinalfunc"]
 }
 
 /// The states of one user's aggregate.

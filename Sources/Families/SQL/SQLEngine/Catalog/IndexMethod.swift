@@ -1,0 +1,81 @@
+import EngineAPI
+import SQLSyntax
+
+/// An index access method: a row of pg_am, and what CREATE INDEX may ask of it.
+///
+/// **Source:** PostgreSQL 15, manual, "Index Types" and "CREATE INDEX".
+struct IndexMethod: Sendable {
+  /// The raw value names the feature in errors.
+  enum Feature: String, Sendable {
+    case unique = "unique indexes"
+    case include = "included columns"
+    case multicolumn = "multicolumn indexes"
+    case exclusion = "exclusion constraints"
+    case order = "ASC/DESC options"
+  }
+
+  var id: ObjectID
+  var name: String
+  var features: [Feature]
+  /// The storage parameters of `WITH (…)`.
+  var options: [String: StorageOptions.Value]
+  /// The extension that provides it; nil if it is built in.
+  var owner: String?
+
+  static let btree = IndexMethod(
+    id: 403, name: "btree", features: [.unique, .include, .multicolumn, .exclusion, .order],
+    options: ["fillfactor": .integer(10...100), "deduplicate_items": .boolean])
+
+  static let all: [IndexMethod] = [
+    btree,
+    IndexMethod(
+      id: 405, name: "hash", features: [.exclusion], options: ["fillfactor": .integer(10...100)]),
+    IndexMethod(
+      id: 783, name: "gist", features: [.include, .multicolumn, .exclusion],
+      options: ["fillfactor": .integer(10...100), "buffering": .choice(["auto", "on", "off"])]),
+    IndexMethod(
+      id: 2742, name: "gin", features: [.multicolumn],
+      options: ["fastupdate": .boolean, "gin_pending_list_limit": .integer(64...2_147_483_647)]),
+    IndexMethod(
+      id: 3580, name: "brin", features: [.multicolumn],
+      options: ["pages_per_range": .integer(1...131_072), "autosummarize": .boolean]),
+    IndexMethod(
+      id: 4000, name: "spgist", features: [.include, .exclusion],
+      options: ["fillfactor": .integer(10...100)]),
+  ]
+
+  /// The method of a stored index. Earlier releases accepted any name and built a B+tree.
+  static func of(_ index: IndexDefinition) -> IndexMethod {
+    all.first { $0.name == index.method } ?? btree
+  }
+
+  /// The method of `USING name`; btree if the statement names none.
+  static func named(_ name: Identifier?, _ session: SQLSession) throws(EngineError) -> IndexMethod {
+    guard let name else { return btree }
+    guard let method = all.first(where: { $0.name == name.text }),
+      session.extensions.schema(ofMembersOf: method.owner) != nil
+    else { throw .sql("42704", "access method \"\(name.text)\" does not exist", at: name.span) }
+    return method
+  }
+
+  func require(_ feature: Feature) throws(EngineError) {
+    guard !features.contains(feature) else { return }
+    throw .sql("0A000", "access method \"\(name)\" does not support \(feature.rawValue)")
+  }
+}
+
+extension ExtensionCommands {
+  /// The schema of the types, functions and operators that an extension provides.
+  /// - Parameter owner: nil for built-in objects, which are in pg_catalog.
+  /// - Returns: nil if the extension is not installed in this database.
+  func schema(ofMembersOf owner: String?) -> ObjectID? {
+    guard let owner else { return Catalog.systemSchema }
+    if case .extension(let found)? = findExtension(owner) { return found.schema }
+    return nil
+  }
+
+  /// Whether the search path finds the objects that an extension provides.
+  func areMembersVisible(of owner: String?) -> Bool {
+    owner == nil || schema(ofMembersOf: owner).map(session.names.searchPath.contains) == true
+  }
+}

@@ -1,0 +1,142 @@
+import EngineAPI
+import SQLSyntax
+
+/// The storage parameters of `WITH (…)` and `SET (…)`, stored as `name=value`.
+///
+/// They are validated, stored and dumped. Those that tune PostgreSQL's pages and background workers
+/// have no effect on Loupe's in-memory structures.
+///
+/// **Source:** PostgreSQL 15, manual, "CREATE TABLE", "Storage Parameters".
+enum StorageOptions {
+  /// The values that a parameter accepts.
+  enum Value: Sendable {
+    case boolean
+    case integer(ClosedRange<Int>)
+    case real(ClosedRange<Double>)
+    case choice([String])
+  }
+
+  private static let largest = Int(Int32.max)
+
+  private static let tables: [String: Value] = [
+    "fillfactor": .integer(10...100), "parallel_workers": .integer(0...1024),
+    "toast_tuple_target": .integer(128...8160), "vacuum_truncate": .boolean,
+    "vacuum_index_cleanup": .choice(["auto", "on", "off", "true", "false", "yes", "no", "1", "0"]),
+    "user_catalog_table": .boolean, "log_autovacuum_min_duration": .integer(-1...largest),
+    "autovacuum_enabled": .boolean, "autovacuum_vacuum_threshold": .integer(0...largest),
+    "autovacuum_vacuum_scale_factor": .real(0...100),
+    "autovacuum_vacuum_insert_threshold": .integer(-1...largest),
+    "autovacuum_vacuum_insert_scale_factor": .real(0...100),
+    "autovacuum_analyze_threshold": .integer(0...largest),
+    "autovacuum_analyze_scale_factor": .real(0...100),
+    "autovacuum_vacuum_cost_delay": .real(0...100),
+    "autovacuum_vacuum_cost_limit": .integer(1...10_000),
+    "autovacuum_freeze_min_age": .integer(0...1_000_000_000),
+    "autovacuum_freeze_max_age": .integer(100_000...2_000_000_000),
+    "autovacuum_freeze_table_age": .integer(0...2_000_000_000),
+    "autovacuum_multixact_freeze_min_age": .integer(0...1_000_000_000),
+    "autovacuum_multixact_freeze_max_age": .integer(10_000...2_000_000_000),
+    "autovacuum_multixact_freeze_table_age": .integer(0...2_000_000_000),
+  ]
+
+  private static let views: [String: Value] = [
+    "check_option": .choice(["local", "cascaded"]), "security_barrier": .boolean,
+    "security_invoker": .boolean,
+  ]
+
+  static func isKnown(_ option: OptionSetting, of kind: Relation.Kind) -> Bool {
+    option.namespace == nil && (kind == .view ? views : tables)[option.name.text] != nil
+  }
+
+  /// Sets the parameters of a table, view or materialized view.
+  static func set(_ options: [OptionSetting], of relation: inout Relation) throws(EngineError) {
+    var own: [OptionSetting] = []
+    for var option in options {
+      if option.namespace?.text == "toast", relation.kind != .view {
+        // As in PostgreSQL for a table that has no TOAST table, these are only validated.
+        option.namespace = nil
+        _ = try setting([option], known: tables)
+      } else if option.name.text != "oids" {
+        own.append(option)
+      } else if try option.flag() {
+        throw .sql("0A000", "tables declared WITH OIDS are not supported")
+      }
+    }
+    let known = relation.kind == .view ? views : relation.isPartitioned ? [:] : tables
+    relation.options = try setting(own, known: known, in: relation.options)
+  }
+
+  /// - Returns: `stored` with the given parameters added or replaced.
+  static func setting(
+    _ options: [OptionSetting], known: [String: Value], in stored: [String] = []
+  ) throws(EngineError) -> [String] {
+    var result = stored
+    for (place, option) in options.enumerated() {
+      let name = option.name.text
+      if let space = option.namespace {
+        throw .sql("22023", "unrecognized parameter namespace \"\(space.text)\"", at: space.span)
+      }
+      guard let kind = known[name] else {
+        throw .sql("22023", "unrecognized parameter \"\(name)\"", at: option.name.span)
+      }
+      if options[..<place].contains(where: { $0.name.text == name }) {
+        throw .sql("22023", "parameter \"\(name)\" specified more than once")
+      }
+      let text = option.value?.text ?? "true"
+      try check(text, of: name, kind)
+      result.removeAll { $0.hasPrefix(name + "=") }
+      result.append("\(name)=\(text)")
+    }
+    return result
+  }
+
+  private static func check(_ text: String, of name: String, _ kind: Value) throws(EngineError) {
+    func invalid(_ type: String) -> EngineError {
+      .sql("22023", "invalid value for \(type) option \"\(name)\": \(text)")
+    }
+    func outOfBounds(_ low: some Any, _ high: some Any) -> EngineError {
+      .sql(
+        "22023", "value \(text) out of bounds for option \"\(name)\"",
+        detail: "Valid values are between \"\(low)\" and \"\(high)\".")
+    }
+    let word = text.lowercased()
+    switch kind {
+    case .boolean:
+      let isPrefix =
+        !word.isEmpty && ["true", "false", "yes", "no"].contains { $0.hasPrefix(word) }
+      guard isPrefix || ["on", "off", "of", "1", "0"].contains(word) else {
+        throw invalid("boolean")
+      }
+    case .integer(let range):
+      guard let number = Double(text).flatMap({ Int(exactly: $0.rounded()) }) else {
+        throw invalid("integer")
+      }
+      guard range.contains(number) else { throw outOfBounds(range.lowerBound, range.upperBound) }
+    case .real(let range):
+      guard let number = Double(text) else { throw invalid("floating point") }
+      guard range.contains(number) else { throw outOfBounds(range.lowerBound, range.upperBound) }
+    case .choice(let words): guard words.contains(word) else { throw invalid("enum") }
+    }
+  }
+
+  /// Stored parameters as SQL: `fillfactor='70', fastupdate=off`.
+  static func text(_ stored: [String]) -> String {
+    stored.map { option in
+      let name = option.prefix { $0 != "=" }
+      let value = String(option.dropFirst(name.count + 1))
+      return "\(name)=\(Deparser.quoted(value) == value ? value : Deparser.literal(value))"
+    }.joined(separator: ", ")
+  }
+}
+
+extension OptionValue {
+  var text: String {
+    switch self {
+    case .word(let text), .string(let text), .number(let text): text
+    case .star: "*"
+    case .list(let values): values.map(\.text).joined(separator: ", ")
+    case .type(let name): Deparser.text(name)
+    case .operatorName(let name): name.symbol
+    }
+  }
+}
