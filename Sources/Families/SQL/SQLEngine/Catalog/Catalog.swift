@@ -32,6 +32,7 @@ struct Catalog {
     /// The types of relations' rows.
     var rowTypeIDs = LayeredTable<ObjectID, ObjectID>()
     var entryIDs = LayeredTable<CatalogEntry.Kind, [ObjectID]>()
+    var termIDs = LayeredTable<CatalogTerm, [ObjectID]>()
 
     init() {}
 
@@ -43,6 +44,7 @@ struct Catalog {
       referrerIDs = other.referrerIDs
       rowTypeIDs = other.rowTypeIDs
       entryIDs = other.entryIDs
+      termIDs = other.termIDs
     }
   }
 
@@ -126,6 +128,7 @@ struct Catalog {
   private mutating func note(_ object: CatalogObject) {
     version = numbers.newVersion()
     tables.names[object.scopedName] = object.id
+    for term in object.terms { Self.add(object.id, to: &tables.termIDs[term]) }
     switch object {
     case .routine(let routine): Self.add(routine.id, to: &tables.routineIDs[routine.name])
     case .relation(let relation):
@@ -150,6 +153,7 @@ struct Catalog {
   private mutating func forget(_ object: CatalogObject) {
     version = numbers.newVersion()
     if tables.names[object.scopedName] == object.id { tables.names[object.scopedName] = nil }
+    for term in object.terms { Self.remove(object.id, from: &tables.termIDs[term]) }
     switch object {
     case .routine(let routine): Self.remove(routine.id, from: &tables.routineIDs[routine.name])
     case .relation(let relation):
@@ -176,6 +180,14 @@ struct Catalog {
     tables.referrerIDs.settle()
     tables.rowTypeIDs.settle()
     tables.entryIDs.settle()
+    tables.termIDs.settle()
+  }
+
+  /// The objects that have a term, oldest first.
+  func objects(with term: CatalogTerm) -> [ObjectID] { (tables.termIDs[term] ?? []).sorted() }
+
+  var approximateObjectCount: Int {
+    tables.objects.approximateCount + SystemTables.all.count
   }
 
   /// The entries of a kind, oldest first.

@@ -35,6 +35,9 @@ struct LayeredTable<Key: Hashable, Value> {
     }
   }
 
+  /// Counts a changed key twice.
+  var approximateCount: Int { (base?.values.count ?? 0) + changes.count }
+
   /// In no order that means anything.
   var keys: [Key] {
     guard let base else { return [] }

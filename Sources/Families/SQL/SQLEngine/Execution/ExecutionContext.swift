@@ -37,6 +37,8 @@ final class ExecutionContext {
     /// Versions that scans give instead of what they would find, by the number of the column that
     /// names versions; nil for no row. While a row is looked at again: see ``RowRecheck``.
     var pins: [ColumnID: Int?] = [:]
+    /// The system tables that have been read.
+    var systemRows: [ObjectID: SystemRows] = [:]
   }
 
   init(

@@ -35,7 +35,7 @@ enum FunctionTables {
       NormalFormFunctions.functions,
       MiscellaneousFunctions.functions, LockFunctions.functions, NotificationFunctions.functions,
       ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
-      CatalogFunctions.functions,
+      CatalogFunctions.functions, HashFunctions.functions,
     ]
   }
 }

@@ -158,7 +158,8 @@ extension Planner {
   func distinctCount(_ keys: [BoundExpression], among rows: Double) -> Double {
     var count = 1.0
     for key in keys {
-      count *= statistics(of: key)?.distinctCount ?? (key.isFixed ? 1 : max(1, rows / 10))
+      let guess = key.isFixed ? 1 : isSystemKey(key) ? rows : max(1, rows / 10)
+      count *= statistics(of: key)?.distinctCount ?? guess
     }
     return max(1, min(count, rows))
   }

@@ -232,6 +232,7 @@ extension Planner {
       source.plan.isIndexed(id, session.catalog), let origin = origins[id],
       let relation = session.catalog.relation(origin.relation)
     else { return nil }
+    if SystemTables.isSystem(relation) { return { _ in Self.systemLookupCost } }
     let size = tableSize(relation)
     let share = statistics(of: inner)?.equalShare ?? 1 / max(size.rows, 1)
     let settings = settings

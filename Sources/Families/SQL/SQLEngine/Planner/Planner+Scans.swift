@@ -20,8 +20,7 @@ extension Planner {
     let kept = scan.outputs.filter { required.contains($0.id) }
     let all =
       kept + scan.outputs.filter { named.contains($0.id) && !required.contains($0.id) }
-    if let operation = computedRows(of: relation, all) {
-      let node = PlanNode("Seq Scan", all.map(\.id), running: operation)
+    if let node = try computedRows(of: relation, all, conditions) {
       return try filtered(labelled(node, relation, scan), conditions)
     }
     let table = ScannedTable(relation, scan, session)
@@ -46,14 +45,14 @@ extension Planner {
   }
 
   /// How rows are read that are in no heap: those of sequences and of the system's tables.
-  private func computedRows(of relation: Relation, _ outputs: [TableScan.Output])
-    -> (any PlanOperator)?
-  {
+  private func computedRows(
+    of relation: Relation, _ outputs: [TableScan.Output], _ conditions: [BoundExpression]
+  ) throws(EngineError) -> PlanNode? {
     if relation.kind == .sequence {
-      return SequenceScan(sequence: relation.heap, outputs: outputs)
+      let scan = SequenceScan(sequence: relation.heap, outputs: outputs)
+      return PlanNode("Seq Scan", outputs.map(\.id), running: scan)
     }
-    return SystemTables.isSystem(relation)
-      ? SystemTableScan(relation: relation, outputs: outputs) : nil
+    return SystemTables.isSystem(relation) ? try planSystemScan(relation, outputs, conditions) : nil
   }
 
   /// A path that finds one row at most: nothing is cheaper, whatever the table holds.

@@ -205,6 +205,7 @@ extension LogicalPlan {
       guard let output = scan.outputs.first(where: { $0.id == id }),
         let relation = catalog.relation(scan.relation)
       else { return false }
+      if SystemKey(relation, attribute: output.attribute) != nil { return true }
       return relation.indexes.contains { index in
         catalog.index(index).map {
           $0.predicate == nil && $0.keys.first?.attribute == output.attribute

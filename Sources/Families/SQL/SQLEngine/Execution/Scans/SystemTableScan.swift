@@ -1,11 +1,20 @@
-/// A table of the system's catalogs: its rows are computed when they are asked for.
+import EngineAPI
+
+/// Reads a system table, whose rows are computed on demand.
 struct SystemTableScan: PlanOperator {
   let relation: Relation
   let outputs: [TableScan.Output]
+  /// Restricts the scan to the rows whose key has one of some values.
+  var probe: Probe?
 
-  func open(_ context: ExecutionContext) -> BatchStream {
-    let rows = SystemTables.rows(
-      of: relation.name, schema: relation.schema, session: context.session)
+  struct Probe {
+    let key: SystemKey
+    /// Each computes one value or an array of them.
+    let values: [any Evaluator]
+  }
+
+  func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    let rows = try rows(context)
     let columns = outputs.map { output in
       guard relation.columns.indices.contains(output.attribute) else {
         let isTable = output.attribute == TableScan.System.tableoid
@@ -16,5 +25,17 @@ struct SystemTableScan: PlanOperator {
         rows.map { $0[output.attribute] }, type: relation.columns[output.attribute].type)
     }
     return .over(Batch(columns: columns, count: rows.count))
+  }
+
+  private func rows(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
+    guard let table = SystemTables.table(relation.id) else { return [] }
+    let source = context.notes.systemRows[table.id] ?? SystemRows(table)
+    context.notes.systemRows[table.id] = source
+    guard let probe else { return source.all(context.session) }
+    let values = try probe.values.values([], context).flatMap { value -> [SQLValue] in
+      if case .array(let array) = value { array.elements } else { [value] }
+    }
+    return source.rows(
+      where: probe.key, isIn: Set(values.compactMap(SystemKey.Value.init)), context.session)
   }
 }

@@ -25,14 +25,10 @@ extension SystemTables {
           reader, id: type.id, name: type.name, schema: type.schema, type: type.id, kind: "c",
           heap: 0, attributes: fields.count, options: [])
       }
-      let referenced = Set(
-        reader.relations.flatMap(\.constraints).compactMap { constraint -> ObjectID? in
-          if case .foreignKey(let key) = constraint.kind { key.target } else { nil }
-        })
       let relations = reader.relations.map { relation -> [SQLValue] in
         var row = classRow(reader, relation)
         // PostgreSQL sees to foreign keys by triggers, at both ends.
-        if referenced.contains(relation.id) { row[18] = .bool(true) }
+        if !reader.catalog.referrers(of: relation.id).isEmpty { row[18] = .bool(true) }
         return row
       }
       return relations + indexes + composites

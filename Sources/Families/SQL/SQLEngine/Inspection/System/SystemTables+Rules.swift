@@ -117,21 +117,6 @@ extension SystemTables {
         ]
       }
     },
-    SystemTable(
-      12_110, "triggers", in: Catalog.informationSchema, isView: true,
-      "trigger_catalog name, trigger_schema name, trigger_name name, event_manipulation text,"
-        + " event_object_catalog name, event_object_schema name, event_object_table name,"
-        + " action_condition text, action_statement text, action_orientation text,"
-        + " action_timing text"
-    ) { reader in reader.relations.flatMap { triggerRows(reader, $0) } },
-    SystemTable(
-      12_111, "table_privileges", in: Catalog.informationSchema, isView: true,
-      "grantor name, grantee name, table_catalog name, table_schema name, table_name name,"
-        + " privilege_type text, is_grantable text", rows: privileges),
-    SystemTable(
-      12_112, "role_table_grants", in: Catalog.informationSchema, isView: true,
-      "grantor name, grantee name, table_catalog name, table_schema name, table_name name,"
-        + " privilege_type text, is_grantable text", rows: privileges),
   ]
 
   private static func text(
@@ -158,7 +143,7 @@ extension SystemTables {
     -> [SQLValue]?
   {
     guard let partitioning = relation.partitioning else { return nil }
-    let children = reader.relations.filter { $0.parents.contains(relation.id) }
+    let children = reader.catalog.children(of: relation.id).compactMap(reader.catalog.relation)
     let fallback = children.first {
       if case .isDefault? = $0.partitionBound { true } else { false }
     }
@@ -171,52 +156,6 @@ extension SystemTables {
       CatalogReader.vector(partitioning.keys.map { ($0.attribute ?? -1) + 1 }),
       expressions.isEmpty ? .null : .text(expressions.joined(separator: ", ")),
     ]
-  }
-
-  /// One row for each event.
-  private static func triggerRows(_ reader: CatalogReader, _ relation: Relation) -> [[SQLValue]] {
-    let schema = reader.schemaName(relation.schema)
-    let database: SQLValue = .text(reader.session.databaseName)
-    return relation.triggers.filter { $0.rule == nil }.flatMap { trigger in
-      trigger.operations.filter { $0 != .truncate }.map { operation in
-        let timing = trigger.timing.keyword
-        let text = reader.session.printer.triggerDefinition(of: trigger, in: relation)
-        return [
-          database, schema, .text(trigger.name), .text(operation.rawValue), database, schema,
-          .text(relation.name),
-          CatalogReader.optional(trigger.condition.map { Deparser.text($0) }),
-          .text("EXECUTE FUNCTION " + text.part(behind: " EXECUTE FUNCTION ")),
-          .text(trigger.isForEachRow ? "ROW" : "STATEMENT"), .text(timing),
-        ]
-      }
-    }
-  }
-
-  @Sendable private static func privileges(_ reader: CatalogReader) -> [[SQLValue]] {
-    let session = reader.session
-    func name(_ id: ObjectID) -> SQLValue {
-      .text(id == Role.publicID ? "PUBLIC" : session.roles.role(id)?.name ?? "")
-    }
-    let ofTables: [AccessRules.Privilege] = [
-      .insert, .select, .update, .delete, .truncate, .references, .trigger,
-    ]
-    return reader.relations.filter { $0.kind == .table || $0.kind == .view }.flatMap { relation in
-      let owner = session.privileges.owner(of: relation.id)
-      let own = ofTables.map {
-        AccessRules.Grant(grantee: owner, grantor: owner, privilege: $0, isGrantable: true)
-      }
-      let withheld = session.privileges.accessRules(of: relation.id)?.withheld ?? []
-      let others = session.privileges.grants(on: relation.id).filter {
-        $0.column == nil && $0.grantee != owner
-      }
-      return (own.filter { !withheld.contains($0.privilege) } + others).map { grant in
-        [
-          name(grant.grantor), name(grant.grantee), .text(session.databaseName),
-          reader.schemaName(relation.schema), .text(relation.name),
-          .text(grant.privilege.rawValue.uppercased()), CatalogReader.yesNo(grant.isGrantable),
-        ]
-      }
-    }
   }
 }
 

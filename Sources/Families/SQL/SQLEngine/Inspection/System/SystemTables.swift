@@ -6,7 +6,7 @@ struct SystemTable: Sendable {
   /// It is a view in PostgreSQL.
   let isView: Bool
   /// As they were given. They are read when they are wanted, as most runs want none.
-  private let columnsText: String
+  private let columnsText: @Sendable () -> String
   private let varyingRows: @Sendable (CatalogReader) -> [[SQLValue]]
 
   /// - Parameters:
@@ -15,7 +15,7 @@ struct SystemTable: Sendable {
   ///   - rows: without those columns.
   init(
     _ id: ObjectID, _ name: String, in schema: ObjectID = Catalog.systemSchema,
-    isView: Bool = false, _ columns: String,
+    isView: Bool = false, _ columns: @autoclosure @escaping @Sendable () -> String,
     rows: @escaping @Sendable (CatalogReader) -> [[SQLValue]]
   ) {
     self.id = id
@@ -33,8 +33,8 @@ struct SystemTable: Sendable {
   }
 
   func rows(_ reader: CatalogReader) -> [[SQLValue]] {
-    let constants = columns.enumerated().compactMap { place, column in
-      column.constant.map { (place, $0) }
+    guard let constants = SystemTables.constants[id], !constants.isEmpty else {
+      return varyingRows(reader)
     }
     return varyingRows(reader).map { row in
       var whole = row
@@ -44,8 +44,12 @@ struct SystemTable: Sendable {
     }
   }
 
+  fileprivate var constants: [(place: Int, value: SQLValue)] {
+    columns.enumerated().compactMap { place, column in column.constant.map { (place, $0) } }
+  }
+
   private var columns: [(name: String, type: SQLType, constant: SQLValue?)] {
-    columnsText.utf8.split(separator: UInt8(ascii: ",")).map { column in
+    columnsText().utf8.split(separator: UInt8(ascii: ",")).map { column in
       let words = column.split { $0 == 0x20 || $0 == UInt8(ascii: "=") }
         .map { String(decoding: $0, as: UTF8.self) }
       let type = SQLType(BuiltinTypes.byName[words[1]] ?? .text)
@@ -68,7 +72,8 @@ enum SystemTables {
   static let all: [SystemTable] =
     classTables + typeTables + operatorTables + otherTables + activityTables + statisticsTables
     + listViews
-    + schemaViews + ruleTables + searchTables + replicationTables + absentTables
+    + InformationSchema.views + ruleTables + searchTables + replicationTables + absentTables
+    + emptyTables
 
   private static let byID: [ObjectID: SystemTable] =
     Dictionary(uniqueKeysWithValues: all.map { ($0.id, $0) })
@@ -77,6 +82,8 @@ enum SystemTables {
 
   /// Every catalog has them, without holding them.
   static let definitions: [ObjectID: Relation] = byID.mapValues(\.definition)
+
+  fileprivate static let constants = byID.mapValues(\.constants)
 
   static func id(of name: String, in schema: ObjectID) -> ObjectID? {
     guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return nil }
@@ -93,23 +100,22 @@ enum SystemTables {
   static func isSystem(_ relation: Relation) -> Bool {
     relation.schema == Catalog.systemSchema || relation.schema == Catalog.informationSchema
   }
-
-  static func rows(of name: String, schema: ObjectID, session: SQLSession) -> [[SQLValue]] {
-    guard case .relation(let relation)? = session.catalog.find(.relation, name, in: schema),
-      let table = byID[relation.id]
-    else { return [] }
-    return table.rows(CatalogReader(session: session))
-  }
 }
 
 /// What the rows of system tables are made from.
+///
+/// Its lists hold only the objects in its scope, which a ``SystemKey`` may narrow. Use them to
+/// enumerate a table's rows, and ``catalog`` to look up what a row refers to.
 struct CatalogReader {
   let session: SQLSession
   /// What other databases hold is not seen.
   private let database: ObjectID
+  /// Nil for all objects.
+  private let scope: Set<ObjectID>?
 
-  init(session: SQLSession) {
+  init(session: SQLSession, scope: Set<ObjectID>? = nil) {
     self.session = session
+    self.scope = scope
     database = session.databaseID
   }
 
@@ -118,17 +124,26 @@ struct CatalogReader {
   /// Whose the system's own things are.
   static let ownerID: SQLValue = .int(10)
 
+  /// The objects in scope, of any database, oldest first.
+  var objects: [CatalogObject] {
+    scope.map { $0.sorted().compactMap { catalog.objects[$0] } } ?? catalog.sorted
+  }
+
   /// Relations of users and of the system, oldest first.
-  var relations: [Relation] { catalog.relations.filter { isHere($0.schema) } }
+  var relations: [Relation] {
+    objects.compactMap {
+      if case .relation(let relation) = $0, isHere(relation.schema) { relation } else { nil }
+    }
+  }
 
   var indexes: [IndexDefinition] {
-    catalog.sorted.compactMap {
+    objects.compactMap {
       if case .index(let index) = $0, isHere(index.schema) { index } else { nil }
     }
   }
 
   var types: [UserType] {
-    catalog.sorted.compactMap {
+    objects.compactMap {
       if case .type(let type) = $0, isHere(type.schema) { type } else { nil }
     }
   }
@@ -173,14 +188,15 @@ struct CatalogReader {
     }
   }
 
+  /// All schemas of the database, whatever the scope.
   var schemas: [SchemaDefinition] {
-    catalog.sorted.compactMap {
-      if case .schema(let schema) = $0, isHere(schema.id) { schema } else { nil }
+    catalog.objects(with: .schema).compactMap {
+      if case .schema(let schema)? = catalog.objects[$0], isHere(schema.id) { schema } else { nil }
     }
   }
 
   var routines: [Routine] {
-    catalog.sorted.compactMap {
+    objects.compactMap {
       if case .routine(let routine) = $0, isHere(routine.schema) { routine } else { nil }
     }
   }

@@ -1,0 +1,87 @@
+import EngineAPI
+import SQLSyntax
+
+extension WriteTarget.Level {
+  /// - Throws: 55000 if the view is not automatically updatable.
+  init(of view: Relation, _ kind: WriteTarget.Kind) throws(EngineError) {
+    func refuse(_ detail: String) -> EngineError {
+      let words = kind.words
+      let place = words.preposition.isEmpty ? "" : words.preposition + " "
+      return .sql(
+        "55000", "cannot \(words.verb) \(place)view \"\(view.name)\"",
+        hint: "To enable \(words.doing) \(place)\(kind == .update ? "the" : "the") view, provide "
+          + "an INSTEAD OF \(kind.rawValue) trigger or an unconditional ON \(kind.rawValue) DO "
+          + "INSTEAD rule.", detail: detail)
+    }
+    guard let query = view.view?.query else { throw .internalError("a view without a query") }
+    let plain = query.unwrapped
+    guard case .select(let core) = plain.body else {
+      if case .setOperation = plain.body {
+        throw refuse(
+          "Views containing UNION, INTERSECT, or EXCEPT are not automatically updatable.")
+      }
+      throw refuse(
+        "Views that do not select from a single table or view are not automatically updatable.")
+    }
+    if core.distinct != .all {
+      throw refuse("Views containing DISTINCT are not automatically updatable.")
+    }
+    if core.groupBy != nil {
+      throw refuse("Views containing GROUP BY are not automatically updatable.")
+    }
+    if core.having != nil {
+      throw refuse("Views containing HAVING are not automatically updatable.")
+    }
+    if plain.with != nil || query.with != nil {
+      throw refuse("Views containing WITH are not automatically updatable.")
+    }
+    if plain.limit?.count != nil || plain.offset != nil {
+      throw refuse("Views containing LIMIT or OFFSET are not automatically updatable.")
+    }
+    try Self.refuseCalls(core, refuse)
+    guard core.from.count == 1, case .table(let reference) = core.from[0] else {
+      throw refuse(
+        "Views that do not select from a single table or view are not automatically updatable.")
+    }
+    if reference.sample != nil {
+      throw refuse("Views containing TABLESAMPLE are not automatically updatable.")
+    }
+    self.init(view: view, core: core, reference: reference)
+  }
+
+  /// Aggregates, windows and sets have no row of a table behind them.
+  private static func refuseCalls(_ core: SelectCore, _ refuse: (String) -> EngineError)
+    throws(EngineError)
+  {
+    var found: String?
+    var mapping = SyntaxMapping()
+    mapping.expression = { node in
+      switch node.kind {
+      case .call(let call):
+        if call.over != nil {
+          found = found ?? "Views that return window functions are not automatically updatable."
+        } else if isAggregate(call) {
+          found = found ?? "Views that return aggregate functions are not automatically updatable."
+        } else if returnsSet(call) {
+          found =
+            found ?? "Views that return set-returning functions are not automatically updatable."
+        }
+        return nil
+      case .exists, .subquery, .arrayQuery, .inQuery, .quantifiedQuery: return node
+      default: return nil
+      }
+    }
+    for item in core.items { _ = mapping.map(item.expression) }
+    if let found { throw refuse(found) }
+  }
+
+  private static func isAggregate(_ call: FunctionCall) -> Bool {
+    FunctionRegistry.overloads(of: call.name.name.text).contains { definition in
+      if case .aggregate = definition.implementation { true } else { false }
+    }
+  }
+
+  private static func returnsSet(_ call: FunctionCall) -> Bool {
+    FunctionRegistry.overloads(of: call.name.name.text).contains(where: \.returnsSet)
+  }
+}

@@ -1,0 +1,70 @@
+/// A term of the catalog's inverted index: what an object can be found by, besides its number and
+/// its qualified name. See ``Catalog/objects(with:)``.
+enum CatalogTerm: Hashable {
+  /// The object, or one of its constraints or triggers, has this name in some schema.
+  case name(String)
+  /// The object holds the constraint or trigger with this number.
+  case part(ObjectID)
+  /// The object refers to the object with this number. Complete only for relations and indexes.
+  case reference(ObjectID)
+  /// The object is a schema.
+  case schema
+}
+
+extension CatalogObject {
+  /// They depend on the object only, so removing it finds the terms that adding it found.
+  var terms: Set<CatalogTerm> {
+    var terms: Set<CatalogTerm> = []
+    var references: Set<ObjectID> = []
+    switch self {
+    case .schema: terms = [.schema]
+    case .extension: break
+    case .entry(let entry):
+      references = entry.needs.union(entry.neededColumns.map(\.relation))
+      if entry.home != 0 { references.insert(entry.home) }
+    case .routine(let routine):
+      terms = [.name(routine.name)]
+      references = routine.named
+    case .type(let type):
+      terms = [.name(type.name)]
+      for check in type.domain?.checks ?? [] {
+        terms.insert(.name(check.name))
+        references.formUnion(check.bound.namedObjects)
+      }
+    case .index(let index):
+      terms = [.name(index.name)]
+      for key in index.keys { references.formUnion(key.bound.namedObjects) }
+      references.formUnion(index.predicate?.bound.namedObjects ?? [])
+      if let parent = index.parent { references.insert(parent) }
+    case .relation(let relation):
+      terms = [.name(relation.name)]
+      for part in relation.constraints { terms.formUnion([.name(part.name), .part(part.id)]) }
+      for part in relation.triggers { terms.formUnion([.name(part.name), .part(part.id)]) }
+      references = relation.references
+    }
+    return terms.union(references.map(CatalogTerm.reference))
+  }
+}
+
+extension Relation {
+  fileprivate var references: Set<ObjectID> {
+    var found = Set(parents + (view?.dependencies ?? []))
+    if let owner { found.insert(owner.relation) }
+    for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects ?? []) }
+    for constraint in constraints {
+      switch constraint.kind {
+      case .check(_, let bound): found.formUnion(bound.namedObjects)
+      case .foreignKey(let key): found.insert(key.target)
+      case .primaryKey, .unique, .exclude: break
+      }
+    }
+    return found
+  }
+}
+
+extension Catalog {
+  /// The relation that holds a constraint or a trigger.
+  func relation(holding part: ObjectID) -> Relation? {
+    objects(with: .part(part)).first.flatMap(relation)
+  }
+}

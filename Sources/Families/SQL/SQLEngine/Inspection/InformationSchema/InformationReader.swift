@@ -1,0 +1,138 @@
+/// The catalog as information_schema shows it to the current role.
+final class InformationReader {
+  typealias Privilege = AccessRules.Privilege
+
+  let objects: CatalogReader
+  let session: SQLSession
+  let catalog: Catalog
+  let databaseName: SQLValue
+  private let role: ObjectID
+  /// The roles whose privileges the current role has; nil for a superuser, who has all.
+  private let enabledRoles: Set<ObjectID>?
+
+  init(_ objects: CatalogReader) {
+    self.objects = objects
+    session = objects.session
+    catalog = objects.catalog
+    databaseName = .text(session.databaseName)
+    role = session.roles.current.id
+    enabledRoles = session.roles.isSuperuser ? nil : session.roles.rolesHeld(by: role)
+  }
+
+  // Visibility.
+
+  func isEnabled(_ role: ObjectID) -> Bool { enabledRoles?.contains(role) ?? true }
+
+  func owns(_ object: ObjectID) -> Bool {
+    enabledRoles?.contains(session.privileges.owner(of: object)) ?? true
+  }
+
+  /// Whether the role owns an object or has one of some privileges on it.
+  func sees(_ object: ObjectID, column: Int? = nil, by privileges: [Privilege]) -> Bool {
+    owns(object)
+      || privileges.contains { session.privileges.mayUse($0, object, as: role, column: column) }
+  }
+
+  static let columnPrivileges: [Privilege] = [.insert, .select, .update, .references]
+
+  func sees(column: Int, of relation: Relation) -> Bool {
+    sees(relation.id, column: column, by: Self.columnPrivileges)
+  }
+
+  /// - Parameter countsSelect: false for constraints and triggers, which SELECT does not reveal.
+  func sees(_ relation: Relation, countsSelect: Bool = true) -> Bool {
+    let ofColumns = Self.columnPrivileges.filter { countsSelect || $0 != .select }
+    return sees(relation.id, by: ofColumns + [.delete, .truncate, .trigger])
+      || relation.liveColumns.contains { sees(relation.id, column: $0.index, by: ofColumns) }
+  }
+
+  /// Without the temporary relations of other sessions.
+  var relations: [Relation] {
+    objects.relations.filter {
+      !Catalog.isTemporary($0.schema) || $0.schema == session.temporarySchema
+    }
+  }
+
+  /// Tables and views. The standard has no materialized views.
+  var tables: [Relation] { relations.filter { $0.kind == .table || $0.kind == .view } }
+
+  var domains: [(type: UserType, base: SQLType)] {
+    objects.types.compactMap { type in
+      if case .domain(let base) = type.info.kind { (type, base) } else { nil }
+    }
+  }
+
+  // Names.
+
+  /// The values of a group of columns such as `table_*`.
+  func name(_ name: String, in schema: ObjectID) -> [SQLValue] {
+    [databaseName, objects.schemaName(schema), .text(name)]
+  }
+
+  static let noName: [SQLValue] = [.null, .null, .null]
+
+  func name(of relation: Relation) -> [SQLValue] { name(relation.name, in: relation.schema) }
+
+  func name(of type: UserType) -> [SQLValue] { name(type.name, in: type.schema) }
+
+  func name(of type: TypeID) -> [SQLValue] {
+    session.access.typeInfo(type).map { name($0.name, in: schema(of: type)) } ?? Self.noName
+  }
+
+  func name(of routine: Routine) -> [SQLValue] { name(routine.name, in: routine.schema) }
+
+  /// Unlike a routine's name, this one differs among overloads.
+  func specificName(of routine: Routine) -> [SQLValue] {
+    name(Self.specificName(routine.name, routine.id), in: routine.schema)
+  }
+
+  static func specificName(_ name: String, _ id: ObjectID) -> String {
+    let suffix = "_\(id)"
+    var name = name
+    while name.utf8.count + suffix.utf8.count > Catalog.nameByteCountMax { name.removeLast() }
+    return name + suffix
+  }
+
+  func roleName(_ id: ObjectID) -> SQLValue {
+    id == Role.publicID ? .text("PUBLIC") : CatalogReader.optional(session.roles.role(id)?.name)
+  }
+
+  func schema(of type: TypeID) -> ObjectID {
+    let owner = ExtensionLibrary.owner(of: type)
+    if let owner,
+      case .extension(let found)? = catalog.find(.extension, owner, in: session.databaseID)
+    {
+      return found.schema
+    }
+    return session.access.userType(type)?.schema ?? Catalog.systemSchema
+  }
+
+  // Types.
+
+  /// The column `data_type`.
+  func dataType(_ type: TypeID) -> SQLValue {
+    guard let info = session.access.typeInfo(type) else { return .null }
+    if info.isArray { return .text("ARRAY") }
+    return .text(schema(of: type) == Catalog.systemSchema ? info.displayName : "USER-DEFINED")
+  }
+
+  /// A domain's direct base type, or the type itself.
+  func underlying(_ type: SQLType) -> SQLType {
+    if case .domain(let base)? = session.access.typeInfo(type.id)?.kind { base } else { type }
+  }
+
+  /// The values of `collation_*`, which are null for the default collation.
+  func collation(of type: SQLType) -> [SQLValue] {
+    session.access.baseType(of: type).id == .name
+      ? name("C", in: Catalog.systemSchema) : Self.noName
+  }
+
+  /// The rows of a table in pg_catalog, with some of its columns.
+  func rows(of table: String, _ columns: String...) -> [[SQLValue]] {
+    guard let id = SystemTables.id(of: table, in: Catalog.systemSchema),
+      let relation = catalog.relation(id), let rows = SystemTables.table(id)?.rows(objects)
+    else { return [] }
+    let attributes = columns.map(relation.attribute(named:))
+    return rows.map { row in attributes.map { $0.map { row[$0] } ?? .null } }
+  }
+}

@@ -1,0 +1,108 @@
+/// A column of a system table that identifies the catalog object from which a row is computed.
+///
+/// A key takes the place of an index. Given its value, a scan computes the rows of only a few
+/// objects (the *scope* of its ``CatalogReader``) and keeps those that have the value. Keys are
+/// recognized by their column names, so a new system table has them without declaring any.
+///
+/// Invariant: computing a table's rows in the scope of a value yields every row with that value,
+/// unchanged. A table must therefore use the reader's lists only to enumerate its rows, and look up
+/// anything else in ``CatalogReader/catalog``.
+struct SystemKey: Sendable {
+  /// In the order in which the planner prefers them.
+  enum Kind: Comparable {
+    /// The row describes the object, or a part of it.
+    case own
+    /// The row describes something that refers to the object.
+    case referenced
+  }
+
+  enum Value: Hashable {
+    case id(ObjectID)
+    case name(String)
+
+    init?(_ value: SQLValue) {
+      switch value {
+      case .int(let number): self = .id(ObjectID(truncatingIfNeeded: number))
+      case .text: self = .name(value.string)
+      default: return nil
+      }
+    }
+  }
+
+  let attribute: Int
+  let kind: Kind
+
+  init?(_ relation: Relation, attribute: Int) {
+    guard SystemTables.isSystem(relation), relation.columns.indices.contains(attribute),
+      let kind = Self.kind(of: relation.columns[attribute].name, in: relation.name)
+    else { return nil }
+    self.attribute = attribute
+    self.kind = kind
+  }
+
+  private static let ownColumns: Set<String> = [
+    "oid", "adrelid", "attrelid", "conrelid", "contypid", "enumtypid", "ev_class", "indexrelid",
+    "indrelid", "inhrelid", "objid", "objoid", "partrelid", "relid", "seqrelid", "tgrelid",
+    "conname", "constraint_name", "event_object_table", "indexname", "indexrelname", "matviewname",
+    "proname", "relname", "routine_name", "sequence_name", "sequencename", "table_name",
+    "tablename", "tgname", "trigger_name", "typname", "view_name", "viewname",
+  ]
+
+  private static func kind(of column: String, in table: String) -> Kind? {
+    switch column {
+    case "confrelid", "inhparent", "refobjid": .referenced
+    case "table_name" where table.hasPrefix("constraint_") || table.hasPrefix("view_"): .referenced
+    default: ownColumns.contains(column) ? .own : nil
+    }
+  }
+
+  /// The objects from which rows with a value can come; nil if that may be any object.
+  func scope(of value: Value, in catalog: Catalog) -> Set<ObjectID>? {
+    guard let found = objects(identifiedBy: value, in: catalog) else { return nil }
+    var scope = Set(found.flatMap { Self.group(of: $0, in: catalog) })
+    guard kind == .referenced else { return scope }
+    if case .id(let id) = value, catalog.relation(id) == nil, catalog.index(id) == nil {
+      return nil
+    }
+    for id in scope.flatMap({ catalog.objects(with: .reference($0)) }) {
+      scope.formUnion(Self.group(of: id, in: catalog))
+    }
+    return scope
+  }
+
+  private func objects(identifiedBy value: Value, in catalog: Catalog) -> [ObjectID]? {
+    switch value {
+    case .name(let name):
+      // The names of NOT NULL constraints are generated, not stored.
+      guard !name.hasSuffix("_not_null") else { return nil }
+      return catalog.objects(with: .name(name))
+        + [Catalog.systemSchema, Catalog.informationSchema].compactMap {
+          SystemTables.id(of: name, in: $0)
+        }
+    // Zero stands for "none" in the rows of any object, but is no object's own number.
+    case .id(0): return attribute == 0 && kind == .own ? [] : nil
+    case .id(let id):
+      if id < Catalog.firstUserID || catalog.objects[id] != nil { return [id] }
+      // Other numbers are derived from their objects, as those of column defaults are.
+      return catalog.relation(holding: id).map { [$0.id] }
+    }
+  }
+
+  /// An object with those that are created and dropped with it: a relation's indexes, its row type
+  /// and the array type of that.
+  private static func group(of id: ObjectID, in catalog: Catalog) -> [ObjectID] {
+    var main = id
+    if case .type(let type)? = catalog.objects[main], case .array(let element) = type.info.kind {
+      main = element.rawValue
+    }
+    switch catalog.objects[main] {
+    case .index(let index): main = index.relation
+    case .type(let type):
+      guard let relation = type.relation else { return [id, main, type.info.arrayID.rawValue] }
+      main = relation
+    default: break
+    }
+    let types = catalog.rowType(of: main).map { [$0.id, $0.info.arrayID.rawValue] } ?? []
+    return [id, main] + (catalog.relation(main)?.indexes ?? []) + types
+  }
+}

@@ -1,0 +1,113 @@
+import EngineAPI
+
+/// Reading system tables: by a ``SystemKey`` if a condition gives its values.
+extension Planner {
+  /// A condition that holds only for rows whose key has one of some values.
+  private struct KeyCondition {
+    var key: SystemKey
+    var values: [BoundExpression]
+  }
+
+  /// Computing a system table costs far more per row than reading a stored one. A lookup is priced
+  /// low because ``SystemRows`` bounds the cost of many.
+  static let systemScanCost = 1000.0
+  static let systemLookupCost = 0.5
+
+  func planSystemScan(
+    _ relation: Relation, _ outputs: [TableScan.Output], _ conditions: [BoundExpression]
+  ) throws(EngineError) -> PlanNode {
+    var scan = SystemTableScan(relation: relation, outputs: outputs)
+    let usable = conditions.compactMap { condition in
+      keyCondition(condition, relation, outputs).map { (condition: condition, found: $0) }
+    }
+    // In a nested loop, the condition that names the outer row comes last.
+    guard let best = usable.reversed().min(by: { $0.found.key.kind < $1.found.key.kind }) else {
+      let node = PlanNode("Seq Scan", outputs.map(\.id), running: scan)
+      node.facts.cost = Self.systemScanCost
+      return node
+    }
+    scan.probe = SystemTableScan.Probe(
+      key: best.found.key, values: try ExpressionCompiler([], self).compile(best.found.values))
+    let node = PlanNode("Index Scan", outputs.map(\.id), running: scan)
+    node.detail.indexConditions = [best.condition]
+    node.facts.rows = Double(best.found.values.count)
+    node.facts.cost = Self.systemLookupCost
+    return node
+  }
+
+  /// Whether an expression is a key column of a system table.
+  func isSystemKey(_ expression: BoundExpression) -> Bool {
+    guard case .column(let id, _) = expression, let origin = origins[id],
+      origin.relation < Catalog.firstUserID,
+      let relation = session.catalog.relation(origin.relation)
+    else { return false }
+    return SystemKey(relation, attribute: origin.attribute) != nil
+  }
+
+  private func keyCondition(
+    _ condition: BoundExpression, _ relation: Relation, _ outputs: [TableScan.Output]
+  ) -> KeyCondition? {
+    func match(_ column: BoundExpression, _ value: BoundExpression?) -> KeyCondition? {
+      guard case .column(let id, _) = column.withoutKeyCasts, let value, !value.isVolatile,
+        let output = outputs.first(where: { $0.id == id }),
+        let key = SystemKey(relation, attribute: output.attribute)
+      else { return nil }
+      var named: Set<ColumnID> = []
+      value.collectDeep(into: &named)
+      return outputs.contains { named.contains($0.id) }
+        ? nil : KeyCondition(key: key, values: [value])
+    }
+    switch condition {
+    case .call(let call) where call.isOperator && call.arguments.count == 2:
+      let (left, right) = (call.arguments[0], call.arguments[1])
+      guard call.name == "=" else { return match(left, onlyMatch(of: right, by: call.name)) }
+      return match(left, right) ?? match(right, left)
+    case .quantified(let test) where !test.isAll && test.call.name == "=":
+      return match(test.left, test.array)
+    case .or(let parts):
+      let found = parts.compactMap { keyCondition($0, relation, outputs) }
+      guard found.count == parts.count, let key = found.first?.key,
+        found.allSatisfy({ $0.key.attribute == key.attribute })
+      else { return nil }
+      return KeyCondition(key: key, values: found.flatMap(\.values))
+    default: return nil
+    }
+  }
+
+  /// The one name that a pattern matches: `LIKE 'order\_line'`, or psql's `~ '^(order_line)$'`.
+  private func onlyMatch(of pattern: BoundExpression, by symbol: String) -> BoundExpression? {
+    guard case .constant(.text(let bytes), _) = pattern else { return nil }
+    let text = String(decoding: bytes, as: UTF8.self)
+    func isPlain(_ character: Character) -> Bool { character.isLetter || character.isNumber }
+    var name = ""
+    if symbol == "~", text.hasPrefix("^("), text.hasSuffix(")$") {
+      name = String(text.dropFirst(2).dropLast(2))
+      guard name.allSatisfy({ isPlain($0) || $0 == "_" }) else { return nil }
+    } else if symbol == "~~" {
+      var rest = text[...]
+      while let next = rest.popFirst() {
+        guard let literal = isPlain(next) ? next : next == "\\" ? rest.popFirst() : nil else {
+          return nil
+        }
+        name.append(literal)
+      }
+    } else {
+      return nil
+    }
+    return .constant(.text(name), SQLType(.text))
+  }
+}
+
+extension BoundExpression {
+  /// Without casts that keep the value of an OID or a name.
+  fileprivate var withoutKeyCasts: BoundExpression {
+    guard case .cast(let operand, let type, _) = self, type.modifier == SQLType.noModifier else {
+      return self
+    }
+    let groups: [[TypeID]] = [
+      [.oid, .regclass, .regtype, .int4, .int8], [.name, .text, .varchar],
+    ]
+    let keepsValue = groups.contains { $0.contains(type.id) && $0.contains(operand.type.id) }
+    return keepsValue ? operand.withoutKeyCasts : self
+  }
+}
