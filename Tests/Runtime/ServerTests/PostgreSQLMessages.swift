@@ -18,7 +18,7 @@ enum PostgreSQLMessages {
     case "Startup":
       let texts: [[UInt8]] = words.map { text($0) } + [[0]]
       return sized(BigEndian.bytes(UInt32(3 << 16)) + Array(texts.joined()))
-    case "Query": return message("Q", text(rest))
+    case "Query": return message("Q", unescaped(rest) + [0])
     case "Parse":
       // A name, types, then the statement: `Parse s 23,0 select $1, $2`.
       let types = words[1] == "-" ? [] : words[1].split(separator: ",").compactMap { UInt32($0) }
@@ -155,7 +155,7 @@ enum PostgreSQLMessages {
         while place < bytes.count, bytes[place] != 0 {
           let field = String(Unicode.Scalar(take(1).first ?? 0))
           let value = text()
-          if field != "V" { words.append("\(field)=\(value)") }
+          if !["V", "F", "L"].contains(field) { words.append("\(field)=\(value)") }
         }
         return words
       case "K": return ["\(number(4))"]

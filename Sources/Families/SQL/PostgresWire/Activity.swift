@@ -80,7 +80,6 @@ final class SimpleQuery: Activity {
       execution = Execution(statement, outline?.transfer, describesRows: true, of: dialogue)
     } catch {
       fail(error, in: range)
-      dialogue.failTransaction()
     }
   }
 
@@ -93,6 +92,7 @@ final class SimpleQuery: Activity {
       placed.span = SourceSpan(span.start + range.lowerBound..<span.end + range.lowerBound)
     }
     dialogue.write(placed, in: text)
+    dialogue.failTransaction()
   }
 
   /// COPY has to be known before it runs; other statements are spared the question.
@@ -125,9 +125,7 @@ final class Settlement: Activity {
       switch result {
       case .failure(let error): dialogue.write(error)
       case .success(let outcome):
-        for notice in outcome.notices {
-          MessageWriter.write(notice: notice, to: &dialogue.connection.output)
-        }
+        dialogue.write(notices: outcome.notices)
       }
     }
     (dialogue.isGrouping, dialogue.hasFailedGroup) = (false, false)

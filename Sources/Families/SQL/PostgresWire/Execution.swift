@@ -35,6 +35,9 @@ final class Execution {
   /// What a COPY in binary form begins with, until its first row is sent.
   private var head: [UInt8] = []
   private var isInterrupted = false
+  private var lastTag = "SELECT 0"
+  /// The statement is the FETCH for an Execute, so it reports as the cursor's query.
+  var isCursorPortal = false
 
   init(
     _ statement: [UInt8], _ transfer: DataTransfer?, parameters: Parameters = .none,
@@ -66,7 +69,7 @@ final class Execution {
   /// - Parameter rowCountMax: 0 for all that are left.
   func resume(rowCountMax: Int) {
     (rowCount, self.rowCountMax) = (0, rowCountMax)
-    if hasEnded { complete("SELECT 0") }
+    if hasEnded { complete(Self.tag(lastTag, rowCount: 0)) }
   }
 
   func proceed() -> Progress {
@@ -105,9 +108,7 @@ final class Execution {
   /// Takes an answer.
   /// - Returns: an error if it is none that a client can be given.
   private func begin(_ outcome: Outcome) -> EngineError? {
-    for notice in outcome.notices {
-      MessageWriter.write(notice: notice, to: &dialogue.connection.output)
-    }
+    dialogue.write(notices: outcome.notices)
     switch outcome {
     case .tag(let tag, _):
       stage = .ended
@@ -128,7 +129,8 @@ final class Execution {
         to: &dialogue.connection.output)
       if transfer.isBinary { head = CopyLoader.signature + Array(repeating: 0, count: 8) }
     } else if describesRows {
-      MessageWriter.write(columns, forms, to: &dialogue.connection.output)
+      // FETCH from a binary cursor chooses its own format.
+      dialogue.write(columns, dialogue.preparing?.resultForms ?? forms)
     }
   }
 
@@ -155,10 +157,16 @@ final class Execution {
     if transfer != nil { endTransfer(&connection.output) }
     var tag = source.tag ?? "SELECT \(sentCount)"
     if transfer?.isBinary == true { tag = "COPY \(sentCount)" }
-    // What was sent before is not counted again.
-    if tag.hasPrefix("SELECT "), rowCount != sentCount { tag = "SELECT \(rowCount)" }
-    complete(tag)
+    if isCursorPortal { tag = "SELECT \(sentCount)" }
+    lastTag = tag
+    complete(rowCount == sentCount ? tag : Self.tag(tag, rowCount: rowCount))
     return .ended
+  }
+
+  /// A tag counts only the rows of the Execute that it ends.
+  private static func tag(_ tag: String, rowCount: Int) -> String {
+    guard tag.last?.isNumber == true, let space = tag.lastIndex(of: " ") else { return tag }
+    return "\(tag[..<space]) \(rowCount)"
   }
 
   private func send(_ output: inout [UInt8]) {

@@ -1,56 +1,55 @@
 import EngineAPI
+import SQLEngine
 
 /// Errors and notices: fields, each a letter and a text.
 ///
 /// **Source:** PostgreSQL 15, manual, "Error and Notice Message Fields".
 extension MessageWriter {
-  /// - Parameter text: of the statement, for the place of the error.
+  static let cancelled = "canceling statement due to user request"
+
+  /// - Parameter text: of the statement, for the position of the error.
   static func write(
     _ error: EngineError, severity: String = "ERROR", in text: [UInt8] = [],
-    to output: inout [UInt8]
+    encoding: ClientEncoding? = nil, to output: inout [UInt8]
   ) {
-    for notice in error.notices { write(notice: notice, to: &output) }
-    write("E", to: &output) { body in
-      func field(_ letter: Unicode.Scalar, _ value: String?) {
-        guard let value else { return }
-        body.append(UInt8(ascii: letter))
-        append(value, to: &body)
-      }
-      field("S", severity)
-      field("V", severity)
-      field("C", state(of: error))
-      field("M", error.category == .interrupted && !isState(error.code) ? cancelled : error.message)
-      field("D", error.detail)
-      field("H", error.hint)
-      if let start = error.span?.start, start < text.count {
-        let before = String(decoding: text[..<start], as: UTF8.self)
-        field("P", "\(before.unicodeScalars.count + 1)")
-      }
-      field("W", error.context)
-      if error.category == .constraint {
-        // Programs ask which one it was, and the message is where the engine says it.
-        field(
-          "t",
-          name(behind: "relation", in: error.message) ?? name(behind: "table", in: error.message))
-        field("c", name(behind: "column", in: error.message))
-        field("n", name(behind: "constraint", in: error.message))
+    var fields = error.fields
+    fields[.code] = state(of: error)
+    fields[.message] =
+      error.category == .interrupted && !isState(error.code) ? cancelled : error.message
+    (fields[.detail], fields[.hint], fields[.context]) = (error.detail, error.hint, error.context)
+    if let start = error.span?.start, !text.isEmpty, start <= text.count {
+      fields[.position] =
+        "\(String(decoding: text[..<start], as: UTF8.self).unicodeScalars.count + 1)"
+    }
+    write("E", severity: severity, fields, encoding, to: &output)
+  }
+
+  static func write(notice: String, encoding: ClientEncoding?, to output: inout [UInt8]) {
+    let remark = Notice(notice)
+    var fields = DiagnosticFields(of: notice)
+    if fields[.message] == nil {
+      fields = [
+        .code: state(of: remark), .message: remark.message, .detail: remark.detail,
+        .hint: remark.hint,
+      ]
+    }
+    write("N", severity: remark.severity, fields, encoding, to: &output)
+  }
+
+  private static func write(
+    _ letter: Unicode.Scalar, severity: String, _ fields: DiagnosticFields,
+    _ encoding: ClientEncoding?, to output: inout [UInt8]
+  ) {
+    write(letter, to: &output) { body in
+      append("S" + severity, to: &body)
+      append("V" + severity, to: &body)
+      for (field, value) in fields.sorted {
+        append(field.rawValue + value, encoding: encoding, to: &body)
       }
       // Its SQLSTATE is a general one, so drivers recognize it by the function that reports it.
       if error.message == stalePlan { field("R", "RevalidateCachedQuery") }
       body.append(0)
     }
-  }
-
-  static let stalePlan = "cached plan must not change result type"
-  static let cancelled = "canceling statement due to user request"
-
-  /// `constraint "shop_pkey"`: what stands in the quotes.
-  private static func name(behind word: String, in message: String) -> String? {
-    let words = message.split(separator: "\"", omittingEmptySubsequences: false)
-    for (index, before) in words.enumerated() where index + 1 < words.count && index % 2 == 0 {
-      if before.hasSuffix(word + " ") { return String(words[index + 1]) }
-    }
-    return nil
   }
 
   private static func isState(_ code: String) -> Bool {
@@ -75,26 +74,20 @@ extension MessageWriter {
     }
   }
 
-  /// Those that drivers tell by their codes.
-  private static let warnings = [
-    "there is already a transaction in progress": "25001",
-    "there is no transaction in progress": "25P01",
+  /// The engine's notices that have an SQLSTATE of their own, by how their messages start and end.
+  private static let noticeStates: [(start: String, end: String, state: String)] = [
+    ("there is already a transaction in progress", "", "25001"),
+    ("there is no transaction in progress", "", "25P01"),
+    ("", "can only be used in transaction blocks", "25P01"),
+    ("relation", "already exists, skipping", "42P07"),
+    ("schema", "already exists, skipping", "42P06"),
+    ("column", "already exists, skipping", "42701"),
+    ("", "already exists, skipping", "42710"),
   ]
 
-  static func write(notice: String, to output: inout [UInt8]) {
-    let remark = Notice(notice)
-    write("N", to: &output) { body in
-      let fields: [(Unicode.Scalar, String?)] = [
-        ("S", remark.severity), ("V", remark.severity),
-        ("C", warnings[remark.message] ?? (remark.severity == "WARNING" ? "01000" : "00000")),
-        ("M", remark.message),
-        ("D", remark.detail), ("H", remark.hint),
-      ]
-      for case (let letter, let text?) in fields {
-        body.append(UInt8(ascii: letter))
-        append(text, to: &body)
-      }
-      body.append(0)
-    }
+  private static func state(of notice: Notice) -> String {
+    let message = notice.message
+    let known = noticeStates.first { message.hasPrefix($0.start) && message.hasSuffix($0.end) }
+    return known?.state ?? (notice.severity == "WARNING" ? "01000" : "00000")
   }
 }

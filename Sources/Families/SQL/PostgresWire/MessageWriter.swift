@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLEngine
 
 /// Messages: a letter, four bytes of size, the parts.
 ///
@@ -20,9 +21,13 @@ enum MessageWriter {
     }
   }
 
-  static func append(_ text: String, to output: inout [UInt8]) {
+  static func append(_ text: String, encoding: ClientEncoding? = nil, to output: inout [UInt8]) {
     // A zero within would end it.
-    output.append(contentsOf: text.utf8.lazy.filter { $0 != 0 })
+    if let encoding {
+      output += encoding.encoded(lossily: text).filter { $0 != 0 }
+    } else {
+      output.append(contentsOf: text.utf8.lazy.filter { $0 != 0 })
+    }
     output.append(0)
   }
 
@@ -32,11 +37,13 @@ enum MessageWriter {
 
   // Rows.
 
-  static func write(_ columns: [Column], _ forms: ResultForms, to output: inout [UInt8]) {
+  static func write(
+    _ columns: [Column], _ forms: ResultForms, encoding: ClientEncoding?, to output: inout [UInt8]
+  ) {
     write("T", to: &output) { body in
       body.append(bigEndian: Int16(truncatingIfNeeded: columns.count))
       for (index, column) in columns.enumerated() {
-        append(column.name, to: &body)
+        append(column.name, encoding: encoding, to: &body)
         let numbers = column.numbers ?? ColumnNumbers(type: 25, sizeBytes: -1)
         body.append(bigEndian: numbers.table)
         body.append(bigEndian: Int16(truncatingIfNeeded: numbers.place))

@@ -103,9 +103,10 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   private func query(_ reader: inout MessageReader) throws(EngineError) {
-    let text = try reader.bytesOfText()
+    var text: [UInt8] = []
     (statements[""], portals[""]) = (nil, nil)
     do throws(EngineError) {
+      text = try self.text(&reader)
       try reader.finish()
       let ranges = try preparing?.statements(in: text.span) ?? []
       activity = SimpleQuery(text, ranges, of: self)
@@ -146,11 +147,6 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   // Errors.
-
-  /// - Parameter text: of the statement that it is about.
-  func write(_ error: EngineError, in text: [UInt8] = []) {
-    MessageWriter.write(error, in: text, to: &connection.output)
-  }
 
   /// An error of an extended message.
   func fail(_ error: EngineError, in text: [UInt8] = []) {
@@ -218,7 +214,9 @@ final class PostgreSQLHandler: ProtocolHandler {
     for (name, key) in Self.reportedSettings {
       guard let value = preparing.setting(key), reported[name] != value else { continue }
       reported[name] = value
-      MessageWriter.write("S", name, value, to: &connection.output)
+      MessageWriter.write("S", to: &connection.output) { [encoding] body in
+        for text in [name, value] { MessageWriter.append(text, encoding: encoding, to: &body) }
+      }
     }
     connection.client.program = reported["application_name"] ?? ""
   }
@@ -239,10 +237,10 @@ final class PostgreSQLHandler: ProtocolHandler {
         if case .text(let text) = field.value { texts[field.name] = text }
         if case .int64(let number) = field.value { process = number }
       }
-      MessageWriter.write("A", to: &connection.output) { body in
+      MessageWriter.write("A", to: &connection.output) { [encoding] body in
         body.append(bigEndian: Int32(truncatingIfNeeded: process))
-        MessageWriter.append(texts["channel"] ?? "", to: &body)
-        MessageWriter.append(texts["payload"] ?? "", to: &body)
+        MessageWriter.append(texts["channel"] ?? "", encoding: encoding, to: &body)
+        MessageWriter.append(texts["payload"] ?? "", encoding: encoding, to: &body)
       }
     }
     notifications.removeAll()

@@ -11,6 +11,9 @@ extension Binder {
     if source == target { return expression }
     if let info = typeInfo(target), case .domain(let base) = info.kind {
       if source.id == target.id { return expression }
+      if infersParameters, case .parameter(let number, _) = expression, source.id == .unknown {
+        return parameter(number, as: target, isExplicit: context == .explicit)
+      }
       guard let inner = try coerced(expression, to: base, in: context) else { return nil }
       return .domain(inner, target)
     }
@@ -117,10 +120,11 @@ extension Binder {
     _ expression: BoundExpression, to column: String, _ target: SQLType, at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
     if let result = try coerced(expression, to: target, in: .assignment) { return result }
-    throw .mismatch(
+    throw EngineError.mismatch(
       "column \"\(column)\" is of type \(typeName(target)) but expression is of type "
         + typeName(expression.type), at: span,
-      hint: "You will need to rewrite or cast the expression.")
+      hint: "You will need to rewrite or cast the expression."
+    ).with([.routine: "transformAssignedExpr"])
   }
 
   /// Text for what is still a literal without a type.

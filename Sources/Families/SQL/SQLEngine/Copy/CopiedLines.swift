@@ -7,11 +7,13 @@ final class CopiedLines: RowSource {
   var notices: [String] = []
   private let rows: any RowSource
   private let format: CopyText
+  private let encoding: ClientEncoding?
   private let names: [String]
   private var rowCount = 0
   private var hasHeader: Bool
 
-  init(_ rows: any RowSource, _ format: CopyText) {
+  init(_ rows: any RowSource, _ format: CopyText, encoding: ClientEncoding?) {
+    self.encoding = encoding
     self.rows = rows
     self.format = format
     names = rows.columns.map(\.name)
@@ -26,7 +28,7 @@ final class CopiedLines: RowSource {
       hasHeader = false
       var plain = format
       plain.forcedQuotes = []
-      lines.append(plain.line(names.map { Array($0.utf8) }, names))
+      lines.append(try encoded(plain.line(names.map { Array($0.utf8) }, names)))
     }
     guard let batch = try rows.nextBatch() else {
       tag = "COPY \(rowCount)"
@@ -34,9 +36,13 @@ final class CopiedLines: RowSource {
     }
     for row in 0..<batch.rowCount {
       let cells = names.indices.map { batch.cell(row: row, column: $0).map { Array($0) } }
-      lines.append(format.line(cells, names))
+      lines.append(try encoded(format.line(cells, names)))
     }
     rowCount += batch.rowCount
     return lines
+  }
+
+  private func encoded(_ line: [UInt8]) throws(EngineError) -> [UInt8] {
+    try encoding?.encoded(line) ?? line
   }
 }

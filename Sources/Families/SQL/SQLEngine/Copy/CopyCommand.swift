@@ -90,10 +90,15 @@ struct CopyCommand {
       source = try parsed(
         "SELECT \(columns.joined(separator: ", ")) FROM ONLY \(Deparser.text(name))")
     }
+    // Values are printed in UTF-8, and whole lines are converted.
+    let forms = session.resultForms.take()
+    defer { session.resultForms = forms }
+    let encoding = try format.encoding(
+      default: forms == nil ? nil : session.settings.clientEncoding)
     guard case .rows(let rows) = try session.performPlan(source, []) else {
       throw .sql("0A000", "COPY query must have a RETURNING clause")
     }
-    return .rows(CopiedLines(rows, format))
+    return .rows(CopiedLines(rows, format, encoding: encoding))
   }
 
   // In.
@@ -115,7 +120,9 @@ struct CopyCommand {
     let types = columns.compactMap { name in
       relation.attribute(named: name).map { relation.columns[$0].type }
     }
-    let source = CopySource(data, format, columns, types, table: relation.name)
+    let encoding = try format.encoding(default: session.settings.clientEncoding)
+    let source = CopySource(
+      try encoding?.decoded(data.span) ?? data, format, columns, types, table: relation.name)
     session.copyInput.source = source
     defer { session.copyInput.source = nil }
     let list = columns.map { Deparser.quoted($0) }.joined(separator: ", ")
@@ -154,6 +161,7 @@ struct CopyCommand {
       var plain = "SELECT \(list) FROM ONLY \(Deparser.text(name))"
       if isIntoServer {
         plain = "COPY \(Deparser.text(name)) \(names.isEmpty ? "" : "(\(list)) ")FROM STDIN"
+        if session.settings.clientEncoding != nil { plain += " (ENCODING 'UTF8')" }
         if let filter = copy.filter { plain += " WHERE \(Deparser.text(filter))" }
       }
       let types = names.compactMap { name in

@@ -110,7 +110,9 @@ final class CopySource {
   }
 
   private func error(_ message: String, _ line: Int) -> EngineError {
-    .sql("22P04", message, detail: "COPY \(table), line \(line)")
+    var error = EngineError.sql("22P04", message)
+    error.context = "COPY \(table), line \(line)"
+    return error
   }
 }
 

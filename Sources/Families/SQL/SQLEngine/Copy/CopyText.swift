@@ -20,6 +20,8 @@ struct CopyText {
   var notNull: [String]? = []
   /// Columns in which a quoted value may be NULL.
   var quotedNull: [String]? = []
+  /// The ENCODING option, as a canonical name.
+  private var encodingName: String?
 
   init(_ options: [OptionSetting]) throws(EngineError) {
     try readFormat(options)
@@ -30,7 +32,8 @@ struct CopyText {
     var hasEscape = false
     for option in options {
       switch option.name.text {
-      case "format", "freeze", "encoding": break
+      case "format", "freeze": break
+      case "encoding": encodingName = try Self.encodingName(option)
       case "delimiter": delimiter = try single(option)
       case "null": null = Array((option.value?.text ?? "").utf8)
       case "header":
@@ -75,6 +78,22 @@ struct CopyText {
           at: option.name.span)
       }
     }
+  }
+
+  private static func encodingName(_ option: OptionSetting) throws(EngineError) -> String {
+    guard let name = ClientEncoding.canonicalName(option.value?.text ?? "") else {
+      throw .sql(
+        "22023", "argument to option \"encoding\" must be a valid encoding name",
+        at: option.name.span)
+    }
+    _ = try ClientEncoding.named(name)
+    return name
+  }
+
+  /// The encoding of the data; nil for UTF-8.
+  func encoding(default client: ClientEncoding?) throws(EngineError) -> ClientEncoding? {
+    guard let encodingName else { return client }
+    return try ClientEncoding.named(encodingName)
   }
 
   private func requireCSV(_ option: OptionSetting) throws(EngineError) {

@@ -146,7 +146,9 @@ struct DomainCommands {
               relation: relation.id, outputs: [TableScan.Output(id: 0, attribute: index)])), 1,
           binder)
         for row in 0..<rows.count where try isWrong(rows.columns[0][row]) {
-          throw .sql(code, "column \"\(column.name)\" of table \"\(relation.name)\" \(message)")
+          throw EngineError.sql(
+            code, "column \"\(column.name)\" of table \"\(relation.name)\" \(message)"
+          ).about(relation, in: session, column: column.name)
         }
       }
     }

@@ -67,10 +67,11 @@ struct IndexBuilder {
       for (value, part) in zip(key, index.keys) {
         shown.append(try RowWriter.shown(value, part.bound.type, context))
       }
-      throw .sql(
+      throw EngineError.sql(
         "23505", "could not create unique index \"\(index.name)\"",
         detail: "Key (\(index.columnNames(of: relation)))=(\(shown.joined(separator: ", ")))"
-          + " is duplicated.")
+          + " is duplicated."
+      ).about(relation, in: session, constraint: index.name)
     }
   }
 
@@ -104,10 +105,11 @@ struct IndexBuilder {
         let other = try index.key(values(rival), context)
       else { continue }
       let names = definition.writtenNames(of: relation)
-      throw .sql(
+      throw EngineError.sql(
         "23P01", "could not create exclusion constraint \"\(definition.name)\"",
         detail: "Key (\(names))=(\(try definition.writtenTexts(key, context))) conflicts with key "
-          + "(\(names))=(\(try definition.writtenTexts(other, context))).")
+          + "(\(names))=(\(try definition.writtenTexts(other, context)))."
+      ).about(relation, in: session, constraint: definition.name)
     }
   }
 }

@@ -22,7 +22,7 @@ extension TableAlteration {
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
     let isRewritten =
-      !newValues.isEmpty || rewritesRows
+      !newValues.isEmpty || rewritesRows || compositeChange != nil
       || relation.liveColumns.contains { $0.column.isComputed && isNew($0.index) }
     if isRewritten { try rewrite() } else { try proveRows() }
     for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
@@ -38,7 +38,8 @@ extension TableAlteration {
 
   /// Writes every row anew, into a heap of its own: a rollback finds the old one as it was.
   private func rewrite() throws(EngineError) {
-    let rows = try readRows()
+    var rows = try readRows()
+    if let compositeChange { rows = compositeChange.converted(rows, of: builder.relation) }
     try prove(rows)
     let heap = session.database.newHeap(isTemporary: before.isTemporary)
     builder.relation.heap = heap
@@ -103,10 +104,11 @@ extension TableAlteration {
   private func prove(_ rows: Batch) throws(EngineError) {
     for index in notNullColumns.sorted() where !builder.relation.columns[index].isDropped {
       for row in 0..<rows.count where rows.columns[index].isNull(at: row) {
-        throw .sql(
+        throw EngineError.sql(
           "23502",
           "column \"\(builder.relation.columns[index].name)\" of relation \"\(name)\" contains "
-            + "null values")
+            + "null values"
+        ).about(builder.relation, in: session, column: builder.relation.columns[index].name)
       }
     }
     let compiler = ExpressionCompiler(
@@ -115,9 +117,10 @@ extension TableAlteration {
       guard case .check(_, let bound) = constraint.kind else { continue }
       let truth = try compiler.compile(bound).evaluate(rows, session.plainContext())
       for row in 0..<rows.count where !truth.isNull(at: row) && !truth.isTrue(at: row) {
-        throw .sql(
+        throw EngineError.sql(
           "23514",
-          "check constraint \"\(constraint.name)\" of relation \"\(name)\" is violated by some row")
+          "check constraint \"\(constraint.name)\" of relation \"\(name)\" is violated by some row"
+        ).about(builder.relation, in: session, constraint: constraint.name)
       }
     }
   }

@@ -18,6 +18,8 @@ final class TableAlteration {
   var newValues: [Int: BoundExpression] = [:]
   /// Generated columns whose values have to be computed anew.
   var rewritesRows = false
+  /// The change of a composite type that the stored values must follow.
+  var compositeChange: CompositeChange?
   /// Columns that must turn out to hold no NULL.
   var notNullColumns: Set<Int> = []
   /// Constraints that existing rows must turn out to fulfil.

@@ -2,38 +2,62 @@ import EngineAPI
 
 /// Class 23: a row that a constraint refuses.
 extension EngineError {
-  static func notNull(_ column: String, of table: String, row: String) -> EngineError {
-    .sql(
-      "23502",
-      "null value in column \"\(column)\" of relation \"\(table)\" violates not-null constraint",
-      detail: "Failing row contains (\(row)).")
-  }
-
-  static func check(_ name: String, of table: String, row: String) -> EngineError {
-    .sql(
-      "23514", "new row for relation \"\(table)\" violates check constraint \"\(name)\"",
-      detail: "Failing row contains (\(row)).")
-  }
-
-  static func unique(_ name: String, columns: String, values: String) -> EngineError {
-    .sql(
-      "23505", "duplicate key value violates unique constraint \"\(name)\"",
-      detail: "Key (\(columns))=(\(values)) already exists.")
-  }
-
-  static func missingKey(_ name: String, of table: String, detail: String) -> EngineError {
-    .sql(
-      "23503", "insert or update on table \"\(table)\" violates foreign key constraint \"\(name)\"",
-      detail: detail)
-  }
-
-  static func keyStillUsed(_ name: String, on table: String, by other: String, detail: String)
+  static func notNull(_ column: String, of table: Relation, row: String, _ session: SQLSession)
     -> EngineError
   {
-    .sql(
+    sql(
+      "23502",
+      "null value in column \"\(column)\" of relation \"\(table.name)\" violates not-null "
+        + "constraint", detail: "Failing row contains (\(row))."
+    ).about(table, in: session, column: column).with([.routine: "ExecConstraints"])
+  }
+
+  static func check(_ name: String, of table: Relation, row: String, _ session: SQLSession)
+    -> EngineError
+  {
+    sql(
+      "23514", "new row for relation \"\(table.name)\" violates check constraint \"\(name)\"",
+      detail: "Failing row contains (\(row))."
+    ).about(table, in: session, constraint: name).with([.routine: "ExecConstraints"])
+  }
+
+  static func partitionViolation(_ table: Relation, row: String, _ session: SQLSession)
+    -> EngineError
+  {
+    sql(
+      "23514", "new row for relation \"\(table.name)\" violates partition constraint",
+      detail: "Failing row contains (\(row))."
+    ).about(table, in: session)
+  }
+
+  static func unique(
+    _ index: IndexDefinition, of table: Relation, values: String, _ session: SQLSession
+  ) -> EngineError {
+    sql(
+      "23505", "duplicate key value violates unique constraint \"\(index.name)\"",
+      detail: "Key (\(index.columnNames(of: table)))=(\(values)) already exists."
+    ).about(table, in: session, constraint: index.name).with([.routine: "_bt_check_unique"])
+  }
+
+  static func missingKey(_ name: String, of table: Relation, detail: String, _ session: SQLSession)
+    -> EngineError
+  {
+    sql(
+      "23503",
+      "insert or update on table \"\(table.name)\" violates foreign key constraint \"\(name)\"",
+      detail: detail
+    ).about(table, in: session, constraint: name).with([.routine: "ri_ReportViolation"])
+  }
+
+  /// The fields name the referencing table, which has the constraint.
+  static func keyStillUsed(
+    _ name: String, on table: String, by other: Relation, detail: String, _ session: SQLSession
+  ) -> EngineError {
+    sql(
       "23503",
       "update or delete on table \"\(table)\" violates foreign key constraint "
-        + "\"\(name)\" on table \"\(other)\"", detail: detail)
+        + "\"\(name)\" on table \"\(other.name)\"", detail: detail
+    ).about(other, in: session, constraint: name).with([.routine: "ri_ReportViolation"])
   }
 
   static func domainCheck(_ domain: String, _ name: String) -> EngineError {

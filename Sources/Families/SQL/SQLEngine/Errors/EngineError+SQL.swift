@@ -97,9 +97,21 @@ extension EngineError {
         + "after ensuring the platform's stack depth limit is adequate.")
   }
 
+  // Prepared statements. Drivers recognize these two by their routine, and prepare again.
+
+  package static func missingPreparedStatement(_ name: String) -> EngineError {
+    let subject = name.isEmpty ? "unnamed prepared statement" : "prepared statement \"\(name)\""
+    return sql("26000", "\(subject) does not exist").with([.routine: "FetchPreparedStatement"])
+  }
+
+  package static func changedResultType() -> EngineError {
+    sql("0A000", "cached plan must not change result type")
+      .with([.routine: "RevalidateCachedQuery"])
+  }
+
   // Transactions.
 
-  static func failedTransaction() -> EngineError {
+  package static func failedTransaction() -> EngineError {
     .sql(
       "25P02",
       "current transaction is aborted, commands ignored until end of transaction block")

@@ -92,7 +92,7 @@ final class PulledRows: RowSource {
       if rows.rowCount > 0 { made.append(rows) } else { end(run) }
     } catch {
       self.run = nil
-      failure = error
+      failure = session.reported(error)
       session.recorder.remember(.failure(error))
       if let transaction = run.transaction, transaction === session.transaction {
         session.failTransaction()

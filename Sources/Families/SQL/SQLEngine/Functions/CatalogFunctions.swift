@@ -120,9 +120,6 @@ enum CatalogFunctions {
     ask("pg_table_size(regclass) int8") { .relationSize(id($0)) },
     ask("pg_total_relation_size(regclass) int8") { .relationSize(id($0)) },
     ask("current_schemas(bool) _name") { .schemas(withImplicit: $0.boolean) },
-    function("pg_encoding_to_char(int4) name") { a, _ in
-      .text(a[0].integer == 6 ? "UTF8" : "")
-    },
     function("pg_my_temp_schema() oid", .stable) { _, _ in .int(0) },
     function("inet_server_port() int4", .stable) { _, _ in .null },
   ]

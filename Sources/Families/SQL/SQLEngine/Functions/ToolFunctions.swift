@@ -18,10 +18,6 @@ enum ToolFunctions {
     function("pg_get_function_sqlbody(oid) text", .stable) { _, _ in .null },
     function("pg_get_function_arg_default(oid, int4) text", .stable) { _, _ in .null },
     function("pg_relation_is_publishable(regclass) bool", .stable) { _, _ in .bool(true) },
-    function("pg_char_to_encoding(name) int4", .stable) { a, _ in
-      let name = String(decoding: a[0].bytes, as: UTF8.self).lowercased()
-      return .int(["utf8", "utf-8", "unicode"].contains(name) ? 6 : -1)
-    },
     function("pg_is_other_temp_schema(oid) bool", .stable) { _, _ in .bool(false) },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
     function("inet_client_addr() inet", .stable) { _, _ in .null },

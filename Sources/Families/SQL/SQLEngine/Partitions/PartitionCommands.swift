@@ -285,7 +285,9 @@ struct PartitionCommands {
       where context.visibility.state(of: heap.version(version), index: version) == .live {
         var row = heap.row(version)
         while row.count < member.columns.count { row.append(.null) }
-        if try !partition.accepts(row) { throw .sql("23514", message(member)) }
+        if try !partition.accepts(row) {
+          throw EngineError.sql("23514", message(member)).about(member, in: session)
+        }
       }
     }
   }

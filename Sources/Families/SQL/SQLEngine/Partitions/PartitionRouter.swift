@@ -37,10 +37,11 @@ final class PartitionRouter {
   func partition(of row: [SQLValue]) throws(EngineError) -> ObjectID {
     let key = try key(of: row)
     if let found = partitions.partition(of: key) ?? partitions.defaultID { return found }
-    throw .sql(
+    throw EngineError.sql(
       "23514", "no partition of relation \"\(relation.name)\" found for row",
       detail: "Partition key of the failing row contains "
-        + "(\(names)) = (\(try shown(key))).")
+        + "(\(names)) = (\(try shown(key)))."
+    ).about(relation, in: context.session)
   }
 
   /// Whether a row belongs to one partition.

@@ -24,8 +24,6 @@ final class RoutineRunner {
   fileprivate var frames: [PLpgSQLFrame] = []
   /// Context lines of the error that is on its way out, innermost first.
   fileprivate(set) var errorContext: [String] = []
-  /// What RAISE said of an error beyond what an error holds.
-  fileprivate var raised: (error: EngineError, fields: [String: String])?
   /// Triggers that run in each other: what pg_trigger_depth() tells.
   private(set) var triggerDepth = 0
   /// What REFERENCING names.
@@ -240,14 +238,6 @@ extension RoutineRunner {
     return error
   }
 
-  func noteFields(_ fields: [String: String], of error: EngineError) {
-    raised = fields.isEmpty ? nil : (error, fields)
-  }
-
-  func fields(of error: EngineError) -> [String: String] {
-    raised?.error == error ? raised?.fields ?? [:] : [:]
-  }
-
   func newPortalName() -> String {
     portalCount += 1
     return "<unnamed portal \(portalCount)>"
@@ -256,7 +246,6 @@ extension RoutineRunner {
   /// A statement of the client begins.
   func reset() {
     if !errorContext.isEmpty { errorContext = [] }
-    raised = nil
   }
 }
 

@@ -22,6 +22,8 @@ final class Cursor {
   /// end.
   private var source: Source?
   private var rows: [[SQLValue]] = []
+  /// How many of the first rows have been replaced by empty ones.
+  private var releasedCount = 0
   /// 0 before the first row, one more than there are rows behind the last.
   var position = 0
 
@@ -106,6 +108,14 @@ final class Cursor {
         return
       }
       rows += more
+    }
+  }
+
+  /// Frees the rows before the current one, if the cursor cannot return to them.
+  func releasePassedRows() {
+    while !isScrollable, releasedCount < min(position - 1, rows.count) {
+      rows[releasedCount] = []
+      releasedCount += 1
     }
   }
 

@@ -11,8 +11,17 @@ final class PreparedStatements {
     var text: [UInt8]
     /// By PREPARE, and not by a driver.
     var isFromSQL = true
+    /// Microseconds since 2000-01-01 UTC.
+    var preparedAt: Int64
+    /// The result's columns when it was prepared. A change of the schema must leave them the same.
+    var result: [ResultColumn]
     /// From the first EXECUTE on.
     var plan: StatementPlan?
+
+    /// The statement without the PREPARE before it.
+    var innerText: [UInt8] {
+      isFromSQL ? Array((Deparser.text(statement, style: .pretty) ?? "").utf8) : text
+    }
   }
 
   private unowned let session: SQLSession
@@ -42,13 +51,15 @@ final class PreparedStatements {
     for type in statement.types { types.append(try session.names.resolve(type)) }
     let binder = Binder(session: session, parameterTypes: types)
     binder.infersParameters = true
-    _ = try binder.bindStatement(statement.statement)
+    let bound = try binder.bindStatement(statement.statement)
     for (index, type) in binder.parameterTypes.enumerated() where type == nil {
       throw .sql("42P18", "could not determine data type of parameter $\(index + 1)")
     }
+    let source = session.run?.source ?? Deparser.text(statement.statement, style: .pretty)
     byName[statement.name.text] = Entry(
       statement: statement.statement, types: binder.parameterTypes,
-      text: Array((Deparser.text(statement.statement, style: .pretty) ?? "").utf8))
+      text: Array((source ?? "").utf8), preparedAt: session.evaluation.statementTime,
+      result: bound.columns.map { ResultColumn(session.results.column($0.name, $0.type)) })
     return session.tag("PREPARE")
   }
 
@@ -64,6 +75,7 @@ final class PreparedStatements {
       }
     }
     let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
+    guard plan.shown.map(ResultColumn.init) == found.result else { throw .changedResultType() }
     byName[statement.name.text]?.plan = plan
     return try plan.run(values, session)
   }
@@ -71,9 +83,7 @@ final class PreparedStatements {
   /// A prepared statement, with the values that EXECUTE gives it.
   func resolve(_ statement: ExecuteStatement) throws(EngineError) -> (Entry, [SQLValue]) {
     guard let found = byName[statement.name.text] else {
-      throw .sql(
-        "26000", "prepared statement \"\(statement.name.text)\" does not exist",
-        at: statement.name.span)
+      throw .missingPreparedStatement(statement.name.text)
     }
     guard found.types.count == statement.arguments.count else {
       throw .sql(
@@ -104,7 +114,7 @@ final class PreparedStatements {
       return session.tag("DEALLOCATE ALL")
     }
     guard byName.removeValue(forKey: name.text) != nil else {
-      throw .sql("26000", "prepared statement \"\(name.text)\" does not exist", at: name.span)
+      throw .missingPreparedStatement(name.text)
     }
     return session.tag("DEALLOCATE")
   }
@@ -115,6 +125,9 @@ final class PreparedStatements {
     }
     let known = try session.driver.describe(text.span, types)
     guard let statement = known.statement else { return }
-    byName[name] = Entry(statement: statement, types: known.types, text: text, isFromSQL: false)
+    byName[name] = Entry(
+      statement: statement, types: known.types, text: text, isFromSQL: false,
+      preparedAt: session.engine.environment.time.nowMicroseconds - SQLSession.epochMicroseconds,
+      result: known.outline.columns?.map(ResultColumn.init) ?? [])
   }
 }

@@ -7,11 +7,10 @@ extension SQLSession {
   static let epochMicroseconds: Int64 = 946_684_800_000_000
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
-    guard let clientEncoding = settings.clientEncoding else {
-      try ClientEncoding.requireUTF8(statement)
+    if settings.clientEncoding == nil, (try? ClientEncoding.requireUTF8(statement)) != nil {
       return try executeDecoded(statement, parameters)
     }
-    let decoded = clientEncoding.decoded(statement)
+    let decoded = try decoded(statement: statement)
     return try executeDecoded(decoded.span, parameters)
   }
 
@@ -74,14 +73,17 @@ extension SQLSession {
         guard let begun = try driver.bind(statement, members) else {
           return .success(.tag("", notices: []))
         }
+        begun.keepSource(statement)
         run = begun
         return proceed()
       }
       guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
       run = StatementRun(parsed, try SQLText.values(parameters), of: self)
+      run?.keepSource(statement)
     } catch {
       failTransaction()
-      return .failure(error)
+      routines.reset()
+      return .failure(reported(error))
     }
     return proceed()
   }
@@ -140,9 +142,7 @@ extension SQLSession {
     } catch {
       guard error.isWait, let wait = run.wait else {
         endRun(failing: run)
-        var failure = routines.placed(error)
-        failure.notices = notices + evaluation.notices
-        return .failure(failure)
+        return .failure(reported(error, after: notices + evaluation.notices))
       }
       if let refusal = suspend(run, wait) {
         endRun(failing: run)

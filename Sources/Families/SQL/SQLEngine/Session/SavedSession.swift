@@ -10,7 +10,7 @@ import SQLSyntax
 /// | session | its number, the current user, the state of its random number generator |
 /// | settings | name, value |
 /// | sequences | the last value of each, and the sequence used last |
-/// | prepared statements | name, text, whether PREPARE created it, parameter types |
+/// | prepared statements | name, text, whether PREPARE created it, parameter types, time, columns |
 /// | held cursors | ``Cursor/append(to:)`` |
 /// | temporary objects | ``TemporaryObjects`` |
 struct SavedSession {
@@ -52,6 +52,12 @@ struct SavedSession {
       bytes.append(flag: item.value.isFromSQL)
       bytes.append(list: item.value.types) { bytes, type in
         bytes.append(optional: type) { TypeCodec.append($1, to: &$0) }
+      }
+      bytes.append(number: item.value.preparedAt)
+      bytes.append(list: item.value.result) { bytes, column in
+        bytes.append(text: column.name)
+        bytes.append(number: column.type)
+        bytes.append(number: Int64(column.modifier))
       }
     }
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
@@ -99,7 +105,12 @@ struct SavedSession {
         statement: statement,
         types: try reader.list { (reader) throws(RecordFault) in
           try reader.optional { (reader) throws(RecordFault) in try reader.type() }
-        }, text: Array(text.utf8), isFromSQL: isFromSQL)
+        }, text: Array(text.utf8), isFromSQL: isFromSQL, preparedAt: try reader.signed(),
+        result: try reader.list { (reader) throws(RecordFault) in
+          ResultColumn(
+            name: try reader.text(), type: try reader.number(),
+            modifier: Int32(truncatingIfNeeded: try reader.signed()))
+        })
     }
     for _ in 0..<(try reader.count()) {
       let cursor = try Cursor(&reader)
@@ -112,7 +123,8 @@ struct SavedSession {
     let text = try reader.text()
     do throws(EngineError) {
       if let parsed = try SQLText.statements(text, for: session).first {
-        return (parsed.statement, text)
+        guard case .prepare(let prepare) = parsed.statement else { return (parsed.statement, text) }
+        return (prepare.statement, text)
       }
     } catch { throw reader.fault("'\(text)' is not a statement: \(error.message)") }
     throw reader.fault("'\(text)' is no statement")

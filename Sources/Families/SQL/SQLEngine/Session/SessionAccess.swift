@@ -86,7 +86,10 @@ final class SessionAccess: CatalogAccess {
     guard let user = userType(type), let domain = user.domain else { return }
     if case .domain(let base) = user.info.kind { try checkDomain(value, type: base.id, &context) }
     if domain.isNotNull, value.isNull {
-      throw .sql("23502", "domain \(user.name) does not allow null values")
+      throw EngineError.sql(
+        "23502", "domain \(displayName(of: SQLType(type))) does not allow null values"
+      ).about(
+        user, in: session)
     }
     for check in domain.checks {
       let compiler = ExpressionCompiler([0], session.plainPlanner())
@@ -94,7 +97,8 @@ final class SessionAccess: CatalogAccess {
       let batch = Batch(columns: [ColumnVector(.values([value]))], count: 1)
       let result = try evaluator.evaluate(batch, session.plainContext())
       if !result.isNull(at: 0), !result.isTrue(at: 0) {
-        throw .domainCheck(user.name, check.name)
+        throw EngineError.domainCheck(displayName(of: SQLType(type)), check.name).about(
+          user, in: session, constraint: check.name)
       }
     }
   }

@@ -39,7 +39,7 @@ final class SessionCursors {
   {
     let name = statement.name.text
     if !statement.isHeld {
-      guard session.transaction?.isExplicit == true else {
+      guard session.transaction?.isExplicit == true || session.isGrouping else {
         throw .sql("25P01", "DECLARE CURSOR can only be used in transaction blocks")
       }
     }
@@ -100,7 +100,9 @@ final class SessionCursors {
     let stream = try node.open(context)
     let places = outputs.compactMap { node.outputs.firstIndex(of: $0) }
     let cursor = Cursor(
-      name: statement.name.text, text: Deparser.text(statement.query, style: .pretty),
+      name: statement.name.text,
+      text: session.run?.source.map { PortalText.shown($0, of: statement.name.text) }
+        ?? Deparser.text(statement.query, style: .pretty),
       columns: bound.columns, tables: tables, createdAt: session.evaluation.statementTime
     ) { () throws(EngineError) in
       guard let batch = try stream.next() else { return nil }
@@ -127,12 +129,17 @@ final class SessionCursors {
   }
 
   func fetch(_ statement: FetchStatement) throws(EngineError) -> Outcome {
-    let (results, resultForms) = (session.results, session.resultForms)
     let cursor = try cursor(statement.cursor)
+    // Inside a routine, the statement may have to run again from an earlier position.
+    if case .fetch? = session.run?.statement { cursor.releasePassedRows() }
     let rows = try cursor.move(statement.direction)
     guard !statement.isMove else { return session.tag("MOVE \(rows.count)") }
     var batch = RowBatch(columnCount: cursor.columns.count)
-    let forms = cursor.isBinary && resultForms != nil ? ResultForms(areBinary: [true]) : resultForms
+    // The formats of a Bind override the cursor's own.
+    if cursor.isBinary, session.resultForms?.areBinary.isEmpty == true {
+      session.resultForms = ResultForms(areBinary: [true])
+    }
+    let (results, forms) = (session.results, session.resultForms)
     for row in rows {
       for (index, column) in cursor.columns.enumerated() {
         let value = row[index]

@@ -1,63 +1,108 @@
 import EngineAPI
 
-/// `client_encoding`: in which encoding statements and the data of COPY come. Answers are always in
-/// UTF-8, as the workbench shows them.
+/// A single-byte encoding, as named by `client_encoding`, COPY's ENCODING or `convert`.
 ///
-/// **Source:** Unicode Consortium, mappings of ISO 8859 and of Microsoft's code pages.
-struct ClientEncoding {
-  /// What the bytes from 0x80 on stand for.
-  private let upper: [Unicode.Scalar]
+/// The engine works in UTF-8. A driver's statements and messages are converted by the protocol
+/// handler; its values and COPY data are converted by the engine. At the prompt and in scripts,
+/// only input is converted.
+package struct ClientEncoding: Sendable {
+  let name: String
+  /// The characters of the bytes from 0x80 on; nil for an unassigned byte.
+  private let upper: [Unicode.Scalar?]
+  private let bytes: [Unicode.Scalar: UInt8]
 
-  /// - Returns: nil for UTF-8.
-  /// - Throws: 22023 for one that is not known.
-  init?(named name: String) throws(EngineError) {
-    let key = name.lowercased().filter { $0.isLetter || $0.isNumber }
-    var upper = (0x80...0xFF).map { UInt32($0) }
-    func set(_ first: Int, _ letters: String) {
-      for (offset, letter) in letters.unicodeScalars.enumerated() where letter != "\u{FFFD}" {
-        upper[first - 0x80 + offset] = letter.value
-      }
-    }
-    switch key {
-    case "utf8", "unicode", "sqlascii": return nil
-    case "latin1", "iso88591": break
-    case "latin9", "iso885915":
-      for (place, letter) in [
-        (0xA4, "€"), (0xA6, "Š"), (0xA8, "š"), (0xB4, "Ž"), (0xB8, "ž"), (0xBC, "Œ"), (0xBD, "œ"),
-        (0xBE, "Ÿ"),
-      ] { set(place, letter) }
-    case "win1252", "windows1252", "cp1252":
-      set(0x80, "€\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ")
-    case "latin2", "iso88592":
-      set(0xA1, "Ą˘Ł\u{FFFD}ĽŚ\u{FFFD}\u{FFFD}ŠŞŤŹ\u{FFFD}ŽŻ\u{FFFD}ą˛ł\u{FFFD}ľśˇ\u{FFFD}šşťź˝žżŔ")
-      set(0xC1, "\u{FFFD}\u{FFFD}Ă\u{FFFD}ĹĆ\u{FFFD}Č\u{FFFD}Ę\u{FFFD}Ě\u{FFFD}\u{FFFD}ĎĐŃŇ")
-      set(0xD3, "\u{FFFD}\u{FFFD}Ő\u{FFFD}\u{FFFD}ŘŮ\u{FFFD}Ű\u{FFFD}\u{FFFD}Ţ\u{FFFD}ŕ")
-      set(0xE3, "ă\u{FFFD}ĺć\u{FFFD}č\u{FFFD}ę\u{FFFD}ě\u{FFFD}\u{FFFD}ďđńň")
-      set(0xF5, "ő\u{FFFD}\u{FFFD}řů\u{FFFD}ű\u{FFFD}\u{FFFD}ţ˙")
-    case "win1251", "windows1251", "cp1251":
-      set(0x80, "ЂЃ‚ѓ„…†‡€‰Љ‹ЊЌЋЏђ‘’“”•–—\u{FFFD}™љ›њќћџ\u{A0}ЎўЈ¤Ґ¦§Ё©Є«¬\u{AD}®Ї°±Ііґµ¶·ё№є»јЅѕї")
-      for place in 0xC0...0xFF { upper[place - 0x80] = UInt32(0x410 + place - 0xC0) }
-    default:
-      throw .sql(
-        "22023", "invalid value for parameter \"client_encoding\": \"\(name)\"",
-        hint: "There are UTF8, LATIN1, LATIN2, LATIN9, WIN1251 and WIN1252.")
-    }
-    self.upper = upper.map { Unicode.Scalar($0) ?? "\u{FFFD}" }
+  init(_ name: String, upper: [Unicode.Scalar?]) {
+    (self.name, self.upper) = (name, upper)
+    var bytes: [Unicode.Scalar: UInt8] = [:]
+    for case (let index, let scalar?) in upper.enumerated() { bytes[scalar] = UInt8(0x80 + index) }
+    self.bytes = bytes
   }
 
-  /// A text in UTF-8.
-  func decoded(_ text: Span<UInt8>) -> [UInt8] {
+  /// The encoding of a value of `client_encoding`; nil if it needs no conversion.
+  /// - Throws: 22023, 0A000.
+  init?(named name: String) throws(EngineError) {
+    guard let canonical = Self.canonicalName(name) else {
+      throw .sql("22023", "invalid value for parameter \"client_encoding\": \"\(name)\"")
+    }
+    guard let encoding = try Self.named(canonical) else { return nil }
+    self = encoding
+  }
+
+  /// The value that SHOW prints.
+  static func properName(_ name: String) -> String { canonicalName(name) ?? name }
+
+  /// PostgreSQL's name for any spelling of an encoding; nil if there is no such encoding.
+  static func canonicalName(_ name: String) -> String? {
+    func folded(_ name: String) -> String {
+      name.lowercased().filter { $0.isLetter || $0.isNumber }
+    }
+    var key = folded(name)
+    if key.hasPrefix("windows") { key = "win" + key.dropFirst("windows".count) }
+    return aliases[key] ?? names.first { folded($0) == key }
+  }
+
+  /// - Parameter name: a canonical name.
+  /// - Returns: nil if the encoding needs no conversion.
+  /// - Throws: 0A000 for a multibyte encoding other than UTF-8.
+  package static func named(_ name: String) throws(EngineError) -> ClientEncoding? {
+    if name == "UTF8" || name == "SQL_ASCII" { return nil }
+    guard let encoding = singleByte[name] else {
+      throw .sql(
+        "0A000", "conversion between \(name) and UTF8 is not supported",
+        hint: "Loupe supports UTF8 and the single-byte encodings, such as LATIN1 and WIN1252.")
+    }
+    return encoding
+  }
+
+  /// Converts a text to UTF-8.
+  /// - Throws: 22P05 for an unassigned byte.
+  package func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity(text.count + text.count / 8)
     for index in text.indices {
       let byte = text[index]
       if byte < 0x80 {
         result.append(byte)
+      } else if let scalar = upper[Int(byte) - 0x80] {
+        UTF8.encode(scalar) { result.append($0) }
       } else {
-        result.append(contentsOf: UTF8.encode(upper[Int(byte) - 0x80]) ?? .init())
+        throw Self.untranslatable([byte], from: name, to: "UTF8")
       }
     }
     return result
+  }
+
+  /// Converts a text from UTF-8.
+  /// - Throws: 22P05 for a character that the encoding lacks.
+  func encoded(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
+    guard text.contains(where: { $0 >= 0x80 }) else { return text }
+    var result: [UInt8] = []
+    for scalar in String(decoding: text, as: UTF8.self).unicodeScalars {
+      guard let byte = byte(of: scalar) else {
+        throw Self.untranslatable(Array(String(scalar).utf8), from: "UTF8", to: name)
+      }
+      result.append(byte)
+    }
+    return result
+  }
+
+  /// Converts a message or name, with a question mark for each character that the encoding lacks.
+  package func encoded(lossily text: String) -> [UInt8] {
+    text.unicodeScalars.map { byte(of: $0) ?? UInt8(ascii: "?") }
+  }
+
+  private func byte(of scalar: Unicode.Scalar) -> UInt8? {
+    scalar.isASCII ? UInt8(truncatingIfNeeded: scalar.value) : bytes[scalar]
+  }
+
+  private static func untranslatable(_ bytes: [UInt8], from source: String, to target: String)
+    -> EngineError
+  {
+    let shown = bytes.map { "0x" + Hexadecimal.text(of: $0) }.joined(separator: " ")
+    return .sql(
+      "22P05",
+      "character with byte sequence \(shown) in encoding \"\(source)\" has no equivalent in "
+        + "encoding \"\(target)\"")
   }
 
   /// Sees that a text is what UTF-8 allows.
@@ -104,44 +149,5 @@ struct ClientEncoding {
       }
       index += count
     }
-  }
-}
-
-extension ClientEncoding {
-  /// As PostgreSQL calls an encoding that is known.
-  static func properName(_ name: String) -> String {
-    let key = name.lowercased().filter { $0.isLetter || $0.isNumber }
-    return switch key {
-    case "utf8", "unicode": "UTF8"
-    case "sqlascii": "SQL_ASCII"
-    case "iso88591": "LATIN1"
-    case "iso88592": "LATIN2"
-    case "iso885915": "LATIN9"
-    case _ where key.hasPrefix("windows"): "WIN" + key.dropFirst(7)
-    case _ where key.hasPrefix("cp"): "WIN" + key.dropFirst(2)
-    default: key.uppercased()
-    }
-  }
-
-  /// A text as the client wants it.
-  /// - Parameter text: in UTF-8.
-  /// - Throws: 22P05 for a letter that the encoding has not.
-  func encoded(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
-    guard text.contains(where: { $0 >= 0x80 }) else { return text }
-    var result: [UInt8] = []
-    for scalar in String(decoding: text, as: UTF8.self).unicodeScalars {
-      if scalar.isASCII {
-        result.append(UInt8(truncatingIfNeeded: scalar.value))
-      } else if let place = upper.firstIndex(of: scalar) {
-        result.append(UInt8(place + 0x80))
-      } else {
-        let bytes = UTF8.encode(scalar).map { $0.map { "0x" + Hexadecimal.text(of: $0) } } ?? []
-        throw .sql(
-          "22P05",
-          "character with byte sequence \(bytes.joined(separator: " ")) in encoding \"UTF8\" has "
-            + "no equivalent in the client's encoding")
-      }
-    }
-    return result
   }
 }

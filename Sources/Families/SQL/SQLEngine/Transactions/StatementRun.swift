@@ -12,6 +12,8 @@ final class StatementRun {
   let driven: DriverStatement?
   /// Of a statement that was planned before and waits.
   var text: [UInt8]?
+  /// The text of a PREPARE or DECLARE, which the catalogs show.
+  private(set) var source: String?
   let journal: StatementJournal
   /// It has been stopped by a wait, and is run anew.
   var isRepeated = false
@@ -56,6 +58,16 @@ final class StatementRun {
     journal = session.journal
     journal.clear()
     memory = SessionMemory(of: session)
+  }
+
+  func keepSource(_ text: Span<UInt8>) {
+    switch statement {
+    case .prepare, .declareCursor:
+      source = text.withUnsafeBufferPointer {
+        String(decoding: $0.drop { $0 <= UInt8(ascii: " ") }, as: UTF8.self)
+      }
+    default: break
+    }
   }
 
   /// When it came, by the environment's clock.

@@ -11,6 +11,8 @@ struct EvaluationContext {
   /// Reads the wall clock for `clock_timestamp()`.
   var time: (any TimeSource)?
   var settings = SQLSettings()
+  /// The encoding of text within binary values; nil for UTF-8.
+  var binaryEncoding: ClientEncoding?
   /// What `random()` draws from; `setseed()` puts another.
   var random: SeededRandom
   var catalog: any CatalogAccess

@@ -9,16 +9,16 @@ struct DriverExecutor {
   /// What is known of a driver's statement, without running it.
   func describe(_ text: Span<UInt8>, _ types: [UInt32]) throws(EngineError) -> DriverStatement {
     if let found = text.withUnsafeBufferPointer({ session.drivers.find($0, types, session) }) {
+      try requireUsableTransaction(for: found.statement)
       return found
     }
-    let bytes = try session.decoded(text)
+    try ClientEncoding.requireUTF8(text)
+    let bytes = text.withUnsafeBufferPointer { Array($0) }
     session.stack = StackMeter(sizeBytes: session.engine.environment.stackSizeBytes)
     guard let parsed = try SQLText.parse(bytes.span, for: session) else {
       return DriverStatement(nil, in: session)
     }
-    if session.transaction?.isFailed == true, !parsed.statement.endsTransaction {
-      throw .failedTransaction()
-    }
+    try requireUsableTransaction(for: parsed.statement)
     let binder = Binder(
       session: session, parameterTypes: types.map { $0 == 0 ? nil : SQLType(TypeID($0)) })
     binder.infersParameters = true
@@ -39,6 +39,12 @@ struct DriverExecutor {
       text.withUnsafeBufferPointer { session.drivers.keep(found, $0, types) }
     }
     return found
+  }
+
+  private func requireUsableTransaction(for statement: Statement?) throws(EngineError) {
+    if session.transaction?.isFailed == true, statement?.endsTransaction == false {
+      throw .failedTransaction()
+    }
   }
 
   /// The columns that a statement gives; nil if it gives no rows.
@@ -110,10 +116,29 @@ struct DriverExecutor {
     }
     var values = try SQLText.values(.positional(parameters.map(\.value)))
     for (index, type) in known.types.enumerated() {
-      guard case .text(let text) = values[index] else { continue }
-      values[index] = try TextForm.parse(text, as: type, &session.evaluation)
+      guard case .text(let text) = values[index] else {
+        guard type.id >= .firstUserDefined else { continue }
+        var evaluation = session.evaluation
+        try session.access.checkDomain(.null, type: type.id, &evaluation)
+        continue
+      }
+      do throws(EngineError) {
+        values[index] = try parse(text, as: type)
+      } catch var error {
+        error.context = "unnamed portal parameter $\(index + 1) = '...'"
+        throw error
+      }
     }
     return StatementRun(statement, values, of: session, driven: known)
+  }
+
+  private func parse(_ text: [UInt8], as type: SQLType) throws(EngineError) -> SQLValue {
+    guard type.id >= .firstUserDefined else {
+      return try TextForm.parse(text, as: type, &session.evaluation)
+    }
+    // A domain's checks use the session's own context.
+    var evaluation = session.evaluation
+    return try TextForm.parse(text, as: type, &evaluation)
   }
 
   /// The 23 of `$1::23`; nil for a name of another form, or with another number.

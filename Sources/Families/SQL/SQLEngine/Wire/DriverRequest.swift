@@ -9,6 +9,8 @@ package enum DriverRequest: Request {
   case prepare(name: String, text: [UInt8], types: [UInt32])
   /// Unlike DEALLOCATE it asks nobody whether the statement was there.
   case deallocate(name: String)
+  /// Unlike CLOSE, it also works for a missing cursor and in a failed transaction.
+  case closeCursor(name: String)
   /// Statements from here on are one transaction, if none is open: up to ``end``.
   case group
   case end(commits: Bool)
@@ -32,6 +34,7 @@ package enum DriverRequest: Request {
     case .prepare(let name, let text, let types):
       return bytes(["prepare", name]) + [text] + bytes(types.map { String($0) })
     case .deallocate(let name): return bytes(["deallocate", name])
+    case .closeCursor(let name): return bytes(["close", name])
     case .group: return bytes(["begin"])
     case .end(let commits): return bytes([commits ? "commit" : "rollback"])
     case .fail: return bytes(["fail"])
@@ -48,6 +51,7 @@ package enum DriverRequest: Request {
       self = .prepare(
         name: texts[1], text: words[2], types: texts.dropFirst(3).map { UInt32($0) ?? 0 })
     case ("deallocate", 2): self = .deallocate(name: texts[1])
+    case ("close", 2): self = .closeCursor(name: texts[1])
     case ("begin", 1): self = .group
     case ("commit", 1): self = .end(commits: true)
     case ("rollback", 1): self = .end(commits: false)
@@ -76,6 +80,7 @@ extension SQLSession {
       try connect(driverTo: database, as: user, settings)
     case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
     case .deallocate(let name): prepared[name] = nil
+    case .closeCursor(let name): cursors[name] = nil
     case .group: isGrouping = true
     case .end(let commits):
       isGrouping = false

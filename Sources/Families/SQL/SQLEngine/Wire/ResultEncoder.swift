@@ -26,18 +26,15 @@ struct ResultEncoder {
   func cell(_ value: SQLValue, _ type: SQLType, at column: Int, _ forms: ResultForms?)
     throws(EngineError) -> [UInt8]
   {
-    guard let forms else { return try TextForm.printed(value, as: type, &session.evaluation) }
-    let isBinary = forms.isBinary(at: column)
-    let bytes =
-      isBinary
-      ? try BinaryForm.printed(value, as: type, &session.evaluation)
-      : try TextForm.printed(value, as: type, &session.evaluation)
-    guard let clientEncoding = session.settings.clientEncoding else { return bytes }
-    if isBinary, session.access.typeInfo(session.access.baseType(of: type).id)?.category != .string
-    {
-      return bytes
+    let encoding = forms == nil ? nil : session.settings.clientEncoding
+    guard forms?.isBinary(at: column) == true else {
+      let text = try TextForm.printed(value, as: type, &session.evaluation)
+      return try encoding?.encoded(text) ?? text
     }
-    return try clientEncoding.encoded(bytes)
+    guard let encoding else { return try BinaryForm.printed(value, as: type, &session.evaluation) }
+    var context = session.evaluation
+    context.binaryEncoding = encoding
+    return try BinaryForm.printed(value, as: type, &context)
   }
 
   func kind(of type: SQLType) -> Column.Kind {

@@ -14,7 +14,7 @@ extension SQLSession: Preparing {
       }
     case .blank, .incomplete: return []
     }
-    if settings.clientEncoding == nil { try ClientEncoding.requireUTF8(text) }
+    try ClientEncoding.requireUTF8(text)
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     return try SQLText.statements(text, for: self).map { Int($0.span.start)..<Int($0.span.end) }
   }
@@ -30,34 +30,44 @@ extension SQLSession: Preparing {
   func preparedStatement(named name: String) -> PreparedText? {
     prepared[name].map { found in
       PreparedText(
-        text: found.text, parameterTypes: found.types.map { $0?.id.rawValue ?? 0 })
+        text: found.innerText, parameterTypes: found.types.map { $0?.id.rawValue ?? 0 })
     }
   }
 
   func text(of value: Span<UInt8>, type: UInt32, isBinary: Bool) throws(EngineError) -> String {
     guard isBinary else {
       let bytes = try decoded(value)
-      if bytes.contains(0) {
-        throw .sql("22021", "invalid byte sequence for encoding \"UTF8\": 0x00")
-      }
+      if bytes.contains(0) { throw .invalidUTF8([0]) }
       return String(decoding: bytes, as: UTF8.self)
     }
     var context = evaluation
     // In a form that all settings read alike.
     context.settings = SQLSettings()
+    context.binaryEncoding = settings.clientEncoding
     let type = SQLType(TypeID(type))
     let bytes = value.withUnsafeBufferPointer { Array($0) }
     let read = try BinaryReader.value(bytes, as: type, &context)
     let text = try TextForm.printed(read, as: type, &context)
     try ClientEncoding.requireUTF8(text.span)
+    if text.contains(0) { throw .invalidUTF8([0]) }
     return String(decoding: text, as: UTF8.self)
   }
 
   /// A text of the client's in UTF-8.
-  func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
-    if let clientEncoding = settings.clientEncoding { return clientEncoding.decoded(text) }
+  private func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
+    if let clientEncoding = settings.clientEncoding { return try clientEncoding.decoded(text) }
     try ClientEncoding.requireUTF8(text)
     return text.withUnsafeBufferPointer { Array($0) }
+  }
+
+  /// A statement in UTF-8. A driver's is converted already, and COPY converts its own data.
+  func decoded(statement text: Span<UInt8>) throws(EngineError) -> [UInt8] {
+    let dataStart = text.count - (CopyExtent.split(text)?.data.count ?? 0)
+    let data = text.extracting(dataStart..<text.count).withUnsafeBufferPointer { Array($0) }
+    let statement = text.extracting(0..<dataStart)
+    guard isDriver else { return try decoded(statement) + data }
+    try ClientEncoding.requireUTF8(statement)
+    return statement.withUnsafeBufferPointer { Array($0) } + data
   }
 
   var transactionState: TransactionState {

@@ -111,6 +111,7 @@ final class SQLRouter: ShardRouter {
     case .connect: return try request.connectDriver()
     case .prepare(let name, let text, _): return try request.prepare(name, text)
     case .deallocate(let name): request.deallocate([name])
+    case .closeCursor: return try request.statement.run(in: try request.homeSession())
     case .group: state.isGrouping = true
     case .end(let commits):
       if state.isImplicit { return try end(commits: commits, request) }

@@ -123,11 +123,12 @@ extension RowWriter {
   {
     guard let rival = try rival(of: row, index, except: old) else { return }
     let names = index.definition.writtenNames(of: relation)
-    throw .sql(
+    throw EngineError.sql(
       "23P01",
       "conflicting key value violates exclusion constraint \"\(index.definition.name)\"",
       detail: "Key (\(names))=(\(try writtenKey(row, index))) conflicts with existing key "
-        + "(\(names))=(\(try writtenKey(stored(rival), index))).")
+        + "(\(names))=(\(try writtenKey(stored(rival), index)))."
+    ).about(relation, in: context.session, constraint: index.definition.name)
   }
 
   private func writtenKey(_ row: [SQLValue], _ index: WritePlan.Index) throws(EngineError)

@@ -121,12 +121,12 @@ struct References {
     guard let target = session.catalog.relation(key.target) else { return }
     if nullCount == 0, try isHeld(values, key.targetColumns, in: target) { return }
     throw .missingKey(
-      constraint.name, of: parent.name,
+      constraint.name, of: parent,
       detail: nullCount > 0
         ? "MATCH FULL does not allow mixing of null and nonnull key values."
         : "Key (\(names(constraint.columns, parent)))=("
           + "\(try shown(values, constraint.columns, parent)))"
-          + " is not present in table \"\(target.name)\".")
+          + " is not present in table \"\(target.name)\".", session)
   }
 
   /// What finds the keys of a plain table by one index; nil if that takes a closer look.
@@ -244,10 +244,10 @@ struct References {
     guard action != .noAction, action != .restrict else {
       if try held(referring, old, constraint.columns, in: child).isEmpty { return }
       throw .keyStillUsed(
-        constraint.name, on: target.name, by: child.name,
+        constraint.name, on: target.name, by: child,
         detail: "Key (\(names(key.targetColumns, target)))="
           + "(\(try shown(old, key.targetColumns, target))) is still referenced from table "
-          + "\"\(child.name)\".")
+          + "\"\(child.name)\".", session)
     }
     try requireSeen(referring, in: child)
     session.transaction?.commandID += 1

@@ -97,7 +97,7 @@ extension RowWriter {
   {
     if let partition, try !partition.accepts(row) {
       guard let moves else {
-        throw .partitionViolation(relation.name, row: try describe(row))
+        throw .partitionViolation(relation, row: try describe(row), context.session)
       }
       try remove(old.index, old.row, movedTo: row)
       try moves(row)

@@ -29,9 +29,7 @@ extension RowWriter {
   func taken(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)
     -> EngineError
   {
-    .unique(
-      definition.name, columns: definition.columnNames(of: relation),
-      values: try shown(key, definition))
+    .unique(definition, of: relation, values: try shown(key, definition), context.session)
   }
 
   func shown(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)

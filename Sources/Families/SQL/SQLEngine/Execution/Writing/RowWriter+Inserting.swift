@@ -17,7 +17,7 @@ extension RowWriter {
     // A trigger may have made it a row of another partition.
     let isKnown = isRouted && triggers?.has(.before, .insert) != true
     if !isKnown, let partition, try !partition.accepts(row) {
-      throw .partitionViolation(relation.name, row: try describe(row))
+      throw .partitionViolation(relation, row: try describe(row), context.session)
     }
     // A row in the way may go or change while its lock is waited for: then all begins anew.
     while let conflict, let existing = try findConflict(row, conflict.action.indexes) {

@@ -64,11 +64,12 @@ final class RowWriter {
     }
     try policies?.check(row, event, context)
     for index in plan.required.indices where row[plan.required[index].attribute].isNull {
-      throw .notNull(plan.required[index].name, of: relation.name, row: try describe(row))
+      throw .notNull(
+        plan.required[index].name, of: relation, row: try describe(row), context.session)
     }
     for check in plan.checks {
       if case .bool(false) = try check.condition.value(row, context) {
-        throw .check(check.name, of: relation.name, row: try describe(row))
+        throw .check(check.name, of: relation, row: try describe(row), context.session)
       }
     }
     return row

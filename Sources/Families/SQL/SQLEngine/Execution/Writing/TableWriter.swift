@@ -129,7 +129,7 @@ final class TableWriter {
       return try writer.insert(values, conflict: conflict, as: event)
     }
     if let rootGuard, try !rootGuard.accepts(values) {
-      throw .partitionViolation(relation.name, row: try describe(values))
+      throw .partitionViolation(relation, row: try describe(values), context.session)
     }
     let member = try member(try leaf(for: values))
     last = member.writer
@@ -244,14 +244,6 @@ final class TableWriter {
 
   func describe(_ row: [SQLValue]) throws(EngineError) -> String {
     try RowWriter.describe(row, relation, context)
-  }
-}
-
-extension EngineError {
-  static func partitionViolation(_ name: String, row: String) -> EngineError {
-    .sql(
-      "23514", "new row for relation \"\(name)\" violates partition constraint",
-      detail: "Failing row contains (\(row)).")
   }
 }
 

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Functions of bytea beside those in ``MiscellaneousFunctions``, and character sets.
+/// Functions of bytea beside those in ``MiscellaneousFunctions``.
 enum BinaryFunctions {
-  static var functions: [FunctionDefinition] { parts + trims + encodings }
+  static var functions: [FunctionDefinition] { parts + trims + EncodingFunctions.functions }
 
   private static func slice(_ bytes: [UInt8], from start: Int, count: Int?)
     throws(EngineError) -> SQLValue
@@ -54,74 +54,6 @@ enum BinaryFunctions {
     function("rtrim(bytea, bytea) bytea") { a, _ in trimmed(a, left: false, right: true) },
   ]
 
-  /// The character sets that texts can be converted from and to.
-  private enum Encoding: String {
-    case utf8 = "UTF8"
-    case latin1 = "LATIN1"
-    case ascii = "SQL_ASCII"
-
-    init(named name: SQLValue, isSource: Bool) throws(EngineError) {
-      let key = name.string.lowercased().filter { $0.isLetter || $0.isNumber }
-      switch key {
-      case "utf8", "unicode": self = .utf8
-      case "latin1", "iso88591": self = .latin1
-      case "sqlascii": self = .ascii
-      case "latin2", "latin5", "win1250", "win1251", "win1252", "koi8r", "eucjp", "sjis", "big5",
-        "euckr", "euccn", "gbk", "gb18030", "latin9", "windows1252", "windows1251":
-        throw .sql("0A000", "conversion with encoding \"\(name.string)\" is not supported yet")
-      default:
-        let side = isSource ? "source" : "destination"
-        throw .invalidParameter("invalid \(side) encoding name \"\(name.string)\"")
-      }
-    }
-
-    func decoded(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
-      switch self {
-      case .ascii: return bytes
-      case .latin1: return UTF8Text.bytes(bytes.map { Unicode.Scalar($0) })
-      case .utf8:
-        if let bad = UTF8Text.firstInvalid(bytes) { throw .invalidUTF8(bad) }
-        return bytes
-      }
-    }
-
-    func encoded(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
-      guard self == .latin1 else { return text }
-      var result: [UInt8] = []
-      for scalar in UTF8Text.scalars(text) {
-        guard let byte = UInt8(exactly: scalar.value) else {
-          let shown = UTF8Text.bytes([scalar]).map {
-            "0x" + Hexadecimal.text(of: $0)
-          }
-          throw .sql(
-            "22P05",
-            "character with byte sequence \(shown.joined(separator: " ")) in encoding \"UTF8\" has "
-              + "no equivalent in encoding \"LATIN1\"")
-        }
-        result.append(byte)
-      }
-      return result
-    }
-  }
-
-  private static let encodings: [FunctionDefinition] = [
-    function("convert_from(bytea, name) text") { a, _ throws(EngineError) in
-      .text(try Encoding(named: a[1], isSource: true).decoded(a[0].bytes))
-    },
-    function("convert_to(text, name) bytea") { a, _ throws(EngineError) in
-      .text(try Encoding(named: a[1], isSource: false).encoded(a[0].bytes))
-    },
-    function("convert(bytea, name, name) bytea") { a, _ throws(EngineError) in
-      let text = try Encoding(named: a[1], isSource: true).decoded(a[0].bytes)
-      return .text(try Encoding(named: a[2], isSource: false).encoded(text))
-    },
-    function("length(bytea, name) int4") { a, _ throws(EngineError) in
-      let text = try Encoding(named: a[1], isSource: true).decoded(a[0].bytes)
-      return .int(UTF8Text.characterCount(text))
-    },
-    function("getdatabaseencoding() name", .stable) { _, _ in .text("UTF8") },
-    function("pg_client_encoding() name", .stable) { _, _ in .text("UTF8") },
-  ]
 }
 
 extension UTF8Text {

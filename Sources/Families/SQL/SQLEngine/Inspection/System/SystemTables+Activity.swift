@@ -54,13 +54,14 @@ extension SystemTables {
     },
     SystemTable(
       12_012, "pg_prepared_statements", isView: true,
-      "name text, statement text, prepare_time timestamptz=null, parameter_types _regtype,"
+      "name text, statement text, prepare_time timestamptz, parameter_types _regtype,"
         + " from_sql bool, generic_plans int8=0, custom_plans int8=0"
     ) { reader in
       reader.session.prepared.sorted.map { name, prepared in
         let types = prepared.types.map { CatalogReader.id(($0 ?? .text).id.rawValue) }
         return [
-          .text(name), .text(prepared.text), .array(SQLArray(types, of: .regtype)),
+          .text(name), .text(prepared.text), .int(prepared.preparedAt),
+          .array(SQLArray(types, of: .regtype)),
           .bool(prepared.isFromSQL),
         ]
       }

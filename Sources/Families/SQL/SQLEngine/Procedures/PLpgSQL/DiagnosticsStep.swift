@@ -5,6 +5,11 @@ final class DiagnosticsStep: PLpgSQLStep {
   private let items: [(target: PLpgSQLTargetCode, item: String)]
   private let isStacked: Bool
 
+  private static let fields: [String: DiagnosticFields.Field] = [
+    "column_name": .column, "constraint_name": .constraint, "pg_datatype_name": .dataType,
+    "table_name": .table, "schema_name": .schema,
+  ]
+
   init(_ items: [(PLpgSQLTargetCode, String)], isStacked: Bool) {
     self.items = items.map { (target: $0.0, item: $0.1) }
     self.isStacked = isStacked
@@ -37,7 +42,7 @@ final class DiagnosticsStep: PLpgSQLStep {
     case "pg_exception_detail": return handled.error.detail ?? ""
     case "pg_exception_hint": return handled.error.hint ?? ""
     case "pg_exception_context": return handled.context
-    default: return handled.fields[item] ?? ""
+    default: return Self.fields[item].flatMap { handled.error.fields[$0] } ?? ""
     }
   }
 }

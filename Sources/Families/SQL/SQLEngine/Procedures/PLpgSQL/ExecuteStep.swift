@@ -25,6 +25,8 @@ final class ExecuteStep: PLpgSQLStep {
         continue
       }
       do throws(EngineError) { try run(statement, values, types, into, frame) } catch {
+        // An error with a position has the statement as its internal query instead.
+        guard error.span == nil else { throw error.inInternalQuery(text) }
         if !error.isWait { frame.session.routines.note("SQL statement \"\(text)\"") }
         throw error
       }
@@ -36,23 +38,19 @@ final class ExecuteStep: PLpgSQLStep {
     _ statement: Statement, _ values: [SQLValue], _ types: [SQLType], _ into: IntoCode?,
     _ frame: PLpgSQLFrame
   ) throws(EngineError) {
-    do throws(EngineError) {
-      let plan = try PreparedPlan(
-        statement, frame.session, scope: nil, parameterTypes: types.map { $0 })
-      frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
-        (visibility) throws(EngineError) in
-        let cursor = try plan.open(values, frame.session, visibility)
-        if let into {
-          guard !plan.columns.isEmpty else {
-            throw .sql("42601", "INTO used with a command that cannot return data")
-          }
-          return try into.take(cursor, frame)
+    let plan = try PreparedPlan(
+      statement, frame.session, scope: nil, parameterTypes: types.map { $0 })
+    frame.rowCount = try frame.session.nested(frame.sharedVisibility) {
+      (visibility) throws(EngineError) in
+      let cursor = try plan.open(values, frame.session, visibility)
+      if let into {
+        guard !plan.columns.isEmpty else {
+          throw .sql("42601", "INTO used with a command that cannot return data")
         }
-        let count = try cursor.drain()
-        return cursor.isQuery ? count : cursor.affectedCount
+        return try into.take(cursor, frame)
       }
-    } catch {
-      throw error.withoutPlace
+      let count = try cursor.drain()
+      return cursor.isQuery ? count : cursor.affectedCount
     }
   }
 }

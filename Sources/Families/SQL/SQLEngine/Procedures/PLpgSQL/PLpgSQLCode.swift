@@ -40,11 +40,19 @@ final class PLpgSQLCode {
     let scope = PLpgSQLScope(namespace, frame)
     let body: Body
     do throws(EngineError) { body = try make(frame, scope, target) } catch {
-      throw error.withoutPlace
+      throw error.inInternalQuery(syntax.text, prefixSizeBytes: prefixSizeBytes)
     }
     compiled = Compiled(
       body: body, catalogVersion: version, target: target, shapes: scope.shapes)
     return body
+  }
+
+  /// An expression is parsed with SELECT before it, which shifts its positions.
+  private var prefixSizeBytes: Int {
+    guard case .query(let query) = syntax.statement, query.span.end > syntax.text.utf8.count else {
+      return 0
+    }
+    return "SELECT ".utf8.count
   }
 
   /// A query as a plan, even if it is one expression only.

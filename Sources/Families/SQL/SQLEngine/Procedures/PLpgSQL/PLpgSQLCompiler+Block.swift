@@ -209,10 +209,11 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     _ error: EngineError, _ handler: Handler, _ contextCount: Int, _ frame: PLpgSQLFrame
   ) throws(EngineError) -> PLpgSQLFlow {
     let runner = frame.session.routines
-    let lines = runner.takeErrorContext(from: contextCount) + [frame.code.contextLine(frame)]
+    let inner = runner.takeErrorContext(from: contextCount)
     frame.handled.append(
       PLpgSQLFrame.HandledError(
-        error: error, fields: runner.fields(of: error), context: lines.joined(separator: "\n")))
+        error: error, innerContext: inner, place: (frame.line, frame.activity),
+        context: (inner + [runner.callStack]).joined(separator: "\n")))
     defer { frame.handled.removeLast() }
     if let names {
       frame[names.state] = .text(error.code)

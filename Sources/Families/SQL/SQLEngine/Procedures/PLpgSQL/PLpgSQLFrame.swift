@@ -28,7 +28,10 @@ final class PLpgSQLFrame {
   /// An error in the hands of EXCEPTION.
   struct HandledError {
     var error: EngineError
-    var fields: [String: String]
+    /// The context lines of the statements and functions that this one had called.
+    var innerContext: [String]
+    /// Where this function was when the error occurred.
+    var place: (line: Int, activity: String)
     var context: String
   }
 

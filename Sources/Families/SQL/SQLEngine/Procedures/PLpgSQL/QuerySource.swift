@@ -67,7 +67,7 @@ extension PLpgSQLFrame {
       let statements = try SQLParser.parse(bytes.span).map(\.statement)
       return (statements, values, types, String(decoding: bytes, as: UTF8.self))
     } catch {
-      throw error.withoutPlace
+      throw error.inInternalQuery(String(decoding: bytes, as: UTF8.self))
     }
   }
 }

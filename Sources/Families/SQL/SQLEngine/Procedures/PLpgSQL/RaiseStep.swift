@@ -46,6 +46,8 @@ final class RaiseStep: PLpgSQLStep {
           "0Z002",
           "RAISE without parameters cannot be used outside an exception handler")
       }
+      for line in handled.innerContext { frame.session.routines.note(line) }
+      (frame.line, frame.activity) = handled.place
       throw handled.error
     }
     var code = state
@@ -69,8 +71,18 @@ final class RaiseStep: PLpgSQLStep {
       if option == .message { message = text }
       if option == .errcode { (code, name) = try Self.state(of: text) }
     }
-    try announce(
-      message ?? name ?? code ?? "P0001", code: code ?? "P0001", texts, frame)
+    let fields: DiagnosticFields = [
+      .schema: texts[.schema], .table: texts[.table], .column: texts[.column],
+      .dataType: texts[.datatype], .constraint: texts[.constraint], .routine: "exec_stmt_raise",
+      .file: #fileID, .line: "\(#line)",
+    ]
+    if syntax.level == .exception, code == nil { code = "P0001" }
+    let error = EngineError.sql(
+      code ?? (syntax.level == .warning ? "01000" : "00000"), message ?? name ?? code ?? "00000",
+      hint: texts[.hint], detail: texts[.detail]
+    ).with(fields)
+    if syntax.level == .exception { throw error }
+    addNotice(error, to: frame.session)
     return .next
   }
 
@@ -89,25 +101,8 @@ final class RaiseStep: PLpgSQLStep {
     return (state, text)
   }
 
-  private func announce(
-    _ message: String, code: String, _ texts: [PLpgSQLStatement.Raise.Option: String],
-    _ frame: PLpgSQLFrame
-  ) throws(EngineError) {
-    guard syntax.level == .exception else {
-      return addNotice(message, detail: texts[.detail], hint: texts[.hint], to: frame.session)
-    }
-    let error = EngineError.sql(code, message, hint: texts[.hint], detail: texts[.detail])
-    var fields: [String: String] = [:]
-    for (option, item) in Self.diagnosticItems {
-      if let text = texts[option] { fields[item] = text }
-    }
-    frame.session.routines.noteFields(fields, of: error)
-    throw error
-  }
-
   /// Sends a notice, unless its level is below `client_min_messages`.
-  private func addNotice(_ message: String, detail: String?, hint: String?, to session: SQLSession)
-  {
+  private func addNotice(_ notice: EngineError, to session: SQLSession) {
     let order: [String: Int] = [
       "debug5": 0, "debug4": 0, "debug3": 0, "debug2": 0, "debug1": 0, "debug": 0, "log": 1,
       "notice": 2, "warning": 3, "error": 4,
@@ -115,16 +110,18 @@ final class RaiseStep: PLpgSQLStep {
     let level = syntax.level
     let threshold = order[(session.setting("client_min_messages") ?? "notice").lowercased()] ?? 2
     guard level == .info || (order[level.rawValue] ?? 2) >= threshold else { return }
-    var text = level == .notice ? message : "\(level.rawValue.uppercased()):  \(message)"
-    if let detail { text += "\nDETAIL:  \(detail)" }
-    if let hint { text += "\nHINT:  \(hint)" }
+    var text = (level == .notice ? "" : "\(level.rawValue.uppercased()):  ") + notice.message
+    if let detail = notice.detail { text += "\nDETAIL:  \(detail)" }
+    if let hint = notice.hint { text += "\nHINT:  \(hint)" }
+    if session.isDriver {
+      let parts: DiagnosticFields = [
+        .code: notice.code, .message: notice.message, .detail: notice.detail, .hint: notice.hint,
+        .context: session.routines.callStack,
+      ]
+      text += notice.with(parts).fields.suffix
+    }
     session.notices.append(text)
   }
-
-  private static let diagnosticItems: [(PLpgSQLStatement.Raise.Option, String)] = [
-    (.column, "column_name"), (.constraint, "constraint_name"), (.datatype, "pg_datatype_name"),
-    (.table, "table_name"), (.schema, "schema_name"),
-  ]
 
   /// The format with each `%` replaced by an argument; `%%` is a `%`.
   private func filled(_ format: String, _ frame: PLpgSQLFrame) throws(EngineError) -> String {

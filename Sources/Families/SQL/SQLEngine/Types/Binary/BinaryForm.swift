@@ -5,7 +5,7 @@ import EngineAPI
 /// | type | bytes |
 /// | --- | --- |
 /// | integers, dates, times, floats | as wide as the type is |
-/// | texts, json, labels of enums | their UTF-8 |
+/// | texts, json, labels of enums | their text, in the client's encoding |
 /// | jsonb, jsonpath | 1, then the text |
 /// | numeric | count of digits, weight, sign, scale; digits of base 10000; 2 bytes each |
 /// | interval | 8 microseconds, 4 days, 4 months |
@@ -40,7 +40,9 @@ enum BinaryForm {
       }
     case .numeric(let number): append(number, to: &bytes)
     case .text(let text):
-      try append(text, as: try TextForm.baseType(type.id, &context), to: &bytes)
+      let base = try TextForm.baseType(type.id, &context)
+      let encoding = base.isRawBytes ? nil : context.binaryEncoding
+      try append(try encoding?.encoded(text) ?? text, as: base, to: &bytes)
     case .interval(let span):
       bytes.append(bigEndian: span.microseconds)
       bytes.append(bigEndian: span.days)
@@ -54,7 +56,7 @@ enum BinaryForm {
     case .bits(let bits):
       bytes.append(bigEndian: Int32(truncatingIfNeeded: bits.count))
       bytes += bits.bytes
-    case .jsonb(let node): bytes += [1] + JSONText.printed(node)
+    case .jsonb(let node): bytes += [1] + (try encoded(JSONText.printed(node), context))
     case .array(let array): try append(array, to: &bytes, &context)
     case .record(let record): try append(record, to: &bytes, &context)
     case .range(let range):
@@ -84,7 +86,8 @@ enum BinaryForm {
       let base = context.catalog.baseType(of: SQLType(type)).id
       if base != type { return try append(number, as: base, to: &bytes, &context) }
       if context.catalog.typeInfo(type)?.isEnumeration == true {
-        bytes += try TextForm.printed(.int(number), as: SQLType(type), &context)
+        let label = try TextForm.printed(.int(number), as: SQLType(type), &context)
+        bytes += try encoded(label, context)
       } else if context.catalog.typeInfo(type)?.length == 8 {
         bytes.append(bigEndian: number)
       } else {
@@ -107,6 +110,12 @@ enum BinaryForm {
     append(
       value.digits, weight: value.weight, sign: NumericSign(number).rawValue,
       scale: value.displayScale)
+  }
+
+  private static func encoded(_ text: [UInt8], _ context: EvaluationContext) throws(EngineError)
+    -> [UInt8]
+  {
+    try context.binaryEncoding?.encoded(text) ?? text
   }
 
   /// Types whose values are kept as texts or bytes.
@@ -194,6 +203,11 @@ enum BinaryForm {
     let size = Int32(truncatingIfNeeded: bytes.count - start - 4)
     bytes.replaceSubrange(start..<(start + 4), with: BigEndian.bytes(size))
   }
+}
+
+extension TypeID {
+  /// Whether the engine stores the type's values as bytes that are not text.
+  var isRawBytes: Bool { self == .bytea || self == .char || self == .inet || self == .cidr }
 }
 
 /// The third word of a number.

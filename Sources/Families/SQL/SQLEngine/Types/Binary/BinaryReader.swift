@@ -85,8 +85,8 @@ struct BinaryReader {
       let count = Int(try integer(Int32.self))
       guard count >= 0 else { throw .sql("22P03", "invalid length in external bit string") }
       return .bits(BitString(bytes: Array(try take((count + 7) / 8)), count: count))
-    case .jsonb: return .jsonb(try JSONText.parse(try versioned()))
-    case .jsonpath, .ltree, .lquery, .ltxtquery: return .text(try versioned())
+    case .jsonb: return .jsonb(try JSONText.parse(try versioned(context)))
+    case .jsonpath, .ltree, .lquery, .ltxtquery: return .text(try versioned(context))
     case .tid:
       return .int(Int64(try integer(UInt32.self)) << 16 | Int64(try integer(UInt16.self)))
     case .inet, .cidr: return try address()
@@ -106,7 +106,7 @@ struct BinaryReader {
     switch info.kind {
     case .array(let element): return .array(try array(of: element, &context))
     case .domain(let base): return try read(base, &context)
-    case .enumeration: return try TextForm.parse(rest(), as: type, &context)
+    case .enumeration: return try TextForm.parse(try text(context), as: type, &context)
     case .composite(let fields): return .record(try record(type.id, fields, &context))
     case .range(let subtype, _): return .range(try range(of: SQLType(subtype), &context))
     case .multirange(let id):
@@ -126,7 +126,7 @@ struct BinaryReader {
     case .geometric: return .text(try GeometricText.parse(try geometricText(type.id), as: type.id))
     // oid and its kin.
     case .numeric: return .int(Int64(try integer(UInt32.self)))
-    default: return .text(rest())
+    default: return .text(type.id.isRawBytes ? rest() : try text(context))
     }
   }
 
@@ -142,10 +142,16 @@ struct BinaryReader {
   }
 
   /// What stands behind the number of its version.
-  private mutating func versioned() throws(EngineError) -> [UInt8] {
+  private mutating func versioned(_ context: EvaluationContext) throws(EngineError) -> [UInt8] {
     let version = try integer(UInt8.self)
     guard version == 1 else { throw .sql("XX000", "unsupported version number \(version)") }
-    return rest()
+    return try text(context)
+  }
+
+  /// The remaining bytes as a text in UTF-8.
+  private mutating func text(_ context: EvaluationContext) throws(EngineError) -> [UInt8] {
+    let bytes = rest()
+    return try context.binaryEncoding?.decoded(bytes.span) ?? bytes
   }
 
   private mutating func numeric() throws(EngineError) -> Numeric {

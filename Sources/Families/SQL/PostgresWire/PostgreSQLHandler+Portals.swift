@@ -1,0 +1,153 @@
+import EngineAPI
+import SQLEngine
+import Server
+
+/// Portals: Bind and Execute.
+extension PostgreSQLHandler {
+  /// Nil behind a shard router, which leaves all portals to the handler.
+  var portalHost: (any PortalHost)? { preparing as? any PortalHost }
+
+  /// A portal from Bind, or a cursor from DECLARE.
+  /// - Throws: 34000.
+  func portal(_ name: String) throws(EngineError) -> Portal {
+    guard let portal = findPortal(name) else {
+      throw EngineError("34000", .reference, "portal \"\(name)\" does not exist")
+    }
+    return portal
+  }
+
+  private func findPortal(_ name: String) -> Portal? {
+    if name.isEmpty { return portals[name] }
+    let columns = preparing?.columns(ofCursor: name)
+    if let portal = portals[name] {
+      // In a failed transaction, the portal's use is refused with that reason.
+      if transactionState == .failed { return portal }
+      let isOpen = portal.isCursor ? portal.hasResult(columns) : columns == nil
+      if isOpen, portal.isInEffect?() ?? true { return portal }
+      portals[name] = nil
+    }
+    return columns.map { Portal(cursorWith: $0) }
+  }
+
+  func bind(_ reader: inout MessageReader) throws(EngineError) {
+    let name = try name(&reader)
+    let source = try self.name(&reader)
+    let statement = try statement(source)
+    let forms = try formats(&reader)
+    let values = try reader.list { (reader) throws(EngineError) -> [UInt8]? in
+      let size = Int(try reader.integer(Int32.self))
+      return size == -1 ? nil : Array(try reader.take(size))
+    }
+    let results = try formats(&reader)
+    try reader.finish()
+    try Self.requireCounts(of: values.count, forms, for: statement, named: source)
+    let outline = try outline(of: statement)
+    guard name.isEmpty || findPortal(name) == nil else {
+      throw EngineError("42P03", .reference, "cursor \"\(name)\" already exists")
+    }
+    if let count = outline.columns?.count, ![1, count].contains(results.areBinary.count) {
+      throw EngineError(
+        "08P01", .usage,
+        "bind message has \(results.areBinary.count) result formats but query has \(count) columns")
+    }
+    let portal = Portal(
+      text: statement.text, outline: outline,
+      parameters: try parameters(values, statement.types, forms), forms: results)
+    if !name.isEmpty, let host = portalHost {
+      portal.isInEffect = host.watchTransaction()
+      if let declaration = try host.declaration(
+        ofPortal: name, statement.text.span, parameterTypes: statement.types)
+      {
+        activity = PortalOpening(portal, named: name, ask(declaration, portal.parameters), of: self)
+        return
+      }
+    }
+    finishBind(portal, named: name)
+  }
+
+  func finishBind(_ portal: Portal, named name: String) {
+    portals[name] = portal
+    MessageWriter.write("2", to: &connection.output)
+  }
+
+  private static func requireCounts(
+    of valueCount: Int, _ forms: ResultForms, for statement: DriverText, named name: String
+  ) throws(EngineError) {
+    guard [1, valueCount].contains(forms.areBinary.count) else {
+      throw EngineError(
+        "08P01", .usage,
+        "bind message has \(forms.areBinary.count) parameter formats but \(valueCount) parameters")
+    }
+    guard valueCount == statement.types.count else {
+      throw EngineError(
+        "08P01", .usage,
+        "bind message supplies \(valueCount) parameters, but prepared statement \"\(name)\" "
+          + "requires \(statement.types.count)")
+    }
+  }
+
+  /// Reads format codes. An empty list means text for all values.
+  private func formats(_ reader: inout MessageReader) throws(EngineError) -> ResultForms {
+    let areBinary = try reader.list { (reader) throws(EngineError) in
+      let format = try reader.integer(Int16.self)
+      guard (0...1).contains(format) else {
+        throw EngineError("22023", .usage, "unsupported format code: \(format)")
+      }
+      return format == 1
+    }
+    return areBinary.isEmpty ? Portal.textForms : ResultForms(areBinary: areBinary)
+  }
+
+  /// The values as the engine takes them: `$1::23` is the first one, of the type 23.
+  private func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ forms: ResultForms)
+    throws(EngineError) -> Parameters
+  {
+    guard !values.isEmpty, let preparing else { return .none }
+    var members: [JSON.Member] = []
+    for (index, (value, type)) in zip(values, types).enumerated() {
+      var json = JSON.null
+      do throws(EngineError) {
+        if let value {
+          json = .string(
+            try preparing.text(of: value.span, type: type, isBinary: forms.isBinary(at: index)))
+        }
+      } catch var error {
+        error.context = "unnamed portal parameter $\(index + 1)"
+        throw error
+      }
+      members.append(JSON.Member("$\(index + 1)::\(type)", json))
+    }
+    return .named(members)
+  }
+
+  func execute(_ reader: inout MessageReader, before rest: Span<UInt8>) throws(EngineError) {
+    let name = try name(&reader)
+    let rowCountMax = max(0, Int(try reader.integer(Int32.self)))
+    try reader.finish()
+    let portal = try portal(name)
+    let state = transactionState
+    if state == .failed, portal.execution != nil { throw .failedTransaction() }
+    if portal.execution?.hasEnded == true, portal.outline.columns == nil {
+      throw EngineError("55000", .usage, "portal \"\(name)\" cannot be run")
+    }
+    if !isGrouping, state == .none, portal.execution == nil, !Self.isSync(next: rest) {
+      isGrouping = true
+      _ = ask(.group)
+    }
+    activity = PortalRun(portal, named: name, rowCountMax: rowCountMax, of: self)
+  }
+
+  /// Whether the next message that does anything is a Sync: then the statement before is alone.
+  private static func isSync(next messages: Span<UInt8>) -> Bool {
+    var start = 0
+    while start + 5 <= messages.count {
+      switch MessageKind(rawValue: messages[start]) {
+      case .sync: return true
+      case .close, .flush:
+        start += 1 + (1..<5).reduce(0) { $0 << 8 | Int(messages[start + $1]) }
+      default: return false
+      }
+    }
+    return false
+  }
+}

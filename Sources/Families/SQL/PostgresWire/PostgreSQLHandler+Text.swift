@@ -1,0 +1,49 @@
+import EngineAPI
+import SQLEngine
+import Server
+
+/// Reads and writes statements, names and messages in the client's encoding.
+extension PostgreSQLHandler {
+  /// Nil for UTF-8.
+  var encoding: ClientEncoding? {
+    preparing?.setting("client_encoding").flatMap { try? ClientEncoding.named($0) }
+  }
+
+  /// Reads a text and converts it to UTF-8.
+  func text(_ reader: inout MessageReader) throws(EngineError) -> [UInt8] {
+    let bytes = try reader.bytesOfText()
+    guard !bytes.isEmpty, let encoding else { return bytes }
+    return try encoding.decoded(bytes.span)
+  }
+
+  func name(_ reader: inout MessageReader) throws(EngineError) -> String {
+    String(decoding: try text(&reader), as: UTF8.self)
+  }
+
+  func write(_ columns: [Column], _ forms: ResultForms) {
+    MessageWriter.write(columns, forms, encoding: encoding, to: &connection.output)
+  }
+
+  /// - Parameter text: of the statement that it is about.
+  func write(_ error: EngineError, in text: [UInt8] = []) {
+    write(notices: error.precedingNotices)
+    MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)
+  }
+
+  func write(notices: [String]) {
+    for notice in notices where isWanted(notice) {
+      MessageWriter.write(notice: notice, encoding: encoding, to: &connection.output)
+    }
+  }
+
+  /// Applies `client_min_messages`. RAISE has applied the value that its function ran with.
+  private func isWanted(_ notice: String) -> Bool {
+    guard DiagnosticFields(of: notice)[.routine] == nil else { return true }
+    let threshold = preparing?.setting("client_min_messages")?.lowercased()
+    return switch Notice(notice).severity {
+    case "NOTICE": threshold != "warning" && threshold != "error"
+    case "WARNING": threshold != "error"
+    default: true
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import EngineAPI
+
+/// Adds an attribute to a composite type or drops one, and rewrites the tables that store the type.
+///
+/// **Differs** from PostgreSQL, which leaves stored values alone and numbers attributes for good.
+/// Here a value lists its fields, and a bound expression refers to a field by its index.
+struct CompositeChange {
+  let session: SQLSession
+  /// The type after the change.
+  let type: UserType
+  /// The former index of the dropped attribute; nil if an attribute was appended.
+  let droppedIndex: Int?
+
+  func apply() throws(EngineError) {
+    let users = session.catalog.relations.filter { relation in
+      [.table, .materializedView].contains(relation.kind)
+        && relation.liveColumns.contains { holdsType($0.column.type) }
+    }
+    for user in users { try session.lock(user.id, .accessExclusive) }
+    for user in users { try requireRewritable(user) }
+    session.catalogEditor.put(.type(type))
+    for user in users where !user.isPartitioned {
+      let alteration = TableAlteration(session: session, relation: user)
+      alteration.compositeChange = self
+      try alteration.finish()
+    }
+  }
+
+  /// The rows of a table with the type's new fields.
+  func converted(_ rows: Batch, of relation: Relation) -> Batch {
+    var result = rows
+    for (index, column) in relation.liveColumns where holdsType(column.type) {
+      let values = (0..<rows.count).map { converted(rows.columns[index][$0]) }
+      result.columns[index] = ColumnVector(values, type: column.type)
+    }
+    return result
+  }
+
+  private func converted(_ value: SQLValue) -> SQLValue {
+    switch value {
+    case .array(var array):
+      array.elements = array.elements.map { converted($0) }
+      return .array(array)
+    case .record(var record):
+      record.values = record.values.map { converted($0) }
+      guard record.type == type.info.id, case .composite(let fields) = type.info.kind else {
+        return .record(record)
+      }
+      if let droppedIndex, droppedIndex < record.values.count {
+        record.values.remove(at: droppedIndex)
+      }
+      while record.values.count < fields.count { record.values.append(.null) }
+      record.fields = fields
+      return .record(record)
+    default: return value
+    }
+  }
+
+  private func holdsType(_ other: SQLType) -> Bool { session.types.holds(other.id, type.info.id) }
+
+  private func requireRewritable(_ relation: Relation) throws(EngineError) {
+    let refusal = "cannot alter type \"\(type.name)\" because table \"\(relation.name)\" uses it"
+    if relation.isTemporary, relation.schema != session.temporarySchema {
+      throw .sql("0A000", refusal, detail: "It is a temporary table of another session.")
+    }
+    if expressions(of: relation).contains(where: { $0.contains(where: dependsOnFields) }) {
+      throw .sql(
+        "0A000", refusal,
+        detail: "A default, constraint, index or partition key depends on the type's attributes.")
+    }
+  }
+
+  private func expressions(of relation: Relation) -> [BoundExpression] {
+    var found = relation.liveColumns.compactMap { $0.column.defaultValue?.bound }
+    for constraint in relation.constraints {
+      if case .check(_, let bound) = constraint.kind { found.append(bound) }
+    }
+    for index in relation.indexes.compactMap({ session.catalog.index($0) }) {
+      found += index.keys.map(\.bound)
+      if let predicate = index.predicate { found.append(predicate.bound) }
+    }
+    return found + (relation.partitioning?.keys.map(\.bound) ?? [])
+  }
+
+  /// Whether an expression builds a value with the old fields, or reads a field that has moved.
+  private func dependsOnFields(_ expression: BoundExpression) -> Bool {
+    switch expression {
+    case .column: false
+    case .field(let operand, let index, _): holdsType(operand.type) && index >= droppedIndex ?? .max
+    default: holdsType(expression.type)
+    }
+  }
+}

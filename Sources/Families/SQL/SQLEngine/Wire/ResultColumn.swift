@@ -1,0 +1,16 @@
+import EngineAPI
+
+/// The properties of a result column that a prepared statement must keep. The source table is not
+/// one of them, so a statement survives when its table is dropped and created again.
+package struct ResultColumn: Equatable {
+  var name: String
+  var type: UInt32
+  var modifier: Int32
+}
+
+extension ResultColumn {
+  package init(_ column: Column) {
+    self.init(
+      name: column.name, type: column.numbers?.type ?? 0, modifier: column.numbers?.modifier ?? -1)
+  }
+}
