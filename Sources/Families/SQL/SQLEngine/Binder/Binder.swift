@@ -148,7 +148,10 @@ final class Binder {
       }
       return relation
     }
-    let relation = try session.names.relation(named: name)
+    var relation = try session.names.relation(named: name)
+    if relation.id == SystemTables.largeObjectPagesID {
+      relation = session.largeObjects.store.table(LargeObjectStore.pagesName) ?? relation
+    }
     guard keptNames == nil else { return relation }
     dependencies.append(relation.id)
     foundNames.relations[key] = relation.id

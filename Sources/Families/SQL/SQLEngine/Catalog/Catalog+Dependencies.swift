@@ -55,7 +55,9 @@ extension Catalog {
     }
     for id in routine.named.sorted() where id != routine.id {
       result.append(
-        Dependency(dependent: .object(routine.id), referenced: .object(id), kind: .normal))
+        Dependency(
+          dependent: .object(routine.id), referenced: .object(id),
+          kind: routine.isNative ? .internal : .normal))
     }
   }
 
@@ -233,6 +235,19 @@ extension Catalog {
       result.append(
         Dependency(
           dependent: .object(type.id), referenced: .object(base.id.rawValue), kind: .normal))
+    case .range(let subtype, _):
+      let needed = [
+        subtype >= .firstUserDefined ? subtype.rawValue : nil,
+        extensionObject(of: subtype, in: type.schema), type.range.differenceRoutine,
+      ]
+      for case let id? in needed {
+        result.append(
+          Dependency(dependent: .object(type.id), referenced: .object(id), kind: .normal))
+      }
+    case .multirange(let range):
+      result.append(
+        Dependency(
+          dependent: .object(type.id), referenced: .object(range.rawValue), kind: .internal))
     case .composite(let fields) where type.relation == nil:
       for (index, field) in fields.enumerated() where field.type.id >= .firstUserDefined {
         result.append(

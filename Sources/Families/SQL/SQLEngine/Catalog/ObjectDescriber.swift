@@ -80,6 +80,7 @@ struct ObjectDescriber {
     let home = session.catalog.objects[entry.home].map { describe($0) } ?? ""
     return switch entry.kind {
     case .policy: "policy \(Deparser.quoted(entry.name)) on \(home)"
+    case .largeObject: "large object \(entry.name)"
     case .access: "privileges for \(home)"
     case .cast:
       UserCast(entry).map {

@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// A type that a user made: enum, domain or composite; also the row type of a table and the array
+/// A type that a user made: enum, domain, composite or range; also the row type of a table and the array
 /// type of each.
 struct UserType {
   /// Its number as an object of the catalog is that of the type.
@@ -11,6 +11,8 @@ struct UserType {
   var labels: [Label] = []
   /// Of a domain.
   var domain: Domain?
+  /// Of a range type.
+  var range = RangeOptions()
   /// The table whose rows are of this type.
   var relation: ObjectID?
   var comment: String?
@@ -23,6 +25,16 @@ struct UserType {
   struct Label: Equatable {
     var value: Int64
     var name: String
+  }
+
+  /// The attributes of CREATE TYPE … AS RANGE that the catalog and dumps report.
+  struct RangeOptions: Equatable {
+    /// nil for the subtype's.
+    var collation: String?
+    /// SUBTYPE_DIFF, if it is a built-in function.
+    var differenceFunction: String?
+    /// SUBTYPE_DIFF, if it is a user's function.
+    var differenceRoutine: ObjectID?
   }
 
   struct Domain {

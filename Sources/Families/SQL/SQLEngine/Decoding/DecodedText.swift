@@ -72,7 +72,7 @@ struct DecodedText {
   private func table(ofHeap heap: ObjectID, at lsn: UInt64) -> TableOutline? {
     guard let table = history.table(ofHeap: heap, at: lsn),
       case .schema(let schema)? = session.database.catalog.objects[table.schema],
-      schema.database == database
+      schema.database == database, !schema.isHidden
     else { return nil }
     guard let wanted = options.table else { return table }
     var line = table

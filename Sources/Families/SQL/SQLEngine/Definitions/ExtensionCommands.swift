@@ -29,11 +29,15 @@ struct ExtensionCommands {
         hint: ExtensionLibrary.hint(for: name))
     }
     let schema = try extensionSchema(statement)
+    let id = session.database.newObjectID()
     session.catalogEditor.put(
       .extension(
         ExtensionDefinition(
-          id: session.database.newObjectID(), schema: schema, name: name, version: bundle.version,
+          id: id, schema: schema, name: name, version: bundle.version,
           comment: bundle.comment, database: session.databaseID)))
+    if name == LargeObjectExtension.bundle.name {
+      try LargeObjectExtension.createFunctions(of: id, in: schema, session)
+    }
     if let remark = bundle.remark { session.notices.append(remark) }
     return session.tag("CREATE EXTENSION")
   }

@@ -35,7 +35,10 @@ struct TypeCommands {
       putType(
         name: name, schema: schema, id: id, arrayID: arrayID, kind: .composite(fields: fields),
         category: .composite)
-    case .shell, .range, .base: throw .unsupported("this form of CREATE TYPE")
+    case .range(let settings):
+      try RangeTypeCommand(session: session, name: name, schema: schema)
+        .create(settings, id: id, arrayID: arrayID)
+    case .shell, .base: throw .unsupported("this form of CREATE TYPE")
     }
     return session.tag("CREATE TYPE")
   }
@@ -151,7 +154,7 @@ struct TypeCommands {
   func putType(
     name: String, schema: ObjectID, id: TypeID, arrayID: TypeID, kind: TypeInfo.Kind,
     category: TypeInfo.Category, relation: ObjectID? = nil, labels: [UserType.Label] = [],
-    domain: UserType.Domain? = nil
+    domain: UserType.Domain? = nil, range: UserType.RangeOptions = .init()
   ) {
     let info = TypeInfo(
       id: id, name: name, displayName: name, category: category, isPreferred: false, kind: kind,
@@ -160,6 +163,7 @@ struct TypeCommands {
     type.relation = relation
     type.labels = labels
     type.domain = domain
+    type.range = range
     session.catalogEditor.put(.type(type))
     let array = TypeInfo(
       id: arrayID, name: freeTypeName("_" + name, in: schema), displayName: name + "[]",
@@ -188,6 +192,7 @@ struct TypeCommands {
     switch info.kind {
     case .array(let element): return holds(element, part)
     case .domain(let base): return holds(base.id, part)
+    case .range(let inner, _), .multirange(let inner): return holds(inner, part)
     case .composite(let fields): return fields.contains { holds($0.type.id, part) }
     default: return false
     }
@@ -196,8 +201,7 @@ struct TypeCommands {
   /// Values that lie in tables have the fields that their type had when they were written.
   func refuseUsers(of type: UserType) throws(EngineError) {
     for relation in session.catalog.relations {
-      for (_, column) in relation.liveColumns
-      where column.type.id == type.info.id || column.type.id == type.info.arrayID {
+      for (_, column) in relation.liveColumns where holds(column.type.id, type.info.id) {
         throw .sql(
           "0A000",
           "cannot alter type \"\(type.name)\" because column \"\(relation.name).\(column.name)\" "

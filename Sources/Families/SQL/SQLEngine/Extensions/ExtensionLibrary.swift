@@ -67,6 +67,7 @@ enum ExtensionLibrary {
       UUIDExtension.bundle, CryptographyExtension.bundle, TrigramExtension.bundle,
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
+      LargeObjectExtension.bundle,
     ] + withoutFunctions
 
   /// Operator classes need no code here, and a server's tools find no server.

@@ -55,7 +55,8 @@ enum AggregateFunctions {
   private static var extremes: [FunctionDefinition] {
     let types = [
       "int2", "int4", "int8", "oid", "float4", "float8", "numeric", "text", "bpchar", "date",
-      "time", "timetz", "timestamp", "timestamptz", "interval", "anyarray", "anyenum",
+      "time", "timetz", "timestamp", "timestamptz", "interval", "anyarray", "anyenum", "money",
+      "xid8",
     ]
     return types.flatMap { type in
       [("min", -1), ("max", 1)].map { name, sign in

@@ -50,7 +50,7 @@ enum ArrayOperators {
       return .bool(false)
     },
     operation("anyrange && anyrange = bool") { a, _ in
-      .bool(SQLRange.overlaps(a[0].range, a[1].range, .none))
+      .bool(SQLRange.overlaps(a[0].range, a[1].range))
     },
     operation("anyrange @> anyrange = bool") { a, _ in
       .bool(containsRange(a[0].range, a[1].range))
@@ -70,14 +70,14 @@ enum ArrayOperators {
     },
     operation("anyrange -|- anyrange = bool") { a, _ in
       .bool(
-        SQLRange.isAdjacentBefore(a[0].range, a[1].range, .none)
-          || SQLRange.isAdjacentBefore(a[1].range, a[0].range, .none))
+        SQLRange.isAdjacentBefore(a[0].range, a[1].range)
+          || SQLRange.isAdjacentBefore(a[1].range, a[0].range))
     },
   ]
 
   private static func containsRange(_ a: SQLRange, _ b: SQLRange) -> Bool {
     if b.isEmpty { return true }
-    return !a.isEmpty && SQLRange.compareLower(a, b, .none) <= 0
-      && SQLRange.compareUpper(a, b, .none) >= 0
+    return !a.isEmpty && SQLRange.compareLower(a, b) <= 0
+      && SQLRange.compareUpper(a, b) >= 0
   }
 }

@@ -27,6 +27,9 @@ enum CastRegistry {
     guard let fromInfo = catalog.typeInfo(from), let toInfo = catalog.typeInfo(to) else {
       return nil
     }
+    if case .range(_, to) = fromInfo.kind {
+      return context == .explicit ? .convert(Casts.convert) : nil
+    }
     if let fromElement = fromInfo.elementID, let toElement = toInfo.elementID {
       guard path(from: fromElement, to: toElement, in: context, catalog: catalog) != nil else {
         return nil
@@ -153,6 +156,7 @@ enum CastTable {
     "jsonb>bool:e,int8:e,int2:e,int4:e,json:a,float4:e,float8:e,numeric:e",
     "int4range>int4multirange:e", "numrange>nummultirange:e", "tsrange>tsmultirange:e",
     "tstzrange>tstzmultirange:e", "daterange>datemultirange:e", "int8range>int8multirange:e",
+    "int4>money:a", "int8>money:a", "numeric>money:a", "money>numeric:a", "xid8>xid:e",
     "regnamespace>int8:a,int4:a,oid:i", "regrole>int8:a,int4:a,oid:i",
     "citext>text:i,varchar:i,bpchar:a", "text>citext:a", "varchar>citext:a", "bpchar>citext:a",
     "hstore>json:a,jsonb:a", "cidr>inet:i,text:a", "inet>cidr:a,text:a", "text>xml:e", "xml>text:a",

@@ -11,6 +11,8 @@ enum Casts {
     case .float4, .float8: try float(value, isReal: target.id == .float4)
     case .numeric: try numeric(value, from: source.id)
     case .bool: try boolean(value)
+    case .money: .int(try Money.cents(of: value))
+    case .xid: .int(value.integer & 0xFFFF_FFFF)
     case .text, .varchar, .bpchar, .name, .internalChar, .citext:
       .text(try string(value, from: source, to: target.id, &context))
     case .date, .time, .timetz, .timestamp, .timestamptz, .interval:
@@ -75,7 +77,7 @@ enum Casts {
     return .int(number)
   }
 
-  private static func integer(_ decimal: Numeric, _ title: String) throws(EngineError) -> Int64 {
+  static func integer(_ decimal: Numeric, _ title: String) throws(EngineError) -> Int64 {
     if decimal.isNaN { throw .sql("0A000", "cannot convert NaN to \(title)") }
     if decimal.decimal == nil { throw .sql("0A000", "cannot convert infinity to \(title)") }
     guard let number = decimal.int64 else { throw .outOfRange(title) }
@@ -125,6 +127,7 @@ enum Casts {
     -> SQLValue
   {
     switch value {
+    case .int(let cents) where source == .money: return .numeric(Money.dollars(of: cents))
     case .int(let number): return .numeric(Numeric(number))
     case .double(let number):
       return .numeric(Numeric(number, significantDigits: source == .float4 ? 6 : 15))
@@ -150,7 +153,7 @@ enum Casts {
     let text: [UInt8]
     switch value {
     case .bool(let flag): text = Array((flag ? "true" : "false").utf8)
-    case .text where source.id == .inet || source.id == .cidr:
+    case .text where [.inet, .cidr, .internalChar].contains(source.id):
       text = try TextForm.printed(value, as: source, &context)
     case .text(let bytes):
       text = source.id == .bpchar && target != .bpchar ? ValueOrder.withoutPadding(bytes) : bytes
@@ -160,7 +163,7 @@ enum Casts {
     default: text = try TextForm.printed(value, as: source, &context)
     }
     if target == .name { return ScalarText.fitName(text) }
-    return target == .internalChar ? Array(text.prefix(1)) : text
+    return target == .internalChar ? InternalCharacter.parse(text) : text
   }
 
   private static func registry(

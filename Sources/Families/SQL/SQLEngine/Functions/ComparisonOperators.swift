@@ -6,7 +6,7 @@ enum ComparisonOperators {
   private static let types = [
     "bool", "char", "name", "text", "bpchar", "bytea", "oid", "numeric", "date", "time", "timetz",
     "timestamp", "timestamptz", "interval", "uuid", "bit", "varbit", "jsonb", "anyarray",
-    "record", "anyenum", "anyrange", "anymultirange", "xid", "tid", "pg_lsn",
+    "record", "anyenum", "anyrange", "anymultirange", "xid", "tid", "pg_lsn", "money", "xid8",
   ]
 
   static var operators: [OperatorDefinition] {

@@ -11,49 +11,17 @@ enum RangeFunctions {
     ("tstzrange", "timestamptz", .timestamptz),
   ]
 
-  private static func range(
-    _ lower: SQLValue, _ upper: SQLValue, _ flags: SQLValue?, _ subtype: TypeID
-  ) throws(EngineError) -> SQLValue {
-    var bounds: [UInt8] = Array("[)".utf8)
-    if let flags {
-      if flags.isNull {
-        throw .sql("22000", "range constructor flags argument must not be null")
-      }
-      bounds = flags.bytes
-    }
-    guard bounds.count == 2, bounds[0] == 91 || bounds[0] == 40, bounds[1] == 93 || bounds[1] == 41
-    else {
-      throw .sql(
-        "42601", "invalid range bound flags",
-        hint: "Valid values are \"[]\", \"[)\", \"(]\", and \"()\".")
-    }
-    let range = SQLRange(
-      isEmpty: false, lower: lower.isNull ? nil : lower, upper: upper.isNull ? nil : upper,
-      lowerIsInclusive: bounds[0] == 91, upperIsInclusive: bounds[1] == 93)
-    return .range(try range.canonical(subtype: subtype))
-  }
-
   private static var constructors: [FunctionDefinition] {
     types.flatMap { name, subtype, id in
       let multirange = name.replacingRange
+      let type = RangeType(BuiltinTypes.byName[name] ?? .none, subtype: id)
+      let range: ScalarBody = { a, _ throws(EngineError) in try type.range(a) }
+      let ranges: ScalarBody = { a, _ throws(EngineError) in try RangeType.multirange(a) }
       return [
-        function("\(name)(\(subtype), \(subtype)) \(name)", strict: false) {
-          a, _ throws(EngineError) in try range(a[0], a[1], nil, id)
-        },
-        function("\(name)(\(subtype), \(subtype), text) \(name)", strict: false) {
-          a, _ throws(EngineError) in try range(a[0], a[1], a[2], id)
-        },
-        function("\(multirange)() \(multirange)") { _, _ in .multirange([]) },
-        function("\(multirange)(variadic \(name)[]) \(multirange)") { a, _ throws(EngineError) in
-          var ranges: [SQLRange] = []
-          for element in a[0].array.elements {
-            if element.isNull {
-              throw .sql("22004", "multirange values cannot contain null members")
-            }
-            ranges.append(element.range)
-          }
-          return .multirange(SQLRange.merged(ranges, subtype: id))
-        },
+        function("\(name)(\(subtype), \(subtype)) \(name)", strict: false, range),
+        function("\(name)(\(subtype), \(subtype), text) \(name)", strict: false, range),
+        function("\(multirange)() \(multirange)", ranges),
+        function("\(multirange)(variadic \(name)[]) \(multirange)", ranges),
       ]
     }
   }

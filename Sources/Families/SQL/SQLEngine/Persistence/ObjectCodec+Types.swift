@@ -21,6 +21,11 @@ extension ObjectCodec {
     }
     bytes.append(optional: type.relation) { $0.append(number: $1) }
     bytes.append(optional: type.comment) { $0.append(text: $1) }
+    if case .range = type.info.kind {
+      bytes.append(optional: type.range.collation) { $0.append(text: $1) }
+      bytes.append(optional: type.range.differenceFunction) { $0.append(text: $1) }
+      bytes.append(optional: type.range.differenceRoutine) { $0.append(number: $1) }
+    }
   }
 
   private static func append(_ info: TypeInfo, to bytes: inout [UInt8]) {

@@ -10,6 +10,13 @@ extension ObjectReader {
     type.domain = try optional { (reader) throws(RecordFault) in try reader.domain() }
     type.relation = try bytes.optional { (reader) throws(RecordFault) in try reader.number() }
     type.comment = try optionalText()
+    if case .range = type.info.kind {
+      type.range.collation = try optionalText()
+      type.range.differenceFunction = try optionalText()
+      type.range.differenceRoutine = try bytes.optional { (reader) throws(RecordFault) in
+        try reader.number()
+      }
+    }
     return type
   }
 

@@ -173,6 +173,7 @@ struct GrantCommands {
         return nil
       }
       throw session.routineCommands.missingRoutine(signature, kind)
+    case (.largeObject, .number(let id)): return .entry(try session.largeObjects.entry(of: id))
     case (.language, _), (.tablespace, _): return nil
     default: throw .unsupported("GRANT ON \(kind.rawValue.uppercased())")
     }

@@ -117,7 +117,8 @@ struct OwnershipCheck {
       guard let routine = try session.routineCommands.findRoutine(signature, kind) else { return }
       try session.privileges.requireOwner(of: .routine(routine), as: word ?? "function")
     case .cast(let source, let target): try requireOwner(ofOneOf: source, target)
-    case .operatorName, .using, .number: break
+    case .number(let id): try session.largeObjects.requireOwner(of: id)
+    case .operatorName, .using: break
     }
   }
 

@@ -138,10 +138,10 @@ enum KeyEncoding {
     }
     bytes.append(1)
     bytes.append(range.lower == nil ? 0 : 1)
-    if let lower = range.lower { append(lower, as: .none, to: &bytes) }
+    if let lower = range.lower { append(lower, as: range.boundOrder, to: &bytes) }
     bytes.append(range.lower == nil || range.lowerIsInclusive ? 0 : 1)
     bytes.append(range.upper == nil ? 1 : 0)
-    if let upper = range.upper { append(upper, as: .none, to: &bytes) }
+    if let upper = range.upper { append(upper, as: range.boundOrder, to: &bytes) }
     bytes.append(range.upper != nil && range.upperIsInclusive ? 1 : 0)
   }
 

@@ -2,9 +2,9 @@ import EngineAPI
 
 /// The text form of ranges: `[1,5)`, `(,)`, `empty`, and of multiranges: `{[1,5),[7,9)}`.
 enum RangeText {
-  static func parse(
-    _ text: [UInt8], subtype: SQLType, rangeType: TypeID, _ context: inout EvaluationContext
-  ) throws(EngineError) -> SQLRange {
+  static func parse(_ text: [UInt8], as type: RangeType, _ context: inout EvaluationContext)
+    throws(EngineError) -> SQLRange
+  {
     let body = Blanks.trimmed(text)
     if String(decoding: body, as: UTF8.self).lowercased() == "empty" { return .empty }
     func malformed(_ detail: String) -> EngineError {
@@ -29,13 +29,13 @@ enum RangeText {
     guard index + 1 == body.endIndex else {
       throw malformed("Junk after right parenthesis or bracket.")
     }
-    let range = SQLRange(
-      isEmpty: false,
-      lower: lower == nil ? nil : try TextForm.parse(lower ?? [], as: subtype, &context),
-      upper: upper == nil ? nil : try TextForm.parse(upper ?? [], as: subtype, &context),
-      lowerIsInclusive: first == UInt8(ascii: "[") && lower != nil,
-      upperIsInclusive: closing == UInt8(ascii: "]") && upper != nil)
-    return try range.canonical(subtype: subtype.id)
+    func bound(_ text: [UInt8]?) throws(EngineError) -> SQLValue {
+      guard let text else { return .null }
+      return try TextForm.parse(text, as: type.subtype, &context)
+    }
+    return try type.range(
+      from: try bound(lower), first == UInt8(ascii: "["), to: try bound(upper),
+      closing == UInt8(ascii: "]"))
   }
 
   static func printed(_ range: SQLRange, subtype: SQLType, _ context: inout EvaluationContext)
@@ -67,7 +67,7 @@ enum RangeText {
   }
 
   static func parseMultirange(
-    _ text: [UInt8], rangeType: TypeID, _ context: inout EvaluationContext
+    _ text: [UInt8], of type: RangeType, _ context: inout EvaluationContext
   ) throws(EngineError) -> [SQLRange] {
     let body = Blanks.trimmed(text)
     func malformed(_ detail: String) -> EngineError {
@@ -76,25 +76,45 @@ enum RangeText {
         detail: detail)
     }
     guard body.first == UInt8(ascii: "{") else { throw malformed("Missing left brace.") }
-    guard body.last == UInt8(ascii: "}"), body.count > 1 else {
-      throw malformed("Unexpected end of input.")
-    }
-    guard case .range(let subtype, _) = context.catalog.typeInfo(rangeType)?.kind else { return [] }
+    var rest = body.dropFirst().drop(while: Blanks.contains)
     var ranges: [SQLRange] = []
-    var start = body.startIndex + 1
-    var isQuoted = false
-    for index in (body.startIndex + 1)..<(body.endIndex - 1) {
-      if body[index] == UInt8(ascii: "\"") { isQuoted.toggle() }
-      let closes = body[index] == UInt8(ascii: ")") || body[index] == UInt8(ascii: "]")
-      guard closes, !isQuoted else { continue }
-      var part = Blanks.trimmed(Array(body[start...index]))
-      if !ranges.isEmpty, part.first == UInt8(ascii: ",") { part = part.dropFirst() }
-      let range = try parse(
-        Array(part), subtype: SQLType(subtype), rangeType: rangeType, &context)
-      ranges.append(range)
-      start = index + 1
+    var separator = rest.first == UInt8(ascii: "}") ? rest.popFirst() : UInt8(ascii: ",")
+    while separator == UInt8(ascii: ",") {
+      rest = rest.drop(while: Blanks.contains)
+      let end = try endOfRange(in: rest, malformed)
+      ranges.append(try parse(Array(rest[..<end]), as: type, &context))
+      rest = rest[end...].drop(while: Blanks.contains)
+      separator = rest.popFirst()
     }
-    return SQLRange.merged(ranges, subtype: subtype)
+    guard separator != nil else { throw malformed("Unexpected end of input.") }
+    guard separator == UInt8(ascii: "}") else {
+      throw malformed("Expected comma or end of multirange.")
+    }
+    guard rest.isEmpty else { throw malformed("Junk after closing right brace.") }
+    return SQLRange.merged(ranges)
+  }
+
+  /// The index after the range with which a text begins.
+  private static func endOfRange(in text: ArraySlice<UInt8>, _ malformed: (String) -> EngineError)
+    throws(EngineError) -> Int
+  {
+    if text.prefix(5).map({ ASCII.lowercased($0) }) == Array("empty".utf8) {
+      return text.startIndex + 5
+    }
+    if let first = text.first, !"[(".utf8.contains(first) {
+      throw malformed("Expected range start.")
+    }
+    var (isQuoted, isEscaped) = (false, false)
+    for index in text.indices {
+      if isEscaped || text[index] == UInt8(ascii: "\\") {
+        isEscaped.toggle()
+      } else if text[index] == UInt8(ascii: "\"") {
+        isQuoted.toggle()
+      } else if !isQuoted, "])".utf8.contains(text[index]) {
+        return index + 1
+      }
+    }
+    throw malformed("Unexpected end of input.")
   }
 }
 

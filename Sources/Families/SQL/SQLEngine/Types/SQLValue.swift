@@ -106,4 +106,7 @@ struct SQLRange: Sendable {
   var upper: SQLValue?
   var lowerIsInclusive: Bool
   var upperIsInclusive: Bool
+  /// The subtype if its values are not compared as they are stored (`citext`, `char(n)`); otherwise
+  /// ``TypeID/none``.
+  var boundOrder = TypeID.none
 }

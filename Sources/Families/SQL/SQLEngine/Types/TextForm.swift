@@ -34,11 +34,11 @@ enum TextForm {
       return .int(value)
     case .composite(let fields):
       return .record(try RecordText.parse(text, type: type.id, fields: fields, &context))
-    case .range(let subtype, _):
-      return .range(
-        try RangeText.parse(text, subtype: SQLType(subtype), rangeType: type.id, &context))
-    case .multirange(let range):
-      return .multirange(try RangeText.parseMultirange(text, rangeType: range, &context))
+    case .range:
+      return .range(try RangeText.parse(text, as: RangeType(type.id, context.catalog), &context))
+    case .multirange:
+      let members = try RangeType(type.id, context.catalog)
+      return .multirange(try RangeText.parseMultirange(text, of: members, &context))
     case .base, .pseudo:
       throw .sql("0A000", "cannot accept a value of type \(info.displayName)")
     }
@@ -53,6 +53,8 @@ enum TextForm {
     case .int4: .int(try integer(text, Int64(Int32.min)...Int64(Int32.max), "integer"))
     case .int8: .int(try integer(text, Int64.min...Int64.max, "bigint"))
     case .oid, .xid, .cid: .int(try ScalarText.parseOID(text))
+    case .xid8: try FullTransactionID.parse(text)
+    case .money: .int(try Money.parse(text, context))
     case .tid: .int(try TupleID.parse(text))
     case .lsn: .int(try LogSequenceNumber.parse(text))
     case .float4: .double(try ScalarText.parseDouble(text, isReal: true))
@@ -66,7 +68,7 @@ enum TextForm {
       .text(
         try ScalarText.fitCharacter(text, modifier: type.modifier, isExplicit: false))
     case .name: .text(ScalarText.fitName(text))
-    case .internalChar: .text(Array(text.prefix(1)))
+    case .internalChar: .text(InternalCharacter.parse(text))
     case .bytea: .text(try ScalarText.parseBytea(text))
     case .uuid: .uuid(try ScalarText.parseUUID(text))
     case .bit, .varbit:
@@ -106,6 +108,7 @@ enum TextForm {
       .text(
         try SearchConfigurationName(String(decoding: text, as: UTF8.self), context.catalog).text)
     case .regdictionary: .text(text)
+    case .snapshot, .txidSnapshot: .text(try SnapshotText(parsing: text).text)
     case .inet, .cidr:
       .text(try NetworkAddress(parsing: text, isNetwork: type == .cidr).stored)
     case .macaddr: .text(try HardwareAddress.parse(text, byteCount: 6))
@@ -130,8 +133,6 @@ enum TextForm {
     switch value {
     case .null: return []
     case .bool(let flag): return [UInt8(ascii: flag ? "t" : "f")]
-    case .int(let number) where type.id == .tid: return TupleID.printed(number)
-    case .int(let number) where type.id == .lsn: return LogSequenceNumber.printed(number)
     case .int(let number): return try printInteger(number, as: type.id, &context)
     case .double(let number):
       return ScalarText.printDouble(
@@ -142,6 +143,7 @@ enum TextForm {
       switch try baseType(type.id, &context) {
       case .bytea:
         return ScalarText.printBytea(text, isEscape: context.settings.byteaOutputIsEscape)
+      case .internalChar: return InternalCharacter.printed(text)
       case .inet: return Array(NetworkAddress(stored: text).text(isNetwork: false).utf8)
       case .cidr: return Array(NetworkAddress(stored: text).text(isNetwork: true).utf8)
       default: return text
@@ -166,7 +168,7 @@ enum TextForm {
   static func baseType(_ id: TypeID, _ context: inout EvaluationContext) throws(EngineError)
     -> TypeID
   {
-    if id < TypeID.firstUserDefined { return id }
+    if id < TypeID.firstBundled { return id }
     return context.catalog.baseType(of: SQLType(id)).id
   }
 
@@ -188,6 +190,10 @@ enum TextForm {
   ) throws(EngineError) -> [UInt8] {
     switch id {
     case .int2, .int4, .int8, .oid: return Array(String(number).utf8)
+    case .tid: return TupleID.printed(number)
+    case .lsn: return LogSequenceNumber.printed(number)
+    case .xid8: return Array(String(FullTransactionID.id(number)).utf8)
+    case .money: return try Money.printed(number, context)
     case .date, .time, .timestamp, .timestamptz:
       return DateTimeText.printed(number, as: id, context.settings)
     case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
@@ -224,7 +230,7 @@ extension CatalogAccess {
   /// The type under all domains, with the innermost modifier.
   func baseType(of type: SQLType) -> SQLType {
     var type = type
-    while type.id >= TypeID.firstUserDefined, case .domain(let base) = typeInfo(type.id)?.kind {
+    while type.id >= TypeID.firstBundled, case .domain(let base) = typeInfo(type.id)?.kind {
       type = base
     }
     return type

@@ -10,6 +10,8 @@ struct TypeID: RawRepresentable, Hashable, Comparable, Sendable {
 
   /// The lowest number the catalog may give away.
   static let firstUserDefined = TypeID(16384)
+  /// The lowest number of an extension's type. No type below it is a domain.
+  static let firstBundled = TypeID(14000)
 
   static func < (a: TypeID, b: TypeID) -> Bool { a.rawValue < b.rawValue }
 }
@@ -46,6 +48,9 @@ extension TypeID {
   static let tid = TypeID(27)
   static let xid = TypeID(28)
   static let cid = TypeID(29)
+  static let xid8 = TypeID(5069)
+  static let snapshot = TypeID(5038)
+  static let txidSnapshot = TypeID(2970)
   static let lsn = TypeID(3220)
   static let json = TypeID(114)
   static let float4 = TypeID(700)
@@ -93,6 +98,7 @@ extension TypeID {
   static let ltree = TypeID(14005)
   static let lquery = TypeID(14007)
   static let ltxtquery = TypeID(14009)
+  static let largeObject = TypeID(14041)
 
   // Pseudo-types: they stand in signatures, never for a stored value.
   static let record = TypeID(2249)

@@ -13,6 +13,8 @@ extension BuiltinTypes {
     type(718, "circle", "circle", .geometric, length: 24, array: 719),
     type(774, "macaddr8", "macaddr8", .user, length: 8, array: 775),
     type(829, "macaddr", "macaddr", .user, length: 6, array: 1040),
+    type(2970, "txid_snapshot", "txid_snapshot", .user, length: -1, array: 2949),
+    type(5038, "pg_snapshot", "pg_snapshot", .user, length: -1, array: 5039),
     type(3614, "tsvector", "tsvector", .user, length: -1, array: 3643),
     type(3615, "tsquery", "tsquery", .user, length: -1, array: 3645),
     type(3734, "regconfig", "regconfig", .numeric, length: 4, array: 3735),
@@ -26,5 +28,6 @@ extension BuiltinTypes {
     type(14005, "ltree", "ltree", .user, length: -1, array: 14006),
     type(14007, "lquery", "lquery", .user, length: -1, array: 14008),
     type(14009, "ltxtquery", "ltxtquery", .user, length: -1, array: 14010),
+    type(14041, "lo", "lo", .numeric, length: 4, array: 14042, kind: .domain(base: .oid)),
   ]
 }

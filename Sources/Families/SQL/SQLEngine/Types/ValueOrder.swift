@@ -72,10 +72,10 @@ enum ValueOrder {
     case (.jsonb(let x), .jsonb(let y)): return JSONNode.compare(x, y)
     case (.array(let x), .array(let y)): return compareArrays(x, y)
     case (.record(let x), .record(let y)): return compareRecords(x, y)
-    case (.range(let x), .range(let y)): return SQLRange.compare(x, y, .none)
+    case (.range(let x), .range(let y)): return SQLRange.compare(x, y)
     case (.multirange(let x), .multirange(let y)):
       for (left, right) in zip(x, y) {
-        let order = SQLRange.compare(left, right, .none)
+        let order = SQLRange.compare(left, right)
         if order != 0 { return order }
       }
       return x.count - y.count
@@ -144,8 +144,8 @@ enum ValueOrder {
   }
 
   private static func hashRange(_ range: SQLRange, into hash: inout UInt64) {
-    self.hash(range.lower ?? .null, as: .none, into: &hash)
-    self.hash(range.upper ?? .null, as: .none, into: &hash)
+    self.hash(range.lower ?? .null, as: range.boundOrder, into: &hash)
+    self.hash(range.upper ?? .null, as: range.boundOrder, into: &hash)
     self.hash(.bool(range.isEmpty), as: .bool, into: &hash)
   }
 }

@@ -157,7 +157,9 @@ extension Parser {
     case .function, .procedure, .routine:
       grant.objects = try functionSignatures().map { .function($0) }
     case .largeObject:
-      grant.objects = [.number(try signedInteger())]
+      grant.objects = try list { (parser: inout Parser) throws(EngineError) in
+        .number(try parser.signedInteger())
+      }
     default:
       grant.objects = try qualifiedNames().map { .name($0) }
     }

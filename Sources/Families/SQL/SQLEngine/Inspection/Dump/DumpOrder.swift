@@ -25,9 +25,14 @@ struct DumpOrder {
   /// Row types and types of arrays come with their tables and elements.
   private func isDefined(_ object: CatalogObject) -> Bool {
     switch object {
-    case .type(let type): type.relation == nil && !type.info.isArray
+    case .type(let type):
+      if case .multirange = type.info.kind {
+        false
+      } else {
+        type.relation == nil && !type.info.isArray
+      }
     case .relation(let relation): relation.kind != .composite && !relation.isTemporary
-    case .routine: true
+    case .routine(let routine): !routine.isNative
     default: false
     }
   }
@@ -40,6 +45,7 @@ struct DumpOrder {
         return
       }
       if case .array(let element) = found.info.kind { return note(element) }
+      if case .multirange(let range) = found.info.kind { return note(range) }
       needs.insert(found.relation ?? found.id)
     }
     switch object {
@@ -47,6 +53,9 @@ struct DumpOrder {
       switch type.info.kind {
       case .composite(let fields): for field in fields { note(field.type.id) }
       case .domain(let base): note(base.id)
+      case .range(let subtype, _):
+        note(subtype)
+        if let function = type.range.differenceRoutine { needs.insert(function) }
       default: break
       }
       for check in type.domain?.checks ?? [] { needs.formUnion(check.bound.namedObjects) }
@@ -74,6 +83,11 @@ struct DumpOrder {
         if case .check(_, let bound) = constraint.kind { needs.formUnion(bound.namedObjects) }
       }
     default: break
+    }
+    // A constructor or a multirange type comes with its range type.
+    for id in needs {
+      if let routine = catalog.routine(id), routine.isNative { note(routine.result.id) }
+      note(TypeID(id))
     }
     return needs
   }

@@ -17,6 +17,7 @@ extension DumpScript {
     case .type(let type):
       place = (type.info.isDomain ? "DOMAIN " : "TYPE ") + session.printer.qualifiedName(object)
       isOpen = true
+    case .entry(let entry) where entry.kind == .largeObject: place = "LARGE OBJECT " + entry.name
     case .entry(let entry):
       place = entry.kind.rawValue.uppercased() + " " + session.printer.qualifiedName(object)
     case .index, .extension: return

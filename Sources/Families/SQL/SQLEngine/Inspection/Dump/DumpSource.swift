@@ -14,6 +14,8 @@ final class DumpSource: RowSource {
     case text(String)
     /// The rows of a table.
     case rows(ObjectID)
+    /// The lines that a query returns.
+    case query(String)
   }
 
   let columns = [Column("dump", type: "text", kind: .line)]
@@ -24,6 +26,8 @@ final class DumpSource: RowSource {
   private var parts: ArraySlice<Part>
   /// The rows of the table that is being written.
   private var rows: (any RowSource)?
+  /// The text after those rows.
+  private var trailer = ""
   /// The transaction is the dump's own, and ends with it.
   private let endsTransaction: Bool
 
@@ -51,11 +55,14 @@ final class DumpSource: RowSource {
     if let rows {
       if let batch = try rows.nextBatch() { return batch }
       self.rows = nil
-      return lines("\\.\n")
+      return lines(trailer)
     }
     guard let part = parts.popFirst() else { return nil }
     switch part {
     case .text(let text): return lines(text)
+    case .query(let text):
+      if case .rows(let source) = try session.execute(text) { (rows, trailer) = (source, "") }
+      return try read()
     case .rows(let id):
       guard let relation = session.catalog.relation(id) else { return lines("") }
       let names = relation.liveColumns.filter { !$0.column.isComputed }.map {
@@ -66,7 +73,7 @@ final class DumpSource: RowSource {
       guard case .rows(let source) = try session.execute("COPY \(target) TO STDOUT") else {
         throw .internalError("COPY without rows")
       }
-      rows = source
+      (rows, trailer) = (source, "\\.\n")
       return lines("COPY \(target) FROM stdin;")
     }
   }

@@ -1,0 +1,92 @@
+import EngineAPI
+import SQLEngine
+import Server
+import Workbench
+
+/// The FunctionCall message, with which libpq and pgjdbc call the functions of large objects.
+///
+/// The call runs as the statement `SELECT f($1::type, …)`, so it is authorized, journaled and
+/// replayed like any other.
+///
+/// **Source:** PostgreSQL 15, manual, "Frontend/Backend Protocol", "Function Call".
+final class FunctionCallRun: Activity {
+  private unowned let dialogue: PostgreSQLHandler
+  private let pending: PendingAnswer
+
+  private static let regprocedure: UInt32 = 2202
+
+  init(_ reader: inout MessageReader, of dialogue: PostgreSQLHandler) throws(EngineError) {
+    self.dialogue = dialogue
+    let function = Array(try reader.take(4))
+    let formats = try dialogue.formats(&reader)
+    let values = try reader.list { (reader) throws(EngineError) -> [UInt8]? in
+      let size = Int(try reader.integer(Int32.self))
+      return size == -1 ? nil : Array(try reader.take(size))
+    }
+    let format = try reader.integer(Int16.self)
+    try reader.finish()
+    guard (0...1).contains(format) else {
+      throw EngineError("22023", .usage, "unsupported format code: \(format)")
+    }
+    let signature = try dialogue.preparing?.text(
+      of: function.span, type: Self.regprocedure, isBinary: true)
+    let text = try Self.statement(calling: signature ?? "")
+    let types = try dialogue.preparing?.outline(of: text.span, parameterTypes: []).parameterTypes
+    guard let types, types.count == values.count, formats.count <= 1 || formats.count == types.count
+    else {
+      throw EngineError(
+        "08P01", .usage,
+        "function call message contains \(values.count) arguments but function requires "
+          + "\(types?.count ?? 0)")
+    }
+    pending = dialogue.ask(
+      text, try dialogue.parameters(values, types, ResultForms(areBinary: formats)),
+      ResultForms(areBinary: [format == 1]))
+  }
+
+  /// - Parameter signature: as `regprocedure` prints it, which is the bare OID if it is unknown.
+  private static func statement(calling signature: String) throws(EngineError) -> [UInt8] {
+    guard signature.hasSuffix(")") else {
+      throw EngineError("42883", .reference, "function with OID \(signature) does not exist")
+    }
+    var text = Array("SELECT ".utf8)
+    var (isQuoted, count) = (false, 0)
+    for byte in signature.utf8 {
+      text.append(byte)
+      if byte == UInt8(ascii: "\"") { isQuoted.toggle() }
+      guard !isQuoted, "(,".utf8.contains(byte), !signature.hasSuffix("()") else { continue }
+      count += 1
+      text += "$\(count)::".utf8
+    }
+    return text
+  }
+
+  func proceed() -> ActivityProgress {
+    guard let result = pending.result else { return .waits }
+    do throws(EngineError) {
+      try respond(try result.get())
+      dialogue.activity = Settlement(of: dialogue)
+    } catch {
+      dialogue.write(error)
+      dialogue.activity = Settlement(of: dialogue, hasFailed: true)
+    }
+    return .done
+  }
+
+  private func respond(_ outcome: Outcome) throws(EngineError) {
+    for notice in outcome.notices {
+      MessageWriter.write(notice: notice, to: &dialogue.connection.output)
+    }
+    var value: [UInt8]?
+    if case .rows(let source) = outcome {
+      while let batch = try dialogue.session?.next(of: source) {
+        guard value == nil, batch.rowCount > 0 else { continue }
+        value = batch.cell(row: 0, column: 0).map { Array($0) }
+      }
+    }
+    MessageWriter.write("V", to: &dialogue.connection.output) { body in
+      body.append(bigEndian: Int32(truncatingIfNeeded: value?.count ?? -1))
+      body += value ?? []
+    }
+  }
+}

@@ -1,0 +1,185 @@
+import EngineAPI
+import SQLSyntax
+
+/// Runs CREATE TYPE … AS RANGE, which defines a range type, its multirange type, their array types
+/// and five constructor functions.
+///
+/// **Source:** PostgreSQL 15, manual, "CREATE TYPE". **Differs:** bounds are always ordered by the
+/// subtype's default B-tree order in the `C` collation, so other orders are refused.
+struct RangeTypeCommand {
+  let session: SQLSession
+  let name: String
+  let schema: ObjectID
+
+  private static let attributes = [
+    "subtype", "subtype_opclass", "collation", "canonical", "subtype_diff", "multirange_type_name",
+  ]
+
+  func create(_ settings: [OptionSetting], id: TypeID, arrayID: TypeID) throws(EngineError) {
+    let given = try Self.attributes(settings)
+    guard let subtypeName = given["subtype"] else {
+      throw .sql("42601", "type attribute \"subtype\" is required")
+    }
+    let subtype = try session.names.resolve(subtypeName).id
+    try requireOrder(of: subtype, operatorClass: given["subtype_opclass"]?.name)
+    var options = UserType.RangeOptions()
+    options.collation = try collation(given["collation"]?.name, of: subtype)
+    guard given["canonical"] == nil else {
+      throw .sql(
+        "42P17", "cannot specify a canonical function without a pre-created shell type",
+        hint: "A canonical function has to be written in C, which is not supported.")
+    }
+    if let function = given["subtype_diff"] { try setDifference(function.name, subtype, &options) }
+    let multirange = try multirangeName(given["multirange_type_name"]?.name)
+    let multirangeID = TypeID(session.database.newObjectID())
+    session.types.putType(
+      name: name, schema: schema, id: id, arrayID: arrayID,
+      kind: .range(subtype: subtype, multirange: multirangeID), category: .range, range: options)
+    session.types.putType(
+      name: multirange.name, schema: multirange.schema, id: multirangeID,
+      arrayID: TypeID(session.database.newObjectID()), kind: .multirange(range: id),
+      category: .range)
+    try define(name, [subtype, subtype], id, "range_constructor2")
+    try define(name, [subtype, subtype, .text], id, "range_constructor3")
+    try define(multirange.name, [], multirangeID, "multirange_constructor0")
+    try define(multirange.name, [id], multirangeID, "multirange_constructor1")
+    try define(multirange.name, [arrayID], multirangeID, "multirange_constructor2")
+  }
+
+  /// Each attribute's value is a name, which the grammar reads as that of a type.
+  private static func attributes(_ settings: [OptionSetting]) throws(EngineError)
+    -> [String: TypeName]
+  {
+    var given: [String: TypeName] = [:]
+    for setting in settings {
+      let key = setting.name.text
+      guard attributes.contains(key) else {
+        throw .sql("42601", "type attribute \"\(key)\" not recognized")
+      }
+      guard given[key] == nil else {
+        throw .sql("42601", "conflicting or redundant options", at: setting.name.span)
+      }
+      switch setting.value {
+      case .type(let type)?: given[key] = type
+      case .word(let text)?, .string(let text)?:
+        given[key] = TypeName(QualifiedName(Identifier(text)))
+      case nil: throw .sql("42601", "\(key) requires a parameter")
+      default: throw .sql("42601", "argument of \(key) must be a name")
+      }
+    }
+    return given
+  }
+
+  private func requireOrder(of subtype: TypeID, operatorClass: QualifiedName?) throws(EngineError) {
+    let shown = session.access.displayName(of: SQLType(subtype))
+    let base = session.access.baseType(of: SQLType(subtype)).id
+    guard let info = session.access.typeInfo(base), ![.pseudo, .unknown].contains(info.category)
+    else { throw .sql("42804", "range subtype cannot be \(shown)") }
+    let unordered: [TypeID] = [.json, .jsonpath, .xml, .xid, .cid, .snapshot, .txidSnapshot]
+    guard info.category != .geometric, !unordered.contains(base) else {
+      throw .sql(
+        "42704", "data type \(shown) has no default operator class for access method \"btree\"",
+        hint: "You must specify an operator class for the range type or define a default operator "
+          + "class for the subtype.")
+    }
+    guard let given = operatorClass?.name.text else { return }
+    let family =
+      switch info.kind {
+      case .array: "array"
+      case .enumeration: "enum"
+      case .composite: "record"
+      default: base == .varchar ? "text" : base == .cidr ? "inet" : info.name
+      }
+    guard given == family + "_ops" else {
+      throw .unsupported("a range type with the operator class \"\(given)\"")
+    }
+  }
+
+  private func collation(_ given: QualifiedName?, of subtype: TypeID) throws(EngineError) -> String?
+  {
+    guard let name = given?.name.text else { return nil }
+    var base = session.access.baseType(of: SQLType(subtype)).id
+    base = session.access.typeInfo(base)?.elementID ?? base
+    guard session.access.typeInfo(base)?.category == .string else {
+      throw .sql("42809", "range collation specified but subtype does not support collation")
+    }
+    guard ["default", "C", "POSIX"].contains(name) else {
+      throw .unsupported("a range type with the collation \"\(name)\"")
+    }
+    return name == "default" ? nil : name
+  }
+
+  /// Only GiST indexes and estimates call the function in PostgreSQL. No result depends on it.
+  private func setDifference(
+    _ function: QualifiedName, _ subtype: TypeID, _ options: inout UserType.RangeOptions
+  ) throws(EngineError) {
+    let shown = session.access.displayName(of: SQLType(subtype))
+    let signature = "\(NameTable.key(function))(\(shown), \(shown))"
+    let candidates = try Binder(session: session, parameterTypes: []).functions(named: function)
+    guard let found = candidates.first(where: { $0.arguments == [subtype, subtype] }) else {
+      throw .sql("42883", "function \(signature) does not exist")
+    }
+    guard found.result == .float8 else {
+      throw .sql(
+        "42P17", "range subtype diff function \(signature) must return type double precision")
+    }
+    guard found.volatility == .immutable else {
+      throw .sql("42P17", "range subtype diff function \(signature) must be immutable")
+    }
+    if case .routine(let id) = found.implementation {
+      options.differenceRoutine = id
+    } else {
+      options.differenceFunction = found.name
+    }
+  }
+
+  /// By default, `floatrange` has `floatmultirange`, and `span` has `span_multirange`.
+  private func multirangeName(_ given: QualifiedName?) throws(EngineError)
+    -> (name: String, schema: ObjectID)
+  {
+    var bytes = Array(name.utf8)
+    if let start = bytes.indices.first(where: { bytes[$0...].starts(with: "range".utf8) }) {
+      bytes.insert(contentsOf: "multi".utf8, at: start)
+    } else {
+      bytes = bytes.prefix(Catalog.nameByteCountMax - 11) + Array("_multirange".utf8)
+    }
+    var result = (name: String(decoding: ScalarText.fitName(bytes), as: UTF8.self), schema: schema)
+    if let given {
+      result = (given.name.text, try session.names.creationSchema(given, isTemporary: false))
+    }
+    guard session.catalog.find(.type, result.name, in: result.schema) == nil,
+      result.schema != schema || ![name, "_" + name].contains(result.name)
+    else {
+      throw .sql(
+        "42710", "type \"\(result.name)\" already exists",
+        hint: given != nil
+          ? nil
+          : "You can manually specify a multirange type name using the \"multirange_type_name\" "
+            + "attribute.")
+    }
+    return result
+  }
+
+  private func define(_ name: String, _ arguments: [TypeID], _ type: TypeID, _ symbol: String)
+    throws(EngineError)
+  {
+    var routine = Routine.native(
+      session.database.newObjectID(), name, in: schema, arguments, result: type, symbol: symbol)
+    routine.isStrict = symbol.hasPrefix("multirange")
+    routine.volatility = .immutable
+    routine.named = [type.rawValue]
+    if symbol == "multirange_constructor2" { routine.parameters[0].mode = .variadic }
+    try session.types.put(companion: routine)
+  }
+}
+
+extension TypeCommands {
+  /// Adds a function that comes with a type or an extension.
+  func put(companion routine: Routine) throws(EngineError) {
+    guard session.catalog.find(.function, routine.identity, in: routine.schema) == nil else {
+      throw .sql(
+        "42723", "function \"\(routine.name)\" already exists with same argument types")
+    }
+    session.catalogEditor.put(.routine(routine))
+  }
+}

@@ -1,0 +1,49 @@
+import EngineAPI
+
+/// Functions of `pg_snapshot` and `xid8`, and their older forms for `txid_snapshot` and `bigint`.
+enum SnapshotFunctions {
+  static var functions: [FunctionDefinition] {
+    family("pg", "xid8", value: { FullTransactionID.value($0) }, id: { FullTransactionID.id($0) })
+      + family("txid", "int8", value: { .int(Int64(bitPattern: $0)) }) { UInt64(bitPattern: $0) }
+      + [
+        function("pg_current_xact_id() xid8", .stable) { _, context throws(EngineError) in
+          try context.refuseDuringRecovery("pg_current_xact_id()")
+          return FullTransactionID.value(UInt64(context.catalog.transactionNumber))
+        }
+      ]
+  }
+
+  private static func family(
+    _ prefix: String, _ number: String, value: @escaping @Sendable (UInt64) -> SQLValue,
+    id: @escaping @Sendable (Int64) -> UInt64
+  ) -> [FunctionDefinition] {
+    let type = prefix + "_snapshot"
+    return [
+      function("\(prefix)_current_snapshot() \(type)", .stable) { _, context in current(context) },
+      function("\(type)_xmin(\(type)) \(number)") { a, _ throws(EngineError) in
+        value(try SnapshotText(parsing: a[0].bytes).xmin)
+      },
+      function("\(type)_xmax(\(type)) \(number)") { a, _ throws(EngineError) in
+        value(try SnapshotText(parsing: a[0].bytes).xmax)
+      },
+      setFunction("\(type)_xip(\(type)) setof \(number)") { a, _, _ throws(EngineError) in
+        ListProducer(try SnapshotText(parsing: a[0].bytes).running.map { [value($0)] })
+      },
+      function("\(prefix)_visible_in_snapshot(\(number), \(type)) bool") {
+        a, _ throws(EngineError) in
+        .bool(try SnapshotText(parsing: a[1].bytes).sees(id(a[0].integer)))
+      },
+    ]
+  }
+
+  /// The session's own transaction counts for `xmin`, but is not listed.
+  private static func current(_ context: EvaluationContext) -> SQLValue {
+    guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
+    let seen = session.visibility()
+    let others = seen.view.running.filter { $0 != seen.own && seen.manager.top(of: $0) == $0 }
+    let snapshot = SnapshotText(
+      xmin: UInt64(seen.oldestUnsettled), xmax: UInt64(seen.view.end),
+      running: others.map { UInt64($0) })
+    return snapshot.map { .text($0.text) } ?? .null
+  }
+}

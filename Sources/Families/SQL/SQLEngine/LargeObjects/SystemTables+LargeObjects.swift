@@ -1,0 +1,20 @@
+/// The catalogs of large objects.
+extension SystemTables {
+  /// The binder replaces this table by the database's own once that exists.
+  static let largeObjectPagesID: ObjectID = 2613
+
+  static let largeObjectTables: [SystemTable] = [
+    SystemTable(largeObjectPagesID, "pg_largeobject", "loid oid, pageno int4, data bytea") { _ in
+      []
+    },
+    SystemTable(2995, "pg_largeobject_metadata", "oid oid, lomowner oid, lomacl _text") { reader in
+      let objects = reader.session.largeObjects
+      return objects.all.map { id, owner in
+        [
+          .int(id), CatalogReader.id(owner),
+          objects.existingEntry(of: id).map { reader.accessList($0.id) } ?? .null,
+        ]
+      }
+    },
+  ]
+}
