@@ -16,6 +16,7 @@ extension MetaCommand {
     catalog("dn", "[PATTERN]", "schemas; + adds detail", after: nil),
     catalog("dT", "[PATTERN]", "types", after: "DROP TYPE "),
     catalog("dD", "[PATTERN]", "domains", after: "DROP DOMAIN "),
+    catalog("dO", "[PATTERN]", "collations", after: "DROP COLLATION "),
     catalog("du", "[PATTERN]", "roles"),
     catalog("dx", "[PATTERN]", "extensions"),
     catalog("dp", "[PATTERN]", "privileges"),

@@ -16,8 +16,8 @@ extension Binder {
     ) { () throws(EngineError) in try bindAll(call.arguments.map(\.value)) }
     var terms = try sortTerms(of: call)
     let sorted = call.isWithinGroup ? terms.map(\.expression) : []
-    if call.isWithinGroup || ["min", "max"].contains(name) {
-      try refuseCollation(of: arguments + sorted, in: name, at: span)
+    if ["min", "max"].contains(name), arguments.first?.type.collation?.isConflict == true {
+      throw .indeterminateCollation(for: "string comparison")
     }
     let resolved = try resolve(call, candidates, arguments + sorted)
     guard case .aggregate(let definition) = resolved.definition.implementation else {
@@ -267,11 +267,11 @@ extension Binder {
   }
 
   func bindSortKey(_ key: SortKey) throws(EngineError) -> SortTerm {
-    let expression = try decided(try bind(key.expression))
-    return try sortTerm(try collationKey(of: expression, at: key.expression.span), key)
+    try sortTerm(try decided(try bind(key.expression)), key)
   }
 
   func sortTerm(_ expression: BoundExpression, _ key: SortKey) throws(EngineError) -> SortTerm {
+    try requireCollation(of: expression.type, at: key.expression.span)
     var isDescending = key.direction == .descending
     if case .using(let name) = key.direction {
       guard ["<", ">", "<=", ">="].contains(name.symbol) else {

@@ -57,6 +57,9 @@ extension Binder {
   private func bindSpecial(
     _ call: FunctionCall, _ arguments: [BoundExpression], at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression? {
+    if call.name.name.text == "pg_collation_for", arguments.count == 1 {
+      return try collationName(of: arguments[0])
+    }
     guard call.name.name.text == "pg_typeof", arguments.count == 1 else { return nil }
     return .constant(.int(Int64(arguments[0].type.id.rawValue)), SQLType(.regtype))
   }
@@ -159,7 +162,7 @@ extension Binder {
         arguments: coerced.map(\.type), result: SQLType(found.resultType),
         isVariadicArray: isVariadic)
       return ResolvedCall(
-        call: BoundCall(definition, coerced, types, access: session.access),
+        call: try collated(BoundCall(definition, coerced, types, access: session.access)),
         definition: definition)
     } catch {
       throw placed(error, at: span)

@@ -1,89 +1,150 @@
 import EngineAPI
 import SQLSyntax
-import UnicodeText
 
-/// COLLATE: what order text has.
+/// Derives the collation of each expression from those of its operands.
 ///
-/// Texts are compared byte by byte, as `C` says. Another collation marks its operand; what compares
-/// a marked text compares keys in its place.
+/// A COLLATE clause is bound as a cast that changes only the collation in the type.
+///
+/// **Source:** PostgreSQL 15, manual, "Collation Support: Concepts".
 extension Binder {
-  /// Collations that order by bytes.
-  private static let byteOrders: Set<String> = ["C", "POSIX", "default", "ucs_basic", "C.utf8"]
-
   func bindCollation(_ operand: Expression, _ name: QualifiedName) throws(EngineError)
     -> BoundExpression
   {
-    let bound = try decided(try bind(operand))
-    return try isByteOrder(name, of: bound.type)
-      ? bound : try resolveCall(CollationFunctions.mark, [bound], at: name.span)
+    try collate(try decided(try bind(operand)), name)
   }
 
-  /// A column's own collation, which every use of the column would have to follow, orders by bytes.
-  func checkCollation(_ name: QualifiedName?, ofColumn type: SQLType) throws(EngineError) {
-    guard let name, try !isByteOrder(name, of: type) else { return }
-    throw .unsupported(
-      "a column with the collation \"\(name.name.text)\" (COLLATE in a query has its effect)",
-      at: name.span)
-  }
-
-  /// Whether a collation orders as the bytes do; otherwise it is the root collation.
-  private func isByteOrder(_ name: QualifiedName, of type: SQLType) throws(EngineError) -> Bool {
-    let text = name.name.text
-    guard type.isText || typeInfo(type)?.isDomain == true else {
-      throw .sql("42804", "collations are not supported by type \(typeName(type))", at: name.span)
-    }
-    if Self.byteOrders.contains(text) { return true }
-    let parts = text.split(separator: "-")
-    guard parts.count > 2, parts.suffix(2) == ["x", "icu"] else {
-      throw .sql(
-        "42704", "collation \"\(text)\" for encoding \"UTF8\" does not exist", at: name.span)
-    }
-    guard CollationLocale.hasRootOrder(parts.dropLast(2).joined(separator: "-")) else {
-      throw .unsupported("the collation \"\(text)\"", at: name.span)
-    }
-    return false
-  }
-
-  /// What to compare in place of a text that has a collation.
-  func collationKey(of expression: BoundExpression, at span: SyntaxSpan) throws(EngineError)
+  /// `value COLLATE name`.
+  func collate(_ value: BoundExpression, _ name: QualifiedName?) throws(EngineError)
     -> BoundExpression
   {
-    expression.isCollated
-      ? try resolveCall(CollationFunctions.key, [expression], at: span) : expression
+    guard let name else { return value }
+    try session.collations.requireCollatable(value.type, at: name.span)
+    // A view keeps the collation that the name meant when the view was created.
+    let key = NameTable.collationKey(name)
+    let kept = keptNames?.types[key].flatMap { session.collations.definition($0.rawValue) }
+    var collation =
+      if let kept { kept.collation } else {
+        try session.collations.require(name).collation
+      }
+    if keptNames == nil, collation.id >= Catalog.firstUserID {
+      foundNames.types[key] = TypeID(collation.id)
+    }
+    collation.derivation = .explicit
+    return .cast(value, to: value.type.collated(collation), isExplicit: false)
   }
 
-  /// What finds the greatest of several texts compares their bytes.
-  func refuseCollation(of arguments: [BoundExpression], in name: String, at span: SyntaxSpan)
-    throws(EngineError)
-  {
-    guard arguments.contains(where: \.isCollated) else { return }
-    throw .unsupported("\(name) of texts with a collation", at: span)
+  /// The collation of an operation on values of some types; nil for the default.
+  func commonCollation(_ types: some Sequence<SQLType>) throws(EngineError) -> Collation? {
+    var result: Collation?
+    for type in types {
+      guard let next = type.collation,
+        next.id != Collation.defaultID || next.derivation != .implicit
+      else { continue }
+      if let result, result.derivation == .explicit, next.derivation == .explicit,
+        result.id != next.id
+      {
+        throw .sql("42P21", mismatch("explicit", result.id, next.id))
+      }
+      result = result?.merged(with: next) ?? next
+    }
+    return result
   }
 
-  /// `upper` and its kin know more letters under a collation than under `C`.
-  func collated(_ bound: BoundExpression, at span: SyntaxSpan) throws(EngineError)
+  /// The type of a result that is computed from values with a collation.
+  func derived(_ type: SQLType, from collation: Collation?) -> SQLType {
+    guard collation != nil || type.id >= .firstUserDefined, session.collations.isCollatable(type)
+    else { return type }
+    return type.collated(session.collations.inherent(in: type) ?? collation)
+  }
+
+  /// Gives a call the collation of its arguments.
+  func collated(_ call: BoundCall) throws(EngineError) -> BoundCall {
+    var call = call
+    let collation = try commonCollation(call.arguments.lazy.map(\.type))
+    call.types.result = derived(call.types.result, from: collation)
+    guard let collation else { return call }
+    for index in call.arguments.indices
+    where session.collations.isCollatable(call.arguments[index].type) {
+      call.types.arguments[index].collation = collation
+      // Joins and index scans take the collation of a comparison from either operand.
+      guard call.isComparison else { continue }
+      call.arguments[index] = call.arguments[index].collated(collation.ofColumn)
+    }
+    call.applyCollation()
+    return call
+  }
+
+  /// Derives the collation of the kinds of expression that are neither calls nor unified.
+  func withCollation(_ bound: BoundExpression, for syntax: Expression) throws(EngineError)
     -> BoundExpression
   {
-    guard case .call(let call) = bound, CollationFunctions.counterparts.contains(call.name),
-      call.arguments.contains(where: \.isCollated)
-    else { return bound }
-    return try resolveCall("\(call.name) root", call.arguments, at: span)
+    switch (bound, syntax.kind) {
+    case (.column(let id, let type), .column) where type.collation != nil:
+      return .column(id, type.asColumn)
+    case (.array(let parts, let type, let isNested), _):
+      let collation = try commonCollation(parts.lazy.map(\.type))
+      return .array(parts, derived(type, from: collation), isNested: isNested)
+    case (.subscripts(let base, let parts, let type), _):
+      return .subscripts(base, parts, derived(type, from: base.type.collation))
+    default: return bound
+    }
+  }
+
+  /// Sorting, grouping and duplicate elimination need one collation.
+  func requireCollation(of type: SQLType, at span: SyntaxSpan) throws(EngineError) {
+    guard let collation = type.collation, case .conflict(let other) = collation.derivation else {
+      return
+    }
+    throw .sql(
+      "42P21", mismatch("implicit", collation.id, other), at: span,
+      hint: "You can choose the collation by applying the COLLATE clause to one or both "
+        + "expressions.")
+  }
+
+  private func mismatch(_ derivation: String, _ a: ObjectID, _ b: ObjectID) -> String {
+    let names = [a, b].map(session.collations.plainName)
+    return "collation mismatch between \(derivation) collations \"\(names[0])\" and \"\(names[1])\""
+  }
+
+  /// `COLLATION FOR (value)`.
+  func collationName(of value: BoundExpression) throws(EngineError) -> BoundExpression {
+    try session.collations.requireCollatable(value.type, at: .none)
+    let id = value.type.id == .unknown ? 0 : session.collations.id(of: value.type)
+    return .constant(id == 0 ? .null : .text(session.collations.qualifiedName(id)), .text)
   }
 }
 
-extension SQLType {
-  var isText: Bool { [.text, .varchar, .bpchar, .name, .unknown].contains(id) }
+extension RelationBuilder {
+  /// Binds a key of an index or of a partitioned table, with its COLLATE clause.
+  func bindKey(_ element: IndexElement, _ clause: Clause = .index) throws(EngineError)
+    -> BoundExpression
+  {
+    let bound = try Binder(session: session).collate(
+      try bindOwn(element.expression, clause), element.collation)
+    if bound.type.collation?.isConflict == true {
+      throw .indeterminateCollation(for: String(clause.name.dropLast()))
+    }
+    if let name = element.unusualClass, name.hasSuffix("_pattern_ops"),
+      bound.type.collation?.rules.isDeterministic == false
+    {
+      throw .sql(
+        "0A000", "nondeterministic collations are not supported for operator class \"\(name)\"")
+    }
+    return bound
+  }
 }
 
 extension BoundExpression {
-  /// Whether its order is another than that of its bytes.
-  var isCollated: Bool {
-    guard type.isText else { return false }
-    switch self {
-    case .call(let call):
-      return call.name == CollationFunctions.mark || call.arguments.contains(where: \.isCollated)
-    case .constant, .column, .parameter, .subquery: return false
-    default: return children.contains(where: \.isCollated)
-    }
+  /// The collation of a COLLATE clause that applies to the whole expression.
+  var outerCollation: Collation? {
+    guard case .cast(let operand, let type, isExplicit: false) = self, operand.type == type,
+      type.collation?.derivation == .explicit
+    else { return nil }
+    return type.collation
   }
+}
+
+extension NameTable {
+  /// The key under which ``types`` holds the ID of a collation.
+  static func collationKey(_ name: QualifiedName) -> String { "COLLATE " + key(name) }
 }

@@ -6,7 +6,7 @@ extension Binder {
   func bind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     try session.checkStack()
     do throws(EngineError) {
-      let bound = try bindKind(expression)
+      let bound = try withCollation(try bindKind(expression), for: expression)
       // A call does its work after its arguments are bound, so poll on the way up, too.
       try session.checkStack()
       return bound
@@ -47,8 +47,7 @@ extension Binder {
       return try bindInList(operand, list, isNegated: negated)
     case .cast(let operand, let type): return try bindCast(operand, type)
     case .collate(let operand, let name): return try bindCollation(operand, name)
-    case .call(let call):
-      return try collated(try bindCall(call, at: expression.span), at: expression.span)
+    case .call(let call): return try bindCall(call, at: expression.span)
     case .value(let function, let precision): return try bindValueFunction(function, precision)
     default: return try bindCompound(expression)
     }
@@ -69,8 +68,10 @@ extension Binder {
     case .extreme(let which, let parts):
       let name = which == .greatest ? "GREATEST" : "LEAST"
       let bound = try bindAll(parts)
-      try refuseCollation(of: bound, in: name, at: expression.span)
       let (unified, type) = try unify(bound, context: name)
+      if type.collation?.isConflict == true {
+        throw .indeterminateCollation(for: "string comparison")
+      }
       return .extreme(isGreatest: which == .greatest, unified, type)
     case .nullIf(let a, let b): return try bindNullIf(a, b)
     case .row(let parts, _): return try bindRow(parts)

@@ -81,6 +81,7 @@ extension Binder {
       throw .sql(
         "42883", "could not identify an equality operator for type json", at: expression.span)
     }
+    try requireCollation(of: bound.type, at: expression.span)
     grouping.keys.append(bound)
     return [grouping.keys.count - 1]
   }

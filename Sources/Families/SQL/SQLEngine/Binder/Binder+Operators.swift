@@ -24,12 +24,6 @@ extension Binder {
   func resolveOperator(
     _ symbol: String, _ left: BoundExpression?, _ right: BoundExpression, at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
-    if let left, ["<", "<=", ">", ">="].contains(symbol), left.isCollated || right.isCollated {
-      let keys = try [left, right].map { (side) throws(EngineError) in
-        try resolveCall(CollationFunctions.key, [side], at: span)
-      }
-      return try resolveOperator(symbol, keys[0], keys[1], at: span)
-    }
     do throws(EngineError) {
       let found = try OverloadResolution.binaryOperator(
         symbol, left: left?.type.id, right: right.type.id, catalog: session.access,
@@ -39,13 +33,13 @@ extension Binder {
       for (operand, type) in zip(operands, found.argumentTypes) {
         arguments.append(try argument(operand, type))
       }
-      return .call(
-        BoundCall(
-          name: symbol, body: .typed(found.definition.body),
-          vectorBody: found.definition.vectorBody, arguments: arguments,
-          types: CallTypes(arguments: arguments.map(\.type), result: SQLType(found.resultType)),
-          isStrict: found.definition.isStrict, volatility: found.definition.volatility,
-          isOperator: true))
+      let call = BoundCall(
+        name: symbol, body: .typed(found.definition.body),
+        vectorBody: found.definition.vectorBody, arguments: arguments,
+        types: CallTypes(arguments: arguments.map(\.type), result: SQLType(found.resultType)),
+        isStrict: found.definition.isStrict, volatility: found.definition.volatility,
+        isOperator: true)
+      return .call(try collated(call))
     } catch {
       throw placed(error, at: span)
     }
@@ -106,7 +100,7 @@ extension Binder {
     _ left: BoundExpression, _ name: OperatorName, _ array: BoundExpression, isAll: Bool,
     element: SQLType
   ) throws(EngineError) -> BoundExpression {
-    let slot = BoundExpression.column(-1, element)
+    let slot = BoundExpression.column(-1, element.collated(array.type.collation))
     let resolved = try resolveOperator(name.symbol, left, slot, at: name.span)
     guard case .call(let call) = resolved, call.arguments.count == 2 else {
       throw .internalError("an operator that is no call")

@@ -109,6 +109,9 @@ extension Binder {
       }
       for (index, column) in member.columns.enumerated() {
         types[index] = try commonType(types[index], column.type, word, at: span)
+        if !operation.isAll || operation.kind != .union {
+          try requireCollation(of: types[index], at: span)
+        }
       }
       members.append(member)
     }
@@ -121,6 +124,7 @@ extension Binder {
     }
     for index in members.indices {
       members[index] = try converted(members[index], to: types, context: word)
+      for place in types.indices { members[index].columns[place].type = types[place] }
     }
     // Doubles need to be looked for only once, among all.
     let last = members.removeLast()
@@ -137,7 +141,7 @@ extension Binder {
   private func combined(
     _ a: BoundQuery, _ b: BoundQuery, _ kind: SetOperation.Kind, isAll: Bool
   ) -> BoundQuery {
-    for column in a.columns { columnTypes[column.id] = column.type.id }
+    for column in a.columns { columnTypes[column.id] = column.type.comparedAs }
     let columns = a.columns.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }
     return BoundQuery(
       plan: .setOperation(
@@ -151,11 +155,12 @@ extension Binder {
   func commonType(_ a: SQLType, _ b: SQLType, _ word: String, at span: SyntaxSpan)
     throws(EngineError) -> SQLType
   {
-    if a == b { return a.id == .unknown ? .text : a }
     do throws(EngineError) {
+      let collation = try commonCollation([a, b])
+      if a == b { return a.id == .unknown ? .text : a.collated(collation) }
       let id = try OverloadResolution.commonType(
         [a.id, b.id], context: word, catalog: session.access)
-      return SQLType(id == .unknown ? .text : id)
+      return derived(SQLType(id == .unknown ? .text : id), from: collation)
     } catch {
       throw placed(error, at: span)
     }

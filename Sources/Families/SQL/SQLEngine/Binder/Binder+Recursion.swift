@@ -38,7 +38,7 @@ extension Binder {
     if !inner.isEmpty { first.plan = .with(inner, first.plan) }
     commonTables = visible
     for (id, column) in zip(first.columns, columns + extras.columns) {
-      columnTypes[id] = column.type.id
+      columnTypes[id] = column.type.comparedAs
     }
     commonTables.append(
       VisibleCommonTable(name: name, index: index, columns: columns + extras.columns))

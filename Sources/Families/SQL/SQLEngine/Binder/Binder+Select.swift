@@ -161,8 +161,7 @@ extension Binder {
     var terms: [SortTerm] = []
     for key in keys {
       let bound = try bindOrderKey(key.expression, items, syntax, clause: "ORDER BY")
-      terms.append(
-        try sortTerm(try collationKey(of: bound, at: key.expression.span), key))
+      terms.append(try sortTerm(bound, key))
     }
     return terms
   }
@@ -222,7 +221,7 @@ extension Binder {
           LogicalPlan.Computed(id: version, expression: .column(version, .int8)))
       }
     }
-    for item in computed { columnTypes[item.id] = item.expression.type.id }
+    for item in computed { columnTypes[item.id] = item.expression.type.comparedAs }
     try checkDistinct(core, isExtended: computed.count > items.count, orderBy, onKeys)
     var plan = try arranged(input, computed, items, core.distinct, terms, by: keyColumns)
     if !locks.isEmpty { plan = .lockRows(plan, locks) }
@@ -252,6 +251,7 @@ extension Binder {
       for item in items where item.expression.type.id == .json {
         throw .sql("42883", "could not identify an equality operator for type json")
       }
+      for item in items { try requireCollation(of: item.expression.type, at: .none) }
       plan = .distinct(plan, items.map(\.id))
     case .on:
       if !terms.isEmpty { plan = .sort(plan, terms) }
@@ -283,7 +283,7 @@ extension Binder {
     let wanted = computed.filter { late.contains($0.id) }
       .reduce(into: Set<ColumnID>()) { $0.formUnion($1.expression.columns) }
     for id in wanted.subtracting(early.map(\.id)).sorted() {
-      let type = columnTypes[id].map { SQLType($0) } ?? .unknown
+      let type = columnTypes[id].map { SQLType($0.isCollated ? .unknown : $0) } ?? .unknown
       early.append(LogicalPlan.Computed(id: id, expression: .column(id, type)))
     }
     return early

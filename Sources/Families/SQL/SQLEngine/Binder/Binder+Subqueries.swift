@@ -30,7 +30,7 @@ extension Binder {
       return .subquery(
         BoundSubquery(
           kind: .scalar, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
-          type: bound.columns[0].type))
+          type: bound.columns[0].type.asColumn))
     case .arrayQuery(let query):
       let bound = try bindInner(query)
       guard bound.columns.count == 1 else {
@@ -46,7 +46,7 @@ extension Binder {
       return .subquery(
         BoundSubquery(
           kind: .array, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
-          type: SQLType(id)))
+          type: SQLType(id).collated(bound.columns[0].type.asColumn.collation)))
     case .inQuery(let operand, let query, let negated):
       let test = try bindAny(operand, OperatorName("=", span: operand.span), query, isAll: false)
       return negated ? .not(test) : test
@@ -67,7 +67,7 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression {
     let left = try bind(operand)
     let bound = try bindInner(query)
-    let rights = bound.columns.map { BoundExpression.column($0.id, $0.type) }
+    let rights = bound.columns.map { BoundExpression.column($0.id, $0.type.asColumn) }
     var lefts = [left]
     if case .row(let parts, _, _) = left { lefts = parts }
     guard lefts.count == rights.count else {

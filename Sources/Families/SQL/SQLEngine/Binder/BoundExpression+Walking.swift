@@ -161,13 +161,14 @@ extension BoundExpression {
     switch (self, other) {
     case (.column(let a, _), .column(let b, _)): return a == b
     case (.constant(let a, let t), .constant(let b, let u)):
-      return t == u && String(describing: a) == String(describing: b)
+      return t == u && t.collation == u.collation && String(describing: a) == String(describing: b)
     case (.parameter(let a, _), .parameter(let b, _)): return a == b
     case (.call(let a), .call(let b)):
       guard a.name == b.name, a.arguments.count == b.arguments.count,
         a.types.arguments.map(\.id) == b.types.arguments.map(\.id)
       else { return false }
-    case (.cast(_, let t, _), .cast(_, let u, _)): guard t == u else { return false }
+    case (.cast(_, let t, _), .cast(_, let u, _)):
+      guard t == u, t.collation?.ofColumn == u.collation?.ofColumn else { return false }
     case (.and, .and), (.or, .or), (.not, .not), (.coalesce, .coalesce), (.row, .row),
       (.array, .array), (.nullIf, .nullIf), (.conditional, .conditional):
       break

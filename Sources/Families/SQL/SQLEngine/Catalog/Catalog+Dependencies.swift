@@ -83,6 +83,7 @@ extension Catalog {
             dependent: .column(id, index), referenced: .object(column.type.id.rawValue),
             kind: .normal))
       }
+      addCollation(of: column.type, .column(id, index), &result)
       if let owner = extensionObject(of: column.type.id, in: relation.schema) {
         result.append(
           Dependency(dependent: .column(id, index), referenced: .object(owner), kind: .normal))
@@ -147,6 +148,13 @@ extension Catalog {
     }
     // What can't be computed any more goes with its column.
     addObjects(in: given.bound, given.isGenerated ? place : value, &result)
+  }
+
+  private func addCollation(
+    of type: SQLType, _ dependent: CatalogPart, _ result: inout [Dependency]
+  ) {
+    guard let id = type.collation?.id, id >= Self.firstUserID else { return }
+    result.append(Dependency(dependent: dependent, referenced: .object(id), kind: .normal))
   }
 
   /// What an expression names: sequences (as `regclass`), types.
@@ -230,6 +238,7 @@ extension Catalog {
     } else {
       result.append(inSchema(type.id, type.schema))
     }
+    if case .domain(let base) = type.info.kind { addCollation(of: base, .object(type.id), &result) }
     switch type.info.kind {
     case .domain(let base) where base.id >= .firstUserDefined:
       result.append(
@@ -249,6 +258,9 @@ extension Catalog {
         Dependency(
           dependent: .object(type.id), referenced: .object(range.rawValue), kind: .internal))
     case .composite(let fields) where type.relation == nil:
+      for (index, field) in fields.enumerated() {
+        addCollation(of: field.type, .field(type.id, index), &result)
+      }
       for (index, field) in fields.enumerated() where field.type.id >= .firstUserDefined {
         result.append(
           Dependency(
@@ -285,6 +297,7 @@ extension BoundExpression {
       found.insert(ObjectID(truncatingIfNeeded: id))
     }
     if case .call(let call) = self, case .routine(let id, _) = call.body { found.insert(id) }
+    if let id = outerCollation?.id, id >= Catalog.firstUserID { found.insert(id) }
     for child in children { child.collectObjects(into: &found) }
   }
 }

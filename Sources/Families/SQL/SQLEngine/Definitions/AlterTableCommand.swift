@@ -92,7 +92,10 @@ struct AlterTableCommand {
         }
         try session.types.refuseUsers(of: type)
         fields.append(
-          TypeInfo.Field(name: column.name.text, type: try session.names.resolve(column.type)))
+          TypeInfo.Field(
+            name: column.name.text,
+            type: try session.collations.declared(
+              try session.names.resolve(column.type), column.collation)))
       case .dropAttribute(let column, let ifExists, _):
         if ifExists, !fields.contains(where: { $0.name == column.text }) {
           session.notices.append(
@@ -102,10 +105,11 @@ struct AlterTableCommand {
         let index = try place(column)
         try session.types.refuseUsers(of: type)
         fields.remove(at: index)
-      case .alterAttribute(let column, let typeName, _, _):
+      case .alterAttribute(let column, let typeName, let collation, _):
         let index = try place(column)
         try session.types.refuseUsers(of: type)
-        fields[index].type = try session.names.resolve(typeName)
+        fields[index].type = try session.collations.declared(
+          try session.names.resolve(typeName), collation)
       case .setOwner(let role):
         session.owners.setOwner(of: type.id, to: try session.owners.ownerID(role))
       default: throw .unsupported("this form of ALTER TYPE")

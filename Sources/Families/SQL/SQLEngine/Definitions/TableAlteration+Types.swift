@@ -16,9 +16,8 @@ extension TableAlteration {
       throw .syntax(
         "cannot specify USING when altering type of generated column", at: name.span)
     }
-    let type = try session.names.resolve(typeName)
+    let type = try session.collations.declared(try session.names.resolve(typeName), collation)
     try builder.checkType(type, of: name.text, at: typeName.span)
-    try Binder(session: session).checkCollation(collation, ofColumn: type)
     try refuseDependents(of: index, name)
     try session.types.refuseRowTypeUsers(of: before)
     if column.identity != nil, ![.int2, .int4, .int8].contains(type.id) {
@@ -161,11 +160,17 @@ extension TableAlteration {
     for id in builder.relation.indexes {
       guard var index = session.catalog.index(id) else { continue }
       for place in index.keys.indices {
+        let collation = index.keys[place].bound.outerCollation
         if let attribute = index.keys[place].attribute {
           index.keys[place].bound = .column(attribute, builder.relation.columns[attribute].type)
         } else if let syntax = index.keys[place].syntax {
           index.keys[place].bound = try builder.bindOwn(syntax, .index)
         }
+        let bound = index.keys[place].bound
+        guard let collation, bound.outerCollation != collation else { continue }
+        try session.collations.requireCollatable(bound.type, at: .none)
+        index.keys[place].bound = .cast(
+          bound, to: bound.type.collated(collation), isExplicit: false)
       }
       if let predicate = index.predicate {
         let bound = try builder.bindOwn(predicate.syntax, .index)

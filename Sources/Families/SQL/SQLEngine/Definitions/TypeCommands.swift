@@ -30,7 +30,10 @@ struct TypeCommands {
       var fields: [TypeInfo.Field] = []
       for column in columns {
         fields.append(
-          TypeInfo.Field(name: column.name.text, type: try session.names.resolve(column.type)))
+          TypeInfo.Field(
+            name: column.name.text,
+            type: try session.collations.declared(
+              try session.names.resolve(column.type), column.collation)))
       }
       putType(
         name: name, schema: schema, id: id, arrayID: arrayID, kind: .composite(fields: fields),

@@ -26,7 +26,8 @@ struct ViewCommands {
       if view.attribute(named: name) != nil {
         throw .sql("42701", "column \"\(name)\" specified more than once")
       }
-      view.columns.append(RelationColumn(name: name, type: column.type))
+      let type = try session.collations.stored(column, of: "view column")
+      view.columns.append(RelationColumn(name: name, type: type))
     }
     var option: Relation.CheckOption? =
       statement.checkOption.map { $0 == .local ? .local : .cascaded }
@@ -90,6 +91,15 @@ struct ViewCommands {
           "42P16",
           "cannot change name of view column \"\(before.name)\" to \"\(new.name)\"",
           hint: "Use ALTER VIEW ... RENAME COLUMN ... to change name of view column instead.")
+      }
+      let names = [before, new].map {
+        session.collations.plainName(session.collations.id(of: $0.type))
+      }
+      if new.type == before.type, new.type.collation != before.type.collation {
+        throw .sql(
+          "42P16",
+          "cannot change collation of view column \"\(before.name)\" from \"\(names[0])\" to "
+            + "\"\(names[1])\"")
       }
       if new.type != before.type {
         throw .sql(

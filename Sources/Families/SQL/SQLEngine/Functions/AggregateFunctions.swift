@@ -65,7 +65,7 @@ enum AggregateFunctions {
           .aggregate(
             AggregateDefinition(kind: .normal, isStrict: true, emptyResult: .null) {
               types, _, _ throws(EngineError) in
-              ExtremeAccumulator(type: types.arguments.first?.id ?? .text, sign: sign)
+              ExtremeAccumulator(type: types.arguments.first?.comparedAs ?? .text, sign: sign)
             }))
       }
     }

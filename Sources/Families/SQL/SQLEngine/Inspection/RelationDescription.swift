@@ -37,8 +37,11 @@ struct RelationDescription {
     var headings = ["Column", "Type", "Collation", "Nullable", "Default"]
     if isLong { headings += ["Storage", "Stats target", "Description"] }
     let rows = relation.liveColumns.map { _, column -> FigureTable.Row in
+      let isOwn = !session.collations.clause(of: column.type).isEmpty
+      let collation =
+        isOwn ? session.collations.plainName(session.collations.id(of: column.type)) : ""
       var cells = [
-        column.name, TypeNames.display(column.type, session.access), "",
+        column.name, TypeNames.display(column.type, session.access), collation,
         column.isNotNull ? "not null" : "", value(of: column, in: relation),
       ]
       if isLong {

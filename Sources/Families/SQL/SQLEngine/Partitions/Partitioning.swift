@@ -43,7 +43,7 @@ struct Partitioning {
   var strategy: Strategy
   var keys: [Key]
 
-  var types: [TypeID] { keys.map(\.bound.type.id) }
+  var types: [TypeID] { keys.map(\.bound.type.comparedAs) }
 
   /// Whether rows with a key belong to a partition; a default one is asked last.
   func holds(_ key: [SQLValue], _ bound: Bound) -> Bool {
@@ -53,7 +53,7 @@ struct Partitioning {
       return values.contains { value in
         value.isNull || key[0].isNull
           ? value.isNull && key[0].isNull
-          : ValueOrder.compare(value, key[0], as: keys[0].bound.type.id) == 0
+          : ValueOrder.compare(value, key[0], as: keys[0].bound.type.comparedAs) == 0
       }
     case .range(let from, let to):
       if key.contains(where: \.isNull) { return false }
@@ -70,7 +70,7 @@ struct Partitioning {
       case .minimum: return 1
       case .maximum: return -1
       case .value(let value):
-        let order = ValueOrder.compare(key[index], value, as: keys[index].bound.type.id)
+        let order = ValueOrder.compare(key[index], value, as: keys[index].bound.type.comparedAs)
         if order != 0 { return order }
       }
     }
@@ -85,7 +85,7 @@ struct Partitioning {
       case (.minimum, _), (_, .maximum): return -1
       case (.maximum, _), (_, .minimum): return 1
       case (.value(let left), .value(let right)):
-        let order = ValueOrder.compare(left, right, as: keys[index].bound.type.id)
+        let order = ValueOrder.compare(left, right, as: keys[index].bound.type.comparedAs)
         if order != 0 { return order }
       }
     }

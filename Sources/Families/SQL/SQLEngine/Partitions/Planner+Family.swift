@@ -98,7 +98,8 @@ struct PartitionPruning {
   private func misses(_ member: Relation, _ limits: [Comparison]) -> Bool {
     guard let bound = member.partitionBound, let parent = member.parents.first,
       let table = session.catalog.relation(parent), let partitioning = table.partitioning,
-      let attribute = partitioning.keys.first?.attribute
+      let key = partitioning.keys.first, let attribute = key.attribute,
+      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
     else { return false }
     let type = partitioning.types[0]
     let mine = limits.filter { $0.column == table.columns[attribute].name }

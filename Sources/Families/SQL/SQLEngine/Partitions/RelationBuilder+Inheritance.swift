@@ -37,6 +37,7 @@ extension RelationBuilder {
           detail: "\(session.access.displayName(of: relation.columns[index].type)) versus "
             + session.access.displayName(of: column.type))
       }
+      try requireCollation(of: column.type, at: index, "inherited column")
       if column.isNotNull { relation.columns[index].isNotNull = true }
       return index
     }
@@ -78,7 +79,18 @@ extension RelationBuilder {
         detail: "\(session.access.displayName(of: relation.columns[index].type)) versus "
           + session.access.displayName(of: type))
     }
+    let declared = try session.collations.declared(type, definition.collation)
+    try requireCollation(of: declared, at: index, "column")
     return index
+  }
+
+  private func requireCollation(of type: SQLType, at index: Int, _ word: String) throws(EngineError)
+  {
+    let ids = [relation.columns[index].type, type].map(session.collations.id(of:))
+    guard ids[0] != ids[1] else { return }
+    throw .sql(
+      "42P21", "\(word) \"\(relation.columns[index].name)\" has a collation conflict",
+      detail: ids.map { "\"\(session.collations.plainName($0))\"" }.joined(separator: " versus "))
   }
 
   /// PARTITION BY.
@@ -113,7 +125,7 @@ extension RelationBuilder {
         }
         attribute = index
       }
-      let bound = try bindOwn(element.expression, Clause(name: "partition key expressions"))
+      let bound = try bindKey(element, Clause(name: "partition key expressions"))
       if bound.isVolatile || bound.isStable {
         throw .sql(
           "42P17", "functions in partition key expression must be marked IMMUTABLE",

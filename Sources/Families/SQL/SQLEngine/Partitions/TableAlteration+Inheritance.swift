@@ -55,6 +55,11 @@ extension TableAlteration {
         throw .mismatch(
           "child table \"\(child.name)\" has different type for column \"\(column.name)\"")
       }
+      guard child.columns[index].type.collation == column.type.collation else {
+        throw .sql(
+          "42P21",
+          "child table \"\(child.name)\" has different collation for column \"\(column.name)\"")
+      }
       if column.isNotNull, !child.columns[index].isNotNull {
         throw .mismatch("column \"\(column.name)\" in child table must be marked NOT NULL")
       }

@@ -114,6 +114,12 @@ struct ExpressionReader {
   }
 
   private mutating func call() throws(RecordFault) -> BoundCall {
+    var call = try uncollatedCall()
+    call.applyCollation()
+    return call
+  }
+
+  private mutating func uncollatedCall() throws(RecordFault) -> BoundCall {
     let name = try reader.text()
     let kind = try reader.byte()
     let routine: ObjectID = kind == 2 ? try reader.number() : 0

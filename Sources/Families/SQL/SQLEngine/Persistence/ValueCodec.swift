@@ -142,7 +142,20 @@ enum ValueCodec {
 
 /// How types look in the log: their number, and the modifier as a zigzag varint.
 enum TypeCodec {
+  /// Written in place of a type's ID to announce a collation, which the type follows.
+  static let collationMark = UInt32.max
+
   static func append(_ type: SQLType, to bytes: inout [UInt8]) {
+    if let collation = type.collation {
+      bytes.append(number: collationMark)
+      bytes.append(number: collation.id)
+      bytes.append(number: collation.rules.rawValue)
+      switch collation.derivation {
+      case .implicit: bytes.append(number: 0 as ObjectID)
+      case .explicit: bytes.append(number: 1 as ObjectID)
+      case .conflict(let other): bytes.append(number: other)
+      }
+    }
     bytes.append(number: type.id.rawValue)
     bytes.append(number: type.modifier)
   }
@@ -155,7 +168,12 @@ enum TypeCodec {
 
 extension RecordReader {
   mutating func type() throws(RecordFault) -> SQLType {
-    SQLType(TypeID(try number()), modifier: try number())
+    let id: UInt32 = try number()
+    guard id == TypeCodec.collationMark else { return SQLType(TypeID(id), modifier: try number()) }
+    var collation = Collation(id: try number(), rules: CollationRules(rawValue: try number()))
+    let code: ObjectID = try number()
+    collation.derivation = code == 0 ? .implicit : code == 1 ? .explicit : .conflict(other: code)
+    return SQLType(TypeID(try number()), modifier: try number()).collated(collation)
   }
 
   mutating func field() throws(RecordFault) -> TypeInfo.Field {

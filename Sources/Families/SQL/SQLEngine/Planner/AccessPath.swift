@@ -163,7 +163,9 @@ struct AccessPathSearch {
   }
 
   private func holdsAllColumns(_ index: IndexDefinition) -> Bool {
-    guard index.keys.allSatisfy({ KeyDecoding.canDecode($0.bound.type.id) }) else { return false }
+    guard index.keys.allSatisfy({ KeyDecoding.canDecode($0.bound.type.comparedAs) }) else {
+      return false
+    }
     let keys = index.keys.compactMap(\.attribute)
     return !keys.isEmpty && read.allSatisfy { keys.contains($0) }
   }

@@ -225,6 +225,7 @@ struct ScannedTable {
     let mirrored = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
     guard let other = mirrored[call.name] else { return nil }
     let (a, b) = (call.arguments[0], call.arguments[1])
+    guard key.bound.type.hasCollation(of: a.type, forEquality: call.name == "=") else { return nil }
     if isKey(a, key), isUsable(b, b.type.id, key) { return (call.name, b) }
     if isKey(b, key), isUsable(a, a.type.id, key) { return (other, a) }
     return nil
@@ -240,6 +241,7 @@ struct ScannedTable {
   func membership(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> BoundExpression? {
     guard case .quantified(let quantified) = condition, !quantified.isAll,
       quantified.call.name == "=", isKey(quantified.left, key),
+      key.bound.type.hasCollation(of: quantified.left.type, forEquality: true),
       let type = quantified.call.types.arguments.last?.id,
       isUsable(quantified.array, type, key)
     else { return nil }
@@ -257,6 +259,9 @@ struct ScannedTable {
 extension BoundExpression {
   /// Without casts that change a value's type and nothing else.
   var withoutRelabeling: BoundExpression {
+    if case .cast(let operand, let type, isExplicit: false) = self, operand.type == type {
+      return operand.withoutRelabeling
+    }
     guard case .cast(let operand, let type, _) = self, type.modifier == SQLType.noModifier,
       [.text, .varchar].contains(type.id), [.text, .varchar].contains(operand.type.id)
     else { return self }

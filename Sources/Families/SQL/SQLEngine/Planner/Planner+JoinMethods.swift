@@ -285,7 +285,7 @@ extension Planner {
     let kind = task.kind
     var operation = BatchJoin(
       kind: kind, matching: matching, left: left, right: right,
-      types: task.leftKeys.map(\.type.id), leftKeys: leftKeys, rightKeys: rightKeys,
+      types: task.leftKeys.map(\.type.comparedAs), leftKeys: leftKeys, rightKeys: rightKeys,
       residual: residual, shape: shape)
     if matching == .hash {
       narrow(&operation, task)

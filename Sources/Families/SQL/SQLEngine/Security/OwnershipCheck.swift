@@ -133,6 +133,7 @@ struct OwnershipCheck {
       found = try? session.databases.databaseObject(named: name.name)
     case .textSearchConfiguration:
       found = session.textSearch.findSearchObject(name, .searchConfiguration).map { .entry($0) }
+    case .collation: found = session.collationCommands.findEntry(name)
     case .textSearchDictionary:
       found = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
     case .type, .domain: return try requireOwner(ofType: name)

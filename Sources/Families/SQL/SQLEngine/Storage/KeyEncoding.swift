@@ -43,10 +43,11 @@ enum KeyEncoding {
     case .int(let number): append(number, to: &bytes)
     case .double(let number): append(number, to: &bytes)
     case .numeric(let number): append(number, to: &bytes)
-    case .text(let text) where type == .citext:
-      append(CaseInsensitiveText.folded(text)[...], isPadded: false, to: &bytes)
+    case .text(let text) where type.hasSortKeys:
+      append(type.sortKey(of: text)[...], isPadded: false, to: &bytes)
     case .text(let text):
       append(text[...], isPadded: type == .bpchar, to: &bytes)
+    case .array(let array): append(array, of: type.ofElements(array.elementType), to: &bytes)
     default: appendOther(value, to: &bytes)
     }
   }
@@ -95,10 +96,9 @@ enum KeyEncoding {
       append(bits.bytes[...], isPadded: false, to: &bytes)
       append(bits.count, to: &bytes)
     case .jsonb(let node): append(node, to: &bytes)
-    case .array(let array): append(array, to: &bytes)
     case .record(let record):
       for (index, value) in record.values.enumerated() {
-        let type = index < record.fields.count ? record.fields[index].type.id : .none
+        let type = index < record.fields.count ? record.fields[index].type.comparedAs : .none
         append(value, orNullAs: type, to: &bytes)
       }
       bytes.append(0)
@@ -109,7 +109,7 @@ enum KeyEncoding {
         append(range, to: &bytes)
       }
       bytes.append(0)
-    case .null, .bool, .int, .double, .numeric, .text: append(value, as: .none, to: &bytes)
+    case .null, .bool, .int, .double, .numeric, .text, .array: append(value, as: .none, to: &bytes)
     }
   }
 
@@ -118,10 +118,10 @@ enum KeyEncoding {
   }
 
   /// The elements, each behind a 1, and a 0: NULL elements last, a shorter array first.
-  private static func append(_ array: SQLArray, to bytes: inout [UInt8]) {
+  private static func append(_ array: SQLArray, of type: TypeID, to bytes: inout [UInt8]) {
     for element in array.elements {
       bytes.append(element.isNull ? 0xFF : 1)
-      if !element.isNull { append(element, as: array.elementType, to: &bytes) }
+      if !element.isNull { append(element, as: type, to: &bytes) }
     }
     bytes.append(0)
     append(array.dimensions.count, to: &bytes)

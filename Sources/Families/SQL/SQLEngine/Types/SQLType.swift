@@ -7,6 +7,8 @@ struct SQLType: Hashable, Sendable {
   var id: TypeID
   /// ``noModifier`` if there is none.
   var modifier: Int32
+  /// nil for the default. Types that differ only in their collation are equal.
+  var collation: Collation?
 
   static let noModifier: Int32 = -1
 
@@ -14,6 +16,10 @@ struct SQLType: Hashable, Sendable {
     self.id = id
     self.modifier = modifier
   }
+
+  static func == (a: SQLType, b: SQLType) -> Bool { a.id == b.id && a.modifier == b.modifier }
+
+  func hash(into hasher: inout Hasher) { hasher.combine(id) }
 
   static let bool = SQLType(.bool)
   static let int2 = SQLType(.int2)

@@ -19,11 +19,10 @@ enum ValueOrder {
     case (.numeric(let x), .numeric(let y)): return Numeric.compare(x, y)
     case (.text(let x), .text(let y)):
       if type == .bpchar { return compareBytes(withoutPadding(x), withoutPadding(y)) }
-      if type == .citext {
-        return compareBytes(CaseInsensitiveText.folded(x), CaseInsensitiveText.folded(y))
-      }
+      if type.hasSortKeys { return compareBytes(type.sortKey(of: x), type.sortKey(of: y)) }
       return compareBytes(x, y)
     case (.bool(let x), .bool(let y)): return (x ? 1 : 0) - (y ? 1 : 0)
+    case (.array(let x), .array(let y)): return compareArrays(x, y, as: type)
     default: return compareOthers(a, b)
     }
   }
@@ -45,11 +44,8 @@ enum ValueOrder {
 
   /// The bytes that equal texts of a type have in common.
   static func comparable(_ text: [UInt8], as type: TypeID) -> [UInt8] {
-    switch type {
-    case .bpchar: withoutPadding(text)
-    case .citext: CaseInsensitiveText.folded(text)
-    default: text
-    }
+    let type = type.forEquality
+    return type.hasSortKeys ? type.sortKey(of: text) : type == .bpchar ? withoutPadding(text) : text
   }
 
   private static func compareOthers(_ a: SQLValue, _ b: SQLValue) -> Int {
@@ -70,7 +66,6 @@ enum ValueOrder {
       let order = compareBytes(x.bytes, y.bytes)
       return order != 0 ? order : x.count - y.count
     case (.jsonb(let x), .jsonb(let y)): return JSONNode.compare(x, y)
-    case (.array(let x), .array(let y)): return compareArrays(x, y)
     case (.record(let x), .record(let y)): return compareRecords(x, y)
     case (.range(let x), .range(let y)): return SQLRange.compare(x, y)
     case (.multirange(let x), .multirange(let y)):
@@ -89,9 +84,9 @@ enum ValueOrder {
     return compare(a, b, as: type)
   }
 
-  static func compareArrays(_ a: SQLArray, _ b: SQLArray) -> Int {
+  static func compareArrays(_ a: SQLArray, _ b: SQLArray, as type: TypeID = .none) -> Int {
     for (x, y) in zip(a.elements, b.elements) {
-      let order = compareNullable(x, y, as: a.elementType)
+      let order = compareNullable(x, y, as: type.ofElements(a.elementType))
       if order != 0 { return order }
     }
     if a.elements.count != b.elements.count { return a.elements.count - b.elements.count }
@@ -105,7 +100,7 @@ enum ValueOrder {
 
   static func compareRecords(_ a: SQLRecord, _ b: SQLRecord) -> Int {
     for (index, (x, y)) in zip(a.values, b.values).enumerated() {
-      let type = index < a.fields.count ? a.fields[index].type.id : .none
+      let type = index < a.fields.count ? a.fields[index].type.comparedAs : .none
       let order = compareNullable(x, y, as: type)
       if order != 0 { return order }
     }
@@ -132,10 +127,11 @@ enum ValueOrder {
     case .bits(let bits): mix(bits.bytes)
     case .jsonb(let node): node.hash(into: &hash)
     case .array(let array):
-      for element in array.elements { self.hash(element, as: array.elementType, into: &hash) }
+      let type = type.ofElements(array.elementType)
+      for element in array.elements { self.hash(element, as: type, into: &hash) }
     case .record(let record):
       for (index, element) in record.values.enumerated() {
-        let type = index < record.fields.count ? record.fields[index].type.id : .none
+        let type = index < record.fields.count ? record.fields[index].type.comparedAs : .none
         self.hash(element, as: type, into: &hash)
       }
     case .range(let range): hashRange(range, into: &hash)

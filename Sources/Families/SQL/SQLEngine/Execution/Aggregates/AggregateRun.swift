@@ -31,11 +31,12 @@ final class AggregateRun {
     calls = grouping.calls
     self.set = set
     self.context = context
-    table = KeyTable(types: set.map { grouping.types[$0].id })
+    table = KeyTable(types: set.map { grouping.types[$0].comparedAs })
     states = Array(repeating: nil, count: calls.count)
     seen = calls.map { call in
       call.takesFirstOfEach
-        ? KeyTable(types: (set.isEmpty ? [] : [.int4]) + call.call.arguments.map(\.type.id)) : nil
+        ? KeyTable(types: (set.isEmpty ? [] : [.int4]) + call.call.arguments.map(\.type.comparedAs))
+        : nil
     }
     keepsRows = calls.contains { $0.needsAllRows || !$0.direct.isEmpty }
     // Without keys there is a group even if there is no row.
@@ -170,10 +171,10 @@ final class AggregateRun {
     } else if call.isDistinct {
       selected = try sorted(
         selected, arguments,
-        KeyOrder(terms: call.arguments.map { KeyOrder.Term(type: $0.type.id) }))
+        KeyOrder(terms: call.arguments.map { KeyOrder.Term(type: $0.type.comparedAs) }))
     }
     if call.isDistinct {
-      var seen = KeyTable(types: [.int4] + call.arguments.map(\.type.id))
+      var seen = KeyTable(types: [.int4] + call.arguments.map(\.type.comparedAs))
       let columns =
         [ColumnVector(.ints(selected.map { Int64(groups[$0]) }))]
         + arguments.map { $0.gathering(selected) }

@@ -53,7 +53,7 @@ final class SortedAggregateRun {
     func encoded(_ row: Int) -> [UInt8] {
       var bytes: [UInt8] = []
       for (column, type) in zip(columns, grouping.types) {
-        column.appendKey(row, type.id, to: &bytes)
+        column.appendKey(row, type.comparedAs.forEquality, to: &bytes)
       }
       return bytes
     }

@@ -54,6 +54,8 @@ struct ExpressionCompiler {
       if let comparison = ConstantComparison(call, general) { return comparison }
       return ColumnComparison(call, general) ?? general
     case .cast(let operand, let target, let isExplicit):
+      // COLLATE changes nothing but the collation.
+      if !isExplicit, operand.type == target { return try compile(operand) }
       return CastEvaluator(
         try compile(operand), from: operand.type, to: target, isExplicit: isExplicit)
     case .domain(let operand, let type): return DomainEvaluator(try compile(operand), type)
@@ -68,7 +70,7 @@ struct ExpressionCompiler {
       return TestEvaluator(try compile(operand), .isTruth(truth, isNegated: negated))
     case .distinct(let a, let b, let negated):
       return DistinctEvaluator(
-        try compile(a), try compile(b), type: a.type.id, isNegated: negated)
+        try compile(a), try compile(b), type: a.type.comparedAs, isNegated: negated)
     case .conditional(let branches, let otherwise, let type):
       var compiled: [(condition: NarrowEvaluator, result: NarrowEvaluator)] = []
       for branch in branches {
@@ -110,7 +112,7 @@ struct ExpressionCompiler {
     switch expression {
     case .extreme(let isGreatest, let parts, let type):
       return RowwiseEvaluator(try compile(parts), type: type) { (values, _) in
-        Composing.extreme(values, isGreatest: isGreatest, type: type.id)
+        Composing.extreme(values, isGreatest: isGreatest, type: type.comparedAs)
       }
     case .nullIf(let value, let equality, let type):
       return RowwiseEvaluator(try compile([value, equality]), type: type) { (values, _) in
@@ -206,7 +208,7 @@ struct ExpressionCompiler {
       isHashed = true
       return HashedSubqueryEvaluator(
         try compile(left), plan, place: plan.outputs.firstIndex(of: column) ?? 0,
-        type: left.type.id)
+        type: left.type.comparedAs)
     }
     return SubqueryEvaluator(
       subquery, plan, test: test, free: free.sorted().map { ($0, layout[$0]) },

@@ -158,8 +158,8 @@ extension ColumnVector {
   private static func appendKey(
     _ text: UnsafeBufferPointer<UInt8>, as type: TypeID, to key: inout [UInt8]
   ) {
-    if type == .citext {
-      return CaseInsensitiveText.folded(Array(text)).withUnsafeBufferPointer {
+    if type.hasSortKeys {
+      return type.sortKey(of: Array(text)).withUnsafeBufferPointer {
         appendKey($0, as: .text, to: &key)
       }
     }

@@ -30,7 +30,7 @@ struct KeyLayout {
       switch column.storage {
       case .ints, .bools: parts.append(.integer)
       case .decimals(_, let scale): parts.append(.decimal(scale: Int(scale)))
-      case .texts where type != .citext: parts.append(.text(isPadded: type == .bpchar))
+      case .texts where !type.hasSortKeys: parts.append(.text(isPadded: type == .bpchar))
       case .texts, .doubles, .values: return nil
       }
     }

@@ -32,6 +32,7 @@ struct KeyOrder: Sendable {
 
 extension SortTerm {
   var keyTerm: KeyOrder.Term {
-    KeyOrder.Term(type: expression.type.id, isDescending: isDescending, nullsFirst: nullsFirst)
+    KeyOrder.Term(
+      type: expression.type.comparedAs, isDescending: isDescending, nullsFirst: nullsFirst)
   }
 }

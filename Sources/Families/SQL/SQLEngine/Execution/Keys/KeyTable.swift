@@ -29,7 +29,7 @@ struct KeyTable {
   private var reviewCount = ColumnVector.batchRowCountMax
 
   init(types: [TypeID]) {
-    self.types = types
+    self.types = types.map(\.forEquality)
     columns = types.map { _ in ColumnVector(.values([])) }
   }
 

@@ -112,7 +112,7 @@ extension ColumnVector {
         key.append(1)
         KeyEncoding.append(values[row], to: &key)
         return
-      case .texts(let arena) where term.type != .citext:
+      case .texts(let arena) where !term.type.hasSortKeys:
         key.append(1)
         KeyEncoding.append(
           arena.bytes[arena.range(at: row)], isPadded: term.type == .bpchar, to: &key)

@@ -17,7 +17,7 @@ enum MovingAggregates {
   static func make(_ call: WindowCall, _ arguments: [ColumnVector], leavesAnywhere: Bool)
     -> (any MovingAggregate)?
   {
-    let type = call.types.arguments.first?.id
+    let type = call.types.arguments.first?.comparedAs
     switch call.name {
     case "count": return MovingCount(column: arguments.first)
     case "sum", "avg":

@@ -46,7 +46,7 @@ final class WindowRun {
       peers = earlier.peers
     } else {
       let partition = KeyOrder(
-        terms: window.call.partitionBy.map { KeyOrder.Term(type: $0.type.id) })
+        terms: window.call.partitionBy.map { KeyOrder.Term(type: $0.type.comparedAs) })
       let keys = try columns(window.partition) + (try columns(window.order))
       let all = KeyOrder(terms: partition.terms + keyOrder.terms)
       let order =

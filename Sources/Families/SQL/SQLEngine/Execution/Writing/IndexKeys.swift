@@ -69,7 +69,8 @@ extension IndexDefinition {
     KeyOrder(
       terms: keys.map { key in
         KeyOrder.Term(
-          type: key.bound.type.id, isDescending: key.isDescending, nullsFirst: key.nullsFirst)
+          type: key.bound.type.comparedAs, isDescending: key.isDescending,
+          nullsFirst: key.nullsFirst)
       })
   }
 }

@@ -20,7 +20,7 @@ extension RowWriter {
     for reference in plan.references {
       let old = reference.columns.map { before[$0] }
       let new = after.map { row in reference.columns.map { row[$0] } }
-      let types = reference.columns.map { relation.columns[$0].type.id }
+      let types = reference.columns.map { relation.columns[$0].type.comparedAs }
       let order = KeyOrder(terms: types.map { KeyOrder.Term(type: $0) })
       if let new, order.comparePrefix(old, new) == 0 { continue }
       if old.contains(where: \.isNull) { continue }

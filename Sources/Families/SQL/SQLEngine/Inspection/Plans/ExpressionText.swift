@@ -59,6 +59,9 @@ struct ExpressionText {
     case .column(let id, _): return column(id)
     case .parameter(let number, _): return "$\(number)"
     case .call(let call): return text(of: call)
+    case .cast(let operand, let type, isExplicit: false) where operand.type == type:
+      guard let collation = expression.outerCollation else { return text(operand) }
+      return "(\(text(operand)) COLLATE \(session.collations.qualifiedName(collation.id)))"
     case .cast(let operand, let type, _), .domain(let operand, let type):
       return cast(operand, type)
     case .and(let parts): return list(parts, joinedBy: " AND ")

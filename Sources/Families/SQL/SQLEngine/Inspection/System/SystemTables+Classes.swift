@@ -187,7 +187,8 @@ extension SystemTables {
       .bool(column.isNotNull), .bool(column.defaultValue != nil && column.identity == nil),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
       .bool(column.isDropped), .bool(true), .int(0),
-      .int(info?.category == .string ? 100 : 0), reader.accessList(relation, column: index), .null,
+      CatalogReader.id(reader.session.collations.id(of: column.type)),
+      reader.accessList(relation, column: index), .null,
     ]
   }
 
@@ -206,7 +207,7 @@ extension SystemTables {
       CatalogReader.vector(keys),
       CatalogReader.vector(
         index.keys.map { key in
-          reader.session.access.typeInfo(key.bound.type.id)?.category == .string ? 100 : 0
+          Int(reader.session.collations.id(of: key.bound.type))
         }, of: .oid),
       CatalogReader.vector(
         index.keys.map { Self.operatorClass(of: $0, reader) }, of: .oid),

@@ -130,7 +130,7 @@ extension SystemTables {
       CatalogReader.id(info.arrayID.rawValue), .int(info.isArray ? arrayInput : 0),
       .text(reader.storage(of: info)), .bool(user?.domain?.isNotNull ?? false),
       CatalogReader.id(base?.id.rawValue ?? 0), .int(Int64(base?.modifier ?? -1)), .int(0),
-      .int(info.category == .string ? 100 : 0),
+      CatalogReader.id(reader.session.collations.id(of: SQLType(info.id))),
       user?.domain?.defaultValue.map { .text(Deparser.text($0)) } ?? .null,
     ]
   }
