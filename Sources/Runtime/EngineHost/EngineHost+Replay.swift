@@ -25,7 +25,7 @@ extension EngineHost {
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
       } else {
-        try replay(event, parameters)
+        try replay(event, parameters, journal.segments[segment].elapsedTimes[position.event])
         parameters = .none
       }
       position.event += 1
@@ -47,14 +47,14 @@ extension EngineHost {
     if !recipe.savedState.isEmpty { try conversation.session.restore(recipe.savedState) }
   }
 
-  private func replay(_ event: UndoHistory.Event, _ parameters: Parameters) throws(EngineError) {
+  private func replay(_ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?) throws(EngineError) {
     let names = journal.sessionNames
     let name = event.session < names.count ? names[event.session] : HostedSession.mainName
     // Housekeeping lets time act first, as a statement does.
     if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
     switch event.kind {
     case .statement, .words:
-      try replayStatement(event, parameters, in: try sessionForReplay(name))
+      try replayStatement(event, parameters, elapsed, in: try sessionForReplay(name))
     case .open where event.isStep: _ = try? sessionForReplay(name)
     case .open: _ = try sessionForReplay(name)
     case .close:
@@ -79,7 +79,7 @@ extension EngineHost {
 
   /// Replays a statement. A failure is part of the recorded history and is ignored.
   private func replayStatement(
-    _ event: UndoHistory.Event, _ parameters: Parameters, in conversation: HostedSession
+    _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?, in conversation: HostedSession
   ) throws(EngineError) {
     do throws(EngineError) {
       try engine.advance()
@@ -88,6 +88,8 @@ extension EngineHost {
       var outcome: Outcome?
       switch event.payload {
       case .text(let text):
+        if let elapsed { clock.beginReplaying(elapsed) }
+        defer { clock.endStatement() }
         outcome = try conversation.session.execute(text.span, parameters: parameters)
       case .words(let words): outcome = try conversation.session.execute(words: words)
       default: break

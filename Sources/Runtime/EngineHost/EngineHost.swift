@@ -201,7 +201,7 @@ public final class EngineHost {
     journal.record(statement: statement, by: origin)
     let changes = engine.changeCount
     do throws(EngineError) {
-      let outcome = try conversation.session.execute(statement, parameters: parameters)
+      let outcome = try measure(statement, parameters, in: conversation.session)
       finish(conversation, engine, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, of: self))
@@ -209,6 +209,17 @@ public final class EngineHost {
       finish(changes, error)
       throw error
     }
+  }
+
+  /// Runs a statement that may read the elapsed time, and records those readings.
+  private func measure(_ statement: Span<UInt8>, _ parameters: Parameters, in session: any Session)
+    throws(EngineError) -> Outcome
+  {
+    if !recipe.clock.isVirtual {
+      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
+    }
+    defer { if let elapsed = clock.endStatement() { journal.record(elapsed) } }
+    return try session.execute(statement, parameters: parameters)
   }
 
   public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)

@@ -4,9 +4,14 @@ public protocol TimeSource: AnyObject {
   var nowMilliseconds: Int64 { get }
   /// Nanoseconds since some fixed point; never goes back. For measuring, not for dating.
   var monotonicNanoseconds: UInt64 { get }
+  /// The time that has passed within the running statement; nil if it is not measured. Unlike
+  /// ``monotonicNanoseconds`` it may affect results, because a replay gets the same readings.
+  func readElapsedMilliseconds() -> Int64?
 }
 
 extension TimeSource {
+  public func readElapsedMilliseconds() -> Int64? { nil }
+
   /// Microseconds since 1970, as fine as the clock is.
   public var nowMicroseconds: Int64 { nowMilliseconds * 1000 }
 }
@@ -53,4 +58,34 @@ public final class StatementClock: TimeSource {
   }
 
   public var monotonicNanoseconds: UInt64 { stopwatch?.monotonicNanoseconds ?? 0 }
+
+  /// While a statement is measured, the difference between this clock and the stopwatch's date.
+  private var offsetMilliseconds: Int64?
+  private var elapsed = ElapsedTimes()
+
+  public func readElapsedMilliseconds() -> Int64? {
+    guard let offsetMilliseconds, let stopwatch else { return elapsed.replay() }
+    return elapsed.record(max(0, stopwatch.nowMilliseconds &+ offsetMilliseconds &- nowMilliseconds))
+  }
+
+  /// Measures elapsed time until ``endStatement()``.
+  public func beginMeasuring(offsetMilliseconds: Int64) {
+    self.offsetMilliseconds = offsetMilliseconds
+    elapsed.rewind()
+  }
+
+  /// Repeats recorded readings until ``endStatement()``.
+  public func beginReplaying(_ recorded: ElapsedTimes) {
+    elapsed = recorded
+    elapsed.rewind()
+  }
+
+  /// - Returns: the statement's readings of elapsed time; nil if it made none.
+  @discardableResult
+  public func endStatement() -> ElapsedTimes? {
+    offsetMilliseconds = nil
+    guard !elapsed.isEmpty else { return nil }
+    defer { elapsed = ElapsedTimes() }
+    return elapsed
+  }
 }

@@ -24,9 +24,12 @@ extension UndoHistory {
     public var offsets: [UInt32] = []
     /// The step that the last event belongs to.
     var newestStep: UInt64?
+    /// By event, for the statements that read the elapsed time.
+    var elapsedTimes: [Int: ElapsedTimes] = [:]
+    var elapsedSizeBytes = 0
 
     /// The approximate size in memory, without the image.
-    var sizeBytes: Int { 256 + bytes.count + offsets.count * 4 }
+    var sizeBytes: Int { 256 + bytes.count + offsets.count * 4 + elapsedSizeBytes }
   }
 }
 

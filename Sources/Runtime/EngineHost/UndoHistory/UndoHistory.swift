@@ -166,6 +166,15 @@ public struct UndoHistory {
     segments[last].append(parameters: parameters, by: origin, millisecondsPassed: passed)
   }
 
+  /// Adds the readings that the last event's statement made.
+  mutating func record(_ elapsed: ElapsedTimes) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return }
+    let event = end.event - 1
+    segments[last].elapsedTimes[event] = elapsed
+    segments[last].elapsedSizeBytes += elapsed.sizeBytes
+  }
+
   /// Moves to a clock's reading.
   /// - Returns: the milliseconds since the event before.
   private mutating func pass(to clock: StatementClock) -> Int64 {
@@ -235,6 +244,9 @@ public struct UndoHistory {
     if position.event < offsets.count {
       segments[position.segment].bytes.removeSubrange(Int(offsets[position.event])...)
       segments[position.segment].offsets.removeSubrange(position.event...)
+      let kept = segments[position.segment].elapsedTimes.filter { $0.key < position.event }
+      segments[position.segment].elapsedTimes = kept
+      segments[position.segment].elapsedSizeBytes = kept.values.reduce(0) { $0 + $1.sizeBytes }
     }
   }
 

@@ -5,7 +5,7 @@
 /// over by an earlier one.
 struct CatalogEntry {
   enum Kind: String, CaseIterable {
-    case role, policy, access, database, cast
+    case role, policy, access, database, cast, settings
     case defaultPrivileges = "default privileges"
     case searchConfiguration = "text search configuration"
     case searchDictionary = "text search dictionary"

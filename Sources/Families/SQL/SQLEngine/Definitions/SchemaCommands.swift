@@ -32,8 +32,8 @@ struct SchemaCommands {
       .schema(SchemaDefinition(id: id, name: name, database: session.databaseID)))
     if let owner { session.owners.setOwner(of: id, to: owner) }
     let before = session.settings
-    session.settings.values["search_path"] =
-      name + ", " + (session.setting("search_path") ?? "public")
+    let path = Deparser.quoted(name) + ", " + (session.setting("search_path") ?? "public")
+    session.settings.put("search_path", path, isLocal: false)
     if let owner { session.security.definers.append(owner) }
     defer {
       if owner != nil { session.security.definers.removeLast() }

@@ -16,7 +16,7 @@ enum DateTimeFunctions {
       .int(context.statementTime)
     },
     function("clock_timestamp() timestamptz", .volatile) { _, context in
-      .int(context.statementTime)
+      .int(context.readClock())
     },
   ]
 

@@ -18,8 +18,9 @@ enum SessionFunctions {
       context.catalog.sessionFact("current_user").map { .text($0) } ?? .null
     },
     function("timeofday() text", .volatile) { _, context in
-      let kind = context.settings.timeZone.kind(at: context.statementTime)
-      let local = context.statementTime + Int64(kind.secondsEast) * 1_000_000
+      let now = context.readClock()
+      let kind = context.settings.timeZone.kind(at: now)
+      let local = now + Int64(kind.secondsEast) * 1_000_000
       var fields = DateTimeFormat.Fields(local: local)
       fields.zoneName = kind.abbreviation
       let template = Array("Dy Mon DD HH24:MI:SS.US YYYY TZ".utf8)
@@ -34,9 +35,10 @@ enum SessionFunctions {
       let isLocal = !a[2].isNull && a[2].boolean
       let catalog = context.catalog
       context.settings = try catalog.changeSetting(
-        a[0].string, to: a[1].isNull ? "" : a[1].string, isLocal: isLocal)
-      return catalog.setting(a[0].string.lowercased()).map { .text($0) } ?? .null
-    }
+        a[0].string, to: a[1].isNull ? nil : a[1].string, isLocal: isLocal)
+      return catalog.setting(a[0].string).map { .text($0) } ?? .null
+    },
+    SettingListing.function,
   ]
 
   private static let zoneOutputs: [FunctionDefinition.Output] = [

@@ -103,17 +103,8 @@ struct RoleCommands {
       }
       return role
     }
-    // Settings of a role are for who connects as it.
     if statement.set != nil || statement.reset != nil {
-      guard
-        session.roles.isSuperuser || role?.id == session.roles.current.id
-          || session.roles.current.has(.createrole)
-      else {
-        throw .sql("42501", "permission denied")
-      }
-      session.notices.append(
-        "settings of a role have no effect: every session begins with the usual ones")
-      return session.tag("ALTER ROLE")
+      return try StoredSettingCommands(session: session).alterRole(role, statement)
     }
     guard var role else { throw .syntax("ALTER ROLE ALL only takes a setting") }
     try requireChange(of: role, by: statement.options)
@@ -207,6 +198,7 @@ struct RoleCommands {
           "cannot drop role \(role.name) because it is required by the database system")
       }
       try refuseOwner(role)
+      StoredSettingCommands(session: session).removeSettings(ofRole: role.id)
       session.catalogEditor.remove(role.id)
       for var other in session.catalog.entries(of: .role).map(Role.init)
       where other.memberships.contains(where: { $0.role == role.id }) {

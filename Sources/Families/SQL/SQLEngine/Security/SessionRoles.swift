@@ -120,9 +120,11 @@ struct SessionRoles {
   /// - Parameter name: nil, or `none` for the role, for the usual one.
   func changeRole(_ setting: String, to name: String?, isLocal: Bool) throws(EngineError) {
     let isRole = setting == "role"
-    guard let name, name != "none" || !isRole else {
-      return choose(isRole ? nil : connectedRole, setting, isLocal: isLocal)
+    guard let name else {
+      if !isRole { choose(connectedRole, setting, isLocal: isLocal) }
+      return choose(nil, "role", isLocal: isLocal)
     }
+    if isRole, name == "none" { return chooseNoRole(isLocal: isLocal) }
     guard let role = role(named: name) else {
       throw .sql("22023", "role \"\(name)\" does not exist")
     }
@@ -136,5 +138,15 @@ struct SessionRoles {
         "permission denied to set " + (isRole ? "role \"\(name)\"" : "session authorization"))
     }
     choose(role, setting, isLocal: isLocal)
+    if !isRole { chooseNoRole(isLocal: isLocal) }
+  }
+
+  /// SET ROLE NONE, which also overrides a role that the session began with.
+  private func chooseNoRole(isLocal: Bool) {
+    guard session.settings.layers.initial["role"] != nil else {
+      return choose(nil, "role", isLocal: isLocal)
+    }
+    session.settings.put("role", "none", isLocal: isLocal)
+    session.settings.put("is_superuser", isSuperuser ? nil : "off", isLocal: isLocal)
   }
 }

@@ -90,10 +90,9 @@ extension SQLEngine {
 
   /// When a session's wait ends at the latest, and with what.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
-    guard let run = session.run, run.wait != nil else { return nil }
-    let (lockTimeout, timeout) = (
-      session.settings.lockTimeoutMilliseconds, session.settings.timeoutMilliseconds
-    )
+    guard let run = session.run, let wait = run.wait else { return nil }
+    let lockTimeout = if case .time = wait { Int64(0) } else { session.settings.lockTimeoutMilliseconds }
+    let timeout = run.memory.settings.timeoutMilliseconds
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
       return (run.startMilliseconds + timeout, .statementTimeout)

@@ -32,6 +32,8 @@ final class SQLEngine: Engine {
   /// Nobody has run a statement since the shell waited for input: a person may be typing.
   var isAttended = true
   var pace = StatementPace()
+  /// The last value of `clock_timestamp()`. Sessions save it, so a replay continues from it.
+  var lastClockReading = Int64.min
   /// What sessions' randomness is derived from.
   private var seed: UInt64
   /// Of databases that were given up.
@@ -76,6 +78,7 @@ final class SQLEngine: Engine {
     while sessions.contains(where: { $0.number == number }) { number += 1 }
     let session = SQLSession(name: name, number: number, engine: self)
     sessions.append(session)
+    _ = try? StoredSettingCommands(session: session).applyInitialSettings()
     return session
   }
 
@@ -91,6 +94,7 @@ final class SQLEngine: Engine {
   /// their generators, which are part of what they save.
   func reseed(_ seed: UInt64) {
     self.seed = seed
+    if sessions.isEmpty { lastClockReading = .min }
     for session in sessions { session.forgetPlans() }
     database.statistics.forgetSamples()
     for heap in database.heaps.values { heap.noteImage() }

@@ -90,10 +90,11 @@ extension SQLSession {
     case .dropOwned(let roles, let behavior): return try owners.dropOwned(by: roles, behavior)
     case .policy(let statement): return try policies.policy(statement)
     case .createDatabase(let statement): return try databases.createDatabase(statement)
+    case .alterDatabase(let statement) where statement.set != nil || statement.reset != nil:
+      return try StoredSettingCommands(session: self).alterDatabase(statement)
     case .alterDatabase(let statement):
       _ = try databases.databaseObject(named: statement.name)
-      notices.append(
-        "settings of a database have no effect: every session starts with the defaults")
+      notices.append("options of a database have no effect")
       return tag("ALTER DATABASE")
     default: return try performMaintenance(statement)
     }
@@ -162,7 +163,10 @@ extension SQLSession {
 
   func discard(_ target: DiscardTarget) throws(EngineError) -> Outcome {
     switch target {
-    case .plans: return tag("DISCARD PLANS")
+    case .plans:
+      plans = PlanCache()
+      prepared.forgetPlans()
+      return tag("DISCARD PLANS")
     case .sequences:
       sequences = SessionSequences()
       return tag("DISCARD SEQUENCES")

@@ -52,7 +52,11 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   let recorder = StatementRecorder()
   /// A temporary table of the session says ON COMMIT.
   var hasCommitActions = false
-  var notices: [String] = []
+  var notices: [String] = [] {
+    didSet { if let last = notices.last, !settings.sends(notice: last) { notices.removeLast() } }
+  }
+  /// Whether the timer of `statement_timeout` runs. A statement may change that setting.
+  var isTimed = false
   /// From where the statement began that runs.
   var stack: StackMeter {
     didSet { shallowStack = StackMeter(sizeBytes: Self.shallowStackSizeBytes) }
@@ -134,23 +138,34 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   }
 
   /// `set_config`: changes a setting within a running expression.
-  func changeWhileEvaluating(_ key: String, _ value: String, isLocal: Bool)
+  func changeWhileEvaluating(_ key: String, _ value: String?, isLocal: Bool)
     throws(EngineError) -> SQLSettings
   {
     isEvaluating = true
     defer { isEvaluating = false }
-    try settingCommands.change(key, [value], isLocal: isLocal)
+    try settingCommands.change(key, value, isLocal: isLocal)
     return SQLSettings(setting)
   }
 
+  /// `SET seed`.
+  func seedRandom(_ seed: Double) throws(EngineError) {
+    if isEvaluating { throw .unsupported("set_config of \"seed\"").withHint("Use setseed().") }
+    evaluation.random = SeededRandom(seed: seed.bitPattern)
+  }
+
+  /// The value of a setting, by its lowercase name; nil if there is no such setting.
   func setting(_ name: String) -> String? {
     settings.values[name] ?? replication?.setting(name) ?? SettingNames.defaults[name]
+      ?? (settings.layers.customKeys.contains(name) ? "" : nil)
   }
 
   // Session.
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
-    let extent = SQLStatementScanner.extent(of: text, isAtEnd: isAtEnd)
+    let masked = settings.hasStandardStrings ? nil : LegacyStrings(text).masked
+    let extent =
+      masked.map { SQLStatementScanner.extent(of: $0.span, isAtEnd: isAtEnd) }
+      ?? SQLStatementScanner.extent(of: text, isAtEnd: isAtEnd)
     guard case .statement(let end) = extent else { return extent }
     return CopyExtent.end(of: text, after: end, isAtEnd: isAtEnd) ?? extent
   }

@@ -8,7 +8,9 @@ struct NumericSetting {
   enum Unit: String {
     case milliseconds = "ms"
     case seconds = "s"
+    case bytes = "B"
     case kilobytes = "kB"
+    case megabytes = "MB"
     case blocks = "8kB"
 
     /// The units that a value may name, largest first, each with its size in base units.
@@ -22,7 +24,9 @@ struct NumericSetting {
       return switch self {
       case .milliseconds: time
       case .seconds: time.map { ($0, $1 / 1000) }
+      case .bytes: memory.map { ($0, $1 * 1024) }
       case .kilobytes: memory
+      case .megabytes: memory.map { ($0, $1 / 1024) }
       case .blocks: memory.map { ($0, $1 / 8) }
       }
     }
@@ -34,7 +38,7 @@ struct NumericSetting {
 
   /// The value of a stored text in the base unit; nil if the setting or the text is not numeric.
   static func value(of name: String, _ text: String?) -> Double? {
-    guard let text, let setting = named(name) else { return nil }
+    guard let text, let setting = SettingDefinition.all[name]?.number else { return nil }
     return try? setting.parse(text, name: name)
   }
 
@@ -94,42 +98,5 @@ struct NumericSetting {
     let isOctal = isInteger && digits.hasPrefix("0") && digits.allSatisfy(\.isNumber)
     let number = isOctal ? Int64(digits, radix: 8).map { Double($0) } : Double(digits)
     return number.map { ($0, text.dropFirst(digits.count).trimmingBlanks) }
-  }
-}
-
-extension NumericSetting {
-  /// The rule for a setting; nil if it holds no number, or is a constant of the server.
-  static func named(_ name: String) -> NumericSetting? {
-    let intMax = Double(Int32.max)
-    return switch name {
-    case "statement_timeout", "lock_timeout", "transaction_timeout", "idle_session_timeout",
-      "idle_in_transaction_session_timeout":
-      Self(range: 0...intMax, unit: .milliseconds)
-    case "deadlock_timeout": Self(range: 1...intMax, unit: .milliseconds)
-    case "log_min_duration_statement": Self(range: -1...intMax, unit: .milliseconds)
-    case "log_min_statement_work": Self(range: -1...intMax)
-    case "tcp_keepalives_idle", "tcp_keepalives_interval": Self(range: 0...intMax, unit: .seconds)
-    case "tcp_keepalives_count", "max_pred_locks_per_page": Self(range: 0...intMax)
-    case "max_pred_locks_per_relation": Self(range: Double(Int32.min)...intMax)
-    case "work_mem": Self(range: 64...intMax, unit: .kilobytes)
-    case "maintenance_work_mem": Self(range: 1024...intMax, unit: .kilobytes)
-    case "temp_buffers": Self(range: 100...1_073_741_823, unit: .blocks)
-    case "shared_buffers": Self(range: 16...1_073_741_823, unit: .blocks)
-    case "effective_cache_size": Self(range: 1...intMax, unit: .blocks)
-    case "min_parallel_table_scan_size", "min_parallel_index_scan_size":
-      Self(range: 0...715_827_882, unit: .blocks)
-    case "max_parallel_workers", "max_parallel_workers_per_gather",
-      "max_parallel_maintenance_workers":
-      Self(range: 0...1024)
-    case "extra_float_digits": Self(range: -15...3)
-    case "default_statistics_target", "vacuum_cost_limit": Self(range: 1...10_000)
-    case "from_collapse_limit", "join_collapse_limit": Self(range: 1...intMax)
-    case "seq_page_cost", "random_page_cost", "cpu_tuple_cost", "cpu_index_tuple_cost",
-      "cpu_operator_cost", "parallel_setup_cost", "parallel_tuple_cost":
-      Self(range: 0...Double.greatestFiniteMagnitude, isInteger: false)
-    case "hash_mem_multiplier": Self(range: 1...1000, isInteger: false)
-    case "vacuum_cost_delay": Self(range: 0...100, unit: .milliseconds, isInteger: false)
-    default: nil
-    }
   }
 }

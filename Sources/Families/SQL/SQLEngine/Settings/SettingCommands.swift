@@ -7,58 +7,111 @@ struct SettingCommands {
   let session: SQLSession
 
   func set(_ statement: SetStatement) throws(EngineError) -> Outcome {
-    if statement.scope == .local, session.transaction?.isExplicit != true,
-      session.routines.depth == 0
-    {
-      session.notices.append("WARNING:  SET LOCAL can only be used in transaction blocks")
-    }
+    let isLocal = statement.scope == .local
     switch statement.target {
-    case .variable(let name, let values):
-      let key = name.text.lowercased()
-      guard SettingNames.defaults[key] != nil || key.contains(".") else {
-        throw .sql("42704", "unrecognized configuration parameter \"\(name.text)\"", at: name.span)
-      }
-      try change(key, values.map { $0.text(of: key) }, isLocal: statement.scope == .local)
-      return session.tag("SET")
+    case .variable, .fromCurrent, .sessionAuthorization:
+      if isLocal { session.warnUnlessInBlock("SET LOCAL") }
+      let (key, value) = try assignment(statement.target)
+      try change(key, value, isLocal: isLocal)
     case .transaction(let modes):
+      session.warnUnlessInBlock("SET TRANSACTION")
       try session.apply(modes)
-      return session.tag("SET")
-    case .characteristics(let modes):
-      setDefaults(modes)
-      return session.tag("SET")
-    case .sessionAuthorization(let role):
-      session.roles.choose(nil, "role", isLocal: statement.scope == .local)
-      try change(
-        "session_authorization", role.map { [$0] } ?? [], isLocal: statement.scope == .local)
-      return session.tag("SET")
+    case .characteristics(let modes): setDefaults(modes)
+    default: throw .unsupported("this form of SET")
+    }
+    return session.tag("SET")
+  }
+
+  /// The setting that a SET names, and its new value; nil for DEFAULT.
+  func assignment(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?) {
+    switch target {
+    case .variable(let name, let values):
+      let key = try key(of: name)
+      guard values.count <= 1 || ["search_path", "datestyle", "temp_tablespaces"].contains(key)
+      else { throw .invalidParameter("SET \(name.text) takes only one argument") }
+      return (key, values.isEmpty ? nil : values.map { $0.text(of: key) }.joined(separator: ", "))
+    case .fromCurrent(let name): return (name.text.lowercased(), try value(of: name))
+    case .sessionAuthorization(let role): return ("session_authorization", role)
     default: throw .unsupported("this form of SET")
     }
   }
 
-  /// Applies a setting of the client's startup message. RESET returns to this value.
-  func setInitial(_ key: String, _ value: String) throws(EngineError) {
-    try change(key, [value], isLocal: false)
-    session.settings.put(Self.initialPrefix + key, session.settings.values[key], isLocal: false)
+  /// Checks an assignment that is stored for later: that of a role, a database or a function.
+  func validated(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?) {
+    let (key, value) = try assignment(target)
+    try SettingNames.requireChangeable(key, isSuperuser: session.roles.isSuperuser)
+    if let value { _ = try SettingRules.canonical(key, [value], current: session.setting(key)) }
+    return (key, value)
   }
 
-  /// Initial values are stored among the settings, so that they are saved with the session.
-  private static let initialPrefix = "loupe.initial."
-
-  /// Changes a setting. With no values, restores the connection's initial value or the default.
-  /// - Parameter isLocal: only until the transaction ends.
-  /// - Throws: 22023, 55P02.
-  func change(_ key: String, _ values: [String], isLocal: Bool) throws(EngineError) {
-    try SettingNames.requireChangeable(key)
-    if let mode = try modeSet(by: key, values) { return try session.apply([mode]) }
-    if isLocal, session.transaction == nil { return }
-    let initial = session.settings.values[Self.initialPrefix + key]
-    if ["role", "session_authorization"].contains(key) {
-      return try session.roles.changeRole(key, to: values.first ?? initial, isLocal: isLocal)
+  private func key(of name: Identifier) throws(EngineError) -> String {
+    do throws(EngineError) { return try SettingNames.key(of: name.text) } catch {
+      throw .sql(error.code, error.message, at: name.span, detail: error.detail)
     }
-    let text =
-      values.isEmpty
-      ? initial : try SettingRules.canonical(key, values, current: session.setting(key))
+  }
+
+  private func value(of name: Identifier) throws(EngineError) -> String {
+    guard let value = session.access.setting(name.text) else {
+      throw .sql("42704", SettingNames.unrecognized(name.text).message, at: name.span)
+    }
+    return value
+  }
+
+  /// Changes a setting if the current role may.
+  /// - Parameters:
+  ///   - value: nil for the value that the session began with.
+  ///   - isLocal: only until the transaction ends.
+  /// - Throws: 22023, 42501, 55P02.
+  func change(_ key: String, _ value: String?, isLocal: Bool) throws(EngineError) {
+    try SettingNames.requireChangeable(key, isSuperuser: session.roles.isSuperuser)
+    try assign(key, value, isLocal: isLocal)
+  }
+
+  /// Changes a setting whose privilege check has been done.
+  func assign(_ key: String, _ value: String?, isLocal: Bool) throws(EngineError) {
+    if let mode = try modeSet(by: key, value) { return try session.apply([mode]) }
+    if key == "role" || key == "session_authorization" {
+      guard session.security.definers.isEmpty else {
+        throw .sql("42501", "cannot set parameter \"\(key)\" within security-definer function")
+      }
+      return try session.roles.changeRole(key, to: value, isLocal: isLocal)
+    }
+    guard let value else { return session.settings.put(key, nil, isLocal: isLocal) }
+    var text = try SettingRules.canonical(key, [value], current: session.setting(key))
+    if key == "seed" { return try session.seedRandom(NumericSetting.value(of: key, value) ?? 0) }
+    if key == "default_text_search_config" { text = try searchConfiguration(named: text) }
     session.settings.put(key, text, isLocal: isLocal)
+  }
+
+  private func searchConfiguration(named name: String) throws(EngineError) -> String {
+    guard let found = try? SearchConfigurationName(name, session.access) else {
+      throw SettingRules.invalid("default_text_search_config", name)
+    }
+    return SearchConfiguration.names.contains(found.text) ? "pg_catalog." + found.text : name
+  }
+
+  /// Runs a function's body under its SET clauses.
+  func applying<T>(_ clauses: [SetStatement], _ body: () throws(EngineError) -> T)
+    throws(EngineError) -> T
+  {
+    let (before, wasReadOnly) = (session.settings, session.transaction?.isReadOnly == true)
+    var keys: [String] = []
+    defer { if keys.contains("transaction_read_only") { session.transaction?.isReadOnly = wasReadOnly } }
+    do throws(EngineError) {
+      for clause in clauses {
+        let (key, value) = try assignment(clause.target)
+        try change(key, value, isLocal: true)
+        keys += Self.roleKeys.contains(key) ? Self.roleKeys : [key]
+      }
+      let entered = session.settings
+      let result = try body()
+      session.settings.leaveFunction(keys: keys, before: before, entered: entered)
+      return result
+    } catch {
+      // A wait is subject to the function's own lock_timeout.
+      if !error.isWait { session.settings.rollBack(to: before) }
+      throw error
+    }
   }
 
   static func columns(of statement: ShowStatement) -> [Column] {
@@ -70,51 +123,34 @@ struct SettingCommands {
 
   func show(_ statement: ShowStatement) throws(EngineError) -> Outcome {
     guard case .variable(let name) = statement else { return showAll() }
-    let key = name.text.lowercased()
-    var value = session.setting(key)
-    if let mode = transactionMode(named: key) { value = mode }
-    guard let value else {
-      throw .sql("42704", "unrecognized configuration parameter \"\(name.text)\"", at: name.span)
-    }
     var batch = RowBatch(columnCount: 1)
-    batch.append(value)
+    batch.append(try value(of: name))
     return .rows(RowList(columns: Self.columns(of: statement), batch: batch, tag: "SHOW"))
   }
 
   private func showAll() -> Outcome {
     var batch = RowBatch(columnCount: 3)
-    for name in SettingNames.defaults.keys.sorted() {
-      batch.append(name)
-      batch.append(transactionMode(named: name) ?? session.setting(name))
-      batch.append(SettingNames.descriptions[name] ?? "")
+    for setting in SettingDefinition.listed {
+      batch.append(setting.name)
+      batch.append(session.access.setting(setting.key))
+      batch.append(setting.summary)
     }
     return .rows(RowList(columns: Self.columns(of: .all), batch: batch, tag: "SHOW"))
   }
 
   func reset(_ statement: ResetStatement) throws(EngineError) -> Outcome {
     switch statement {
-    case .variable(let name): try change(name.text.lowercased(), [], isLocal: false)
+    case .variable(let name): try change(try key(of: name), nil, isLocal: false)
     case .all:
-      var fresh = Settings()
-      for (key, value) in session.settings.values where key.hasPrefix(Self.initialPrefix) {
-        fresh.put(key, value, isLocal: false)
-        fresh.put(String(key.dropFirst(Self.initialPrefix.count)), value, isLocal: false)
-      }
-      // A reset keeps the session's database and role.
-      for key in Self.identitySettings {
-        fresh.put(key, session.settings.values[key], isLocal: false)
-      }
-      session.settings = fresh
-    case .sessionAuthorization:
-      session.roles.choose(nil, "role", isLocal: false)
-      session.roles.choose(session.roles.connectedRole, "session_authorization", isLocal: false)
+      session.settings.resetAll { SettingNames.isInternal($0) || Self.roleKeys.contains($0) }
+    case .sessionAuthorization: try change("session_authorization", nil, isLocal: false)
     }
     return session.tag("RESET")
   }
 
-  private static let identitySettings = [
-    "loupe.database", "loupe.user", "session_authorization", "loupe.session_authorization", "role",
-    "loupe.role", SettingNames.client, SettingNames.channels,
+  /// The settings that SET ROLE and SET SESSION AUTHORIZATION change.
+  private static let roleKeys = [
+    "session_authorization", "loupe.session_authorization", "role", "loupe.role", "is_superuser",
   ]
 
   /// What SHOW answers for a mode of the running transaction; nil for any other setting.
@@ -129,36 +165,29 @@ struct SettingCommands {
   }
 
   /// The mode that a setting such as `transaction_read_only` gives the running transaction.
-  /// - Parameter values: none for the default.
+  /// - Parameter value: nil for the default.
   /// - Returns: nil for any other setting.
-  private func modeSet(by name: String, _ values: [String]) throws(EngineError) -> TransactionMode?
-  {
-    guard transactionMode(named: name) != nil else { return nil }
-    let text =
-      values.isEmpty
-      ? SettingNames.defaults[name] : try SettingRules.canonical(name, values, current: nil)
+  private func modeSet(by name: String, _ value: String?) throws(EngineError) -> TransactionMode? {
+    guard transactionMode(named: name) != nil, let given = value ?? SettingNames.defaults[name]
+    else { return nil }
+    let text = try SettingRules.canonical(name, [given], current: nil)
     switch name {
     case "transaction_read_only": return text == "on" ? .readOnly : .readWrite
     case "transaction_deferrable": return text == "on" ? .deferrable : .notDeferrable
-    default:
-      guard let text, let level = SQLSyntax.IsolationLevel(rawValue: text.lowercased()) else {
-        throw .invalidParameter("invalid value for parameter \"\(name)\": \"\(text ?? "")\"")
-      }
-      return .isolation(level)
+    default: return SQLSyntax.IsolationLevel(rawValue: text).map { .isolation($0) }
     }
   }
 
   /// SET SESSION CHARACTERISTICS AS TRANSACTION: what later transactions begin with.
   private func setDefaults(_ modes: [TransactionMode]) {
     for mode in modes {
-      switch mode {
-      case .isolation(let level):
-        session.settings.values["default_transaction_isolation"] = level.rawValue
-      case .readOnly: session.settings.values["default_transaction_read_only"] = "on"
-      case .readWrite: session.settings.values["default_transaction_read_only"] = "off"
-      case .deferrable: session.settings.values["default_transaction_deferrable"] = "on"
-      case .notDeferrable: session.settings.values["default_transaction_deferrable"] = "off"
-      }
+      let (name, value) =
+        switch mode {
+        case .isolation(let level): ("isolation", level.rawValue)
+        case .readOnly, .readWrite: ("read_only", mode == .readOnly ? "on" : "off")
+        case .deferrable, .notDeferrable: ("deferrable", mode == .deferrable ? "on" : "off")
+        }
+      session.settings.put("default_transaction_" + name, value, isLocal: false)
     }
   }
 }
@@ -184,7 +213,7 @@ extension SettingValue {
 extension SettingValue {
   /// As it is kept: in a list of names each is quoted where it needs that.
   func text(of setting: String) -> String {
-    guard setting == "search_path", !text.isEmpty else { return text }
-    return Deparser.quoted(text)
+    guard setting == "search_path" else { return text }
+    return text.isEmpty ? "\"\"" : Deparser.quoted(text)
   }
 }

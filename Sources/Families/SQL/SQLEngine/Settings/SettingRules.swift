@@ -24,30 +24,44 @@ enum SettingRules {
       throw invalid(key, text, detail: "Tablespace \"\(text)\" does not exist.")
     case "default_table_access_method" where text != "heap":
       throw invalid(key, text, detail: "Table access method \"\(text)\" does not exist.")
-    case "synchronous_commit":
-      let levels = ["local", "remote_write", "remote_apply", "on", "off"]
-      if levels.contains(text.lowercased()) { return text.lowercased() }
-      guard let isOn = try? flag(key, text) else {
-        throw invalid(key, text, hint: "Available values: \(levels.joined(separator: ", ")).")
+    case "application_name":
+      let printable = text.utf8.prefix(63).map { (32...126).contains($0) ? $0 : UInt8(ascii: "?") }
+      return String(decoding: printable, as: UTF8.self)
+    case "lc_messages", "lc_monetary", "lc_numeric", "lc_time":
+      // These locales print numbers, dates and messages alike.
+      guard ["", "C", "POSIX", "en_US"].contains(text.prefix { $0 != "." }) else {
+        throw invalid(key, text, hint: "Loupe has only the locales C, POSIX and en_US.")
       }
-      return isOn ? "on" : "off"
     case "default_with_oids":
       if try flag(key, text) { throw .sql("0A000", "tables declared WITH OIDS are not supported") }
       return "off"
     default: break
     }
-    if let setting = NumericSetting.named(key) { return try setting.canonical(text, name: key) }
-    if let name = properNames[key], let choices = choices[key] {
-      guard choices.contains(text.lowercased()) else {
-        throw invalid(
-          name, text, hint: "Available values: \(choices.joined(separator: ", ")).")
+    guard let setting = SettingDefinition.all[key] else { return text }
+    let value =
+      switch setting.kind {
+      case .string: text
+      case .bool: try flag(key, text) ? "on" : "off"
+      case .number(let number): try number.canonical(text, name: key)
+      case .choice(let choices): try choice(text, among: choices, name: setting.name)
       }
-      return text.lowercased()
+    guard !setting.isFixed || value == setting.defaultValue else {
+      throw .sql(
+        "0A000", "value \"\(text)\" is not supported for parameter \"\(key)\"",
+        hint: "Loupe supports only \"\(setting.defaultValue)\".")
     }
-    guard let standard = SettingNames.defaults[key], standard == "on" || standard == "off" else {
-      return text
-    }
-    return try flag(key, text) ? "on" : "off"
+    return value
+  }
+
+  private static func choice(_ text: String, among choices: [String], name: String)
+    throws(EngineError) -> String
+  {
+    let word = text.lowercased()
+    if choices.contains(word) { return word }
+    if choices.contains("on"), let isOn = try? flag(name, text) { return isOn ? "on" : "off" }
+    if choices.contains("debug2"), word == "debug" { return "debug2" }
+    if name == "client_min_messages", word == "info" { return word }
+    throw invalid(name, text, hint: "Available values: \(choices.joined(separator: ", ")).")
   }
 
   private static func flag(_ key: String, _ text: String) throws(EngineError) -> Bool {
@@ -55,30 +69,6 @@ enum SettingRules {
       throw .invalidParameter("parameter \"\(key)\" requires a Boolean value")
     }
   }
-
-  /// The names as PostgreSQL writes them in messages.
-  private static let properNames = [
-    "intervalstyle": "IntervalStyle", "bytea_output": "bytea_output",
-    "client_min_messages": "client_min_messages",
-    "default_transaction_isolation": "default_transaction_isolation",
-    "constraint_exclusion": "constraint_exclusion", "durability": "durability",
-    "xmloption": "xmloption", "xmlbinary": "xmlbinary",
-    "session_replication_role": "session_replication_role",
-  ]
-
-  private static let choices = [
-    "intervalstyle": ["postgres", "postgres_verbose", "sql_standard", "iso_8601"],
-    "bytea_output": ["escape", "hex"],
-    "client_min_messages": [
-      "debug5", "debug4", "debug3", "debug2", "debug1", "log", "notice", "warning", "error",
-    ],
-    "default_transaction_isolation": [
-      "serializable", "repeatable read", "read committed", "read uncommitted",
-    ],
-    "constraint_exclusion": ["partition", "on", "off"],
-    "durability": ["fsync", "group", "none"], "xmloption": ["content", "document"],
-    "xmlbinary": ["base64", "hex"], "session_replication_role": ["origin", "replica", "local"],
-  ]
 
   static func invalid(
     _ name: String, _ value: String, hint: String? = nil, detail: String? = nil

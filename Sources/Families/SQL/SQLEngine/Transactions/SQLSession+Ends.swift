@@ -7,8 +7,9 @@ extension SQLSession {
   func failTransaction() {
     guard let transaction, transaction.isExplicit else { return }
     transaction.isFailed = true
-    let undo = transaction.savepoints.last.map(Undo.init) ?? .everything
+    let undo = transaction.savepoints.last?.undo ?? .everything
     rollBack(to: undo, transaction)
+    if transaction.savepoints.isEmpty { settings.rollBack(to: settingsAtBegin) }
     if transaction.savepoints.isEmpty, let tracked = transaction.serializable {
       database.serializable.rollBack(tracked)
     }
@@ -33,38 +34,28 @@ extension SQLSession {
     database.rowLocks.release(parts: ended, owner: transaction.id)
     database.locks.releaseAll(owner: number) { _, holder in ended.contains(holder.part) }
     catalogEditor.undoDefinitions(of: transaction, downTo: undo.catalogCount)
-    if transaction.deferredChecks.count > undo.deferredCount {
-      transaction.deferredChecks.removeLast(
-        transaction.deferredChecks.count - undo.deferredCount)
-    }
-    settings = undo.settings.map { $0 } ?? settings
+    transaction.undoDeferrals(to: undo)
+    if let earlier = undo.settings { settings.rollBack(to: earlier) }
   }
 
   /// A point of a transaction to come back to.
   struct Undo {
-    var liveCount: Int
-    var catalogCount: Int
-    var deferredCount: Int
+    var liveCount = 0
+    var catalogCount = 0
+    var deferredCount = 0
+    /// The number of SET CONSTRAINTS statements.
+    var deferralCount = 0
     var settings: Settings?
 
-    init(_ transaction: Transaction) {
+    init(_ transaction: Transaction, settings: Settings? = nil) {
       liveCount = transaction.liveIDs.count
       catalogCount = transaction.catalogChanges.count
       deferredCount = transaction.deferredChecks.count
+      deferralCount = transaction.earlierDeferrals.count
+      self.settings = settings
     }
 
-    init(_ savepoint: Transaction.Savepoint) {
-      liveCount = savepoint.liveCount
-      catalogCount = savepoint.catalogCount
-      deferredCount = savepoint.deferredCount
-      settings = savepoint.settings
-    }
-
-    private init() {
-      liveCount = 0
-      catalogCount = 0
-      deferredCount = 0
-    }
+    private init() {}
 
     /// The transaction's beginning.
     static let everything = Undo()
@@ -134,7 +125,7 @@ extension SQLSession {
     guard let transaction else { return }
     if transaction.hasWritten { noteRollback() }
     catalogEditor.undoDefinitions(of: transaction, downTo: 0)
-    settings = settingsAtBegin
+    settings.rollBack(to: settingsAtBegin)
     engine.log(end: transaction.liveIDs, of: transaction)
     database.transactions.end(transaction.liveIDs, as: .aborted)
     cursors.removeAll { $0.transaction == transaction.id }

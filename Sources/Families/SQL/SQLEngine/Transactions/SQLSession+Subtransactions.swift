@@ -14,8 +14,7 @@ extension SQLSession {
   /// What is written from here on can be rolled back to here.
   func beginSubtransaction() throws(EngineError) -> SubtransactionMark? {
     guard let transaction else { return nil }
-    var undo = Undo(transaction)
-    undo.settings = settings
+    var undo = Undo(transaction, settings: settings)
     let outer = transaction.writerID
     let entry = try once { () throws(EngineError) in
       let id = database.transactions.begin(under: transaction.id)
@@ -54,7 +53,8 @@ extension SQLSession {
       database.transactions.end(parts, as: .aborted)
       run?.revivedParts.removeFirst()
     }
-    settings = mark.undo.settings ?? settings
+    mark.transaction.undoDeferrals(to: mark.undo)
+    if let earlier = mark.undo.settings { settings.rollBack(to: earlier) }
     endSubtransaction(mark)
   }
 

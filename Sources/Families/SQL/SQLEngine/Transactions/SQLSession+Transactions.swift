@@ -15,7 +15,8 @@ extension SQLSession {
       }
       if transaction != nil {
         try apply(modes)
-        return .tag("BEGIN", notices: ["WARNING:  there is already a transaction in progress"])
+        notices.append("WARNING:  there is already a transaction in progress")
+        return tag("BEGIN")
       }
       for mode in modes { try refuseOnStandby(mode: mode) }
       try begin(isExplicit: true)
@@ -36,7 +37,8 @@ extension SQLSession {
   private func endBlock(chain: Bool, word: String) throws(EngineError) -> Outcome {
     guard let current = transaction else {
       if chain { throw .sql("25P01", "\(word) AND CHAIN can only be used in transaction blocks") }
-      return .tag(word, notices: ["WARNING:  there is no transaction in progress"])
+      notices.append("WARNING:  there is no transaction in progress")
+      return tag(word)
     }
     if !current.isExplicit, isGrouping {
       notices.append("WARNING:  there is no transaction in progress")
@@ -90,6 +92,9 @@ extension SQLSession {
         }
         transaction.isReadOnly = false
       case .deferrable, .notDeferrable:
+        if !transaction.savepoints.isEmpty {
+          throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction")
+        }
         if transaction.hasQueried {
           throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
         }
@@ -111,9 +116,7 @@ extension SQLSession {
     let id = database.transactions.begin(under: transaction.id)
     transaction.savepoints.append(
       Transaction.Savepoint(
-        name: name.text, id: id, liveCount: transaction.liveIDs.count,
-        catalogCount: transaction.catalogChanges.count,
-        deferredCount: transaction.deferredChecks.count, settings: settings,
+        name: name.text, id: id, undo: Undo(transaction, settings: settings),
         isReadOnly: transaction.isReadOnly))
     transaction.liveIDs.append(id)
     transaction.writerID = id
@@ -137,14 +140,7 @@ extension SQLSession {
     guard let index = transaction.savepoints.lastIndex(where: { $0.name == name.text }) else {
       throw noSavepoint(name)
     }
-    if let modes = transaction.savepoints[index...].compactMap(\.constraintModes).first {
-      (transaction.constraintModes, transaction.allConstraintsDeferred) = modes
-      transaction.savepoints[index].constraintModes = nil
-    }
-    if let checks = transaction.savepoints[index].deferredChecks.take() {
-      transaction.deferredChecks = checks
-    }
-    rollBack(to: Undo(transaction.savepoints[index]), transaction)
+    rollBack(to: transaction.savepoints[index].undo, transaction)
     transaction.savepoints.removeSubrange((index + 1)...)
     let id = database.transactions.begin(under: transaction.id)
     transaction.savepoints[index].id = id
@@ -161,20 +157,9 @@ extension SQLSession {
 
   /// SET CONSTRAINTS.
   func setConstraints(_ statement: SetConstraintsStatement) throws(EngineError) -> Outcome {
-    guard let transaction, transaction.isExplicit else {
-      notices.append("WARNING:  SET CONSTRAINTS can only be used in transaction blocks")
-      return tag("SET CONSTRAINTS")
-    }
-    if let last = transaction.savepoints.indices.last,
-      transaction.savepoints[last].constraintModes == nil
-    {
-      let modes = (transaction.constraintModes, transaction.allConstraintsDeferred)
-      transaction.savepoints[last].constraintModes = modes
-    }
-    for index in transaction.savepoints.indices.reversed() {
-      guard transaction.savepoints[index].deferredChecks == nil else { break }
-      transaction.savepoints[index].deferredChecks = transaction.deferredChecks
-    }
+    warnUnlessInBlock("SET CONSTRAINTS")
+    guard let transaction else { return tag("SET CONSTRAINTS") }
+    transaction.saveDeferrals()
     if statement.constraints.isEmpty {
       transaction.allConstraintsDeferred = statement.isDeferred
       transaction.constraintModes = [:]
@@ -205,6 +190,12 @@ extension SQLSession {
     }
     if !statement.isDeferred { try runImmediateChecks(transaction) }
     return tag("SET CONSTRAINTS")
+  }
+
+  /// Warns about a statement whose effect ends with its own implicit transaction.
+  func warnUnlessInBlock(_ command: String) {
+    guard transaction?.isExplicit != true, !isGrouping, routines.depth == 0 else { return }
+    notices.append("WARNING:  \(command) can only be used in transaction blocks")
   }
 
   /// Refuses a statement that is a transaction by itself.

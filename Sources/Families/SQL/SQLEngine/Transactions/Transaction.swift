@@ -55,14 +55,7 @@ final class Transaction {
     var name: String
     /// The number under which what follows it is written.
     var id: TransactionID
-    /// How many of ``Transaction/liveIDs`` were there.
-    var liveCount: Int
-    /// How many of ``Transaction/catalogChanges`` were there.
-    var catalogCount: Int
-    /// How many deferred checks were due.
-    var deferredCount: Int
-    /// Settings when it was set.
-    var settings: Settings
+    var undo: SQLSession.Undo
     /// The access mode when it was set. RELEASE restores this too.
     var isReadOnly: Bool
     /// The modes before the first SET CONSTRAINTS directly under it. As in PostgreSQL, RELEASE
@@ -109,6 +102,9 @@ final class Transaction {
   /// Constraints set to be checked at the end by SET CONSTRAINTS; nil key for ALL.
   var constraintModes: [ObjectID: Bool] = [:]
   var allConstraintsDeferred: Bool?
+  /// The state before each SET CONSTRAINTS, oldest first.
+  private(set) var earlierDeferrals:
+    [(modes: [ObjectID: Bool], all: Bool?, checks: [DeferredCheck])] = []
   /// What it will say to those who listen.
   var notifications: [Notification] = []
   /// LISTEN, UNLISTEN or NOTIFY was in it.
@@ -131,6 +127,20 @@ final class Transaction {
     self.startMicroseconds = startMicroseconds
     liveIDs = [id]
     writerID = id
+  }
+
+  /// Call before SET CONSTRAINTS changes the modes or runs pending checks.
+  func saveDeferrals() {
+    earlierDeferrals.append((constraintModes, allConstraintsDeferred, deferredChecks))
+  }
+
+  /// Restores the constraint modes and the pending checks, including checks that have run since.
+  func undoDeferrals(to undo: SQLSession.Undo) {
+    if earlierDeferrals.count > undo.deferralCount {
+      (constraintModes, allConstraintsDeferred, deferredChecks) = earlierDeferrals[undo.deferralCount]
+      earlierDeferrals.removeSubrange(undo.deferralCount...)
+    }
+    deferredChecks.removeLast(max(0, deferredChecks.count - undo.deferredCount))
   }
 
   /// Whether a constraint is checked at the end.

@@ -94,7 +94,10 @@ extension SessionAccess {
       return false
     }
     let now = session.engine.environment.time.nowMilliseconds
-    let entry = try session.once { .number(now + milliseconds) }
+    let entry = try session.once {
+      // Counted from the last value of clock_timestamp(), rounded up.
+      .number((session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000 + milliseconds)
+    }
     guard case .number(let end) = entry, now < end else { return true }
     throw session.wait(for: .time(milliseconds: end))
   }

@@ -32,7 +32,6 @@ extension SystemTables {
       3466, "pg_event_trigger",
       "oid oid, evtname name, evtevent name, evtowner oid, evtfoid oid, evtenabled char,"
         + " evttags _text"),
-    absent(2964, "pg_db_role_setting", "setdatabase oid, setrole oid, setconfig _text"),
     absent(
       826, "pg_default_acl",
       "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _text"),

@@ -154,6 +154,7 @@ extension SystemTables {
       case .database: 1262
       case .cast: 2605
       case .defaultPrivileges: 826
+      case .settings: 2964
       case .searchConfiguration: 3602
       case .searchDictionary: 3600
       case .access: 0
