@@ -86,7 +86,9 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
     let paths = FileManager.default.enumerator(at: root, includingPropertiesForKeys: nil)?
       .compactMap { ($0 as? URL)?.path }.filter { $0.hasSuffix(".golden") }.sorted()
     guard let paths, !paths.isEmpty else { throw NoScripts(folder: root.path) }
-    return try paths.map { try GoldenScript(path: $0) }
+    let chosen = ProcessInfo.processInfo.environment["GOLDEN"] ?? ".golden"
+    return try paths.filter { $0.dropFirst(root.path.count).contains(chosen) }
+      .map { try GoldenScript(path: $0) }
   }
 
   /// A folder that should hold scripts holds none.
