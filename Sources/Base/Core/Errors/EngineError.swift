@@ -46,6 +46,12 @@ public struct EngineError: Error, Equatable, Sendable {
     get { box.parts.notices }
     set { change { $0.notices = newValue } }
   }
+  /// Machine-readable details for drivers, such as the name of the violated constraint. The
+  /// family's protocol defines the keys.
+  public var driverFields: [String: String] {
+    get { box.parts.driverFields }
+    set { change { $0.driverFields = newValue } }
+  }
 
   private struct Parts: Equatable, Sendable {
     var code: String
@@ -56,6 +62,7 @@ public struct EngineError: Error, Equatable, Sendable {
     var detail: String?
     var context: String?
     var notices: [String] = []
+    var driverFields: [String: String] = [:]
   }
 
   /// Errors are rare, and every frame that might see one pass keeps room for it: so an error is a
