@@ -64,7 +64,7 @@ extension Relation {
 
 extension Catalog {
   /// The relation that holds a constraint or a trigger.
-  func relation(holding part: ObjectID) -> Relation? {
-    objects(with: .part(part)).first.flatMap(relation)
+  func holder(ofPart part: ObjectID) -> Relation? {
+    objects(with: .part(part)).first.flatMap { relation($0) }
   }
 }

@@ -1,3 +1,5 @@
+import SQLSyntax
+
 /// Constraints. The standard counts NOT NULL as a check and has no exclusion constraints.
 extension InformationSchema {
   static let constraintViews: [SystemTable] = [

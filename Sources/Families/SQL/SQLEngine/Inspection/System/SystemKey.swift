@@ -84,7 +84,7 @@ struct SystemKey: Sendable {
     case .id(let id):
       if id < Catalog.firstUserID || catalog.objects[id] != nil { return [id] }
       // Other numbers are derived from their objects, as those of column defaults are.
-      return catalog.relation(holding: id).map { [$0.id] }
+      return catalog.holder(ofPart: id).map { [$0.id] }
     }
   }
 
