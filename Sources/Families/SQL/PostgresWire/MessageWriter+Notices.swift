@@ -24,16 +24,17 @@ extension MessageWriter {
     write("E", severity: severity, fields, encoding, to: &output)
   }
 
-  static func write(notice: String, encoding: ClientEncoding?, to output: inout [UInt8]) {
-    let remark = Notice(notice)
-    var fields = DiagnosticFields(of: notice)
-    if fields[.message] == nil {
-      fields = [
-        .code: state(of: remark), .message: remark.message, .detail: remark.detail,
-        .hint: remark.hint,
+  /// - Parameter fields: nil to derive them from the notice's text.
+  static func write(
+    _ notice: Notice, _ fields: DiagnosticFields?, encoding: ClientEncoding?,
+    to output: inout [UInt8]
+  ) {
+    let fields =
+      fields ?? [
+        .code: state(of: notice), .message: notice.message, .detail: notice.detail,
+        .hint: notice.hint,
       ]
-    }
-    write("N", severity: remark.severity, fields, encoding, to: &output)
+    write("N", severity: notice.severity, fields, encoding, to: &output)
   }
 
   private static func write(
@@ -46,8 +47,6 @@ extension MessageWriter {
       for (field, value) in fields.sorted {
         append(field.rawValue + value, encoding: encoding, to: &body)
       }
-      // Its SQLSTATE is a general one, so drivers recognize it by the function that reports it.
-      if error.message == stalePlan { field("R", "RevalidateCachedQuery") }
       body.append(0)
     }
   }

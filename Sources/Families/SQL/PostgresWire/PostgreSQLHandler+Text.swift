@@ -26,21 +26,24 @@ extension PostgreSQLHandler {
 
   /// - Parameter text: of the statement that it is about.
   func write(_ error: EngineError, in text: [UInt8] = []) {
-    write(notices: error.precedingNotices)
+    write(notices: error.notices)
     MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)
   }
 
   func write(notices: [String]) {
-    for notice in notices where isWanted(notice) {
-      MessageWriter.write(notice: notice, encoding: encoding, to: &connection.output)
+    for text in notices {
+      let notice = Notice(text)
+      // RAISE has applied the `client_min_messages` that its function ran with.
+      let fields = portalHost?.takeFields(ofNotice: text)
+      guard fields != nil || isWanted(notice) else { continue }
+      MessageWriter.write(notice, fields, encoding: encoding, to: &connection.output)
     }
   }
 
-  /// Applies `client_min_messages`. RAISE has applied the value that its function ran with.
-  private func isWanted(_ notice: String) -> Bool {
-    guard DiagnosticFields(of: notice)[.routine] == nil else { return true }
+  /// Applies `client_min_messages`.
+  private func isWanted(_ notice: Notice) -> Bool {
     let threshold = preparing?.setting("client_min_messages")?.lowercased()
-    return switch Notice(notice).severity {
+    return switch notice.severity {
     case "NOTICE": threshold != "warning" && threshold != "error"
     case "WARNING": threshold != "error"
     default: true

@@ -2,10 +2,6 @@ import EngineAPI
 
 /// The fields of an error or notice that only drivers receive, such as the violated constraint.
 ///
-/// A notice is a text, and so is each of the notices that an error carries. The fields are appended
-/// to such a text, each as a zero byte, its letter and its value. No SQL text contains a zero byte.
-/// An error keeps its own fields in a last notice that has no text.
-///
 /// **Source:** PostgreSQL 15, manual, "Error and Notice Message Fields".
 package struct DiagnosticFields: ExpressibleByDictionaryLiteral {
   /// The raw value is the field's letter in the protocol. Fields are sent in this order.
@@ -31,55 +27,35 @@ package struct DiagnosticFields: ExpressibleByDictionaryLiteral {
     case routine = "R"
   }
 
-  private var values: [Field: String] = [:]
+  /// By the field's letter, as ``EngineError/driverFields`` stores them.
+  fileprivate var values: [String: String] = [:]
 
   package init(dictionaryLiteral elements: (Field, String?)...) {
-    for (field, value) in elements { values[field] = value }
-  }
-
-  /// Reads the fields that follow the text of a notice.
-  package init(of notice: String) {
-    for part in notice.utf8.split(separator: 0, omittingEmptySubsequences: false).dropFirst() {
-      guard let field = Field(rawValue: String(decoding: part.prefix(1), as: UTF8.self)) else {
-        continue
-      }
-      values[field] = String(decoding: part.dropFirst(), as: UTF8.self)
-    }
+    for (field, value) in elements { self[field] = value }
   }
 
   package subscript(field: Field) -> String? {
-    get { values[field] }
-    set { values[field] = newValue }
+    get { values[field.rawValue] }
+    set { values[field.rawValue] = newValue }
   }
 
   /// The fields that are set, in the protocol's order.
   package var sorted: [(field: Field, value: String)] {
-    Field.allCases.compactMap { field in values[field].map { (field, $0) } }
+    Field.allCases.compactMap { field in self[field].map { (field, $0) } }
   }
-
-  /// The text to append to a notice.
-  var suffix: String { sorted.map { "\0\($0.field.rawValue)\($0.value)" }.joined() }
 }
 
 extension EngineError {
   package var fields: DiagnosticFields {
-    get { hasFields ? DiagnosticFields(of: notices[notices.count - 1]) : [:] }
-    set {
-      let suffix = newValue.suffix
-      notices = precedingNotices + (suffix.isEmpty ? [] : [suffix])
-    }
+    var fields: DiagnosticFields = [:]
+    fields.values = driverFields
+    return fields
   }
-
-  /// The notices that the statement raised before it failed.
-  package var precedingNotices: [String] { hasFields ? notices.dropLast() : notices }
-
-  private var hasFields: Bool { notices.last?.utf8.first == 0 }
 
   /// The error with more fields.
   package func with(_ added: DiagnosticFields) -> EngineError {
-    var (error, fields) = (self, fields)
-    for (field, value) in added.sorted { fields[field] = value }
-    error.fields = fields
+    var error = self
+    error.driverFields.merge(added.values) { $1 }
     return error
   }
 
@@ -112,14 +88,10 @@ extension EngineError {
 }
 
 extension SQLSession {
-  /// Whether the client is a driver, and not the prompt or a script.
-  var isDriver: Bool { settings.values[SettingNames.client] != nil }
-
-  /// An error as it leaves the engine: with its context, and with its fields only for a driver.
+  /// An error as it leaves the engine: with its context and the notices that preceded it.
   func reported(_ error: EngineError, after notices: [String] = []) -> EngineError {
     var failure = routines.placed(error)
     failure.notices = notices
-    if isDriver { failure.fields = error.fields }
     return failure
   }
 }

@@ -24,6 +24,8 @@ final class RoutineRunner {
   fileprivate var frames: [PLpgSQLFrame] = []
   /// Context lines of the error that is on its way out, innermost first.
   fileprivate(set) var errorContext: [String] = []
+  /// Recorded for drivers only.
+  var raisedNotices = RaisedNotices()
   /// Triggers that run in each other: what pg_trigger_depth() tells.
   private(set) var triggerDepth = 0
   /// What REFERENCING names.
@@ -246,6 +248,7 @@ extension RoutineRunner {
   /// A statement of the client begins.
   func reset() {
     if !errorContext.isEmpty { errorContext = [] }
+    if !raisedNotices.isEmpty { raisedNotices = RaisedNotices() }
   }
 }
 

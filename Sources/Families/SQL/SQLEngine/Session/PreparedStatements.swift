@@ -11,10 +11,10 @@ final class PreparedStatements {
     var text: [UInt8]
     /// By PREPARE, and not by a driver.
     var isFromSQL = true
-    /// Microseconds since 2000-01-01 UTC.
-    var preparedAt: Int64
+    /// Microseconds since 2000-01-01 UTC. Sessions saved in the first version have no time.
+    var preparedAt: Int64?
     /// The result's columns when it was prepared. A change of the schema must leave them the same.
-    var result: [ResultColumn]
+    var result: [ResultColumn]?
     /// From the first EXECUTE on.
     var plan: StatementPlan?
 
@@ -75,7 +75,9 @@ final class PreparedStatements {
       }
     }
     let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
-    guard plan.shown.map(ResultColumn.init) == found.result else { throw .changedResultType() }
+    if let result = found.result, plan.shown.map(ResultColumn.init) != result {
+      throw .changedResultType()
+    }
     byName[statement.name.text]?.plan = plan
     return try plan.run(values, session)
   }

@@ -6,7 +6,7 @@ import SQLSyntax
 ///
 /// | Part | Contents |
 /// | --- | --- |
-/// | version | 1 |
+/// | version | 2; version 1 lacks the time and columns of prepared statements |
 /// | session | its number, the current user, the state of its random number generator |
 /// | settings | name, value |
 /// | sequences | the last value of each, and the sequence used last |
@@ -18,7 +18,7 @@ struct SavedSession {
 
   /// More rows of cursors and temporary tables than this are not saved.
   private static let savedRowCountMax = 10_000
-  private static let savedVersion: UInt8 = 1
+  private static let savedVersion: UInt8 = 2
 
   /// Nothing has to be typed: ``encoded`` holds it all.
   var preamble: [String]? {
@@ -53,12 +53,8 @@ struct SavedSession {
       bytes.append(list: item.value.types) { bytes, type in
         bytes.append(optional: type) { TypeCodec.append($1, to: &$0) }
       }
-      bytes.append(number: item.value.preparedAt)
-      bytes.append(list: item.value.result) { bytes, column in
-        bytes.append(text: column.name)
-        bytes.append(number: column.type)
-        bytes.append(number: Int64(column.modifier))
-      }
+      bytes.append(optional: item.value.preparedAt) { $0.append(number: $1) }
+      bytes.append(optional: item.value.result) { $0.append(list: $1) { $1.append(to: &$0) } }
     }
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
     TemporaryObjects(session).append(to: &bytes)
@@ -78,7 +74,10 @@ struct SavedSession {
   }
 
   private func takeUp(_ reader: inout RecordReader) throws(RecordFault) {
-    guard try reader.byte() == Self.savedVersion else { throw reader.fault("an unknown version") }
+    let version = try reader.byte()
+    guard (1...Self.savedVersion).contains(version) else {
+      throw reader.fault("an unknown version")
+    }
     session.number = try reader.number()
     // As whom it acts is among the settings.
     _ = try reader.text()
@@ -99,24 +98,31 @@ struct SavedSession {
     }
     for _ in 0..<(try reader.count()) {
       let name = try reader.text()
-      let (statement, text) = try statement(&reader)
-      let isFromSQL = try reader.flag()
-      session.prepared[name] = PreparedStatements.Entry(
-        statement: statement,
-        types: try reader.list { (reader) throws(RecordFault) in
-          try reader.optional { (reader) throws(RecordFault) in try reader.type() }
-        }, text: Array(text.utf8), isFromSQL: isFromSQL, preparedAt: try reader.signed(),
-        result: try reader.list { (reader) throws(RecordFault) in
-          ResultColumn(
-            name: try reader.text(), type: try reader.number(),
-            modifier: Int32(truncatingIfNeeded: try reader.signed()))
-        })
+      session.prepared[name] = try preparedStatement(&reader, version: version)
     }
     for _ in 0..<(try reader.count()) {
       let cursor = try Cursor(&reader)
       session.cursors[cursor.name] = cursor
     }
     try TemporaryObjects.restore(to: session, &reader)
+  }
+
+  private func preparedStatement(_ reader: inout RecordReader, version: UInt8)
+    throws(RecordFault) -> PreparedStatements.Entry
+  {
+    let (statement, text) = try statement(&reader)
+    let isFromSQL = try reader.flag()
+    var entry = PreparedStatements.Entry(
+      statement: statement,
+      types: try reader.list { (reader) throws(RecordFault) in
+        try reader.optional { (reader) throws(RecordFault) in try reader.type() }
+      }, text: Array(text.utf8), isFromSQL: isFromSQL)
+    guard version >= 2 else { return entry }
+    entry.preparedAt = try reader.optional { (reader) throws(RecordFault) in try reader.signed() }
+    entry.result = try reader.optional { (reader) throws(RecordFault) in
+      try reader.list { (reader) throws(RecordFault) in try ResultColumn(&reader) }
+    }
+    return entry
   }
 
   private func statement(_ reader: inout RecordReader) throws(RecordFault) -> (Statement, String) {

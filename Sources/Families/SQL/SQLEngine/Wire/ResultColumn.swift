@@ -13,4 +13,16 @@ extension ResultColumn {
     self.init(
       name: column.name, type: column.numbers?.type ?? 0, modifier: column.numbers?.modifier ?? -1)
   }
+
+  init(_ reader: inout RecordReader) throws(RecordFault) {
+    self.init(
+      name: try reader.text(), type: try reader.number(),
+      modifier: Int32(truncatingIfNeeded: try reader.signed()))
+  }
+
+  func append(to bytes: inout [UInt8]) {
+    bytes.append(text: name)
+    bytes.append(number: type)
+    bytes.append(number: Int64(modifier))
+  }
 }

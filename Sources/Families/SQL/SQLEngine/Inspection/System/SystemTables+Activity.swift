@@ -60,7 +60,7 @@ extension SystemTables {
       reader.session.prepared.sorted.map { name, prepared in
         let types = prepared.types.map { CatalogReader.id(($0 ?? .text).id.rawValue) }
         return [
-          .text(name), .text(prepared.text), .int(prepared.preparedAt),
+          .text(name), .text(prepared.text), prepared.preparedAt.map { .int($0) } ?? .null,
           .array(SQLArray(types, of: .regtype)),
           .bool(prepared.isFromSQL),
         ]

@@ -118,7 +118,7 @@ final class RaiseStep: PLpgSQLStep {
         .code: notice.code, .message: notice.message, .detail: notice.detail, .hint: notice.hint,
         .context: session.routines.callStack,
       ]
-      text += notice.with(parts).fields.suffix
+      session.routines.raisedNotices.append(text, notice.with(parts).fields)
     }
     session.notices.append(text)
   }

@@ -207,7 +207,7 @@ enum BinaryForm {
 
 extension TypeID {
   /// Whether the engine stores the type's values as bytes that are not text.
-  var isRawBytes: Bool { self == .bytea || self == .char || self == .inet || self == .cidr }
+  var isRawBytes: Bool { self == .bytea || self == .internalChar || self == .inet || self == .cidr }
 }
 
 /// The third word of a number.
