@@ -9,6 +9,7 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression? {
     let source = expression.type
     if source == target { return expression }
+    let target = derived(target, from: source.collation)
     if let info = typeInfo(target), case .domain(let base) = info.kind {
       if source.id == target.id { return expression }
       if infersParameters, case .parameter(let number, _) = expression, source.id == .unknown {
@@ -137,8 +138,9 @@ extension Binder {
     -> ([BoundExpression], SQLType)
   {
     let types = expressions.map(\.type)
+    let collation = try commonCollation(types)
     if let first = types.first, first.id != .unknown, types.allSatisfy({ $0 == first }) {
-      return (expressions, first)
+      return (expressions, first.collated(collation))
     }
     let id = try OverloadResolution.commonType(
       types.map(\.id), context: context, catalog: session.access)
@@ -153,7 +155,7 @@ extension Binder {
       }
       result.append(value)
     }
-    return (result, type)
+    return (result, derived(type, from: collation))
   }
 
   func bindCast(_ operand: Expression, _ name: TypeName) throws(EngineError) -> BoundExpression {

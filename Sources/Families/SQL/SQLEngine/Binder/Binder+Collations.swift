@@ -124,7 +124,7 @@ extension RelationBuilder {
     if bound.type.collation?.isConflict == true {
       throw .indeterminateCollation(for: String(clause.name.dropLast()))
     }
-    if let name = element.unusualClass, name.hasSuffix("_pattern_ops"),
+    if let name = element.operatorClass?.name.text, name.hasSuffix("_pattern_ops"),
       bound.type.collation?.rules.isDeterministic == false
     {
       throw .sql(

@@ -5,7 +5,7 @@
 /// over by an earlier one.
 struct CatalogEntry {
   enum Kind: String, CaseIterable {
-    case role, policy, access, database, cast, settings
+    case role, policy, access, database, cast, collation, settings
     case defaultPrivileges = "default privileges"
     case searchConfiguration = "text search configuration"
     case searchDictionary = "text search dictionary"
@@ -66,5 +66,5 @@ struct CatalogEntry {
   }
 
   /// Whether it stands in a schema, rather than being a part of what ``home`` is.
-  var isInSchema: Bool { kind == .searchConfiguration || kind == .searchDictionary }
+  var isInSchema: Bool { [.searchConfiguration, .searchDictionary, .collation].contains(kind) }
 }

@@ -53,7 +53,7 @@ extension RelationBuilder {
     if case .column(let reference) = element.expression.kind, reference.table == nil {
       attribute = try attributes([reference.column], of: .include)[0]
     }
-    let bound = try bindOwn(element.expression, .index)
+    let bound = try bindKey(element)
     if bound.isVolatile {
       throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
     }

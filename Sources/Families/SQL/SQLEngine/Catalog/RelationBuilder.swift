@@ -99,9 +99,9 @@ final class RelationBuilder {
     if isSerial, typeName.isArray {
       throw .sql("0A000", "array of serial is not implemented", at: typeName.span)
     }
-    let type = try session.names.resolve(typeName)
+    let type = try session.collations.declared(
+      try session.names.resolve(typeName), definition.collation)
     try checkType(type, of: definition.name.text, at: typeName.span)
-    try Binder(session: session).checkCollation(definition.collation, ofColumn: type)
     try append(RelationColumn(name: definition.name.text, type: type), at: definition.name.span)
     let index = relation.columns.count - 1
     if isSerial { try makeSequence(for: index, options: [], identity: nil) }

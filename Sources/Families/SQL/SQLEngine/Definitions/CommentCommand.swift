@@ -45,6 +45,7 @@ struct CommentCommand {
       }
       found.comment = text
       session.catalogEditor.put(.extension(found))
+    case (.collation, .name(let name)): try session.collationCommands.comment(on: name, text)
     case (.language, .name): break
     case (.trigger, .on(let name, let table)), (.policy, .on(let name, let table)):
       try commentOnRule(statement.kind, name, of: table, text)

@@ -64,8 +64,11 @@ extension DefinitionPrinter {
   func partitionKey(of relation: Relation) -> String? {
     guard let partitioning = relation.partitioning else { return nil }
     let keys = partitioning.keys.map { key in
-      key.attribute.map { Deparser.quoted(relation.columns[$0].name) }
+      let text =
+        key.attribute.map { Deparser.quoted(relation.columns[$0].name) }
         ?? "(\(Deparser.text(key.syntax)))"
+      guard let collation = key.bound.outerCollation else { return text }
+      return text + " COLLATE " + session.collations.qualifiedName(collation.id)
     }
     return "\(partitioning.strategy.rawValue.uppercased()) (\(keys.joined(separator: ", ")))"
   }

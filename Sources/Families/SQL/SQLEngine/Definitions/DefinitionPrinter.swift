@@ -92,9 +92,14 @@ struct DefinitionPrinter {
     var text: String
     if let attribute = key.attribute {
       text = Deparser.quoted(relation.columns[attribute].name)
+      text += session.collations.clause(
+        of: key.bound.type, implied: relation.columns[attribute].type)
     } else if let syntax = key.syntax {
       text = Deparser.text(syntax, style: style)
       if case .call = syntax.kind {} else { text = "(\(text))" }
+      if let collation = key.bound.outerCollation {
+        text += " COLLATE " + session.collations.qualifiedName(collation.id)
+      }
     } else {
       text = ""
     }

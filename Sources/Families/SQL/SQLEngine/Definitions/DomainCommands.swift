@@ -11,8 +11,8 @@ struct DomainCommands {
     if session.catalog.find(.type, name, in: schema) != nil {
       throw .sql("42710", "type \"\(name)\" already exists")
     }
-    let base = try session.names.resolve(statement.type)
-    try Binder(session: session).checkCollation(statement.collation, ofColumn: base)
+    let base = try session.collations.declared(
+      try session.names.resolve(statement.type), statement.collation)
     var domain = UserType.Domain(isNotNull: false, checks: [])
     for constraint in statement.constraints {
       switch constraint.kind {

@@ -101,7 +101,7 @@ struct IndexCommands {
         }
         attribute = index
       }
-      let bound = try builder.bindOwn(element.expression, .index)
+      let bound = try builder.bindKey(element)
       if bound.isVolatile {
         throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
       }

@@ -25,6 +25,7 @@ struct RenameCommands {
       try renameType(name.name, to: new, statement.kind)
     case (.type, .name(let name)), (.domain, .name(let name)):
       try renameType(name, to: new, statement.kind)
+    case (.collation, .name(let name)): try session.collationCommands.move(name, to: new)
     case (.schema, .name(let name)): try renameSchema(name.name, to: new)
     case (.database, .name(let name)):
       try session.databases.rename(name.name, to: statement.newName)
@@ -282,6 +283,7 @@ struct RenameCommands {
     case (.function, .function(let signature)), (.procedure, .function(let signature)),
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
       try moveRoutine(signature, statement.kind, to: schema)
+    case (.collation, .name(let name)): try session.collationCommands.move(name, schema: schema)
     case (.extension, .name(let name)):
       guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
         throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)

@@ -146,7 +146,8 @@ struct TableCommands {
           "42P16",
           "column \"\(name)\" has pseudo-type \(session.access.displayName(of: column.type))")
       }
-      relation.columns.append(RelationColumn(name: name, type: column.type))
+      relation.columns.append(
+        RelationColumn(name: name, type: try session.collations.stored(column)))
     }
   }
 

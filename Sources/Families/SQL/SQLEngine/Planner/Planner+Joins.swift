@@ -333,7 +333,7 @@ extension BoundExpression {
     let integers: [TypeID] = [.int2, .int4, .int8]
     guard
       a.type.id == b.type.id || integers.contains(a.type.id) && integers.contains(b.type.id),
-      !a.hasSubquery, !b.hasSubquery
+      !a.hasSubquery, !b.hasSubquery, a.type.collation?.isConflict != true
     else { return nil }
     let aColumns = a.columns
     let bColumns = b.columns

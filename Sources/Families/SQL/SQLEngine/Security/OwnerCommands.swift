@@ -76,6 +76,8 @@ struct OwnerCommands {
       object = .type(try session.names.userType(name.name))
     case (.textSearchConfiguration, .name(let name)):
       object = session.textSearch.findSearchObject(name, .searchConfiguration).map { .entry($0) }
+    case (.collation, .name(let name)):
+      object = .entry(try session.collationCommands.requireEntry(name))
     case (.textSearchDictionary, .name(let name)):
       object = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
     case (.schema, .name), (.database, .name), (_, .function):

@@ -71,6 +71,8 @@ extension SQLSession {
     case .searchMapping(let statement): return try textSearch.alter(statement)
     case .define(let statement) where statement.kind == .aggregate:
       return try AggregateCommands(session: self).createAggregate(statement)
+    case .define(let statement) where statement.kind == .collation:
+      return try collationCommands.create(statement)
     case .define(let statement) where statement.kind.isOfTextSearch:
       return try textSearch.createSearchObject(statement)
     default: return try performAccess(statement)
@@ -120,6 +122,7 @@ extension SQLSession {
     case .database: try databases.dropDatabases(statement)
     case .textSearchConfiguration, .textSearchDictionary:
       try textSearch.dropSearchObjects(statement)
+    case .collation: try collationCommands.drop(statement)
     case .cast: try casts.dropCasts(statement)
     case .role, .user, .group: try roleCommands.dropRoles(statement)
     default: try dropper.drop(statement)

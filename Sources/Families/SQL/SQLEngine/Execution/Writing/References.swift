@@ -199,7 +199,7 @@ struct References {
     zip(columns, values).allSatisfy { column, value in
       let found = heap.value(version, column)
       return !found.isNull
-        && ValueOrder.compare(found, value, as: relation.columns[column].type.id) == 0
+        && ValueOrder.compare(found, value, as: relation.columns[column].type.comparedAs) == 0
     }
   }
 
@@ -215,7 +215,7 @@ struct References {
     for id in relation.indexes {
       guard let index = session.catalog.index(id), index.predicate == nil,
         let attributes = index.attributes, let ordered = session.database.indexes[index.storage],
-        Set(attributes.prefix(columns.count)) == Set(columns)
+        Set(attributes.prefix(columns.count)) == Set(columns), index.hasEquality(of: relation)
       else { continue }
       let prefix = attributes.prefix(columns.count).compactMap { attribute in
         columns.firstIndex(of: attribute).map { values[$0] }

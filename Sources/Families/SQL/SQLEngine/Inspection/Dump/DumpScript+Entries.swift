@@ -3,13 +3,16 @@ import SQLSyntax
 /// Statements that make what the catalog keeps as entries: what text search knows, casts, and what
 /// is granted on things to come.
 extension DumpScript {
-  /// `CREATE TEXT SEARCH …` for what a schema has of it.
+  /// Creates the collations and text search objects of a schema.
   func searchObjects(in schema: ObjectID) -> [String] {
     session.catalog.sorted.flatMap { object -> [String] in
       guard case .entry(let entry) = object, entry.isInSchema, entry.home == schema else {
         return []
       }
       let name = session.printer.qualifiedName(object)
+      if entry.kind == .collation {
+        return ["CREATE COLLATION \(name) (\(CollationDefinition(entry).options))"]
+      }
       let language = entry["language"] ?? "simple"
       let isSimple = language == "simple"
       guard entry.kind == .searchConfiguration else {

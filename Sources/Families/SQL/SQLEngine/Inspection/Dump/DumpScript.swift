@@ -179,10 +179,12 @@ struct DumpScript {
     case .composite(let fields):
       let columns = fields.map {
         "\n    \(Deparser.quoted($0.name)) \(session.access.displayName(of: $0.type))"
+          + session.collations.clause(of: $0.type)
       }
       add("CREATE TYPE \(name) AS (\(columns.joined(separator: ","))\n)")
     case .domain(let base):
       var text = "CREATE DOMAIN \(name) AS \(session.access.displayName(of: base))"
+      text += session.collations.clause(of: base)
       if type.domain?.isNotNull == true { text += " NOT NULL" }
       if let value = type.domain?.defaultValue { text += " DEFAULT \(Deparser.text(value))" }
       for check in type.domain?.checks ?? [] {
@@ -235,6 +237,7 @@ struct DumpScript {
   private func column(_ column: RelationColumn, of relation: Relation) -> String {
     var text =
       "\(Deparser.quoted(column.name)) \(session.access.displayName(ofColumn: column.type))"
+      + session.collations.clause(of: column.type)
     if let identity = column.identity {
       text += " GENERATED \(identity == .always ? "ALWAYS" : "BY DEFAULT") AS IDENTITY"
       let sequence = column.defaultValue?.sequence.flatMap { catalog.relation($0) }

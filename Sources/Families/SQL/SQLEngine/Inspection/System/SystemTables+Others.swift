@@ -77,17 +77,9 @@ extension SystemTables {
     SystemTable(
       3456, "pg_collation",
       "oid oid, collname name, collnamespace oid, collowner oid, collprovider char,"
-        + " collisdeterministic bool, collencoding int4=-1, collcollate text, collctype text,"
-        + " colliculocale text=null, collversion text=null"
-    ) { _ in
-      [("default", 100, "d", ""), ("C", 950, "c", "C"), ("POSIX", 951, "c", "POSIX")].map {
-        name, id, provider, locale in
-        [
-          .int(id), .text(name), CatalogReader.id(Catalog.systemSchema), CatalogReader.ownerID,
-          .text(provider), .bool(true), .text(locale), .text(locale),
-        ]
-      }
-    },
+        + " collisdeterministic bool, collencoding int4, collcollate text, collctype text,"
+        + " colliculocale text, collversion text=null"
+    ) { reader in reader.session.collations.all.map { $0.row(reader) } },
     SystemTable(
       2224, "pg_sequence",
       "seqrelid oid, seqtypid oid, seqstart int8, seqincrement int8, seqmax int8, seqmin int8,"
@@ -153,6 +145,7 @@ extension SystemTables {
       case .policy: 3256
       case .database: 1262
       case .cast: 2605
+      case .collation: 3456
       case .defaultPrivileges: 826
       case .settings: 2964
       case .searchConfiguration: 3602
