@@ -188,6 +188,7 @@ final class PostgreSQLHandler: ProtocolHandler {
   /// Says that the next message can come, and before that what has changed.
   func writeReady() {
     connection.client.workbench.notifyClients()
+    guard !connection.isEnding else { return }
     let state = transactionState
     if state == .none { portals.removeAll() }
     reportSettings()
@@ -222,9 +223,18 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   func take(_ push: Push, for session: ClientSession) {
+    if push == TerminationNotice.push { return terminate() }
     guard case .record(let record) = push else { return }
     notifications.append(record)
     if activity == nil, !isSkipping, !isGrouping { tellNotifications() }
+  }
+
+  /// Another session has ended this one, with `pg_terminate_backend` or by dropping its database.
+  private func terminate() {
+    guard !connection.isEnding else { return }
+    MessageWriter.write(TerminationNotice.error, severity: "FATAL", to: &connection.output)
+    activity = nil
+    connection.end()
   }
 
   /// Clients hear of others between their transactions.

@@ -89,7 +89,7 @@ struct Catalog {
         ExtensionDefinition(
           id: Self.proceduralLanguage, schema: Self.systemSchema, name: "plpgsql", version: "1.0",
           comment: "PL/pgSQL procedural language")))
-    for routine in BuiltinTrigger.routines { _ = put(routine) }
+    for object in BuiltinTrigger.routines + DatabaseDefinition.builtInObjects { _ = put(object) }
   }
 
   /// Adds or replaces an object.

@@ -11,7 +11,7 @@ struct CatalogEntry {
     case searchDictionary = "text search dictionary"
   }
 
-  let id: ObjectID
+  var id: ObjectID
   var kind: Kind
   /// The schema that it is in, or the object that it is of and goes with; 0 for neither.
   var home: ObjectID

@@ -8,7 +8,7 @@ typealias ObjectID = UInt32
 struct Relation {
   enum Kind: Equatable { case table, view, materializedView, sequence, composite }
 
-  let id: ObjectID
+  var id: ObjectID
   var schema: ObjectID
   var name: String
   var kind: Kind
@@ -128,7 +128,7 @@ struct Constraint {
     case exclude(index: ObjectID)
   }
 
-  let id: ObjectID
+  var id: ObjectID
   var name: String
   var kind: Kind
   /// Attribute indices.
@@ -186,7 +186,7 @@ struct ForeignKey {
 
 /// An index of a table.
 struct IndexDefinition {
-  let id: ObjectID
+  var id: ObjectID
   var schema: ObjectID
   var name: String
   var relation: ObjectID
@@ -252,7 +252,7 @@ struct SequenceParameters: Equatable {
 
 /// A schema.
 struct SchemaDefinition {
-  let id: ObjectID
+  var id: ObjectID
   var name: String
   var comment: String?
   /// The database that it is in; 0 for the first one.
@@ -261,7 +261,7 @@ struct SchemaDefinition {
 
 /// What CREATE EXTENSION has made.
 struct ExtensionDefinition {
-  let id: ObjectID
+  var id: ObjectID
   var schema: ObjectID
   var name: String
   var version: String

@@ -31,8 +31,6 @@ enum CatalogQuery: Sendable {
   /// Of all tables, in bytes.
   case databaseSize
   case privilege(PrivilegeQuestion)
-  /// Whether a session has the number.
-  case hasSession(Int64)
 }
 
 /// Functions that look into the catalog.
@@ -107,7 +105,6 @@ enum CatalogFunctions {
     },
     ask("obj_description(oid) text") { .comment(id($0), place: 0) },
     askAll("obj_description(oid, name) text") { .comment(id($0[0]), place: 0) },
-    function("shobj_description(oid, name) text", .stable) { _, _ in .null },
   ]
 
   private static let names: [FunctionDefinition] = [

@@ -109,8 +109,6 @@ enum ToolFunctions {
     function("pg_indexes_size(regclass) int8", .volatile) { _, _ in .int(0) },
     function("pg_tablespace_size(oid) int8", .volatile, databaseSize),
     function("pg_tablespace_size(name) int8", .volatile, databaseSize),
-    function("pg_database_size(oid) int8", .volatile, databaseSize),
-    function("pg_database_size(name) int8", .volatile, databaseSize),
   ]
 
   @Sendable private static func databaseSize(

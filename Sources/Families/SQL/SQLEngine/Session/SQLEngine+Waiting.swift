@@ -17,6 +17,7 @@ extension SQLEngine {
 
   /// Runs all statements whose wait is over, oldest first, until none is left.
   func settleWaits() {
+    if !pendingSignals.isEmpty { deliverSignals() }
     var index = 0
     while index < waiting.count {
       let session = waiting[index]
@@ -28,11 +29,13 @@ extension SQLEngine {
       pulledRows?.finish()
       let result = session.proceed()
       if case .success(.blocked) = result {
+        deliverSignals()
         index = events.count == eventCount ? index + 1 : 0
         continue
       }
       waiting.removeAll { $0 === session }
       finish(session, result)
+      deliverSignals()
       // What it let go of may be what those before it wait for.
       index = 0
     }
@@ -41,6 +44,7 @@ extension SQLEngine {
   /// A wait has ended: its answer is handed out, and the statements behind it get their turn.
   private func finish(_ session: SQLSession, _ result: Result<Outcome, EngineError>) {
     session.recorder.remember(result)
+    session.activity.stateChangeMicroseconds = microseconds
     events.append(FinishedWait(session: session.name, result: result))
     while session.run == nil, !session.queue.isEmpty {
       let next = session.queue.removeFirst()
@@ -83,6 +87,9 @@ extension SQLEngine {
     case .parts(let parts):
       parts.allSatisfy { database.transactions.status(of: $0) != .running }
     case .time(let milliseconds): milliseconds <= environment.time.nowMilliseconds
+    case .departure(let id, let end):
+      end <= environment.time.nowMilliseconds
+        || !connectedSessions.contains { $0 !== session && $0.databaseID == id }
     }
   }
 
@@ -91,7 +98,7 @@ extension SQLEngine {
   /// When a session's wait ends at the latest, and with what.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, let wait = run.wait else { return nil }
-    let lockTimeout = if case .time = wait { Int64(0) } else { session.settings.lockTimeoutMilliseconds }
+    let lockTimeout = wait.endMilliseconds == nil ? session.settings.lockTimeoutMilliseconds : 0
     let timeout = run.memory.settings.timeoutMilliseconds
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
@@ -105,7 +112,7 @@ extension SQLEngine {
     var first = Int64.max
     for session in waiting {
       first = min(first, deadline(of: session)?.milliseconds ?? .max)
-      if case .time(let end)? = session.run?.wait { first = min(first, end) }
+      if let end = session.run?.wait?.endMilliseconds { first = min(first, end) }
     }
     return first == .max ? nil : first
   }
@@ -128,7 +135,7 @@ extension SQLEngine {
       fail(due.session, due.error)
       settleWaits()
     }
-    if waiting.contains(where: { if case .time? = $0.run?.wait { true } else { false } }) {
+    if waiting.contains(where: { $0.run?.wait?.endMilliseconds != nil }) {
       settleWaits()
     }
   }

@@ -43,6 +43,8 @@ final class SQLEngine: Engine {
   /// The rows of the last query, if they are still being made and read.
   weak var pulledRows: PulledRows?
   var events = EventQueue()
+  /// Sent by the statement that runs. See ``SessionSignals``.
+  var pendingSignals: [(signal: SessionSignals.Signal, target: SQLSession)] = []
 
   init(environment: Environment, replication: Replication? = nil) throws(EngineError) {
     self.environment = environment

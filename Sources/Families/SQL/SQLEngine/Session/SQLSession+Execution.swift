@@ -49,6 +49,8 @@ extension SQLSession {
     evaluation.statementTime = engine.environment.time.nowMicroseconds - Self.epochMicroseconds
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
+    if activity.isTerminated { return .failure(signals.reportTermination()) }
+    activity.begin(statement, atMicroseconds: evaluation.statementTime)
     engine.pace.note(atMicroseconds: evaluation.statementTime)
     recorder.beginStatement(isAttended: engine.isAttended && !engine.pace.isRelentless)
     engine.isAttended = false
@@ -102,6 +104,7 @@ extension SQLSession {
     guard settings.values["loupe.autocommit"] == "off" else { return true }
     switch statement {
     case .set, .reset, .show, .vacuum, .checkpoint, .alterSystem, .createDatabase: return true
+    case .drop(let statement): return statement.kind == .database
     case .cluster(let statement): return statement.table == nil
     case .reindex(let statement): return statement.isAlone
     default: return false

@@ -94,10 +94,7 @@ extension SQLSession {
     case .createDatabase(let statement): return try databases.createDatabase(statement)
     case .alterDatabase(let statement) where statement.set != nil || statement.reset != nil:
       return try StoredSettingCommands(session: self).alterDatabase(statement)
-    case .alterDatabase(let statement):
-      _ = try databases.databaseObject(named: statement.name)
-      notices.append("options of a database have no effect")
-      return tag("ALTER DATABASE")
+    case .alterDatabase(let statement): return try databases.alterDatabase(statement)
     default: return try performMaintenance(statement)
     }
   }
@@ -119,7 +116,7 @@ extension SQLSession {
     case let kind where kind.isRoutine: try routineCommands.dropRoutines(statement)
     case .policy: try policies.dropPolicies(statement)
     case .rule: try rules.dropRules(statement)
-    case .database: try databases.dropDatabases(statement)
+    case .database: try databases.dropDatabase(statement)
     case .textSearchConfiguration, .textSearchDictionary:
       try textSearch.dropSearchObjects(statement)
     case .collation: try collationCommands.drop(statement)

@@ -45,6 +45,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   /// What a rollback brings back.
   var settingsAtBegin = Settings()
   var security = SecurityContext()
+  var activity: SessionActivity
   var sequences = SessionSequences()
   var copyInput = CopyCommand.Input()
   var plans = PlanCache()
@@ -85,6 +86,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     self.engine = engine
     database = engine.database
     replication = engine.replication
+    activity = SessionActivity(startMicroseconds: engine.microseconds)
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     evaluation = EvaluationContext(
       random: engine.random(for: name),

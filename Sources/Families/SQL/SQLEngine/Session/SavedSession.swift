@@ -13,6 +13,7 @@ import SQLSyntax
 /// | prepared statements | name, text, whether PREPARE created it, parameter types, time, columns |
 /// | held cursors | ``Cursor/append(to:)`` |
 /// | temporary objects | ``TemporaryObjects`` |
+/// | activity | ``SessionActivity`` |
 struct SavedSession {
   let session: SQLSession
 
@@ -58,6 +59,7 @@ struct SavedSession {
     }
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
     TemporaryObjects(session).append(to: &bytes)
+    session.activity.append(to: &bytes)
     return bytes
   }
 
@@ -105,6 +107,7 @@ struct SavedSession {
       session.cursors[cursor.name] = cursor
     }
     try TemporaryObjects.restore(to: session, &reader)
+    if !reader.isAtEnd { session.activity = try SessionActivity(&reader) }
   }
 
   private func preparedStatement(_ reader: inout RecordReader, version: UInt8)

@@ -11,13 +11,17 @@ final class SessionAccess: CatalogAccess {
   private var catalog: Catalog { session.catalog }
   /// Most databases have none, and every conversion asks: even that of a row that is read when its
   /// session has ended. So they are looked up when something is bound.
-  private var casts: (catalogVersion: Int, byName: [String: UserCast]) = (-1, [:])
+  private var casts: (catalogVersion: Int, database: String, byName: [String: UserCast]) = (
+    -1, "", [:]
+  )
 
   func refreshCasts() {
-    guard casts.catalogVersion != session.catalogVersion else { return }
+    guard casts.catalogVersion != session.catalogVersion || casts.database != session.databaseName
+    else { return }
     let known = session.casts.all.map { (UserCast.name($0.source, $0.target), $0) }
     casts = (
-      session.catalogVersion, Dictionary(known, uniquingKeysWith: { first, _ in first })
+      session.catalogVersion, session.databaseName,
+      Dictionary(known, uniquingKeysWith: { first, _ in first })
     )
   }
 

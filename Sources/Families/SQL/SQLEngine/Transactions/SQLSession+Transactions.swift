@@ -93,7 +93,8 @@ extension SQLSession {
         transaction.isReadOnly = false
       case .deferrable, .notDeferrable:
         if !transaction.savepoints.isEmpty {
-          throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction")
+          throw .sql(
+            "25001", "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction")
         }
         if transaction.hasQueried {
           throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
@@ -202,6 +203,9 @@ extension SQLSession {
   func refuseBlock(_ what: String) throws(EngineError) {
     if isGrouping || transaction?.isExplicit == true {
       throw .sql("25001", "\(what) cannot run inside a transaction block")
+    }
+    if run != nil, routines.depth > 0 {
+      throw .sql("25001", "\(what) cannot be executed from a function")
     }
   }
 

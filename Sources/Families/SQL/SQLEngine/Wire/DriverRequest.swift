@@ -17,6 +17,9 @@ package enum DriverRequest: Request {
   /// The driver has made a mistake that no statement made: an open transaction fails by it.
   case fail
 
+  /// The name under which the settings of ``connect`` carry the client's address.
+  package static let addressKey = "loupe.client_address"
+
   /// A command for a cluster, not for an engine: it ends a commit's wait for synchronous standbys.
   /// The result's tag is empty if there is no such wait.
   package static let cancelCommitWaitWords = ["cancel"]
@@ -77,7 +80,9 @@ extension SQLSession {
     engine.pulledRows?.finish()
     switch request {
     case .connect(let database, let user, let settings):
-      try connect(driverTo: database, as: user, settings)
+      let key = DriverRequest.addressKey
+      try connect(driverTo: database, as: user, settings.filter { $0.name != key })
+      activity.clientAddress = settings.last { $0.name == key }?.value ?? ""
     case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
     case .deallocate(let name): prepared[name] = nil
     case .closeCursor(let name): cursors[name] = nil
@@ -85,6 +90,9 @@ extension SQLSession {
     case .end(let commits):
       isGrouping = false
       guard let transaction, !transaction.isExplicit else { break }
+      // The client did not send this statement, so pg_stat_activity keeps the one before.
+      let before = activity
+      defer { activity = before }
       return try execute(commits ? "COMMIT" : "ROLLBACK")
     case .fail: failTransaction()
     }

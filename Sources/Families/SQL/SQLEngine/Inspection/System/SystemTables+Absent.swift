@@ -35,7 +35,6 @@ extension SystemTables {
     absent(
       826, "pg_default_acl",
       "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _text"),
-    absent(2396, "pg_shdescription", "objoid oid, classoid oid, description text"),
     absent(
       1214, "pg_shdepend",
       "dbid oid, classid oid, objid oid, objsubid int4, refclassid oid, refobjid oid,"

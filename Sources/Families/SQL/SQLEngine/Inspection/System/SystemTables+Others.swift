@@ -11,23 +11,6 @@ extension SystemTables {
       }
     },
     SystemTable(
-      1262, "pg_database",
-      "oid oid, datname name, datdba oid, encoding int4, datistemplate bool, datallowconn bool,"
-        + " datconnlimit int4, datlocprovider char=c, datfrozenxid xid=0,"
-        + " datminmxid xid=0, dattablespace oid=1663, datcollate text, datctype text,"
-        + " daticulocale text=null, datcollversion text=null, datacl _text"
-    ) { reader in
-      let others = reader.catalog.entries(of: .database).map { ($0.id, $0.name) }
-      return ([(5, Catalog.defaultDatabaseName)] + others).map { id, name in
-        [
-          CatalogReader.id(id), .text(name),
-          CatalogReader.id(reader.session.privileges.owner(of: id)),
-          .int(6),
-          .bool(false), .bool(true), .int(-1), .text("C"), .text("C"), .null,
-        ]
-      }
-    },
-    SystemTable(
       1260, "pg_authid",
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
         + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"

@@ -77,7 +77,7 @@ extension SystemTables {
       "oid oid, polname name, polrelid oid, polcmd char, polpermissive bool, polroles _oid,"
         + " polqual text, polwithcheck text"
     ) { reader in
-      reader.catalog.entries(of: .policy).map(Policy.init).map { policy in
+      reader.session.names.entries(of: .policy).map(Policy.init).map { policy in
         [
           CatalogReader.id(policy.id), .text(policy.name), CatalogReader.id(policy.table),
           .text(policy.command.letter), .bool(!policy.isRestrictive),
@@ -91,7 +91,7 @@ extension SystemTables {
       "schemaname name, tablename name, policyname name, permissive text, roles _name, cmd text,"
         + " qual text, with_check text"
     ) { reader in
-      reader.catalog.entries(of: .policy).map(Policy.init).compactMap { policy in
+      reader.session.names.entries(of: .policy).map(Policy.init).compactMap { policy in
         guard let relation = reader.catalog.relation(policy.table) else { return nil }
         let roles = policy.roles.map { id -> SQLValue in
           .text(id == Role.publicID ? "public" : reader.session.roles.role(id)?.name ?? "")

@@ -1,0 +1,192 @@
+import EngineAPI
+import SQLSyntax
+
+/// Runs CREATE DATABASE, ALTER DATABASE and DROP DATABASE.
+///
+/// **Source:** PostgreSQL 15, manual, the reference pages of these statements.
+struct DatabaseCommands {
+  let session: SQLSession
+
+  /// How long a statement waits for other sessions to leave a database.
+  private static let patienceMilliseconds: Int64 = 5000
+
+  func existing(_ name: Identifier) throws(EngineError) -> DatabaseDefinition {
+    guard let found = session.catalog.database(named: name.text) else {
+      throw .sql("3D000", "database \"\(name.text)\" does not exist", at: name.span)
+    }
+    return found
+  }
+
+  func databaseObject(named name: Identifier) throws(EngineError) -> CatalogObject {
+    try existing(name).securedObject
+  }
+
+  // CREATE.
+
+  func createDatabase(_ statement: CreateDatabaseStatement) throws(EngineError) -> Outcome {
+    try session.refuseBlock("CREATE DATABASE")
+    let options = try DatabaseOptions(statement.options, isCreation: true)
+    try requireCreationRight("create database")
+    var owner = session.roles.current.id
+    if let name = options["owner"] { owner = try session.owners.ownerID(.named(Identifier(name))) }
+    let template = try template(named: options["template"] ?? "template1")
+    var new = DatabaseDefinition(oid: session.database.newObjectID(), name: statement.name.text)
+    try options.apply(to: &new)
+    try options.applyInitial(to: &new, from: template)
+    try refuseTaken(statement.name)
+    try awaitDeparture(from: template, called: "source database")
+    if options["location"] != nil {
+      session.notices.append(
+        "WARNING:  LOCATION is not supported anymore\nHINT:  Consider using tablespaces instead.")
+    }
+    session.catalogEditor.putCopy(.entry(new.entry))
+    session.owners.setOwner(of: new.id, to: owner)
+    try DatabaseCopy(of: template.id, into: new.id, session).run()
+    if let schema = session.catalog.schema(named: "public", in: new.id),
+      session.privileges.owner(of: schema) == session.privileges.owner(of: template.id)
+    {
+      session.owners.setOwner(of: schema, to: owner)
+    }
+    return session.tag("CREATE DATABASE")
+  }
+
+  func requireCreationRight(_ action: String) throws(EngineError) {
+    guard session.roles.isSuperuser || session.roles.current.has(.createdb) else {
+      throw .sql("42501", "permission denied to \(action)")
+    }
+  }
+
+  private func template(named name: String) throws(EngineError) -> DatabaseDefinition {
+    guard let template = session.catalog.database(named: name) else {
+      throw .sql("3D000", "template database \"\(name)\" does not exist")
+    }
+    guard template.isTemplate || session.privileges.owns(template.securedObject) else {
+      throw .sql("42501", "permission denied to copy database \"\(name)\"")
+    }
+    return template
+  }
+
+  private func refuseTaken(_ name: Identifier) throws(EngineError) {
+    guard session.catalog.database(named: name.text) != nil else { return }
+    throw .sql("42P04", "database \"\(name.text)\" already exists", at: name.span)
+  }
+
+  // ALTER.
+
+  func alterDatabase(_ statement: AlterDatabaseStatement) throws(EngineError) -> Outcome {
+    var database = try existing(statement.name)
+    try DatabaseOptions(statement.options, isCreation: false).apply(to: &database)
+    guard database.allowsConnections || database.id != session.databaseID else {
+      throw .sql("22023", "cannot disallow connections for current database")
+    }
+    if statement.refreshesCollationVersion { session.notices.append("version has not changed") }
+    session.catalogEditor.put(.entry(database.entry))
+    return session.tag("ALTER DATABASE")
+  }
+
+  func rename(_ name: Identifier, to newName: Identifier) throws(EngineError) {
+    var database = try existing(name)
+    try requireCreationRight("rename database")
+    try refuseTaken(newName)
+    guard database.id != session.databaseID else {
+      throw .sql("0A000", "current database cannot be renamed")
+    }
+    if database.isBuiltIn { throw .unsupported("renaming the database \(database.name)") }
+    try awaitDeparture(from: database)
+    database.name = newName.text
+    session.catalogEditor.put(.entry(database.entry))
+  }
+
+  func comment(on name: Identifier, _ text: String?) throws(EngineError) {
+    var database = try existing(name)
+    database.comment = text
+    session.catalogEditor.put(.entry(database.entry))
+  }
+
+  // DROP.
+
+  func dropDatabase(_ statement: DropStatement) throws(EngineError) -> Outcome {
+    try session.refuseBlock("DROP DATABASE")
+    guard case .name(let name)? = statement.objects.first else {
+      throw .internalError("DROP DATABASE without a name")
+    }
+    if statement.ifExists, session.catalog.database(named: name.name.text) == nil {
+      session.notices.append("database \"\(name.name.text)\" does not exist, skipping")
+      return session.tag("DROP DATABASE")
+    }
+    let database = try existing(name.name)
+    if database.isTemplate { throw .sql("42809", "cannot drop a template database") }
+    guard database.id != session.databaseID else {
+      throw .sql("55006", "cannot drop the currently open database", at: name.span)
+    }
+    if database.isBuiltIn { throw .unsupported("dropping the database \(database.name)") }
+    if statement.isForced { try terminateSessions(in: database) }
+    try awaitDeparture(from: database)
+    for object in session.catalog.contents(ofDatabase: database.id).reversed() {
+      session.catalogEditor.remove(object.id)
+    }
+    try session.dropper.dropQuietly([.object(database.oid)])
+    let slots = session.database.slots.values.filter { $0.database == database.id }
+    for slot in slots.map(\.name).sorted() {
+      session.database.slots[slot] = nil
+      session.database.log.append(.dropped(slot))
+    }
+    return session.tag("DROP DATABASE")
+  }
+
+  private func terminateSessions(in database: DatabaseDefinition) throws(EngineError) {
+    let count = preparedCount(in: database)
+    guard count == 0 else {
+      throw .sql(
+        "55006", "database \"\(database.name)\" is being used by prepared transactions",
+        detail: Self.users(sessionCount: 0, preparedCount: count))
+    }
+    let others = session.engine.sessions(in: database, besides: session)
+    for other in others { try session.signals.requirePermission(to: .terminate, other) }
+    for other in others { session.engine.terminate(other) }
+  }
+
+  // Other users of a database.
+
+  /// Waits until no other session or prepared transaction uses a database. Only a driver's
+  /// statement waits, because no session can leave while a person waits at the prompt.
+  /// - Throws: 55006.
+  private func awaitDeparture(from database: DatabaseDefinition, called word: String = "database")
+    throws(EngineError)
+  {
+    let others = session.engine.sessions(in: database, besides: session)
+    let preparedCount = preparedCount(in: database)
+    guard !others.isEmpty || preparedCount > 0 else { return }
+    if session.isDriver, !others.isEmpty, let run = session.run {
+      let end = run.startMilliseconds + Self.patienceMilliseconds
+      if session.engine.environment.time.nowMilliseconds < end {
+        throw session.wait(for: .departure(database: database.id, untilMilliseconds: end))
+      }
+    }
+    let atPrompt = others.first { !$0.isDriver }
+    throw .sql(
+      "55006", "\(word) \"\(database.name)\" is being accessed by other users",
+      hint: atPrompt.map { "Session \($0.name) at Loupe's prompt is connected to it." },
+      detail: Self.users(sessionCount: others.count, preparedCount: preparedCount))
+  }
+
+  private func preparedCount(in database: DatabaseDefinition) -> Int {
+    session.engine.prepared.count { $0.state.database == database.id }
+  }
+
+  private static func users(sessionCount: Int, preparedCount: Int) -> String {
+    if sessionCount > 0, preparedCount > 0 {
+      return "There are \(sessionCount) other session(s) and \(preparedCount) prepared "
+        + "transaction(s) using the database."
+    }
+    let count = sessionCount + preparedCount
+    let noun = sessionCount > 0 ? "other session" : "prepared transaction"
+    return "There \(count == 1 ? "is 1 \(noun)" : "are \(count) \(noun)s") using the database."
+  }
+}
+
+extension SQLEngine {
+  func sessions(in database: DatabaseDefinition, besides own: SQLSession) -> [SQLSession] {
+    connectedSessions.filter { $0 !== own && $0.databaseName == database.name }
+  }
+}
