@@ -144,18 +144,17 @@ final class RoutineRunner {
       (session.security.ruleOwner, session.security.onlyDefines) = outer
       depth -= 1
     }
-    let before = session.settings
-    defer { if !routine.settings.isEmpty { session.settings = before } }
-    let setsMode = routine.settings.contains { $0.variableName == "transaction_read_only" }
-    let wasReadOnly = setsMode && session.transaction?.isReadOnly == true
-    defer { if setsMode { session.transaction?.isReadOnly = wasReadOnly } }
+    // The end of a transaction would also end the procedure's settings and privileges.
+    let couldEndTransaction = mayEndTransaction
+    if routine.isSecurityDefiner || !routine.settings.isEmpty { mayEndTransaction = false }
+    defer { mayEndTransaction = couldEndTransaction }
     if routine.isSecurityDefiner {
       session.security.definers.append(session.privileges.owner(of: routine.id))
     }
     defer { if routine.isSecurityDefiner { session.security.definers.removeLast() } }
     do throws(EngineError) {
-      for setting in routine.settings { _ = try session.settingCommands.set(setting) }
-      return try work()
+      if routine.settings.isEmpty { return try work() }
+      return try session.settingCommands.applying(routine.settings, work)
     } catch {
       throw error.withoutPlace
     }

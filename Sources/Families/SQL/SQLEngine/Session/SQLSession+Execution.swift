@@ -46,7 +46,7 @@ extension SQLSession {
   /// - Returns: its answer, which may be that it waits.
   func start(_ statement: Span<UInt8>, _ parameters: Parameters) -> Result<Outcome, EngineError> {
     let engine = engine
-    evaluation.statementTime = engine.environment.time.nowMicroseconds - Self.epochMicroseconds
+    evaluation.statementTime = engine.statementTime
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
     if activity.isTerminated { return .failure(signals.reportTermination()) }
@@ -58,7 +58,10 @@ extension SQLSession {
       copyInput.data = nil
       // A driver must not change its role without logging in.
       if let words = Self.connectWords(statement), settings.values[SettingNames.client] == nil {
-        return .success(try databases.connect(to: words.first, as: words.dropFirst().first))
+        let outcome = try databases.connect(to: words.first, as: words.dropFirst().first)
+        let warnings = try StoredSettingCommands(session: self).applyInitialSettings()
+        guard case .tag(let text, _) = outcome else { return .success(outcome) }
+        return .success(.tag(text, notices: warnings))
       }
       if case .none = parameters,
         let known = statement.withUnsafeBufferPointer({ plans.find($0, self) })
@@ -159,6 +162,7 @@ extension SQLSession {
   private func rewind(_ run: StatementRun) {
     run.memory.restore(to: self)
     run.journal.rewind()
+    run.clock.rewind()
     run.wait = nil
     run.awaitedRow = nil
     run.isSessionLock = false
@@ -288,8 +292,7 @@ extension SQLSession {
     if case .fetch = run.statement { run.journal.clear() }
     let undo = start.undo
     guard start.transaction.catalogChanges.count > undo.catalogCount else {
-      start.transaction.deferredChecks.removeSubrange(
-        min(undo.deferredCount, start.transaction.deferredChecks.count)...)
+      start.transaction.undoDeferrals(to: undo)
       return nil
     }
     // Definitions are made anew, with what hangs on them.
@@ -307,7 +310,7 @@ extension SQLSession {
   private func noting(_ outcome: Outcome) -> Outcome {
     if notices.isEmpty, evaluation.notices.isEmpty { return outcome }
     if case .rows(let source) = outcome {
-      let all = notices + evaluation.notices
+      let all = allNotices
       if let rows = source as? RowList { rows.notices = all }
       if let rows = source as? PulledRows { rows.notices = all }
       if let rows = source as? CopiedLines { rows.notices = all }
@@ -316,18 +319,24 @@ extension SQLSession {
   }
 
   func tag(_ text: String) -> Outcome {
-    .tag(text, notices: evaluation.notices.isEmpty ? notices : notices + evaluation.notices)
+    .tag(text, notices: allNotices)
+  }
+
+  private var allNotices: [String] {
+    evaluation.notices.isEmpty ? notices : notices + evaluation.notices.filter(settings.sends)
   }
 
   /// Has the statement interrupted when `statement_timeout` is over.
   /// - Parameter passed: the nanoseconds that it has had already.
   func startTimer(after passed: @autoclosure () -> Int64) {
     guard settings.timeoutMilliseconds > 0 else { return }
+    isTimed = true
     evaluation.budget.startTimer(milliseconds: settings.timeoutMilliseconds - passed() / 1_000_000)
   }
 
   func stopTimer() {
-    if settings.timeoutMilliseconds > 0 { evaluation.budget.stopTimer() }
+    if isTimed { evaluation.budget.stopTimer() }
+    isTimed = false
   }
 
   /// The types of a statement's parameters, where the client specified them.

@@ -8,7 +8,7 @@ import SQLSyntax
 /// | --- | --- |
 /// | version | 2; version 1 lacks the time and columns of prepared statements |
 /// | session | its number, the current user, the state of its random number generator |
-/// | settings | name, value |
+/// | settings | assigned values; since version 2, initial values, custom names and the clock |
 /// | sequences | the last value of each, and the sequence used last |
 /// | prepared statements | name, text, whether PREPARE created it, parameter types, time, columns |
 /// | held cursors | ``Cursor/append(to:)`` |
@@ -35,13 +35,21 @@ struct SavedSession {
 
   var encoded: [UInt8] {
     var bytes = [Self.savedVersion]
+    let layers = session.settings.layers
     bytes.append(number: session.number)
     bytes.append(text: session.roles.currentUser)
     withUnsafeBytes(of: session.evaluation.random) { bytes.append(contentsOf: $0) }
-    bytes.append(list: session.settings.values.sorted { $0.key < $1.key }) { bytes, setting in
+    bytes.append(list: layers.assigned.sorted { $0.key < $1.key }) { bytes, setting in
       bytes.append(text: setting.key)
       bytes.append(text: setting.value)
     }
+    bytes.append(list: layers.initial.sorted { $0.key < $1.key }) { bytes, setting in
+      for text in [setting.key, setting.value.value, setting.value.source] {
+        bytes.append(text: text)
+      }
+    }
+    bytes.append(list: layers.customKeys.sorted()) { $0.append(text: $1) }
+    bytes.append(number: session.engine.lastClockReading)
     bytes.append(list: session.sequences.values.sorted { $0.key < $1.key }) { bytes, sequence in
       bytes.append(number: sequence.key)
       bytes.append(number: sequence.value)
@@ -89,9 +97,7 @@ struct SavedSession {
       withUnsafeMutableBytes(of: &random) { $0[place] = byte }
     }
     session.evaluation.random = random
-    for _ in 0..<(try reader.count()) {
-      session.settings.put(try reader.text(), try reader.text(), isLocal: false)
-    }
+    try takeUpSettings(&reader, version: version)
     for _ in 0..<(try reader.count()) {
       session.sequences.values[try reader.number()] = try reader.signed()
     }
@@ -126,6 +132,23 @@ struct SavedSession {
       try reader.list { (reader) throws(RecordFault) in try ResultColumn(&reader) }
     }
     return entry
+  }
+
+  private func takeUpSettings(_ reader: inout RecordReader, version: UInt8) throws(RecordFault) {
+    var layers = Settings.Layers()
+    for _ in 0..<(try reader.count()) {
+      let key = try reader.text()
+      layers.assigned[key] = try reader.text()
+    }
+    if version >= 2 {
+      for _ in 0..<(try reader.count()) {
+        let key = try reader.text()
+        layers.initial[key] = .init(value: try reader.text(), source: try reader.text())
+      }
+      for _ in 0..<(try reader.count()) { layers.customKeys.insert(try reader.text()) }
+      session.engine.lastClockReading = try reader.signed()
+    }
+    session.settings.layers = layers
   }
 
   private func statement(_ reader: inout RecordReader) throws(RecordFault) -> (Statement, String) {

@@ -249,16 +249,13 @@ final class SessionAccess: CatalogAccess {
   }
 
   func setting(_ name: String) -> String? {
-    session.settingCommands.transactionMode(named: name) ?? session.setting(name)
+    let key = name.lowercased()
+    return session.settingCommands.transactionMode(named: key) ?? session.setting(key)
   }
 
-  func changeSetting(_ name: String, to value: String, isLocal: Bool) throws(EngineError)
+  func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)
     -> SQLSettings
   {
-    let key = name.lowercased()
-    guard SettingNames.defaults[key] != nil || key.contains(".") else {
-      throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")
-    }
-    return try session.changeWhileEvaluating(key, value, isLocal: isLocal)
+    try session.changeWhileEvaluating(try SettingNames.key(of: name), value, isLocal: isLocal)
   }
 }

@@ -15,6 +15,7 @@ final class StatementRun {
   /// The text of a PREPARE or DECLARE, which the catalogs show.
   private(set) var source: String?
   let journal: StatementJournal
+  var clock = ClockReadings()
   /// It has been stopped by a wait, and is run anew.
   var isRepeated = false
   /// What the statement sees, if its transaction does not keep one view for all.
@@ -78,7 +79,7 @@ final class StatementRun {
 struct SessionMemory {
   private let random: SeededRandom
   fileprivate let statementTime: Int64
-  private let settings: Settings
+  let settings: Settings
   private let sequences: SessionSequences
   private let cursors: SessionCursors.Positions?
 

@@ -8,7 +8,7 @@ struct EvaluationContext {
   var transactionTime: Int64 = 0
   /// When the statement began: `statement_timestamp()`.
   var statementTime: Int64 = 0
-  /// Reads the wall clock for `clock_timestamp()`.
+  /// The clock, which does not move within a statement. See also ``readClock()``.
   var time: (any TimeSource)?
   var settings = SQLSettings()
   /// The encoding of text within binary values; nil for UTF-8.
@@ -51,8 +51,6 @@ struct SQLSettings: Sendable {
   var extraFloatDigits = 1
   /// Whether bytea prints in the old `escape` form instead of `hex`.
   var byteaOutputIsEscape = false
-  /// All other settings by name, for `current_setting`.
-  var others: [String: String] = [:]
 }
 
 /// What functions need of the catalog. The catalog partner implements it; ``BuiltinCatalog``
@@ -125,7 +123,7 @@ protocol CatalogAccess: AnyObject {
   /// A setting's value as SHOW prints it; nil if there is no such setting.
   func setting(_ name: String) -> String?
   /// Changes a setting; the answer is what then holds for reading and writing values.
-  func changeSetting(_ name: String, to value: String, isLocal: Bool) throws(EngineError)
+  func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)
     -> SQLSettings
 }
 
@@ -170,7 +168,7 @@ final class BuiltinCatalog: CatalogAccess {
   func sessionFact(_ name: String) -> String? { nil }
   func userCast(from source: TypeID, to target: TypeID) -> UserCast? { nil }
   func setting(_ name: String) -> String? { nil }
-  func changeSetting(_ name: String, to value: String, isLocal: Bool) throws(EngineError)
+  func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)
     -> SQLSettings
   {
     throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")

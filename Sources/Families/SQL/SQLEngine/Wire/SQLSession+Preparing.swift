@@ -4,6 +4,12 @@ import SQLSyntax
 /// What drivers ask beside their statements.
 extension SQLSession: Preparing {
   func statements(in text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
+    if settings.hasStandardStrings { return try ranges(ofStatementsIn: text) }
+    let masked = LegacyStrings(text).masked
+    return try ranges(ofStatementsIn: masked.span)
+  }
+
+  private func ranges(ofStatementsIn text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
     // One statement is parsed when it runs, which is not even needed if it came before.
     switch SQLStatementScanner.extent(of: text, isAtEnd: true) {
     case .statement(let end), .statementUnlessContinued(let end):
@@ -21,7 +27,11 @@ extension SQLSession: Preparing {
 
   func outline(of statement: Span<UInt8>, parameterTypes: [UInt32]) throws(EngineError)
     -> StatementOutline
-  { try driver.describe(statement, parameterTypes).outline }
+  {
+    if settings.hasStandardStrings { return try driver.describe(statement, parameterTypes).outline }
+    let standard = LegacyStrings(statement).rewritten
+    return try driver.describe(standard.span, parameterTypes).outline
+  }
 
   func columns(ofCursor name: String) -> [Column]? {
     cursors[name].map { $0.columns.map { results.column($0.name, $0.type) } }

@@ -1,25 +1,16 @@
 /// Settings, cursors, prepared statements; views that list things by name.
 extension SystemTables {
   static let activityTables: [SystemTable] = [
-    SystemTable(
-      12_010, "pg_settings", isView: true,
-      "name text, setting text, unit text, category text, short_desc text, extra_desc text=null,"
-        + " context text, vartype text, source text, min_val text=null, max_val text=null,"
-        + " enumvals _text=null, boot_val text, reset_val text, sourcefile text=null,"
-        + " sourceline int4=null, pending_restart bool=f"
-    ) { reader in
-      SettingNames.defaults.keys.sorted().map { name in
-        let current = reader.session.access.setting(name)
-        let value = CatalogReader.optional(SettingNames.listed(current, of: name))
-        let initial = CatalogReader.optional(
-          SettingNames.listed(SettingNames.defaults[name], of: name))
-        let unit = CatalogReader.optional(NumericSetting.named(name)?.unit?.rawValue)
-        let isSet = reader.session.settings.values[name] != nil
+    SystemTable(12_010, "pg_settings", isView: true, SettingListing.columns) { reader in
+      SettingListing(session: reader.session).rows
+    },
+    SystemTable(2964, "pg_db_role_setting", "setdatabase oid, setrole oid, setconfig _text") {
+      reader in
+      reader.catalog.storedSettings.map { stored in
+        let database = stored.scope.database.map { $0 == 0 ? 5 : $0 }
         return [
-          .text(name), value, unit, .text(SettingNames.category(of: name)),
-          .text(SettingNames.descriptions[name] ?? ""), .text("user"),
-          .text(SettingNames.kind(of: name)),
-          .text(isSet ? "session" : "default"), initial, initial,
+          CatalogReader.id(database ?? 0), CatalogReader.id(stored.scope.role ?? 0),
+          stored.configuration,
         ]
       }
     },
@@ -74,6 +65,7 @@ extension SystemTables {
         .text(role.name), CatalogReader.id(role.id), .bool(role.has(.createdb)),
         .bool(role.has(.superuser)), .bool(role.has(.replication)), .bool(role.has(.bypassrls)),
         password(role), reader.session.login.validUntil(of: role),
+        reader.catalog.storedSettings(.init(role: role.id))?.configuration ?? .null,
       ]
     }
   }
@@ -154,12 +146,12 @@ extension SystemTables {
     SystemTable(
       12_025, "pg_user", isView: true,
       "usename name, usesysid oid, usecreatedb bool, usesuper bool, userepl bool,"
-        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text=null"
+        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text"
     ) { reader in users(reader) { _ in .text("********") } },
     SystemTable(
       12_026, "pg_shadow", isView: true,
       "usename name, usesysid oid, usecreatedb bool, usesuper bool, userepl bool,"
-        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text=null"
+        + " usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text"
     ) { reader in users(reader, password: reader.session.login.shownPassword(of:)) },
     SystemTable(12_027, "pg_group", isView: true, "groname name, grosysid oid, grolist _oid") {
       reader in

@@ -101,7 +101,6 @@ final class RaiseStep: PLpgSQLStep {
     return (state, text)
   }
 
-  /// Sends a notice, unless its level is below `client_min_messages`.
   private func addNotice(_ notice: EngineError, to session: SQLSession) {
     let order: [String: Int] = [
       "debug5": 0, "debug4": 0, "debug3": 0, "debug2": 0, "debug1": 0, "debug": 0, "log": 1,
