@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// The values of `clock_timestamp()` within one statement.
 ///
 /// A statement that waits runs again from its beginning and must read the same values. Most

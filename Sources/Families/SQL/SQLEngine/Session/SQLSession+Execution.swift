@@ -7,11 +7,14 @@ extension SQLSession {
   static let epochMicroseconds: Int64 = 946_684_800_000_000
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
-    if settings.clientEncoding == nil, (try? ClientEncoding.requireUTF8(statement)) != nil {
+    if settings.clientEncoding == nil, settings.hasStandardStrings,
+      (try? ClientEncoding.requireUTF8(statement)) != nil
+    {
       return try executeDecoded(statement, parameters)
     }
-    let decoded = try decoded(statement: statement)
-    return try executeDecoded(decoded.span, parameters)
+    let text = try decoded(statement: statement)
+    let standard = settings.hasStandardStrings ? text : LegacyStrings(text.span).rewritten
+    return try executeDecoded(standard.span, parameters)
   }
 
   private func executeDecoded(_ statement: Span<UInt8>, _ parameters: Parameters)
@@ -148,7 +151,7 @@ extension SQLSession {
     } catch {
       guard error.isWait, let wait = run.wait else {
         endRun(failing: run)
-        return .failure(reported(error, after: notices + evaluation.notices))
+        return .failure(reported(error, after: allNotices))
       }
       if let refusal = suspend(run, wait) {
         endRun(failing: run)

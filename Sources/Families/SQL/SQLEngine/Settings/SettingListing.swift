@@ -13,7 +13,8 @@ struct SettingListing {
     let (key, number) = (setting.key, setting.number)
     // Numbers are listed in the setting's base unit.
     func listed(_ text: String?) -> SQLValue {
-      CatalogReader.optional(NumericSetting.value(of: key, text).flatMap { number?.printed($0) } ?? text)
+      CatalogReader.optional(
+        NumericSetting.value(of: key, text).flatMap { number?.printed($0) } ?? text)
     }
     var choices = SQLValue.null
     if case .choice(let names) = setting.kind { choices = CatalogReader.names(names) }
@@ -40,13 +41,19 @@ struct SettingListing {
 
   /// `pg_show_all_settings()`.
   static let function = setFunction(
-    "pg_show_all_settings() setof record",
-    outputs: columns.split(separator: ",").map { column in
-      let words = column.split(separator: " ").map(String.init)
-      return .init(name: words[0], type: SQLType(BuiltinTypes.byName[words[1]] ?? .text))
-    }, .stable
+    "pg_show_all_settings() setof record", outputs: outputs, .stable
   ) { _, _, context in
-    let session = (context.catalog as? SessionAccess)?.session
-    return ListProducer(session.map { SettingListing(session: $0).rows } ?? [])
+    guard let access = context.catalog as? SessionAccess else { return ListProducer([]) }
+    return ListProducer(SettingListing(session: access.session).rows)
+  }
+
+  private static var outputs: [FunctionDefinition.Output] {
+    let types: [Substring: SQLType] = [
+      "_text": SQLType.text.array, "int4": .int4, "bool": .bool,
+    ]
+    return columns.split(separator: ",").map { column in
+      let words = column.split(separator: " ")
+      return FunctionDefinition.Output(name: String(words[0]), type: types[words[1]] ?? .text)
+    }
   }
 }

@@ -109,12 +109,6 @@ extension SQLSession {
     _ = try databases.connect(to: isOwnName ? Catalog.defaultDatabaseName : database, as: role.name)
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
-    for (name, value) in given {
-      let key = name.lowercased()
-      guard SettingNames.defaults[key] != nil || key.contains(".") else {
-        throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")
-      }
-      try settingCommands.setInitial(key, value)
-    }
+    try StoredSettingCommands(session: self).applyInitialSettings(of: given)
   }
 }
