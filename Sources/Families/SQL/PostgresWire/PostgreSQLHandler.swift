@@ -95,8 +95,11 @@ final class PostgreSQLHandler: ProtocolHandler {
     case .flush: break
     case .terminate: connection.end()
     case .functionCall:
-      write(EngineError("0A000", .unsupported, "function calls by number are not supported"))
-      activity = Settlement(of: self)
+      do throws(EngineError) { activity = try FunctionCallRun(&reader, of: self) } catch {
+        write(error)
+        failTransaction()
+        activity = Settlement(of: self, hasFailed: true)
+      }
     // What is left of a COPY that has failed.
     case .copyData, .copyDone, .copyFail, .password: break
     }

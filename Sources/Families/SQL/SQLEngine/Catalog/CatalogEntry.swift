@@ -7,6 +7,7 @@ struct CatalogEntry {
   enum Kind: String, CaseIterable {
     case role, policy, access, database, cast, collation, settings
     case defaultPrivileges = "default privileges"
+    case largeObject = "large object"
     case searchConfiguration = "text search configuration"
     case searchDictionary = "text search dictionary"
   }

@@ -47,6 +47,10 @@ struct CommentCommand {
       session.catalogEditor.put(.extension(found))
     case (.collation, .name(let name)): try session.collationCommands.comment(on: name, text)
     case (.language, .name): break
+    case (.largeObject, .number(let id)):
+      var entry = try session.largeObjects.entry(of: id)
+      entry.comment = text
+      session.catalogEditor.put(.entry(entry))
     case (.trigger, .on(let name, let table)), (.policy, .on(let name, let table)):
       try commentOnRule(statement.kind, name, of: table, text)
     case (.role, _), (.database, _), (.cast, _):

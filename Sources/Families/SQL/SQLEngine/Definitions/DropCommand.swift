@@ -36,6 +36,13 @@ struct DropCommand {
   /// - Parameter isCascade: what depends on them goes, too; else it is an obstacle.
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
+    for part in parts where part.object < Catalog.firstUserID {
+      guard session.catalog.routine(part.object) != nil else { continue }
+      throw .sql(
+        "2BP01",
+        "cannot drop \(session.describer.describe(part)) because it is required by the database "
+          + "system")
+    }
     let plan: DropPlan
     do throws(DropPlan.Refusal) { plan = try DropPlan(session.catalog, parts) } catch {
       throw .sql(

@@ -32,7 +32,7 @@ enum FunctionTables {
       SessionFunctions.functions,
       RegularExpressionFunctions.functions,
       TextSearchFunctions.functions, NetworkFunctions.functions, GeometricFunctions.functions,
-      NormalFormFunctions.functions,
+      NormalFormFunctions.functions, MoneyFunctions.functions, SnapshotFunctions.functions,
       MiscellaneousFunctions.functions, LockFunctions.functions, NotificationFunctions.functions,
       ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
       CatalogFunctions.functions, HashFunctions.functions,
@@ -50,7 +50,7 @@ enum OperatorTables {
       JSONOperators.operators, JSONPathFunctions.operators,
       BitFunctions.operators, RegularExpressionFunctions.operators,
       TextSearchFunctions.operators, NetworkFunctions.operators, GeometricFunctions.operators,
-      SlotFunctions.operators,
+      SlotFunctions.operators, MoneyFunctions.operators,
     ]
   }
 }

@@ -18,10 +18,11 @@ enum RangeFunctions {
       let range: ScalarBody = { a, _ throws(EngineError) in try type.range(a) }
       let ranges: ScalarBody = { a, _ throws(EngineError) in try RangeType.multirange(a) }
       return [
-        function("\(name)(\(subtype), \(subtype)) \(name)", strict: false, range),
-        function("\(name)(\(subtype), \(subtype), text) \(name)", strict: false, range),
-        function("\(multirange)() \(multirange)", ranges),
-        function("\(multirange)(variadic \(name)[]) \(multirange)", ranges),
+        function("\(name)(\(subtype), \(subtype)) \(name)", strict: false, vector: nil, range),
+        function(
+          "\(name)(\(subtype), \(subtype), text) \(name)", strict: false, vector: nil, range),
+        function("\(multirange)() \(multirange)", vector: nil, ranges),
+        function("\(multirange)(variadic \(name)[]) \(multirange)", vector: nil, ranges),
       ]
     }
   }

@@ -86,6 +86,7 @@ final class RoutineRunner {
       triggerDepth -= 1
     }
     if case .builtin(let trigger) = routine.body { return try trigger.fire(call, session) }
+    if routine.isNative { return try LargeObjectExtension.fire(call, session) }
     return try running(routine, ruleOwner: owner) { () throws(EngineError) in
       let types = CallTypes(arguments: [], result: routine.result)
       guard let body = try compile(routine, types) as? CompiledPLpgSQL else {
@@ -193,6 +194,7 @@ final class RoutineRunner {
     -> any CompiledRoutine
   {
     switch routine.body {
+    case .statements where routine.isNative: return NativeRoutine(routine)
     case .statements(let statements):
       return try CompiledSQLFunction(routine, statements, types, session)
     case .plpgsql(let syntax):

@@ -223,6 +223,7 @@ struct AccessControl {
     case .schema: [.usage, .create]
     case .routine: [.execute]
     case .type, .extension: [.usage]
+    case .entry(let entry) where entry.kind == .largeObject: [.select, .update]
     case .entry: [.create, .connect, .temporary]
     }
   }

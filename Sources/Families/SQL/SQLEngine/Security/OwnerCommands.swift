@@ -80,6 +80,10 @@ struct OwnerCommands {
       object = .entry(try session.collationCommands.requireEntry(name))
     case (.textSearchDictionary, .name(let name)):
       object = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
+    case (.largeObject, .number(let id)):
+      try session.largeObjects.requireOwner(of: id)
+      try session.largeObjects.setOwner(of: id, to: owner)
+      return result
     case (.schema, .name), (.database, .name), (_, .function):
       object = try session.grants.grantTarget(statement.object, statement.kind)
     default: object = nil
@@ -102,6 +106,9 @@ struct OwnerCommands {
     for rules in session.catalog.entries(of: .access).map(AccessRules.init)
     where from.contains(rules.owner) && session.names.isHere(rules.object) {
       setOwner(of: rules.object, to: owner)
+    }
+    for object in session.largeObjects.all where from.contains(object.owner) {
+      try session.largeObjects.setOwner(of: object.id, to: owner)
     }
     return session.tag("REASSIGN OWNED")
   }
@@ -128,6 +135,9 @@ struct OwnerCommands {
   func dropOwned(by roles: [RoleName], _ behavior: DropBehavior?) throws(EngineError) -> Outcome {
     let ids = try heldRoles(roles, "drop")
     try refusePinned(ids, "drop")
+    for object in session.largeObjects.all where ids.contains(object.owner) {
+      try session.largeObjects.remove(object.id)
+    }
     let rules = session.catalog.entries(of: .access).map(AccessRules.init)
     let databases = Set(session.catalog.entries(of: .database).map(\.id))
     let owned = rules.filter {

@@ -229,6 +229,10 @@ struct RoleCommands {
     where DefaultPrivileges(entry).names(role.id) {
       lines.append("default privileges")
     }
+    for id in session.largeObjects.objects(ownedBy: role.id) {
+      let line = "owner of large object \(id)"
+      if session.largeObjects.existingEntry(of: id) == nil { lines.append(line) }
+    }
     guard !lines.isEmpty else { return }
     throw .sql(
       "2BP01", "role \"\(role.name)\" cannot be dropped because some objects depend on it",

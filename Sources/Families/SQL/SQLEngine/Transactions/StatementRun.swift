@@ -81,6 +81,7 @@ struct SessionMemory {
   fileprivate let statementTime: Int64
   let settings: Settings
   private let sequences: SessionSequences
+  private let largeObjects: [LargeObjectDescriptor?]
   private let cursors: SessionCursors.Positions?
 
   init(of session: SQLSession) {
@@ -88,6 +89,7 @@ struct SessionMemory {
     statementTime = session.evaluation.statementTime
     settings = session.settings
     sequences = session.sequences
+    largeObjects = session.transaction?.largeObjects ?? []
     cursors = session.cursors.positions
   }
 
@@ -96,6 +98,7 @@ struct SessionMemory {
     session.evaluation.statementTime = statementTime
     session.settings = settings
     session.sequences = sequences
+    session.transaction?.largeObjects = largeObjects
     session.cursors.restore(cursors ?? [:])
     session.evaluation.notices = []
     session.notices = []

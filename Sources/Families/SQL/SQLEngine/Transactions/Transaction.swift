@@ -90,6 +90,8 @@ final class Transaction {
   var readView: ReadView?
   /// Views of open cursors, which VACUUM has to respect.
   var heldViews: [ReadView] = []
+  /// Open large objects by descriptor number.
+  var largeObjects: [LargeObjectDescriptor?] = []
   /// What is known of its place in a serial order; nil unless it is serializable.
   var serializable: SerializableTransaction?
   /// The catalog as the transaction sees it; nil as long as it has changed nothing of it.
@@ -137,7 +139,8 @@ final class Transaction {
   /// Restores the constraint modes and the pending checks, including checks that have run since.
   func undoDeferrals(to undo: SQLSession.Undo) {
     if earlierDeferrals.count > undo.deferralCount {
-      (constraintModes, allConstraintsDeferred, deferredChecks) = earlierDeferrals[undo.deferralCount]
+      (constraintModes, allConstraintsDeferred, deferredChecks) =
+        earlierDeferrals[undo.deferralCount]
       earlierDeferrals.removeSubrange(undo.deferralCount...)
     }
     deferredChecks.removeLast(max(0, deferredChecks.count - undo.deferredCount))

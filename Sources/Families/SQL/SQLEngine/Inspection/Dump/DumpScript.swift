@@ -21,7 +21,7 @@ struct DumpScript {
     schemas = catalog.sorted.compactMap { object in
       guard case .schema(let schema) = object, schema.database == session.databaseID,
         schema.name == "public" || schema.id >= Catalog.firstUserID,
-        !Catalog.isTemporary(schema.id)
+        !Catalog.isTemporary(schema.id), !schema.isHidden
       else { return nil }
       return schema
     }
@@ -49,6 +49,7 @@ struct DumpScript {
     for relation in relations where relation.kind == .table && !relation.isPartitioned {
       parts.append(.rows(relation.id))
     }
+    parts += try largeObjects()
     for relation in relations where relation.kind == .sequence { position(of: relation) }
     for relation in relations { finish(relation) }
     for relation in relations { references(of: relation) }
@@ -62,6 +63,7 @@ struct DumpScript {
     for object in schemas.map({ CatalogObject.schema($0) }) + objects + inSchemas {
       access(to: object)
     }
+    largeObjectAccess()
     for statement in defaultPrivileges { add(statement) }
   }
 
@@ -192,6 +194,7 @@ struct DumpScript {
           "\n    CONSTRAINT \(Deparser.quoted(check.name)) CHECK (\(Deparser.text(check.syntax)))"
       }
       add(text)
+    case .range: add(definition(ofRange: type))
     default: break
     }
   }

@@ -1,4 +1,4 @@
-/// Tables of what Loupe has none of: publications, foreign servers, large objects. Tools ask for
+/// Tables of what Loupe has none of: publications and foreign servers. Tools ask for
 /// them, and no rows are the answer.
 extension SystemTables {
   static let absentTables: [SystemTable] = [
@@ -68,7 +68,6 @@ extension SystemTables {
     absent(
       12_064, "pg_user_mappings",
       "umid oid, srvid oid, srvname name, umuser oid, usename name, umoptions _text"),
-    absent(2995, "pg_largeobject_metadata", "oid oid, lomowner oid, lomacl _text"),
     absent(3576, "pg_transform", "oid oid, trftype oid, trflang oid, trffromsql oid, trftosql oid"),
   ]
 

@@ -167,6 +167,9 @@ extension SystemTables {
     case .type(let type): return row(type.id, 0, type.comment, of: catalog)
     case .routine(let routine): return row(routine.id, 0, routine.comment, of: catalog)
     case .extension(let found): return row(found.id, 0, found.comment, of: catalog)
+    case .entry(let entry) where entry.kind == .largeObject:
+      let pages = CatalogReader.id(largeObjectPagesID)
+      return row(ObjectID(entry.name) ?? 0, 0, entry.comment, of: pages)
     case .entry(let entry): return row(entry.id, 0, entry.comment, of: catalog)
     case .relation(let relation):
       return row(relation.id, 0, relation.comment, of: catalog)

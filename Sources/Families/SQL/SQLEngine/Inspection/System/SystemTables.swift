@@ -72,7 +72,8 @@ enum SystemTables {
   static let all: [SystemTable] =
     classTables + typeTables + operatorTables + otherTables + activityTables + statisticsTables
     + listViews
-    + InformationSchema.views + ruleTables + searchTables + replicationTables + absentTables
+    + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables
+    + absentTables
     + emptyTables
 
   private static let byID: [ObjectID: SystemTable] =
@@ -205,7 +206,7 @@ struct CatalogReader {
     guard id >= Catalog.publicSchema, case .schema(let schema)? = catalog.objects[id] else {
       return true
     }
-    return schema.database == database || Catalog.isTemporary(id)
+    return schema.database == database && !schema.isHidden || Catalog.isTemporary(id)
   }
 
   func owner(of object: ObjectID) -> SQLValue { Self.id(session.privileges.owner(of: object)) }

@@ -79,6 +79,7 @@ enum BinaryForm {
     case .int4, .date, .oid: bytes.append(bigEndian: Int32(truncatingIfNeeded: number))
     case .int8, .time, .timestamp, .timestamptz: bytes.append(bigEndian: number)
     case .int2: bytes.append(bigEndian: Int16(truncatingIfNeeded: number))
+    case .xid8: bytes.append(bigEndian: FullTransactionID.id(number))
     case .tid:
       bytes.append(bigEndian: UInt32(truncatingIfNeeded: number >> 16))
       bytes.append(bigEndian: UInt16(truncatingIfNeeded: number))
@@ -139,9 +140,11 @@ enum BinaryForm {
         bytes.append(bigEndian: Int32(truncatingIfNeeded: numbers.count / 2))
       }
       for number in numbers { bytes.append(bigEndian: number.bitPattern) }
-    case .hstore, .tsvector, .tsquery:
-      let name = BuiltinTypes.byID[type]?.displayName ?? ""
-      throw .sql("42883", "no binary output function available for type \(name)")
+    case .hstore: append(try HstoreText(parsing: text), to: &bytes)
+    case .tsvector: append(try TextVector(parsing: text), to: &bytes)
+    case .tsquery: append(try TextQuery(parsing: text), to: &bytes)
+    case .snapshot, .txidSnapshot: append(try SnapshotText(parsing: text), to: &bytes)
+    case .internalChar: bytes.append(text.first ?? 0)
     default: bytes += text
     }
   }

@@ -31,7 +31,7 @@ struct BinaryReader {
 
   // Parts.
 
-  private mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
+  mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
     guard count >= 0, count <= end - offset else {
       throw .sql("08P01", "insufficient data left in message")
     }
@@ -44,7 +44,7 @@ struct BinaryReader {
     return Array(bytes[offset..<end])
   }
 
-  private mutating func integer<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
+  mutating func integer<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
     throws(EngineError) -> Number
   {
     try take(Number.bitWidth / 8).reduce(0) { $0 << 8 | Number(truncatingIfNeeded: $1) }
@@ -75,7 +75,14 @@ struct BinaryReader {
     case .bool: return .bool(try integer(UInt8.self) != 0)
     case .int2: return .int(Int64(try integer(Int16.self)))
     case .int4: return .int(Int64(try integer(Int32.self)))
-    case .int8: return .int(try integer(Int64.self))
+    case .int8, .money, .lsn: return .int(try integer(Int64.self))
+    case .xid, .cid: return .int(Int64(try integer(UInt32.self)))
+    case .xid8: return FullTransactionID.value(try integer())
+    case .internalChar: return .text(try take(1).filter { $0 != 0 })
+    case .hstore: return .text(try hstore().text)
+    case .tsvector: return .text(try textVector().text)
+    case .tsquery: return .text(try textQuery().text)
+    case .snapshot, .txidSnapshot: return .text(try snapshot().text)
     case .float4: return .double(Double(Float(bitPattern: try integer())))
     case .float8: return .double(try double())
     case .numeric: return .numeric(try numeric())
@@ -108,18 +115,18 @@ struct BinaryReader {
     case .domain(let base): return try read(base, &context)
     case .enumeration: return try TextForm.parse(try text(context), as: type, &context)
     case .composite(let fields): return .record(try record(type.id, fields, &context))
-    case .range(let subtype, _): return .range(try range(of: SQLType(subtype), &context))
-    case .multirange(let id):
-      guard case .range(let subtype, _)? = context.catalog.typeInfo(id)?.kind else { break }
+    case .range: return .range(try range(of: RangeType(type.id, context.catalog), &context))
+    case .multirange:
+      let members = try RangeType(type.id, context.catalog)
       var ranges: [SQLRange] = []
       for _ in 0..<max(0, try integer(Int32.self)) {
         let size = Int(try integer(Int32.self))
         let start = offset
         _ = try take(size)
         var inner = BinaryReader(bytes, start..<offset)
-        ranges.append(try inner.range(of: SQLType(subtype), &context))
+        ranges.append(try inner.range(of: members, &context))
       }
-      return .multirange(ranges)
+      return .multirange(SQLRange.merged(ranges))
     case .base, .pseudo: break
     }
     switch info.category {
@@ -281,17 +288,14 @@ struct BinaryReader {
     return SQLRecord(type: type, fields: fields, values: values)
   }
 
-  private mutating func range(of subtype: SQLType, _ context: inout EvaluationContext)
+  private mutating func range(of type: RangeType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLRange
   {
     let flags = RangeFlags(rawValue: try integer())
     if flags.contains(.empty) { return .empty }
-    let lower = flags.contains(.lowerInfinite) ? nil : try sized(subtype, &context)
-    let upper = flags.contains(.upperInfinite) ? nil : try sized(subtype, &context)
-    let range = SQLRange(
-      isEmpty: false, lower: lower, upper: upper,
-      lowerIsInclusive: flags.contains(.lowerInclusive) && lower != nil,
-      upperIsInclusive: flags.contains(.upperInclusive) && upper != nil)
-    return try range.canonical(subtype: subtype.id)
+    let lower = flags.contains(.lowerInfinite) ? .null : try sized(type.subtype, &context)
+    let upper = flags.contains(.upperInfinite) ? .null : try sized(type.subtype, &context)
+    return try type.range(
+      from: lower, flags.contains(.lowerInclusive), to: upper, flags.contains(.upperInclusive))
   }
 }
