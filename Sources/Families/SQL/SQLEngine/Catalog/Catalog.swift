@@ -89,7 +89,8 @@ struct Catalog {
         ExtensionDefinition(
           id: Self.proceduralLanguage, schema: Self.systemSchema, name: "plpgsql", version: "1.0",
           comment: "PL/pgSQL procedural language")))
-    for object in BuiltinTrigger.routines + DatabaseDefinition.builtInObjects { _ = put(object) }
+    let routines = BuiltinTrigger.routines + LargeObjectFunctions.routines
+    for object in routines + DatabaseDefinition.builtInObjects { _ = put(object) }
   }
 
   /// Adds or replaces an object.

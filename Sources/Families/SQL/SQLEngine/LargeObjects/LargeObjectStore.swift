@@ -59,7 +59,10 @@ struct LargeObjectStore {
           + "RETURNING loid", [.oid, .oid], [.int(id), .int(Int64(session.roles.current.id))])
       if !added.isEmpty { return id }
       guard wanted == 0 else {
-        throw .unique("pg_largeobject_metadata_oid_index", columns: "oid", values: "\(id)")
+        throw .sql(
+          "23505",
+          "duplicate key value violates unique constraint \"pg_largeobject_metadata_oid_index\"",
+          detail: "Key (oid)=(\(id)) already exists.")
       }
     }
   }
