@@ -9,7 +9,7 @@ enum Money {
 
   /// - Throws: 0A000 if the session's `lc_monetary` does not write amounts in this format.
   private static func requireDollarLocale(_ context: EvaluationContext) throws(EngineError) {
-    guard let locale = context.settings.others["lc_monetary"] else { return }
+    guard let locale = context.catalog.setting("lc_monetary") else { return }
     let language = locale.prefix { $0 != "." }
     guard ["", "C", "POSIX", "en_US"].contains(language) else {
       throw .sql(
