@@ -13,7 +13,6 @@ enum CatalogQuery: Sendable {
   case typeIsVisible(UInt32)
   case functionIsVisible(UInt32)
   case roleName(UInt32)
-  case relationSize(UInt32)
   case schema(String)
   case role(String)
   case schemas(withImplicit: Bool)
@@ -112,12 +111,7 @@ enum CatalogFunctions {
     ask("pg_type_is_visible(oid) bool") { .typeIsVisible(id($0)) },
     ask("pg_function_is_visible(oid) bool") { .functionIsVisible(id($0)) },
     ask("pg_get_userbyid(oid) name") { .roleName(id($0)) },
-    ask("pg_relation_size(regclass) int8") { .relationSize(id($0)) },
-    askAll("pg_relation_size(regclass, text) int8") { .relationSize(id($0[0])) },
-    ask("pg_table_size(regclass) int8") { .relationSize(id($0)) },
-    ask("pg_total_relation_size(regclass) int8") { .relationSize(id($0)) },
     ask("current_schemas(bool) _name") { .schemas(withImplicit: $0.boolean) },
-    function("pg_my_temp_schema() oid", .stable) { _, _ in .int(0) },
     function("inet_server_port() int4", .stable) { _, _ in .null },
   ]
 }

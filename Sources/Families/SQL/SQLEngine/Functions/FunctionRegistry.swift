@@ -2,10 +2,12 @@
 /// are added to the candidates by the binder.
 enum FunctionRegistry {
   /// Every overload of a name, in order of registration.
-  static func overloads(of name: String) -> [FunctionDefinition] { byName[name] ?? [] }
+  static func overloads(of name: String) -> [FunctionDefinition] {
+    byName[name] ?? TypeFunctions.overloads(of: name)
+  }
 
   /// All names, sorted.
-  static var names: [String] { byName.keys.sorted() }
+  static var names: [String] { (Array(byName.keys) + TypeFunctions.names).sorted() }
 
   private static let byName: [String: [FunctionDefinition]] =
     Dictionary(grouping: FunctionTables.all.flatMap { $0 }, by: \.name)
@@ -35,7 +37,8 @@ enum FunctionTables {
       NormalFormFunctions.functions, MoneyFunctions.functions, SnapshotFunctions.functions,
       MiscellaneousFunctions.functions, LockFunctions.functions, NotificationFunctions.functions,
       ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
-      CatalogFunctions.functions, HashFunctions.functions,
+      CatalogFunctions.functions, HashFunctions.functions, RelationFunctions.functions,
+      InformationFunctions.functions, UsageFunctions.functions, AccessListFunctions.functions,
     ]
   }
 }

@@ -18,15 +18,10 @@ enum ToolFunctions {
     function("pg_get_function_sqlbody(oid) text", .stable) { _, _ in .null },
     function("pg_get_function_arg_default(oid, int4) text", .stable) { _, _ in .null },
     function("pg_relation_is_publishable(regclass) bool", .stable) { _, _ in .bool(true) },
-    function("pg_is_other_temp_schema(oid) bool", .stable) { _, _ in .bool(false) },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
     function("inet_client_addr() inet", .stable) { _, _ in .null },
     function("inet_client_port() int4", .stable) { _, _ in .null },
     function("inet_server_addr() inet", .stable) { _, _ in .null },
-    // By its number tools know the types of arrays.
-    function("array_in(cstring, oid, int4) anyarray", .stable) { _, _ throws(EngineError) in
-      throw .sql("0A000", "cannot call array_in: write a cast")
-    },
     function("acldefault(char, oid) _text", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
       let name = try context.catalog.answer(.roleName(owner), &context).bytes
@@ -106,7 +101,6 @@ enum ToolFunctions {
   }
 
   private static let sizes: [FunctionDefinition] = [
-    function("pg_indexes_size(regclass) int8", .volatile) { _, _ in .int(0) },
     function("pg_tablespace_size(oid) int8", .volatile, databaseSize),
     function("pg_tablespace_size(name) int8", .volatile, databaseSize),
   ]

@@ -31,6 +31,7 @@ struct AnalyzeCommand {
   /// - Parameter attributes: the columns whose figures are replaced; nil for all.
   func sample(_ relation: Relation, of attributes: Set<Int>?) {
     guard let heap = session.database.heaps[relation.heap] else { return }
+    heap.usage.analyzeCount += 1
     let fresh = TableSampler(
       relation: relation, heap: heap, visibility: session.visibility(),
       now: session.evaluation.statementTime

@@ -3,6 +3,8 @@ import EngineAPI
 /// What all sessions share: the catalog, the rows, the transactions, the locks.
 final class Database {
   let environment: Environment
+  /// Since 1970.
+  let openedMicroseconds: Int64
   /// What is committed. See ``SQLSession/catalog``.
   var catalog: Catalog
   var heaps: [ObjectID: Heap] = [:]
@@ -30,6 +32,7 @@ final class Database {
   /// - Parameter lastVersion: of the catalog that is given up for this one.
   init(environment: Environment, lastVersion: Int = 0) {
     self.environment = environment
+    openedMicroseconds = environment.time.nowMicroseconds
     catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
   }
 

@@ -25,10 +25,6 @@ extension SessionAccess {
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .roleName(let id):
       return .text(session.roles.role(id)?.name ?? "unknown (OID=\(id))")
-    case .relationSize(let id):
-      guard let relation = catalog.relation(id) else { return .null }
-      let pages = session.database.heaps[relation.heap]?.pages.count ?? 0
-      return .int(pages * 8192)
     case .schema(let name):
       return session.names.schema(named: Self.folded(name)).map { CatalogReader.id($0) } ?? .null
     case .role(let name):
@@ -88,7 +84,7 @@ extension SessionAccess {
   }
 
   private func triggerText(_ id: UInt32, isRule: Bool, _ style: Deparser.Style) -> SQLValue {
-    for relation in session.catalog.relations {
+    if let relation = session.catalog.holder(ofPart: id) {
       for trigger in relation.triggers where trigger.id == id && (trigger.rule != nil) == isRule {
         return .text(
           isRule
@@ -101,15 +97,15 @@ extension SessionAccess {
   }
 
   private func constraintText(_ id: UInt32, _ style: Deparser.Style) -> SQLValue {
-    for (type, place, check) in CatalogReader(session: session).domainChecks
-    where CatalogReader.checkID(type, place) == id {
-      return .text("CHECK (\(Deparser.text(check.syntax, style: style)))")
-    }
-    for relation in session.catalog.relations {
+    if let relation = session.catalog.holder(ofPart: id) {
       if let constraint = relation.constraints.first(where: { $0.id == id }) {
         return .text(
           session.printer.constraintDefinition(of: constraint, in: relation, style: style))
       }
+    }
+    for (type, place, check) in CatalogReader(session: session).domainChecks
+    where CatalogReader.checkID(type, place) == id {
+      return .text("CHECK (\(Deparser.text(check.syntax, style: style)))")
     }
     return .null
   }
@@ -121,7 +117,8 @@ extension SessionAccess {
     guard let index = relation.attribute(named: column) else {
       throw .undefinedColumn(column, of: relation.name)
     }
-    for other in session.catalog.relations {
+    for other in session.catalog.objects(with: .reference(id)).compactMap(session.catalog.relation)
+    {
       guard let owner = other.owner, owner.relation == id, owner.attribute == index else {
         continue
       }
@@ -145,7 +142,7 @@ extension SessionAccess {
     case .extension(let found): return CatalogReader.optional(found.comment)
     case .entry(let entry): return CatalogReader.optional(entry.comment)
     default:
-      for relation in session.catalog.relations {
+      if let relation = session.catalog.holder(ofPart: id) {
         if let found = relation.constraints.first(where: { $0.id == id }) {
           return CatalogReader.optional(found.comment)
         }

@@ -38,9 +38,8 @@ extension SessionAccess {
       path.count > 1 ? [session.names.schema(named: path[0]) ?? 0] : session.names.searchPath
     var found: [(id: UInt32, types: [TypeID])] = []
     if schemas.contains(Catalog.systemSchema) || path.count == 1 {
-      for (index, definition) in SystemTables.builtinFunctions.enumerated()
-      where definition.name == name {
-        found.append((UInt32(index + 1), definition.arguments))
+      for id in SystemTables.builtinFunctionIDs[name] ?? [] {
+        found.append((id, SystemTables.builtinFunctions[Int(id) - 1].arguments))
       }
     }
     for routine in session.catalog.routines(named: name) where schemas.contains(routine.schema) {

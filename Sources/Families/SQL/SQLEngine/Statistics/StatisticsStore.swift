@@ -42,7 +42,10 @@ final class StatisticsStore {
     if let found = known(heap.id), !Self.isOld(found, heap) { return found }
     let fresh = TableSampler(relation: relation, heap: heap, visibility: visibility, now: now)
       .statistics(rowCountMax: TableSampler.quickRowCountMax, isRequested: false)
-    if !isLooking { samples[heap.id] = fresh }
+    if !isLooking {
+      samples[heap.id] = fresh
+      heap.usage.sampleCount += 1
+    }
     return fresh
   }
 

@@ -1,9 +1,30 @@
-/// How often a table or an index has been read since it was opened, for pg_stat_user_tables and its
-/// kin.
+/// How a table or an index has been used since it was opened, for pg_stat_user_tables and related
+/// views.
 struct UsageCounts: Equatable, Sendable {
-  /// Scans that were begun.
+  /// How often a maintenance task has run, and when it last did.
+  struct Runs: Equatable, Sendable {
+    private(set) var count = 0
+    /// Since 2000.
+    private(set) var lastMicroseconds: Int64?
+
+    mutating func add(at microseconds: Int64) {
+      count += 1
+      lastMicroseconds = microseconds
+    }
+  }
+
   var scanCount = 0
-  /// Versions that they came by.
+  /// Row versions that scans visited.
   var rowCount = 0
   var pageCount = 0
+  /// Rows written, including those of transactions that were rolled back.
+  var insertCount = 0
+  var updateCount = 0
+  var deleteCount = 0
+  var insertCountAtVacuum = 0
+  var vacuums = Runs()
+  var autovacuums = Runs()
+  var analyzeCount = 0
+  /// Samples that the planner drew by itself, in place of an automatic ANALYZE.
+  var sampleCount = 0
 }

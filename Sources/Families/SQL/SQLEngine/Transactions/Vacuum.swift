@@ -51,12 +51,18 @@ struct Vacuum {
   }
 
   /// Goes over all that is left.
-  mutating func run(_ engine: SQLEngine) {
+  mutating func run(_ engine: SQLEngine, isAutomatic: Bool = false) {
     let limits = engine.vacuumLimits
     let endedCount = heap.endedCount - heap.vacuumMark.endedCount
     sweeps = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
     while !isDone { goOver(engine.database, limits) }
     settle(engine.database)
+    if isAutomatic {
+      heap.usage.autovacuums.add(at: engine.statementTime)
+    } else {
+      heap.usage.vacuums.add(at: engine.statementTime)
+    }
+    heap.usage.insertCountAtVacuum = heap.usage.insertCount
   }
 
   /// Goes over one page.
@@ -181,7 +187,7 @@ extension SQLEngine {
       guard let relation = database.catalog.relation(id),
         var vacuum = Vacuum(relation, database)
       else { continue }
-      vacuum.run(self)
+      vacuum.run(self, isAutomatic: true)
     }
   }
 

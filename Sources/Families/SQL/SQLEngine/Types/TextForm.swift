@@ -213,7 +213,7 @@ enum TextForm {
 }
 
 extension TypeID {
-  fileprivate var isVector: Bool { self == .int2vector || self == .oidvector }
+  var isVector: Bool { self == .int2vector || self == .oidvector }
 }
 
 extension SQLArray {

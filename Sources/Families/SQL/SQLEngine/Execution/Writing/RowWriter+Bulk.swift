@@ -30,6 +30,7 @@ extension RowWriter {
     _ = try context.session.once {
       let versions = heap.insert(
         columns, count: count, by: transaction.writerID, command: transaction.commandID)
+      heap.usage.insertCount += count
       for (tree, keys) in keys {
         for var key in keys {
           key.version += versions.lowerBound

@@ -78,6 +78,7 @@ final class RowWriter {
   func end(_ version: Int, isMove: Bool = false) throws(EngineError) {
     _ = try context.session.once { () throws(EngineError) in
       try tracker?.change(version)
+      heap.usage.deleteCount += 1
       if isMove {
         heap.endElsewhere(version, by: transaction.writerID, command: transaction.commandID)
       } else {
@@ -136,6 +137,7 @@ final class RowWriter {
         if let old {
           heap.supersede(old.index, old.row, with: row, by: writer, command: command)
         } else { heap.insert(row, by: writer, command: command) }
+      if old == nil { heap.usage.insertCount += 1 } else { heap.usage.updateCount += 1 }
       if let first { first.tree.insert(first.key, version: index) }
       for entry in entries { entry.tree.insert(entry.key, version: index) }
       if let old, !database.rowLocks.isEmpty {

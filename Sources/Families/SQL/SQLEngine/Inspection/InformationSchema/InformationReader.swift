@@ -97,15 +97,7 @@ final class InformationReader {
     id == Role.publicID ? .text("PUBLIC") : CatalogReader.optional(session.roles.role(id)?.name)
   }
 
-  func schema(of type: TypeID) -> ObjectID {
-    let owner = ExtensionLibrary.owner(of: type)
-    if let owner,
-      case .extension(let found)? = catalog.find(.extension, owner, in: session.databaseID)
-    {
-      return found.schema
-    }
-    return session.access.userType(type)?.schema ?? Catalog.systemSchema
-  }
+  func schema(of type: TypeID) -> ObjectID { objects.schema(of: type) }
 
   // Types.
 

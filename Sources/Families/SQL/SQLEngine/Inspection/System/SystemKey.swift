@@ -31,6 +31,8 @@ struct SystemKey: Sendable {
 
   let attribute: Int
   let kind: Kind
+  /// Other names are looked up without the costly list of built-in functions.
+  private let namesFunction: Bool
 
   init?(_ relation: Relation, attribute: Int) {
     guard SystemTables.isSystem(relation), relation.columns.indices.contains(attribute),
@@ -38,11 +40,13 @@ struct SystemKey: Sendable {
     else { return nil }
     self.attribute = attribute
     self.kind = kind
+    namesFunction = ["proname", "routine_name"].contains(relation.columns[attribute].name)
   }
 
   private static let ownColumns: Set<String> = [
     "oid", "adrelid", "attrelid", "conrelid", "contypid", "enumtypid", "ev_class", "indexrelid",
     "indrelid", "inhrelid", "objid", "objoid", "partrelid", "relid", "seqrelid", "tgrelid",
+    "typrelid", "rngtypid",
     "conname", "constraint_name", "event_object_table", "indexname", "indexrelname", "matviewname",
     "proname", "relname", "routine_name", "sequence_name", "sequencename", "table_name",
     "tablename", "tgname", "trigger_name", "typname", "view_name", "viewname",
@@ -75,10 +79,12 @@ struct SystemKey: Sendable {
     case .name(let name):
       // The names of NOT NULL constraints are generated, not stored.
       guard !name.hasSuffix("_not_null") else { return nil }
-      return catalog.objects(with: .name(name))
-        + [Catalog.systemSchema, Catalog.informationSchema].compactMap {
-          SystemTables.id(of: name, in: $0)
-        }
+      let tables = [Catalog.systemSchema, Catalog.informationSchema].compactMap {
+        SystemTables.id(of: name, in: $0)
+      }
+      let type = BuiltinTypes.byName[name].map { [$0.rawValue] } ?? []
+      let functions = namesFunction ? SystemTables.builtinFunctionIDs[name] ?? [] : []
+      return catalog.objects(with: .name(name)) + tables + type + functions
     // Zero stands for "none" in the rows of any object, but is no object's own number.
     case .id(0): return attribute == 0 && kind == .own ? [] : nil
     case .id(let id):

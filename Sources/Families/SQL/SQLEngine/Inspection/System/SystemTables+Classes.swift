@@ -163,14 +163,14 @@ extension SystemTables {
     _ reader: CatalogReader, _ relation: ObjectID, _ index: Int, _ column: RelationColumn
   ) -> [SQLValue] {
     let info = reader.session.access.typeInfo(column.type.id)
-    let length = info.map(reader.length) ?? -1
+    let layout = info.map(reader.layout)
     let storage: String =
       switch column.storage {
       case .plain: "p"
       case .external: "e"
       case .extended: "x"
       case .main: "m"
-      case nil: info.map(reader.storage) ?? "x"
+      case nil: layout?.storage ?? "x"
       }
     let identity: String =
       switch column.identity {
@@ -181,9 +181,10 @@ extension SystemTables {
     return [
       CatalogReader.id(relation), .text(column.name),
       CatalogReader.id(column.isDropped ? 0 : column.type.id.rawValue),
-      .int(column.statisticsTarget ?? -1), .int(length), .int(index + 1),
+      .int(column.statisticsTarget ?? -1), .int(layout?.length ?? -1), .int(index + 1),
       .int(info?.isArray == true ? 1 : 0), .int(Int64(column.type.modifier)),
-      .bool(length > 0 && length <= 8), .text(length == 8 ? "d" : "i"), .text(storage), .text(""),
+      .bool(layout?.isPassedByValue == true), .text(layout?.alignment ?? "i"), .text(storage),
+      .text(""),
       .bool(column.isNotNull), .bool(column.defaultValue != nil && column.identity == nil),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
       .bool(column.isDropped), .bool(true), .int(0),

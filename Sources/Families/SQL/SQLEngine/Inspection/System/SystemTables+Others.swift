@@ -35,13 +35,13 @@ extension SystemTables {
     },
     SystemTable(
       2609, "pg_description", "objoid oid, classoid oid, objsubid int4, description text"
-    ) { reader in reader.catalog.sorted.flatMap(comments) },
+    ) { reader in reader.objects.flatMap(comments) },
     SystemTable(
       2608, "pg_depend",
       "classid oid, objid oid, objsubid int4, refclassid oid, refobjid oid, refobjsubid int4, "
         + "deptype char"
     ) { reader in
-      reader.catalog.dependencies.map { dependency in
+      reader.objects.flatMap(reader.catalog.dependencies(of:)).map { dependency in
         let kind: String =
           switch dependency.kind {
           case .normal: "n"
@@ -133,6 +133,7 @@ extension SystemTables {
       case .settings: 2964
       case .searchConfiguration: 3602
       case .searchDictionary: 3600
+      case .largeObject: 2613
       case .access: 0
       }
     }

@@ -3,99 +3,48 @@
 ///
 /// Counts begin when the database is opened.
 extension SystemTables {
-  static let statisticsTables: [SystemTable] = databaseTables + [
-    SystemTable(
-      12_013, "pg_stat_user_tables", isView: true,
-      "relid oid, schemaname name, relname name, seq_scan int8, seq_tup_read int8, idx_scan int8,"
-        + " idx_tup_fetch int8, n_live_tup int8, n_dead_tup int8, n_mod_since_analyze int8,"
-        + " last_analyze timestamptz, last_autoanalyze timestamptz"
-    ) { reader in reader.tables.map { tableUse($0, $1, reader) } },
-    SystemTable(
-      12_015, "pg_stat_user_indexes", isView: true,
-      "relid oid, indexrelid oid, schemaname name, relname name, indexrelname name,"
-        + " idx_scan int8, idx_tup_read int8"
-    ) { reader in
-      reader.tables.flatMap { relation, _ in
-        reader.indexes(of: relation).map { index, tree in
-          [
-            CatalogReader.id(relation.id), CatalogReader.id(index.id),
-            reader.schemaName(relation.schema), .text(relation.name), .text(index.name),
-            .int(tree.usage.scanCount), .int(tree.usage.rowCount),
+  static let statisticsTables: [SystemTable] =
+    databaseTables + usageViews + [
+      SystemTable(
+        12_017, "pg_locks", isView: true,
+        "locktype text, database oid, relation oid, page int4, tuple int2, virtualxid text,"
+          + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
+          + " pid int4, mode text, granted bool, fastpath bool, waitstart timestamptz"
+      ) { reader in
+        reader.session.engine.holders.flatMap { SystemLocks($0).rows }
+      },
+      SystemTable(
+        12_019, "pg_prepared_xacts", isView: true,
+        "transaction xid, gid text, prepared timestamptz, owner name, database name"
+      ) { reader in
+        reader.session.engine.prepared.map { part in
+          let transaction = part.holder.transaction
+          let database = reader.catalog.database(part.state.database)?.name ?? ""
+          return [
+            .int(Int64(transaction?.id ?? 0)), .text(part.state.name),
+            .int(transaction?.startMicroseconds ?? 0),
+            .text(reader.session.roles.role(part.state.owner)?.name ?? "\(part.state.owner)"),
+            .text(database),
           ]
         }
-      }
-    },
-    SystemTable(
-      12_016, "pg_statio_user_tables", isView: true,
-      "relid oid, schemaname name, relname name, heap_blks_read int8, heap_blks_hit int8,"
-        + " idx_blks_read int8, idx_blks_hit int8"
-    ) { reader in
-      // All pages lie in memory: none is ever read from a disk.
-      reader.tables.map { relation, heap in
-        let indexPages = reader.indexes(of: relation).reduce(0) { $0 + $1.1.usage.pageCount }
-        return [
-          CatalogReader.id(relation.id), reader.schemaName(relation.schema),
-          .text(relation.name), .int(0), .int(heap.usage.pageCount), .int(0), .int(indexPages),
-        ]
-      }
-    },
-    SystemTable(
-      12_017, "pg_locks", isView: true,
-      "locktype text, database oid, relation oid, page int4, tuple int2, virtualxid text,"
-        + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
-        + " pid int4, mode text, granted bool, fastpath bool, waitstart timestamptz"
-    ) { reader in
-      reader.session.engine.holders.flatMap { SystemLocks($0).rows }
-    },
-    SystemTable(
-      12_019, "pg_prepared_xacts", isView: true,
-      "transaction xid, gid text, prepared timestamptz, owner name, database name"
-    ) { reader in
-      reader.session.engine.prepared.map { part in
-        let transaction = part.holder.transaction
-        let database = reader.catalog.database(part.state.database)?.name ?? ""
-        return [
-          .int(Int64(transaction?.id ?? 0)), .text(part.state.name),
-          .int(transaction?.startMicroseconds ?? 0),
-          .text(reader.session.roles.role(part.state.owner)?.name ?? "\(part.state.owner)"),
-          .text(database),
-        ]
-      }
-    },
-    SystemTable(
-      12_018, "pg_stats", isView: true,
-      "schemaname name, tablename name, attname name, inherited bool, null_frac float4,"
-        + " avg_width int4, n_distinct float4, most_common_vals text, most_common_freqs _float4,"
-        + " histogram_bounds text, correlation float4"
-    ) { reader in
-      reader.tables.flatMap { relation, heap -> [[SQLValue]] in
-        guard let known = reader.session.database.statistics.known(heap.id) else { return [] }
-        return relation.liveColumns.compactMap { attribute, column in
-          known.columns[attribute].map { found in
-            reader.statistics(found, of: column, relation, known.rowCount)
+      },
+      SystemTable(
+        12_018, "pg_stats", isView: true,
+        "schemaname name, tablename name, attname name, inherited bool, null_frac float4,"
+          + " avg_width int4, n_distinct float4, most_common_vals text, most_common_freqs _float4,"
+          + " histogram_bounds text, correlation float4, most_common_elems text=null,"
+          + " most_common_elem_freqs _float4=null, elem_count_histogram _float4=null"
+      ) { reader in
+        reader.tables.flatMap { relation, heap -> [[SQLValue]] in
+          guard let known = reader.session.database.statistics.known(heap.id) else { return [] }
+          return relation.liveColumns.compactMap { attribute, column in
+            known.columns[attribute].map { found in
+              reader.statistics(found, of: column, relation, known.rowCount)
+            }
           }
         }
-      }
-    },
-  ]
-
-  private static func tableUse(_ relation: Relation, _ heap: Heap, _ reader: CatalogReader)
-    -> [SQLValue]
-  {
-    let known = reader.session.database.statistics.known(heap.id)
-    let trees = reader.indexes(of: relation).map(\.1.usage)
-    let sampled: SQLValue = known.map { .int($0.sampledMicroseconds) } ?? .null
-    let removed = heap.endedCount - min(heap.endedCount, heap.vacuumMark.removedCount)
-    return [
-      CatalogReader.id(relation.id), reader.schemaName(relation.schema), .text(relation.name),
-      .int(heap.usage.scanCount), .int(heap.usage.rowCount),
-      trees.isEmpty ? .null : .int(trees.reduce(0) { $0 + $1.scanCount }),
-      trees.isEmpty ? .null : .int(trees.reduce(0) { $0 + $1.rowCount }),
-      .int(max(0, heap.versionCount - heap.endedCount)), .int(removed),
-      .int(max(0, heap.versionCount - (known?.versionCount ?? 0))),
-      known?.isRequested == true ? sampled : .null, known?.isRequested == false ? sampled : .null,
+      },
     ]
-  }
 }
 
 /// The locks of a session as pg_locks shows them: rows' locks are in the rows, and not here.
@@ -171,7 +120,9 @@ private struct SystemLocks {
     let isOfDatabase = key.kind == "relation" || key.kind == "advisory"
     let start = (session.run?.waitStartMilliseconds ?? 0) * 1000 - SQLSession.epochMicroseconds
     return [
-      .text(key.kind), isOfDatabase ? CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)) : .null, key.relation, .null, .null, key.virtual,
+      .text(key.kind),
+      isOfDatabase ? CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)) : .null,
+      key.relation, .null, .null, key.virtual,
       key.transaction,
     ] + key.parts + [
       virtualID, session.isHolder ? .null : .int(session.number), .text(mode.catalogName),

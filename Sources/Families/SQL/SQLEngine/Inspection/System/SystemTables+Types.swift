@@ -3,28 +3,7 @@ import SQLSyntax
 /// Types, functions, operators.
 extension SystemTables {
   static let typeTables: [SystemTable] = [
-    SystemTable(
-      1247, "pg_type",
-      "oid oid, typname name, typnamespace oid, typowner oid, typlen int2, typbyval bool,"
-        + " typtype char, typcategory char, typispreferred bool, typisdefined bool, typdelim char,"
-        + " typrelid oid, typelem oid, typarray oid, typinput regproc, typoutput regproc=0,"
-        + " typreceive regproc=0, typsend regproc=0, typmodin regproc=0, typmodout regproc=0,"
-        + " typanalyze regproc=0, typalign char=i, typstorage char, typnotnull bool,"
-        + " typbasetype oid,"
-        + " typtypmod int4, typndims int4, typcollation oid, typdefaultbin text=null,"
-        + " typdefault text, typacl _text=null"
-    ) { reader in
-      let builtin = BuiltinTypes.byID.values.sorted { $0.id < $1.id }.filter { type in
-        guard let owner = ExtensionLibrary.owner(of: type.id) else { return true }
-        return reader.catalog.find(.extension, owner, in: reader.session.databaseID) != nil
-      }
-      return builtin.map { typeRow(reader, $0, schema: Catalog.systemSchema, nil) }
-        + reader.types.map { type in
-          var info = type.info
-          info.length = reader.length(of: info)
-          return typeRow(reader, info, schema: type.schema, type)
-        }
-    },
+    typeTable,
     SystemTable(
       3501, "pg_enum", "oid oid, enumtypid oid, enumsortorder float4, enumlabel name"
     ) { reader in
@@ -48,7 +27,7 @@ extension SystemTables {
         + " proargdefaults text=null, protrftypes _oid=null, prosrc text, probin text=null,"
         + " prosqlbody text=null, proconfig _text=null, proacl _text=null"
     ) { reader in
-      builtinRoutines + reader.routines.map { routineRow($0) }
+      reader.inScope(builtinRoutines) + reader.routines.map { routineRow($0) }
     },
     SystemTable(
       2617, "pg_operator",
@@ -104,40 +83,6 @@ extension SystemTables {
       .text(letter),
     ]
   }
-
-  private static func typeRow(
-    _ reader: CatalogReader, _ info: TypeInfo, schema: ObjectID, _ user: UserType?
-  ) -> [SQLValue] {
-    var letter = "b"
-    var base: SQLType?
-    var element: TypeID = .none
-    switch info.kind {
-    case .base: break
-    case .pseudo: letter = "p"
-    case .array(let id): element = id
-    case .domain(let type): (letter, base) = ("d", type)
-    case .enumeration: letter = "e"
-    case .composite: letter = "c"
-    case .range: letter = "r"
-    case .multirange: letter = "m"
-    }
-    return [
-      CatalogReader.id(info.id.rawValue), .text(info.name), CatalogReader.id(schema),
-      CatalogReader.ownerID, .int(info.length), .bool(info.length > 0 && info.length <= 8),
-      .text(letter), .text(String(info.category.rawValue)), .bool(info.isPreferred), .bool(true),
-      .text(","), CatalogReader.id(user?.relation ?? (info.isComposite ? user?.id ?? 0 : 0)),
-      CatalogReader.id(element.rawValue),
-      CatalogReader.id(info.arrayID.rawValue), .int(info.isArray ? arrayInput : 0),
-      .text(reader.storage(of: info)), .bool(user?.domain?.isNotNull ?? false),
-      CatalogReader.id(base?.id.rawValue ?? 0), .int(Int64(base?.modifier ?? -1)), .int(0),
-      CatalogReader.id(reader.session.collations.id(of: SQLType(info.id))),
-      user?.domain?.defaultValue.map { .text(Deparser.text($0)) } ?? .null,
-    ]
-  }
-
-  /// By which input function tools know an array's type.
-  private static let arrayInput =
-    (builtinFunctions.firstIndex { $0.name == "array_in" } ?? -1) + 1
 
   /// The functions of the library, numbered in the order of their names: unlike PostgreSQL's, the
   /// numbers mean nothing.

@@ -112,7 +112,7 @@ struct CatalogReader {
   /// What other databases hold is not seen.
   private let database: ObjectID
   /// Nil for all objects.
-  private let scope: Set<ObjectID>?
+  let scope: Set<ObjectID>?
 
   init(session: SQLSession, scope: Set<ObjectID>? = nil) {
     self.session = session
@@ -173,20 +173,6 @@ struct CatalogReader {
   /// The same for the default of a column.
   static func defaultID(_ relation: ObjectID, _ index: Int) -> ObjectID {
     0x4000_0000 | (relation &* 2048 &+ ObjectID(index)) & 0x3FFF_FFFF
-  }
-
-  /// pg_type.typstorage.
-  func storage(of info: TypeInfo) -> String {
-    length(of: info) > 0 ? "p" : info.id == .numeric ? "m" : "x"
-  }
-
-  /// Bytes of a value; -1 where they differ.
-  func length(of info: TypeInfo) -> Int {
-    switch info.kind {
-    case .enumeration: return 4
-    case .domain(let base): return session.access.typeInfo(base.id).map(length) ?? -1
-    default: return info.length
-    }
   }
 
   /// All schemas of the database, whatever the scope.

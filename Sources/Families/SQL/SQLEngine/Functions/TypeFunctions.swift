@@ -1,0 +1,93 @@
+import EngineAPI
+
+/// The functions that pg_type names: input, output, receive and send functions, and support
+/// functions. ``TypeLayout`` has their names.
+///
+/// They are built on first use, because few statements call them. As in PostgreSQL, SQL cannot call
+/// those with an argument of type `internal`.
+enum TypeFunctions {
+  static func overloads(of name: String) -> [FunctionDefinition] {
+    let suffixes = ["in", "out", "recv", "send", "_typanalyze", "_handler"]
+    guard suffixes.contains(where: name.hasSuffix) else { return [] }
+    return byName[name].map { [$0] } ?? []
+  }
+
+  static var names: [String] { Array(byName.keys) }
+
+  private static let byName: [String: FunctionDefinition] = {
+    let types = BuiltinTypes.byID.values.sorted { $0.id < $1.id }.map { TypeLayout($0) }
+    let generic = [
+      ("array_", "anyarray"), ("enum_", "anyenum"), ("range_", "anyrange"),
+      ("multirange_", "anymultirange"), ("domain_", "any"),
+    ].flatMap { prefix, type in
+      let conversions: [TypeLayout.Conversion] =
+        type == "any" ? [.input, .receive] : TypeLayout.Conversion.allCases
+      return conversions.map { conversion(prefix + $0.rawValue, $0, type, extra: ", oid, int4") }
+    }
+    return Dictionary(
+      (generic + types.flatMap(conversions) + types.flatMap(support)).map { ($0.name, $0) }
+    ) { first, _ in first }
+  }()
+
+  private static func conversions(of type: TypeLayout) -> [FunctionDefinition] {
+    guard !type.info.isDomain else { return [] }
+    let extra = type.takesModifier || type.info.id == .record ? ", oid, int4" : ""
+    return TypeLayout.Conversion.allCases.compactMap { stage in
+      type.function(for: stage).map { conversion($0, stage, type.info.name, extra: extra) }
+    }
+  }
+
+  /// - Parameter extra: the further arguments of an input function: a type and its modifier.
+  private static func conversion(
+    _ name: String, _ stage: TypeLayout.Conversion, _ type: String, extra: String
+  ) -> FunctionDefinition {
+    switch stage {
+    case .input:
+      typedFunction("\(name)(cstring\(extra)) \(type)", .stable) {
+        a, types, context throws(EngineError) in
+        let modifier = a.count > 2 ? Int32(truncatingIfNeeded: a[2].integer) : SQLType.noModifier
+        let result = SQLType(types.result.id, modifier: try checked(modifier, of: types.result.id))
+        return try TextForm.parse(a[0].bytes, as: result, &context)
+      }
+    case .output:
+      typedFunction("\(name)(\(type)) cstring", .stable) { a, types, context throws(EngineError) in
+        .text(try TextForm.printed(a[0], as: types.arguments[0], &context))
+      }
+    case .receive: internalOnly("\(name)(internal\(extra)) \(type)")
+    case .send:
+      typedFunction("\(name)(\(type)) bytea", .stable) { a, types, context throws(EngineError) in
+        .text(try BinaryForm.printed(a[0], as: types.arguments[0], &context))
+      }
+    }
+  }
+
+  /// Only the modifiers of strings are applied, since any number is valid for them.
+  private static func checked(_ modifier: Int32, of type: TypeID) throws(EngineError) -> Int32 {
+    if modifier < 0 { return SQLType.noModifier }
+    guard type == .varchar || type == .bpchar, (5...10_485_764).contains(modifier) else {
+      throw .sql(
+        "0A000", "this type modifier is not supported in a call of an input function",
+        hint: "Pass -1 and cast the result.")
+    }
+    return modifier
+  }
+
+  private static func support(of type: TypeLayout) -> [FunctionDefinition] {
+    var signatures = [
+      type.analyzeFunction.map { "\($0)(internal) bool" },
+      type.subscriptFunction.map { "\($0)(internal) internal" },
+    ]
+    if type.takesModifier {
+      signatures += [
+        "\(type.info.name)typmodin(cstring[]) int4", "\(type.info.name)typmodout(int4) cstring",
+      ]
+    }
+    return signatures.compactMap { $0.map(internalOnly) }
+  }
+
+  private static func internalOnly(_ signature: String) -> FunctionDefinition {
+    function(signature) { _, _ throws(EngineError) in
+      throw .sql("0A000", "function \(signature.prefix { $0 != "(" }) cannot be called from SQL")
+    }
+  }
+}

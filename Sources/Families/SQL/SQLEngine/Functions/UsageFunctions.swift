@@ -1,0 +1,58 @@
+import EngineAPI
+
+/// The functions behind pg_stat_all_tables and related views.
+enum UsageFunctions {
+  static let functions: [FunctionDefinition] = counts + resets
+
+  private static func count(_ name: String, _ read: @escaping @Sendable (UsageCounts) -> Int)
+    -> FunctionDefinition
+  {
+    sessionFunction("pg_stat_get_\(name)(oid) int8") { a, session in
+      .int(read(session.usage(of: a[0].objectID)))
+    }
+  }
+
+  private static let counts: [FunctionDefinition] = [
+    count("numscans") { $0.scanCount }, count("tuples_returned") { $0.rowCount },
+    count("tuples_inserted") { $0.insertCount }, count("tuples_updated") { $0.updateCount },
+    count("tuples_deleted") { $0.deleteCount }, count("blocks_fetched") { $0.pageCount },
+    count("blocks_hit") { $0.pageCount }, count("vacuum_count") { $0.vacuums.count },
+    count("autovacuum_count") { $0.autovacuums.count }, count("analyze_count") { $0.analyzeCount },
+    count("autoanalyze_count") { $0.sampleCount },
+    sessionFunction("pg_stat_get_live_tuples(oid) int8") { a, session in
+      .int(session.heap(of: a[0].objectID)?.currentRowCount ?? 0)
+    },
+    sessionFunction("pg_stat_get_dead_tuples(oid) int8") { a, session in
+      .int(session.heap(of: a[0].objectID)?.deadVersionCount ?? 0)
+    },
+  ]
+
+  private static let resets: [FunctionDefinition] = [
+    sessionFunction("pg_stat_reset() void", .volatile) { _, session throws(EngineError) in
+      let reader = CatalogReader(session: session)
+      return try reset(reader.relations.map(\.id) + reader.indexes.map(\.id), "", session)
+    },
+    sessionFunction("pg_stat_reset_single_table_counters(oid) void", .volatile) {
+      a, session throws(EngineError) in
+      try reset([a[0].objectID], "_single_table_counters", session)
+    },
+    // Counts are neither cached nor delayed, so these two have nothing to do.
+    function("pg_stat_clear_snapshot() void", .volatile) { _, _ in .text("") },
+    function("pg_stat_force_next_flush() void", .volatile) { _, _ in .text("") },
+  ]
+
+  private static func reset(_ ids: [ObjectID], _ suffix: String, _ session: SQLSession)
+    throws(EngineError) -> SQLValue
+  {
+    guard session.roles.isSuperuser else {
+      throw .sql("42501", "permission denied for function pg_stat_reset\(suffix)")
+    }
+    for id in ids {
+      session.heap(of: id)?.usage = UsageCounts()
+      if let index = session.catalog.index(id) {
+        session.database.indexes[index.storage]?.usage = UsageCounts()
+      }
+    }
+    return .text("")
+  }
+}

@@ -1,0 +1,122 @@
+/// How tables and indexes have been used since the database was opened.
+///
+/// All pages are in memory, so every access counts as a cache hit. System tables are computed on
+/// demand and have no counts.
+///
+/// **Source:** PostgreSQL 15, manual, "The Cumulative Statistics System".
+extension SystemTables {
+  static let usageViews: [SystemTable] = usageKinds.flatMap { $0 }
+
+  private static let usageKinds: [[SystemTable]] = [
+    usage(
+      12_300, "stat", "tables",
+      """
+      seq_scan int8, seq_tup_read int8, idx_scan int8, idx_tup_fetch int8, n_tup_ins int8, \
+      n_tup_upd int8, n_tup_del int8, n_tup_hot_upd int8=0, n_live_tup int8, n_dead_tup int8, \
+      n_mod_since_analyze int8, n_ins_since_vacuum int8, last_vacuum timestamptz, \
+      last_autovacuum timestamptz, last_analyze timestamptz, last_autoanalyze timestamptz, \
+      vacuum_count int8, autovacuum_count int8, analyze_count int8, autoanalyze_count int8
+      """
+    ) { reader in reader.tables.map { reader.names(of: $0) + tableUse($0, $1, reader) } },
+    usage(
+      12_303, "stat", "indexes",
+      "indexrelname name, idx_scan int8, idx_tup_read int8, idx_tup_fetch int8"
+    ) { reader in indexRows(reader) { [$0.scanCount, $0.rowCount, $0.rowCount] } },
+    usage(
+      12_306, "statio", "tables",
+      """
+      heap_blks_read int8=0, heap_blks_hit int8, idx_blks_read int8, idx_blks_hit int8, \
+      toast_blks_read int8=null, toast_blks_hit int8=null, tidx_blks_read int8=null, \
+      tidx_blks_hit int8=null
+      """
+    ) { reader in
+      reader.tables.filter { !$0.0.isPartitioned }.map { table, heap in
+        reader.names(of: table) + [
+          .int(heap.usage.pageCount), reader.indexTotal(of: table) { _ in 0 },
+          reader.indexTotal(of: table, \.pageCount),
+        ]
+      }
+    },
+    usage(
+      12_309, "statio", "indexes", "indexrelname name, idx_blks_read int8=0, idx_blks_hit int8"
+    ) { reader in indexRows(reader) { [$0.pageCount] } },
+    // A sequence has no pages.
+    usage(12_312, "statio", "sequences", "blks_read int8=0, blks_hit int8=0") { reader in
+      reader.relations.filter { $0.kind == .sequence }.map(reader.names(of:))
+    },
+  ]
+
+  /// The three views `pg_…_all_…`, `pg_…_user_…` and `pg_…_sys_…`.
+  private static func usage(
+    _ id: ObjectID, _ prefix: String, _ objects: String, _ columns: String,
+    rows: @escaping @Sendable (CatalogReader) -> [[SQLValue]]
+  ) -> [SystemTable] {
+    let ids = objects == "indexes" ? "relid oid, indexrelid oid" : "relid oid"
+    return zip(id..., ["all", "user", "sys"]).map { id, part in
+      SystemTable(
+        id, "pg_\(prefix)_\(part)_\(objects)", isView: true,
+        "\(ids), schemaname name, relname name, \(columns)"
+      ) { part == "sys" ? [] : rows($0) }
+    }
+  }
+
+  private static func indexRows(_ reader: CatalogReader, _ counts: (UsageCounts) -> [Int])
+    -> [[SQLValue]]
+  {
+    reader.tables.filter { !$0.0.isPartitioned }.flatMap { table, _ in
+      table.indexes.compactMap(reader.catalog.index).map { index -> [SQLValue] in
+        var row = reader.names(of: table) + [.text(index.name)]
+        row.insert(CatalogReader.id(index.id), at: 1)
+        return row + counts(reader.session.usage(of: index.id)).map { .int($0) }
+      }
+    }
+  }
+
+  private static func tableUse(_ table: Relation, _ heap: Heap, _ reader: CatalogReader)
+    -> [SQLValue]
+  {
+    let usage = heap.usage
+    let known = reader.session.database.statistics.known(heap.id)
+    let sampled: SQLValue = known.map { .int($0.sampledMicroseconds) } ?? .null
+    let counts = [
+      usage.insertCount, usage.updateCount, usage.deleteCount, heap.currentRowCount,
+      heap.deadVersionCount, max(0, heap.versionCount - (known?.versionCount ?? 0)),
+      usage.insertCount - usage.insertCountAtVacuum,
+    ]
+    let vacuums = [usage.vacuums, usage.autovacuums]
+    return joinedRow(
+      [
+        .int(usage.scanCount), .int(usage.rowCount), reader.indexTotal(of: table, \.scanCount),
+        reader.indexTotal(of: table, \.rowCount),
+      ], counts.map { .int($0) }, vacuums.map { $0.lastMicroseconds.map { .int($0) } ?? .null },
+      [
+        known?.isRequested == true ? sampled : .null, known?.isRequested == false ? sampled : .null,
+      ],
+      vacuums.map { .int($0.count) }, [.int(usage.analyzeCount), .int(usage.sampleCount)])
+  }
+}
+
+extension CatalogReader {
+  fileprivate func names(of relation: Relation) -> [SQLValue] {
+    [Self.id(relation.id), schemaName(relation.schema), .text(relation.name)]
+  }
+
+  /// Null for a table without indexes.
+  fileprivate func indexTotal(of table: Relation, _ count: (UsageCounts) -> Int) -> SQLValue {
+    guard !table.indexes.isEmpty else { return .null }
+    return .int(table.indexes.map { count(session.usage(of: $0)) }.reduce(0, +))
+  }
+}
+
+extension Heap {
+  var currentRowCount: Int { max(0, versionCount - endedCount) }
+  var deadVersionCount: Int { max(0, endedCount - vacuumMark.removedCount) }
+}
+
+extension SQLSession {
+  /// The counts of a table or an index; zero for any other number.
+  func usage(of id: ObjectID) -> UsageCounts {
+    if let index = catalog.index(id) { return database.indexes[index.storage]?.usage ?? .init() }
+    return heap(of: id)?.usage ?? .init()
+  }
+}
