@@ -9,12 +9,13 @@ import PackageDescription
 
 /// The list of families, in the order in which ports are listed. Scripts/run reads these lines.
 let families = [
-  Family("sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"], uses: ["CPrefetch"]),
+  Family(
+    "sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"], uses: ["CPrefetch", "Vectors"]),
   Family("doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["JavaScript"]),
   Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
   Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"]),
   Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
-  Family("search", "Search", ["SearchEngine", "HTTPWire"], uses: ["CPrefetch"]),
+  Family("search", "Search", ["SearchEngine", "HTTPWire"], uses: ["CPrefetch", "Vectors"]),
   Family("stream", "Stream", ["StreamEngine", "KafkaWire"]),
   Family("queue", "Queue", ["QueueEngine", "AMQPWire"]),
 ]
@@ -164,6 +165,7 @@ let libraries: [Target] = [
   module("Libraries/Storage", uses: ["Compression", "Containers", "Core", "EngineAPI"]),
   module("Libraries/TextAnalysis", uses: ["CStemmer", "Core", "UnicodeText"], library: "stemmer"),
   module("Libraries/UnicodeText", uses: ["CUTF8Proc"]),
+  module("Libraries/Vectors", uses: ["Core"]),
 ]
 
 /// The libraries that every engine may import.

@@ -2,6 +2,7 @@ import EngineAPI
 import Foundation
 import TestKit
 import Testing
+import Vectors
 
 @testable import SearchEngine
 
@@ -42,19 +43,19 @@ import Testing
 
   @Test func `the graph leads to nearly all of the nearest vectors`() throws {
     var random = SeededRandom(seed: 7)
-    var vectors: [UInt32: [Float]] = [:]
-    for document in 0..<UInt32(1500) {
-      vectors[document] = (0..<8).map { _ in Float(random.below(1000)) / 500 - 1 }
+    var vectors = VectorSet(.cosine)
+    var graph = HNSWIndex(linkCountMax: 16, choiceCount: 100)
+    for _ in 0..<1500 {
+      vectors.append((0..<8).map { _ in Float(random.below(1000)) / 500 - 1 })
+      graph.addNext(of: vectors)
     }
-    let index = try #require(VectorIndex(vectors, Field("v", .denseVector, ["dims": 8])))
-    let graph = try HNSWIndex(index, StatementBudget(interrupt: InterruptFlag()))
     var foundCount = 0
     for _ in 0..<20 {
-      let target = VectorIndex.Target((0..<8).map { _ in Float(random.below(1000)) / 500 - 1 })
-      let due = (0..<index.count).sorted {
-        index.closeness($0, to: target) > index.closeness($1, to: target)
+      let target = VectorSet.Target((0..<8).map { _ in Float(random.below(1000)) / 500 - 1 })
+      let due = (0..<vectors.count).sorted {
+        vectors.closeness($0, to: target) > vectors.closeness($1, to: target)
       }.prefix(10)
-      let found = graph.nearest(to: target, count: 100, in: index).prefix(10).map(\.place)
+      let found = graph.nearest(to: target, count: 100, in: vectors).prefix(10).map(\.number)
       foundCount += Set(due).intersection(found).count
     }
     #expect(foundCount >= 190, "\(foundCount) of 200")

@@ -1,0 +1,148 @@
+import Core
+
+/// A graph for approximate nearest-neighbor search over a ``VectorSet``. Each layer links near
+/// vectors and has about `1 / linkCountMax` of the vectors of the layer below.
+///
+///     layer 2        0 ─────────────────── 31
+///     layer 1        0 ────── 9 ────────── 31 ── 40
+///     layer 0        0 ─ 3 ─ 9 ─ 12 ─ 18 ─ 31 ─ 40 ─ …     every vector
+///
+/// A search moves as near as it can on the top layer, and continues from there on the next.
+///
+/// **Source:** Malkov, Yashunin, "Efficient and robust approximate nearest neighbor search using
+/// Hierarchical Navigable Small World graphs". **Differs:** a vector's layer comes from the hash of
+/// its number, so the same vectors always give the same graph.
+public struct HNSWIndex {
+  public typealias Found = (number: Int, closeness: Float)
+
+  /// Up to this many vectors, comparing all of them takes no longer than following links.
+  public static let exhaustiveCountMax = 10_000
+
+  /// The paper's M. Layer 0 allows twice as many links.
+  private let linkCountMax: Int
+  /// The paper's efConstruction: how many near vectors a new one chooses its links from.
+  private let choiceCount: Int
+
+  /// The links of layer 0, which has every vector.
+  private var ground: [[UInt32]] = []
+  private var layers: [[UInt32: [UInt32]]] = []
+  private var entry = 0
+
+  public init(linkCountMax: Int, choiceCount: Int) {
+    self.linkCountMax = linkCountMax
+    self.choiceCount = choiceCount
+  }
+
+  /// How many vectors of the set, from its start, are in the graph.
+  public var count: Int { ground.count }
+
+  /// Adds the first vector of the set that is not in the graph yet.
+  public mutating func addNext(of vectors: VectorSet) {
+    let number = count
+    ground.append([])
+    let top = layer(of: number)
+    guard number > 0 else {
+      layers = Array(repeating: [0: []], count: top)
+      return
+    }
+    let target = VectorSet.Target(Array(vectors[number]))
+    var near: [Found] = [(entry, vectors.closeness(entry, to: target))]
+    for layer in stride(from: layers.count, through: 0, by: -1) {
+      near = walk(from: near, on: layer, to: target, layer > top ? 1 : choiceCount, vectors)
+      if layer <= top { link(number, near, on: layer, vectors) }
+    }
+    while layers.count < top {
+      layers.append([UInt32(number): []])
+      entry = number
+    }
+  }
+
+  /// At most `count` vectors, nearest first.
+  public func nearest(to target: VectorSet.Target, count: Int, in vectors: VectorSet) -> [Found] {
+    guard !ground.isEmpty else { return [] }
+    var near: [Found] = [(entry, vectors.closeness(entry, to: target))]
+    for layer in stride(from: layers.count, through: 0, by: -1) {
+      near = walk(from: near, on: layer, to: target, layer > 0 ? 1 : count, vectors)
+    }
+    return near
+  }
+
+  private func layer(of number: Int) -> Int {
+    let share = Double(StableHash.hash(UInt64(number)) >> 11 + 1) / 9_007_199_254_740_992
+    return min(8, Int(-Math.log(share) / Math.log(Double(linkCountMax))))
+  }
+
+  private func links(_ number: Int, _ layer: Int) -> [UInt32] {
+    layer == 0 ? ground[number] : layers[layer - 1][UInt32(number)] ?? []
+  }
+
+  private mutating func set(_ links: [UInt32], _ number: Int, _ layer: Int) {
+    if layer == 0 { ground[number] = links } else { layers[layer - 1][UInt32(number)] = links }
+  }
+
+  /// The nearest vectors that a layer's links lead to.
+  private func walk(
+    from start: [Found], on layer: Int, to target: VectorSet.Target, _ count: Int,
+    _ vectors: VectorSet
+  ) -> [Found] {
+    var seen = [UInt64](repeating: 0, count: ground.count / 64 + 1)
+    func isNew(_ number: Int) -> Bool {
+      let bit: UInt64 = 1 << UInt64(number & 63)
+      defer { seen[number >> 6] |= bit }
+      return seen[number >> 6] & bit == 0
+    }
+    var best = start.filter { isNew($0.number) }
+    var isOpen = [Bool](repeating: true, count: best.count)
+    while let next = isOpen.firstIndex(of: true) {
+      isOpen[next] = false
+      for link in links(best[next].number, layer) where isNew(Int(link)) {
+        let closeness = vectors.closeness(Int(link), to: target)
+        if best.count >= count, closeness <= best[best.count - 1].closeness { continue }
+        var position = best.count
+        while position > 0, best[position - 1].closeness < closeness { position -= 1 }
+        best.insert((Int(link), closeness), at: position)
+        isOpen.insert(true, at: position)
+        if best.count > count {
+          best.removeLast()
+          isOpen.removeLast()
+        }
+      }
+    }
+    return best
+  }
+
+  /// Links a vector with near ones, in both directions.
+  private mutating func link(_ number: Int, _ near: [Found], on layer: Int, _ vectors: VectorSet) {
+    let chosen = choose(near, linkCountMax, vectors)
+    set(chosen.map { UInt32($0.number) }, number, layer)
+    let most = layer == 0 ? 2 * linkCountMax : linkCountMax
+    for found in chosen {
+      var own = links(found.number, layer) + [UInt32(number)]
+      if own.count > most {
+        let target = VectorSet.Target(Array(vectors[found.number]))
+        let sorted = own.map { (Int($0), vectors.closeness(Int($0), to: target)) }
+          .sorted { ($1.1, $0.0) < ($0.1, $1.0) }
+        own = choose(sorted, most, vectors).map { UInt32($0.number) }
+      }
+      set(own, found.number, layer)
+    }
+  }
+
+  /// Prefers candidates that are nearer to the vector than to each other, so that links lead in all
+  /// directions.
+  private func choose(_ near: [Found], _ count: Int, _ vectors: VectorSet) -> [Found] {
+    var chosen: [(found: Found, target: VectorSet.Target)] = []
+    var others: [Found] = []
+    for found in near where chosen.count < count {
+      let isCovered = chosen.contains {
+        vectors.closeness(found.number, to: $0.target) > found.closeness
+      }
+      if isCovered {
+        others.append(found)
+      } else {
+        chosen.append((found, VectorSet.Target(Array(vectors[found.number]))))
+      }
+    }
+    return chosen.map(\.found) + others.prefix(count - chosen.count)
+  }
+}
