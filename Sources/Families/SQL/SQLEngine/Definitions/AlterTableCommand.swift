@@ -90,12 +90,13 @@ struct AlterTableCommand {
             "column \"\(column.name.text)\" of relation \"\(type.name)\" already exists",
             at: column.name.span)
         }
-        try session.types.refuseUsers(of: type)
         fields.append(
           TypeInfo.Field(
             name: column.name.text,
             type: try session.collations.declared(
               try session.names.resolve(column.type), column.collation)))
+        type.info.kind = .composite(fields: fields)
+        try CompositeChange(session: session, type: type, droppedIndex: nil).apply()
       case .dropAttribute(let column, let ifExists, _):
         if ifExists, !fields.contains(where: { $0.name == column.text }) {
           session.notices.append(
@@ -103,8 +104,9 @@ struct AlterTableCommand {
           continue
         }
         let index = try place(column)
-        try session.types.refuseUsers(of: type)
         fields.remove(at: index)
+        type.info.kind = .composite(fields: fields)
+        try CompositeChange(session: session, type: type, droppedIndex: index).apply()
       case .alterAttribute(let column, let typeName, let collation, _):
         let index = try place(column)
         try session.types.refuseUsers(of: type)

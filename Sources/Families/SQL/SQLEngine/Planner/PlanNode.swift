@@ -36,6 +36,8 @@ final class PlanNode {
     }
   }
 
+  var projection: Projection? { operation as? Projection }
+
   /// As EXPLAIN shows it: `Seq Scan on t`.
   var label: String { detail.label }
 

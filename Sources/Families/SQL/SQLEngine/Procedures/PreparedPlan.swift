@@ -15,16 +15,20 @@ final class PreparedPlan {
   var text: String?
   /// Relations, functions and sequences that it names.
   let named: Set<ObjectID>
-  private let node: PlanNode
-  private let places: [Int]
+  let node: PlanNode
+  /// The index of each column among the node's outputs.
+  let places: [Int]
+  let cursorStrategy: CursorQuery.Strategy
   private let columnCount: Int
   private let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
 
-  /// - Parameter shaping: changes the bound query before it is planned: to coerce its columns.
+  /// - Parameters:
+  ///   - pullsRows: see ``Planner/pullsRows``.
+  ///   - shaping: changes the bound query before it is planned: to coerce its columns.
   init(
     _ statement: Statement, _ session: SQLSession, scope: (any VariableScope)?,
-    parameterTypes: [SQLType?] = [],
+    parameterTypes: [SQLType?] = [], pullsRows: Bool = false,
     shaping: ((BoundQuery, Binder) throws(EngineError) -> BoundQuery)? = nil
   ) throws(EngineError) {
     let binder = Binder(session: session, parameterTypes: parameterTypes)
@@ -32,6 +36,7 @@ final class PreparedPlan {
     var bound = try binder.bindStatement(statement)
     if let shaping { bound = try shaping(bound, binder) }
     let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
+    planner.pullsRows = pullsRows
     let node = try planner.plan(bound.plan)
     var places: [Int] = []
     for column in bound.columns {
@@ -45,6 +50,7 @@ final class PreparedPlan {
     self.statement = statement
     columns = bound.columns
     readsBackward = bound.plan.readsBackward
+    cursorStrategy = CursorQuery.Strategy(bound.plan, node)
     isQuery = statement.isQuery
     columnCount = planner.columnCount
     locks = binder.locks
@@ -56,11 +62,21 @@ final class PreparedPlan {
   func open(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     throws(EngineError) -> Cursor
   {
+    try authorizeAndLock(session)
+    let context = context(parameters, session, visibility)
+    return Cursor(self, try node.open(context), context)
+  }
+
+  func authorizeAndLock(_ session: SQLSession) throws(EngineError) {
     try write?.check(in: session)
     for lock in locks { try session.lock(lock.relation, lock.mode) }
-    let context = ExecutionContext(
+  }
+
+  func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
+    -> ExecutionContext
+  {
+    ExecutionContext(
       session: session, visibility: visibility, parameters: parameters, columnCount: columnCount)
-    return Cursor(self, try node.open(context), context)
   }
 
   /// The rows of one run, one after the other.
@@ -79,17 +95,10 @@ final class PreparedPlan {
 
     var columns: [PlanColumn] { plan.columns }
 
-    /// The view of the data that it reads.
-    var view: ReadView { context.visibility.view }
-
     /// How many rows the statement changed.
     var affectedCount: Int { context.affectedCount }
 
     var isQuery: Bool { plan.isQuery }
-
-    var readsBackward: Bool { plan.readsBackward }
-
-    var statement: Statement { plan.statement }
 
     func row() throws(EngineError) -> [SQLValue]? {
       while next >= batch.count {

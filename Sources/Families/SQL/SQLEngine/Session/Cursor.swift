@@ -18,27 +18,27 @@ final class Cursor {
   /// How much of its transaction was there when it was declared: see ``Transaction/liveIDs``.
   var liveCount = 0
   var isScrollable = false
-  /// Gives some rows more: the values of its columns, then the tables' versions; nil behind the
-  /// end.
-  private var source: Source?
+  /// Produces the values of its columns, then the tables' versions. Nil once no row can follow.
+  private var query: CursorQuery?
   private var rows: [[SQLValue]] = []
   /// How many of the first rows have been replaced by empty ones.
   private var releasedCount = 0
   /// 0 before the first row, one more than there are rows behind the last.
-  var position = 0
-
-  typealias Source = () throws(EngineError) -> [[SQLValue]]?
+  private var position = 0
+  /// The position at which the current statement found it.
+  private var checkpointPosition = 0
+  /// False while its query runs, and after the query has raised an error.
+  private var isReady = true
 
   init(
     name: String, text: String, columns: [PlanColumn],
-    tables: [(relation: ObjectID, version: ColumnID)] = [], createdAt: Int64,
-    source: @escaping Source
+    tables: [(relation: ObjectID, version: ColumnID)] = [], createdAt: Int64, query: CursorQuery
   ) {
     self.name = name
     self.text = text
     self.columns = columns
     self.tables = tables
-    self.source = source
+    self.query = query
     self.createdAt = createdAt
   }
 
@@ -71,7 +71,6 @@ final class Cursor {
     }
     // WHERE CURRENT OF is refused for a cursor that has outlived its transaction.
     tables = []
-    source = nil
   }
 
   /// Writes a cursor that has outlived its transaction, with all its rows.
@@ -102,29 +101,40 @@ final class Cursor {
 
   /// Reads on until there are so many rows, or no more.
   private func read(upTo count: Int) throws(EngineError) {
-    while rows.count < count, let source {
-      guard let more = try source() else {
-        self.source = nil
-        return
-      }
-      rows += more
+    isReady = false
+    do throws(EngineError) {
+      while rows.count < count, let more = try query?.next() { rows += more }
+    } catch {
+      isReady = error.isWait
+      throw error
     }
+    isReady = true
   }
 
-  /// Frees the rows before the current one, if the cursor cannot return to them.
-  func releasePassedRows() {
+  /// A statement begins. Frees the rows that the cursor cannot return to.
+  func checkpoint() {
+    checkpointPosition = position
+    if query?.isFinished == true { query = nil }
+    query?.checkpoint()
     while !isScrollable, releasedCount < min(position - 1, rows.count) {
       rows[releasedCount] = []
       releasedCount += 1
     }
   }
 
-  func readAll() throws(EngineError) { try read(upTo: .max) }
+  /// Returns to the checkpoint, for a statement that runs again after a wait.
+  func rewind() {
+    position = checkpointPosition
+    rows.removeLast(query?.rewind() ?? 0)
+  }
+
+  func readAll() throws(EngineError) { if isReady { try read(upTo: .max) } }
 
   /// The rows that FETCH gives.
   ///
   /// **Source:** PostgreSQL 15, pquery.c (DoPortalRunFetch).
   func move(_ direction: FetchStatement.Direction) throws(EngineError) -> [[SQLValue]] {
+    guard isReady else { throw .sql("55000", "portal \"\(name)\" cannot be run") }
     switch direction {
     case .forward(let count):
       guard let count else { return try forward(.max) }

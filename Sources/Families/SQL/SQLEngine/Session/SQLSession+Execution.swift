@@ -291,8 +291,6 @@ extension SQLSession {
       return .unsupported("to wait in a procedure that has ended a transaction")
     }
     start.transaction.writerID = start.outerWriter
-    // A cursor remembers by itself how far it has come.
-    if case .fetch = run.statement { run.journal.clear() }
     let undo = start.undo
     guard start.transaction.catalogChanges.count > undo.catalogCount else {
       start.transaction.undoDeferrals(to: undo)

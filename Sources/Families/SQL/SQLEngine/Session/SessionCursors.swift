@@ -6,8 +6,6 @@ import SQLSyntax
 /// A cursor closes with the transaction or subtransaction that opened it. A cursor WITH HOLD
 /// instead materializes its remaining rows at commit.
 final class SessionCursors {
-  typealias Positions = [String: (cursor: Cursor, position: Int)]
-
   private unowned let session: SQLSession
   private var byName: [String: Cursor] = [:]
 
@@ -21,13 +19,18 @@ final class SessionCursors {
   /// All open cursors, ordered by name.
   var sorted: [(key: String, value: Cursor)] { byName.sorted { $0.key < $1.key } }
 
-  /// Nil if no cursor is open.
-  var positions: Positions? { byName.isEmpty ? nil : byName.mapValues { ($0, $0.position) } }
+  /// Marks the start of a statement.
+  /// - Returns: the open cursors; nil if there are none.
+  func checkpoint() -> [String: Cursor]? {
+    guard !byName.isEmpty else { return nil }
+    for cursor in byName.values { cursor.checkpoint() }
+    return byName
+  }
 
-  /// Rewinds the cursors for a statement that runs again after a lock wait.
-  func restore(_ positions: Positions) {
-    byName = positions.mapValues(\.cursor)
-    for (cursor, position) in positions.values { cursor.position = position }
+  /// Rewinds the cursors for a statement that runs again after a wait.
+  func restore(_ cursors: [String: Cursor]) {
+    byName = cursors
+    for cursor in cursors.values { cursor.rewind() }
   }
 
   func removeAll(where isClosed: (Cursor) -> Bool = { _ in true }) {
@@ -77,42 +80,43 @@ final class SessionCursors {
   private func openCursor(_ statement: DeclareCursorStatement, _ values: [SQLValue])
     throws(EngineError) -> Cursor
   {
-    let binder = Binder(session: session, parameterTypes: session.parameterTypes(of: values))
-    let bound = try binder.bindQuery(statement.query, parent: nil)
-    try PlannedWrite(.query(statement.query), binder)?.check(in: session)
-    // Beside what is asked for, the cursor knows where its rows are, for WHERE CURRENT OF.
-    let tables = Cursor.tables(in: bound)
-    let outputs = bound.columns.map(\.id) + tables.map(\.version)
-    var plan = bound.plan
-    if case .project(let input, let items) = plan {
-      let known = Set(items.map(\.id))
-      let extra = tables.filter { !known.contains($0.version) }.map {
-        LogicalPlan.Computed(id: $0.version, expression: .column($0.version, .int8))
-      }
-      plan = .project(input, items + extra)
+    var tables: [(relation: ObjectID, version: ColumnID)] = []
+    let plan = try PreparedPlan(
+      .query(statement.query), session, scope: nil,
+      parameterTypes: session.parameterTypes(of: values), pullsRows: true
+    ) { bound, _ in
+      tables = Cursor.tables(in: bound)
+      return Self.query(bound, withVersions: tables.map(\.version))
     }
-    let planner = try Planner(binder: binder, for: plan, outputs: outputs)
-    let node = try planner.plan(plan)
-    let context = ExecutionContext(
-      session: session, visibility: session.visibility(), parameters: values,
-      columnCount: planner.columnCount)
-    session.transaction?.heldViews.append(context.visibility.view)
-    let stream = try node.open(context)
-    let places = outputs.compactMap { node.outputs.firstIndex(of: $0) }
     let cursor = Cursor(
       name: statement.name.text,
       text: session.run?.source.map { PortalText.shown($0, of: statement.name.text) }
         ?? Deparser.text(statement.query, style: .pretty),
-      columns: bound.columns, tables: tables, createdAt: session.evaluation.statementTime
-    ) { () throws(EngineError) in
-      guard let batch = try stream.next() else { return nil }
-      return (0..<batch.count).map { row in places.map { batch.columns[$0][row] } }
-    }
+      columns: plan.columns.dropLast(tables.count), tables: tables,
+      createdAt: session.evaluation.statementTime,
+      query: try CursorQuery(plan, values, session, session.visibility()))
     cursor.isHeld = statement.isHeld
     cursor.isBinary = statement.isBinary
-    cursor.isScrollable = statement.isScrollable ?? bound.plan.readsBackward
+    cursor.isScrollable = statement.isScrollable ?? plan.readsBackward
     adopt(cursor)
     return cursor
+  }
+
+  /// Appends the columns that WHERE CURRENT OF needs, and has rows locked only as they are fetched.
+  private static func query(_ bound: BoundQuery, withVersions versions: [ColumnID]) -> BoundQuery {
+    guard case .project(var input, let items) = bound.plan else { return bound }
+    if case .lockRows(let rows, var locks) = input {
+      for index in locks.indices { locks[index].isStepwise = true }
+      input = .lockRows(rows, locks)
+    }
+    let known = Set(items.map(\.id))
+    let extra = versions.filter { !known.contains($0) }.map {
+      LogicalPlan.Computed(id: $0, expression: .column($0, .int8))
+    }
+    var query = bound
+    query.plan = .project(input, items + extra)
+    query.columns += versions.map { PlanColumn(id: $0, name: "", type: .int8) }
+    return query
   }
 
   /// A cursor belongs to the transaction, or to its part, in which it was opened.
@@ -130,8 +134,6 @@ final class SessionCursors {
 
   func fetch(_ statement: FetchStatement) throws(EngineError) -> Outcome {
     let cursor = try cursor(statement.cursor)
-    // Inside a routine, the statement may have to run again from an earlier position.
-    if case .fetch? = session.run?.statement { cursor.releasePassedRows() }
     let rows = try cursor.move(statement.direction)
     guard !statement.isMove else { return session.tag("MOVE \(rows.count)") }
     var batch = RowBatch(columnCount: cursor.columns.count)

@@ -55,6 +55,14 @@ final class StatementJournal {
     next = 0
   }
 
+  /// Does work that a later run will not repeat, so its effects get no entries.
+  func bypassed<T>(_ work: () throws(EngineError) -> T) throws(EngineError) -> T {
+    let (kept, position) = (entries, next)
+    (entries, next) = ([], 0)
+    defer { (entries, next) = (kept, position) }
+    return try work()
+  }
+
   /// Does something once: a later run gets what it gave then.
   @inline(__always)
   func once(_ effect: () throws(EngineError) -> Entry) throws(EngineError) -> Entry {

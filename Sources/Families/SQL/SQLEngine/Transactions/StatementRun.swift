@@ -82,7 +82,7 @@ struct SessionMemory {
   let settings: Settings
   private let sequences: SessionSequences
   private let largeObjects: [LargeObjectDescriptor?]
-  private let cursors: SessionCursors.Positions?
+  private let cursors: [String: Cursor]?
 
   init(of session: SQLSession) {
     random = session.evaluation.random
@@ -90,7 +90,7 @@ struct SessionMemory {
     settings = session.settings
     sequences = session.sequences
     largeObjects = session.transaction?.largeObjects ?? []
-    cursors = session.cursors.positions
+    cursors = session.cursors.checkpoint()
   }
 
   func restore(to session: SQLSession) {

@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// The engine's side of the protocol's portals, which share their names with cursors.
 ///
-/// Within a transaction block, a named portal of a query without side effects is a cursor. It
+/// Within a transaction block, a named portal of a SELECT is a cursor. It
 /// therefore takes its snapshot and locks at Bind, and FETCH, MOVE, CLOSE and `pg_cursors` see it.
 /// The protocol handler keeps all other portals itself.
 package protocol PortalHost: AnyObject {
@@ -48,9 +48,6 @@ extension SQLSession: PortalHost {
     guard case .query(let parsed)? = known.statement, parsed.intoClause == nil,
       parsed.with?.items.allSatisfy(\.statement.isQuery) ?? true
     else { return nil }
-    // A FETCH cannot resume a function that has waited.
-    let binder = Binder(session: self, parameterTypes: known.types.map { $0 })
-    guard try binder.bindStatement(.query(parsed)).plan.canBePulled else { return nil }
     return Array(PortalText.declaration(name).utf8) + query.withUnsafeBufferPointer { Array($0) }
   }
 

@@ -137,25 +137,24 @@ final class OpenStep: PLpgSQLStep {
     if session.cursors[name] != nil {
       throw .sql("42P03", "cursor \"\(name)\" already in use")
     }
-    let rows: PreparedPlan.Cursor
+    let query: CursorQuery
     switch opening {
-    case .query(let source): rows = try frame.open(source)
+    case .query(let source): query = try frame.cursorQuery(source)
     case .bound(let bound):
       for input in bound.inputs {
         let type = frame.code.variables[input.variable].type
         let (value, source) = try frame.typedValue(input.value)
         try frame.assign(value, of: source.id == .unknown ? type : source, to: input.variable)
       }
-      rows = try frame.open(.fixed(bound.query))
+      query = try frame.cursorQuery(.fixed(bound.query))
     }
     let cursor = Cursor(
-      name: name, text: Deparser.text(rows.statement) ?? "", columns: rows.columns,
-      createdAt: session.evaluation.statementTime
-    ) { () throws(EngineError) in try rows.row().map { [$0] } }
+      name: name, text: Deparser.text(query.plan.statement) ?? "", columns: query.plan.columns,
+      createdAt: session.evaluation.statementTime, query: query)
     cursor.isScrollable =
-      isScrollable ?? frame.code.variables[variable].cursor?.isScrollable ?? rows.readsBackward
+      isScrollable ?? frame.code.variables[variable].cursor?.isScrollable
+      ?? query.plan.readsBackward
     session.cursors.adopt(cursor)
-    session.transaction?.heldViews.append(rows.view)
     session.cursors[name] = cursor
     frame[variable] = .text(name)
     return .next

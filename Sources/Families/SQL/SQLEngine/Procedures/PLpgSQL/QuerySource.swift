@@ -10,9 +10,32 @@ enum QuerySource {
 extension PLpgSQLFrame {
   /// Begins to run a query that is read row by row while other statements run.
   func open(_ source: QuerySource) throws(EngineError) -> PreparedPlan.Cursor {
+    let (plan, parameters) = try plan(of: source)
+    return try open(plan, parameters)
+  }
+
+  func open(_ plan: PreparedPlan, _ parameters: [SQLValue]) throws(EngineError)
+    -> PreparedPlan.Cursor
+  {
+    let visibility = try visibility(for: plan)
+    do throws(EngineError) { return try plan.open(parameters, session, visibility) } catch {
+      throw error.withoutPlace
+    }
+  }
+
+  /// Begins the query of a cursor, which may outlive the function.
+  func cursorQuery(_ source: QuerySource) throws(EngineError) -> CursorQuery {
+    let (plan, parameters) = try plan(of: source)
+    let visibility = try visibility(for: plan)
+    do throws(EngineError) { return try CursorQuery(plan, parameters, session, visibility) } catch {
+      throw error.withoutPlace
+    }
+  }
+
+  private func plan(of source: QuerySource) throws(EngineError) -> (PreparedPlan, [SQLValue]) {
     switch source {
     case .fixed(let code):
-      return try open(try code.plan(self), variables)
+      return (try code.plan(self), variables)
     case .dynamic(let text, let using):
       let (statement, values, types) = try dynamic(text, using)
       guard statement.isPlanned else {
@@ -20,23 +43,17 @@ extension PLpgSQLFrame {
       }
       let plan = try PreparedPlan(
         statement, session, scope: nil, parameterTypes: types.map { $0 })
-      return try open(plan, values)
+      return (plan, values)
     }
   }
 
-  func open(_ plan: PreparedPlan, _ parameters: [SQLValue]) throws(EngineError)
-    -> PreparedPlan.Cursor
-  {
+  private func visibility(for plan: PreparedPlan) throws(EngineError) -> Visibility {
     if plan.columns.isEmpty, !plan.isQuery {
       throw .sql("42P11", "cannot open \(plan.statement.words) query as cursor")
     }
-    if sharedVisibility == nil { session.transaction?.commandID += 1 }
-    do throws(EngineError) {
-      if let sharedVisibility { return try plan.open(parameters, session, sharedVisibility) }
-      return try plan.open(parameters, session, try session.freshVisibility())
-    } catch {
-      throw error.withoutPlace
-    }
+    if let sharedVisibility { return sharedVisibility }
+    session.transaction?.commandID += 1
+    return try session.freshVisibility()
   }
 
   /// The one statement of a text, with the values of USING.
