@@ -23,6 +23,8 @@ final class VectorIndex {
 
   var count: Int { documents.count }
 
+  func vector(at place: Int) -> ArraySlice<Float> { vectors[place] }
+
   subscript(document: UInt32) -> ArraySlice<Float>? {
     let place = documents.lowerBound(document)
     return place < count && documents[place] == document ? vectors[place] : nil
