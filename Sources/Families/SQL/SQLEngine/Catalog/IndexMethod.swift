@@ -42,6 +42,12 @@ struct IndexMethod: Sendable {
     IndexMethod(
       id: 4000, name: "spgist", features: [.include, .exclusion],
       options: ["fillfactor": .integer(10...100)]),
+    IndexMethod(
+      id: 14013, name: "hnsw", features: [],
+      options: ["m": .integer(2...100), "ef_construction": .integer(4...1000)], owner: "vector"),
+    IndexMethod(
+      id: 14014, name: "ivfflat", features: [], options: ["lists": .integer(1...32_768)],
+      owner: "vector"),
   ]
 
   /// The method of a stored index. Earlier releases accepted any name and built a B+tree.

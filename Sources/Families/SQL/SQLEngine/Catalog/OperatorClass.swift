@@ -125,6 +125,13 @@ struct OperatorClass: Sendable {
     Group(method: "gist", owner: "intarray", classes: "gist__int:_int4 gist__intbig!_int4"),
     Group(method: "btree", owner: "ltree", classes: "ltree"),
     Group(method: "gist", owner: "ltree", classes: "gist_ltree:ltree gist__ltree:_ltree"),
+    Group(method: "btree", owner: "vector", classes: "vector"),
+    Group(
+      method: "hnsw", pattern: "vector_*_ops", owner: "vector",
+      classes: "l2!vector ip!vector cosine!vector l1!vector"),
+    Group(
+      method: "ivfflat", pattern: "vector_*_ops", owner: "vector",
+      classes: "l2:vector ip!vector cosine!vector"),
     Group(method: "gin", owner: "pg_trgm", classes: "gin_trgm!text>int4"),
     Group(method: "gist", owner: "pg_trgm", classes: "gist_trgm!text>gtrgm"),
   ]

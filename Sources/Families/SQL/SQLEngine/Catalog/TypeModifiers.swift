@@ -43,6 +43,14 @@ enum TypeModifiers {
         throw .sql("22023", "length for type \(typeName) cannot exceed 83886080", at: span)
       }
       return Int32(first)
+    case .vector:
+      guard numbers.count == 1 else { throw .sql("22023", "invalid type modifier", at: span) }
+      guard (1...StoredVector.dimensionCountMax).contains(first) else {
+        let rule =
+          first < 1 ? "must be at least 1" : "cannot exceed \(StoredVector.dimensionCountMax)"
+        throw .sql("22023", "dimensions for type vector \(rule)", at: span)
+      }
+      return Int32(first)
     default:
       throw .sql("42601", "type modifier is not allowed for type \"\(typeName)\"", at: span)
     }

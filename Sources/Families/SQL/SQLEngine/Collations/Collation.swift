@@ -79,7 +79,7 @@ extension TypeID {
   var isCollated: Bool { rawValue >> 25 == Self.collatedBit >> 25 }
 
   /// Whether text of this type is compared by a ``sortKey(of:)`` instead of its own bytes.
-  var hasSortKeys: Bool { isCollated || self == .citext }
+  var hasSortKeys: Bool { isCollated || self == .citext || self == .vector }
 
   /// The cheapest ID with the same equality. A deterministic collation equates only equal bytes.
   var forEquality: TypeID {
@@ -88,6 +88,7 @@ extension TypeID {
   }
 
   func sortKey(of text: [UInt8]) -> [UInt8] {
+    if self == .vector { return StoredVector(stored: text).sortKey }
     guard isCollated else { return CaseInsensitiveText.folded(text) }
     let isPadded = rawValue & Self.paddedBit != 0
     return CollationKey.make(isPadded ? ValueOrder.withoutPadding(text) : text, rules)

@@ -55,6 +55,7 @@ struct IndexCommands {
     index.isNullsDistinct = !statement.nullsNotDistinct
     index.method = method.name
     index.options = try StorageOptions.setting(statement.options, known: method.options)
+    try VectorIndexRules.check(index)
     for element in statement.include {
       index.included.append(try includedAttribute(element, of: relation))
     }

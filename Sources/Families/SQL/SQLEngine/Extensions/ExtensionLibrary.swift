@@ -27,8 +27,6 @@ enum ExtensionLibrary {
     switch name {
     case "postgis", "postgis_topology", "earthdistance", "cube":
       "Columns of type point, box, circle and polygon work without it."
-    case "vector":
-      "You can store vectors as float8 arrays, but without an index for distance queries."
     case "pg_partman", "timescaledb":
       "PARTITION BY works; the partitions have to be created by hand."
     case "postgres_fdw", "dblink", "file_fdw":
@@ -67,7 +65,7 @@ enum ExtensionLibrary {
       UUIDExtension.bundle, CryptographyExtension.bundle, TrigramExtension.bundle,
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
-      LargeObjectExtension.bundle,
+      LargeObjectExtension.bundle, VectorExtension.bundle,
     ] + withoutFunctions
 
   /// Operator classes need no code here, and a server's tools find no server.

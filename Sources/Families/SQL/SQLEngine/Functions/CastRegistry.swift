@@ -160,6 +160,8 @@ enum CastTable {
     "regnamespace>int8:a,int4:a,oid:i", "regrole>int8:a,int4:a,oid:i",
     "citext>text:i,varchar:i,bpchar:a", "text>citext:a", "varchar>citext:a", "bpchar>citext:a",
     "hstore>json:a,jsonb:a", "cidr>inet:i,text:a", "inet>cidr:a,text:a", "text>xml:e", "xml>text:a",
+    "_int4>vector:a", "_float4>vector:a", "_float8>vector:a", "_numeric>vector:a",
+    "vector>_float4:i",
     "text>regconfig:e", "macaddr>macaddr8:i",
   ]
 }

@@ -19,6 +19,8 @@ enum Casts {
       try TemporalCasts.convert(value, from: source.id, to: target.id, &context)
     case .oid, .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
       try registry(value, target, &context)
+    case .vector: try StoredVector(value.array).value
+    case _ where source.id == .vector: StoredVector(stored: value.bytes).array
     case .jsonb where source.id == .hstore: .jsonb(try HstoreExtension.json(value))
     case .json where source.id == .hstore: .text(JSONText.printed(try HstoreExtension.json(value)))
     case .xml, .regconfig, .macaddr8: try TextForm.parse(value.bytes, as: target, &context)
@@ -244,6 +246,8 @@ enum Casts {
     case .text(let text) where type.id == .bpchar:
       return .text(
         try ScalarText.fitCharacter(text, modifier: type.modifier, isExplicit: isExplicit))
+    case .text(let stored) where type.id == .vector:
+      return try StoredVector.fit(stored, modifier: type.modifier)
     case .numeric(let number): return .numeric(try number.applying(modifier: type.modifier))
     case .interval(let span): return .interval(span.applying(modifier: type.modifier))
     case .int(let number)

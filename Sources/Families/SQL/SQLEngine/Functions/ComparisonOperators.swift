@@ -13,7 +13,8 @@ enum ComparisonOperators {
     var table: [OperatorDefinition] = []
     for type in types { table += six(type, type, BuiltinTypes.byName[type] ?? .text) }
     // Their columns are not compared as the bytes that they are.
-    for type in ["citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery"] {
+    for type in ["citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery", "vector"]
+    {
       table += six(type, type, BuiltinTypes.byName[type] ?? .text).map { definition in
         var definition = definition
         definition.vectorBody = nil

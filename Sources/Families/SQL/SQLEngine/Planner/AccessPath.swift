@@ -3,6 +3,8 @@ struct RequiredOrdering {
   var terms: [SortTerm]
   /// nil for all.
   var rowLimit: Double?
+  /// There is a LIMIT, even if its value is not known yet.
+  var isLimited = false
 }
 
 /// A way to read a table: priced, and not yet made.
@@ -12,6 +14,7 @@ struct AccessPath {
     case index(IndexPath)
     case indexOnly(IndexPath)
     case bitmap(BitmapPath)
+    case nearest(NearestPath)
   }
 
   var way: Way
@@ -96,6 +99,9 @@ struct AccessPathSearch {
       for way in indexWays(path) { consider(way) }
     }
     if let path = bitmap(found) { consider(path) }
+    for path in NearestPath.all(table, conditions, wanted, planner.session) {
+      consider(nearest(path))
+    }
     return best
   }
 
@@ -105,7 +111,8 @@ struct AccessPathSearch {
     guard let wanted else { return path.total }
     let limit = wanted.rowLimit.map { min($0, rows) }
     guard !wanted.terms.isSatisfied(by: path.order, fixed: path.fixed) else {
-      let share = limit.map { $0 / max(rows, 1) } ?? 1
+      // As in PostgreSQL, a LIMIT that is a parameter is assumed to take a tenth of the rows.
+      let share = limit.map { $0 / max(rows, 1) } ?? (wanted.isLimited ? 0.1 : 1)
       return path.start + (path.total - path.start) * share
     }
     return path.total + settings.sort(rows: rows, limit: limit).total

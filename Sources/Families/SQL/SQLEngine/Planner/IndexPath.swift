@@ -197,7 +197,7 @@ struct ScannedTable {
     return expression.mapChildren { byColumn($0) ?? $0 }
   }
 
-  private func isKey(_ expression: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
+  func isKey(_ expression: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
     let plain = expression.withoutRelabeling
     if let attribute = key.attribute {
       guard case .column(let id, _) = plain else { return false }

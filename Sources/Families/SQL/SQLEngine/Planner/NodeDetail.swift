@@ -21,6 +21,8 @@ struct NodeDetail: Sendable {
   var filter: [BoundExpression] = []
   /// `Index Cond`.
   var indexConditions: [BoundExpression] = []
+  /// `Order By` of a vector index scan.
+  var indexOrder: [BoundExpression] = []
   /// `Recheck Cond` of a bitmap heap scan.
   var recheckConditions: [BoundExpression] = []
   /// `Hash Cond`.

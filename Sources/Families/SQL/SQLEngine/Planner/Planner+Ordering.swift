@@ -29,7 +29,7 @@ extension Planner {
     throws(EngineError) -> PlanNode
   {
     let limit = rowLimit(node)
-    wantedOrder = RequiredOrdering(terms: terms, rowLimit: limit)
+    wantedOrder = RequiredOrdering(terms: terms, rowLimit: limit, isLimited: true)
     let input = try plan(source)
     wantedOrder = nil
     if terms.isSatisfied(by: input.facts.order, fixed: input.facts.fixed) { return input }

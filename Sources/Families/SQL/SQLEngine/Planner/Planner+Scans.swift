@@ -84,6 +84,7 @@ extension Planner {
     case .sequential: try tableScan(reading)
     case .index(let index): try indexScan(index, reading)
     case .indexOnly(let index): try indexOnlyScan(index, reading)
+    case .nearest(let nearest): try nearestScan(nearest, reading)
     case .bitmap(let bitmap): try bitmapScan(bitmap, reading)
     }
   }

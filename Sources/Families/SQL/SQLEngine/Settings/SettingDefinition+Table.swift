@@ -289,6 +289,9 @@ extension SettingDefinition {
     durability|user|enum fsync,group,none|fsync
     #Customized Options
     plpgsql.check_asserts|user hidden|bool|on
+    hnsw.ef_search|user hidden|integer 1 1000|40
+    hnsw.iterative_scan|user hidden|enum off,relaxed_order,strict_order|strict_order
+    ivfflat.probes|user hidden|integer 1 32768|1
     pg_stat_statements.max|postmaster|integer 100 1073741823|5000
     pg_stat_statements.track|superuser|enum none,top|top
     pg_stat_statements.track_utility|superuser|bool|on

@@ -47,6 +47,8 @@ final class BTreeIndex {
   var lastLeaf: Node?
   /// The place in ``lastLeaf`` behind the entries that were found.
   var lastPlace = 0
+  /// Of a vector index that has been searched.
+  var vectorCache: VectorIndexCache?
 
   /// What was done last.
   struct Touch {
@@ -263,12 +265,12 @@ final class BTreeIndex {
     root = Node([])
     height = 1
     entryCount = 0
-    (lastTouch, lastLeaf, lastSplit) = (nil, nil, nil)
+    (lastTouch, lastLeaf, lastSplit, vectorCache) = (nil, nil, nil, nil)
   }
 
   /// Replaces what is in the tree by entries in ascending order, at once.
   func build(sorted: [TreeKey]) {
-    (entryCount, lastLeaf, lastSplit) = (sorted.count, nil, nil)
+    (entryCount, lastLeaf, lastSplit, vectorCache) = (sorted.count, nil, nil, nil)
     // Nine tenths full, so that the first insertions do not split every node.
     let fill = Self.fanOut * 9 / 10
     var level = stride(from: 0, to: sorted.count, by: fill).map { start in

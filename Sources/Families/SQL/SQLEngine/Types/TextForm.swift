@@ -90,6 +90,7 @@ enum TextForm {
       try DateTimeText.parse(text, as: type, &context)
     case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
       .int(try RegistryNames.parse(text, as: type.id, &context))
+    case .vector: try StoredVector.fit(StoredVector(parsing: text).stored, modifier: type.modifier)
     default: try parseWritten(text, type.id, &context)
     }
   }
@@ -144,6 +145,7 @@ enum TextForm {
       case .bytea:
         return ScalarText.printBytea(text, isEscape: context.settings.byteaOutputIsEscape)
       case .internalChar: return InternalCharacter.printed(text)
+      case .vector: return StoredVector(stored: text).text
       case .inet: return Array(NetworkAddress(stored: text).text(isNetwork: false).utf8)
       case .cidr: return Array(NetworkAddress(stored: text).text(isNetwork: true).utf8)
       default: return text

@@ -98,6 +98,7 @@ extension TypeID {
   static let ltree = TypeID(14005)
   static let lquery = TypeID(14007)
   static let ltxtquery = TypeID(14009)
+  static let vector = TypeID(14011)
   static let largeObject = TypeID(14041)
 
   // Pseudo-types: they stand in signatures, never for a stored value.

@@ -28,6 +28,7 @@ extension BuiltinTypes {
     type(14005, "ltree", "ltree", .user, length: -1, array: 14006),
     type(14007, "lquery", "lquery", .user, length: -1, array: 14008),
     type(14009, "ltxtquery", "ltxtquery", .user, length: -1, array: 14010),
+    type(14011, "vector", "vector", .user, length: -1, array: 14012),
     type(14041, "lo", "lo", .numeric, length: 4, array: 14042, kind: .domain(base: .oid)),
   ]
 }

@@ -20,7 +20,7 @@ enum TypeNames {
       let precision = (modifier - 4) >> 16 & 0xffff
       let scale = ((modifier - 4) & 0x7ff ^ 1024) - 1024
       return "numeric(\(precision),\(scale))"
-    case .bit, .varbit: return "\(name)(\(modifier))"
+    case .bit, .varbit, .vector: return "\(name)(\(modifier))"
     case .time: return "time(\(modifier)) without time zone"
     case .timetz: return "time(\(modifier)) with time zone"
     case .timestamp: return "timestamp(\(modifier)) without time zone"

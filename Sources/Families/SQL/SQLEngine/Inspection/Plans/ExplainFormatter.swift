@@ -68,6 +68,7 @@ struct ExplainFormatter {
     addKeys(to: &details)
     add("One-Time Filter", detail.oneTimeFilter)
     add("Index Cond", detail.indexConditions)
+    add("Order By", detail.indexOrder)
     add("Recheck Cond", detail.recheckConditions)
     add("Merge Cond", detail.mergeConditions.map { oriented($0) })
     add("Hash Cond", detail.hashConditions.map { oriented($0) })

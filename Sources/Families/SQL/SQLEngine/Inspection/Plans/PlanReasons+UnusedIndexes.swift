@@ -26,6 +26,9 @@ extension PlanReasons {
     guard let first = index.keys.first, index.keys.contains(where: { !using($0).isEmpty }) else {
       return nil
     }
+    if let distance = VectorDistance.of(index) {
+      return "a vector index serves only ORDER BY with \(distance.symbol) and a LIMIT"
+    }
     guard index.isSearchable else {
       return "unlike PostgreSQL, Loupe does not use \(index.method) indexes in queries"
     }

@@ -201,6 +201,9 @@ struct PlanReasons {
     let conditions =
       detail.indexConditions.isEmpty ? detail.recheckConditions : detail.indexConditions
     let columns = names(in: conditions, of: relation).joined(separator: ", ")
+    guard detail.indexOrder.isEmpty else {
+      return ["\(index) returns the nearest vectors first, which avoids a sort"]
+    }
     guard !conditions.isEmpty else {
       return ["\(index) is read in key order, which can avoid a sort"]
     }

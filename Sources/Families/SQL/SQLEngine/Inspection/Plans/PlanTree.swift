@@ -119,6 +119,6 @@ extension NodeDetail {
   /// All expressions that the node computes or tests, besides its outputs.
   var expressions: [BoundExpression] {
     filter + indexConditions + recheckConditions + hashConditions + mergeConditions + joinFilter
-      + oneTimeFilter + sortKeys.map(\.expression) + groupKeys.flatMap { $0 }
+      + oneTimeFilter + indexOrder + sortKeys.map(\.expression) + groupKeys.flatMap { $0 }
   }
 }

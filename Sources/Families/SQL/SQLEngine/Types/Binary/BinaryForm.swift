@@ -125,6 +125,7 @@ enum BinaryForm {
   {
     switch type {
     case .jsonpath, .ltree, .lquery, .ltxtquery: bytes += [1] + text
+    case .vector: StoredVector(stored: text).appendBinary(to: &bytes)
     case .inet, .cidr:
       let address = NetworkAddress(stored: text)
       bytes += [address.isVersion6 ? 3 : 2, UInt8(truncatingIfNeeded: address.bitCount)]
@@ -210,7 +211,9 @@ enum BinaryForm {
 
 extension TypeID {
   /// Whether the engine stores the type's values as bytes that are not text.
-  var isRawBytes: Bool { self == .bytea || self == .internalChar || self == .inet || self == .cidr }
+  var isRawBytes: Bool {
+    self == .bytea || self == .vector || self == .internalChar || self == .inet || self == .cidr
+  }
 }
 
 /// The third word of a number.

@@ -97,11 +97,21 @@ struct BinaryReader {
     case .tid:
       return .int(Int64(try integer(UInt32.self)) << 16 | Int64(try integer(UInt16.self)))
     case .inet, .cidr: return try address()
+    case .vector: return try vector()
     case .macaddr, .macaddr8:
       let pairs = rest().map { Hexadecimal.text(of: [$0]) }
       return .text(pairs.joined(separator: ":"))
     default: return try readOther(type, &context)
     }
+  }
+
+  private mutating func vector() throws(EngineError) -> SQLValue {
+    let (count, unused) = (Int(try integer(Int16.self)), try integer(Int16.self))
+    try StoredVector.check(dimensionCount: count)
+    guard unused == 0 else { throw .sql("22000", "expected unused to be 0, not \(unused)") }
+    var components: [Float] = []
+    for _ in 0..<count { components.append(Float(bitPattern: try integer())) }
+    return try StoredVector(checking: components).value
   }
 
   private mutating func readOther(_ type: SQLType, _ context: inout EvaluationContext)

@@ -1,0 +1,31 @@
+import EngineAPI
+
+/// What CREATE INDEX requires of an `hnsw` or `ivfflat` index.
+enum VectorIndexRules {
+  private static let dimensionCountMax = 2000
+
+  /// The storage parameters `m` and `ef_construction`.
+  static func graphOptions(of index: IndexDefinition) -> (linkCountMax: Int, choiceCount: Int) {
+    func option(_ name: String) -> Int? {
+      index.options.first { $0.hasPrefix(name + "=") }
+        .flatMap { Double($0.dropFirst(name.count + 1)) }.flatMap { Int(exactly: $0.rounded()) }
+    }
+    // Earlier releases stored any value.
+    return (max(2, option("m") ?? 16), max(4, option("ef_construction") ?? 64))
+  }
+
+  static func check(_ index: IndexDefinition) throws(EngineError) {
+    guard VectorDistance.of(index) != nil else { return }
+    let dimensionCount = index.keys[0].bound.type.modifier
+    guard dimensionCount >= 0 else { throw .sql("22023", "column does not have dimensions") }
+    guard dimensionCount <= dimensionCountMax else {
+      throw .sql(
+        "54000",
+        "column cannot have more than \(dimensionCountMax) dimensions for \(index.method) index")
+    }
+    let options = graphOptions(of: index)
+    guard options.choiceCount >= 2 * options.linkCountMax else {
+      throw .sql("22023", "ef_construction must be greater than or equal to 2 * m")
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import EngineAPI
+
+/// A vector index that returns rows in the order of `ORDER BY key <-> target LIMIT n`.
+struct NearestPath {
+  let index: IndexDefinition
+  let distance: VectorDistance
+  /// Known before the scan.
+  let target: BoundExpression
+  let term: SortTerm
+
+  /// The paths of all indexes that produce the wanted order.
+  static func all(
+    _ table: ScannedTable, _ conditions: [BoundExpression], _ wanted: RequiredOrdering?,
+    _ session: SQLSession
+  ) -> [NearestPath] {
+    guard let wanted, wanted.isLimited, wanted.terms.count == 1, let term = wanted.terms.first,
+      !term.isDescending, !term.nullsFirst, case .call(let call) = term.expression,
+      call.isOperator, call.arguments.count == 2
+    else { return [] }
+    return table.relation.indexes.compactMap(session.catalog.index).compactMap { index in
+      guard let distance = VectorDistance.of(index), distance.symbol == call.name,
+        IndexPath.path(index, table, conditions) != nil,
+        let side = call.arguments.firstIndex(where: { table.isKey($0, index.keys[0]) })
+      else { return nil }
+      let target = call.arguments[1 - side]
+      guard target.type.id == .vector, !target.isVolatile, !target.hasSubquery,
+        target.columns.isDisjoint(with: table.own)
+      else { return nil }
+      return NearestPath(index: index, distance: distance, target: target, term: term)
+    }
+  }
+}
+
+extension AccessPathSearch {
+  /// The first row costs a search of the graph, and every row is fetched out of order.
+  func nearest(_ path: NearestPath) -> AccessPath {
+    let settings = planner.settings
+    let compared = min(size.rows, Double(NearestScan.defaultCandidateCount * 16))
+    let start = PlannerSettings.penalty(settings.allowsIndexScan) + compared * settings.operation
+    let rest = settings.indexScan(
+      size, share: 1, correlation: 0, conditionCount: 0, filterCount: conditions.count,
+      isIndexOnly: false)
+    return AccessPath(
+      way: .nearest(path), start: start, total: start + rest.total, order: [path.term])
+  }
+}
+
+extension Planner {
+  func nearestScan(_ path: NearestPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
+    let scan = NearestScan(
+      path: path, target: try ExpressionCompiler([], self).compile(path.target), reading: reading,
+      filter: try RowFilter(reading, reading.conditions, self), mayApproximate: onlyReads)
+    let node = PlanNode("Index Scan", reading.columns, scanned: reading.relationID, running: scan)
+    node.detail.index = NodeDetail.IndexName(id: path.index.id, name: path.index.name)
+    node.detail.indexOrder = [path.term.expression]
+    node.detail.filter = reading.conditions
+    return node
+  }
+}
