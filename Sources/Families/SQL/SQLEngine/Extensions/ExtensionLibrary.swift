@@ -65,11 +65,13 @@ enum ExtensionLibrary {
       UUIDExtension.bundle, CryptographyExtension.bundle, TrigramExtension.bundle,
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
-      LargeObjectExtension.bundle, VectorExtension.bundle,
+      TableFunctions.bundle, LargeObjectExtension.bundle, VectorExtension.bundle,
     ] + withoutFunctions
 
   /// Operator classes need no code here, and a server's tools find no server.
   private static let withoutFunctions: [BundledExtension] = [
+    BundledExtension(
+      name: "bloom", version: "1.0", comment: "bloom access method - signature file based index"),
     BundledExtension(
       name: "btree_gin", version: "1.3",
       comment: "support for indexing common datatypes in GIN"),

@@ -6,7 +6,8 @@ import EngineAPI
 enum HstoreExtension {
   static let bundle = BundledExtension(
     name: "hstore", version: "1.8", comment: "data type for storing sets of (key, value) pairs",
-    functions: making + reading + sets, operators: operators, types: [.hstore])
+    functions: making + reading + sets + named,
+    operators: operators + comparisons, types: [.hstore])
 
   private static func store(_ value: SQLValue) throws(EngineError) -> HstoreText {
     try HstoreText(parsing: value.bytes)
@@ -66,14 +67,16 @@ enum HstoreExtension {
     function("avals(hstore) text[]") { a, _ throws(EngineError) in
       texts(try store(a[0]).pairs.map { text($0.value) })
     },
-    function("exist(hstore, text) bool") { a, _ throws(EngineError) in
-      .bool(try store(a[0])[a[1].bytes] != nil)
+    function("hstore_to_array(hstore) text[]") { a, _ throws(EngineError) in
+      .array(try flattened(a[0], isMatrix: false))
     },
+    function("hstore_to_matrix(hstore) text[]") { a, _ throws(EngineError) in
+      .array(try flattened(a[0], isMatrix: true))
+    },
+    typedFunction(
+      "populate_record(anyelement, hstore) anyelement", strict: false, .stable, populate),
     function("defined(hstore, text) bool") { a, _ throws(EngineError) in
       .bool(try store(a[0])[a[1].bytes]?.value != nil)
-    },
-    function("delete(hstore, text) hstore") { a, _ throws(EngineError) in
-      value(HstoreText(try store(a[0]).pairs.filter { $0.key != a[1].bytes }))
     },
     function("slice(hstore, text[]) hstore") { a, _ throws(EngineError) in
       let keys = a[1].array.elements.compactMap(bytes)
@@ -86,6 +89,49 @@ enum HstoreExtension {
       .jsonb(try json(a[0]))
     },
   ]
+
+  /// The functions that are another name for an operator.
+  private static let named: [FunctionDefinition] = [
+    ("exist(hstore, text) bool", "?"), ("exists_any(hstore, text[]) bool", "?|"),
+    ("exists_all(hstore, text[]) bool", "?&"), ("fetchval(hstore, text) text", "->"),
+    ("slice_array(hstore, text[]) text[]", "->"), ("delete(hstore, text) hstore", "-"),
+    ("delete(hstore, text[]) hstore", "-"), ("delete(hstore, hstore) hstore", "-"),
+  ].compactMap { signature, symbol in
+    var result = function(signature) { _, _ in .null }
+    let found = operators.first { $0.name == symbol && [$0.left, $0.right] == result.arguments }
+    guard let found else { return nil }
+    result.implementation = .typedScalar(found.body)
+    return result
+  }
+
+  private static func flattened(_ value: SQLValue, isMatrix: Bool) throws(EngineError) -> SQLArray {
+    let pairs = try store(value).pairs
+    var array = SQLArray(pairs.flatMap { [.text($0.key), text($0.value)] }, of: .text)
+    if isMatrix, !pairs.isEmpty {
+      array.dimensions = [pairs.count, 2].map { SQLArray.Dimension(lowerBound: 1, count: $0) }
+    }
+    return array
+  }
+
+  /// Replaces the fields of a row that are keys of an hstore.
+  private static let populate: TypedScalarBody = { a, types, context throws(EngineError) in
+    var row: SQLRecord
+    let type = context.catalog.baseType(of: types.arguments[0]).id
+    if case .record(let given) = a[0] {
+      row = given
+    } else if case .composite(let fields)? = context.catalog.typeInfo(type)?.kind {
+      row = SQLRecord(type: type, fields: fields, values: fields.map { _ in .null })
+    } else {
+      throw .sql("42804", "first argument must be a rowtype")
+    }
+    guard !a[1].isNull else { return a[0] }
+    let changes = try store(a[1])
+    for (index, field) in row.fields.enumerated() {
+      guard let pair = changes[Array(field.name.utf8)] else { continue }
+      row.values[index] = try TableFunctions.parsed(pair.value, as: field.type, &context)
+    }
+    return .record(row)
+  }
 
   static func json(_ stored: SQLValue) throws(EngineError) -> JSONNode {
     JSONNode(
@@ -117,6 +163,12 @@ enum HstoreExtension {
       })
   }
 
+  /// An hstore is stored as its canonical text, so equal values have equal bytes.
+  private static let comparisons: [OperatorDefinition] = [
+    operation("hstore = hstore = bool") { a, _ in .bool(a[0].bytes == a[1].bytes) },
+    operation("hstore <> hstore = bool") { a, _ in .bool(a[0].bytes != a[1].bytes) },
+  ]
+
   private static let operators: [OperatorDefinition] = [
     operation("hstore -> text = text") { a, _ throws(EngineError) in
       text(try store(a[0])[a[1].bytes]?.value)
@@ -146,6 +198,20 @@ enum HstoreExtension {
       let keys = a[1].array.elements.compactMap(bytes)
       return value(HstoreText(try store(a[0]).pairs.filter { !keys.contains($0.key) }))
     },
+    operation("hstore - hstore = hstore") { a, _ throws(EngineError) in
+      let removed = try store(a[1])
+      let kept = try store(a[0]).pairs.filter { pair in
+        removed[pair.key].map { $0.value != pair.value } ?? true
+      }
+      return value(HstoreText(kept))
+    },
+    operation("%% hstore = text[]") { a, _ throws(EngineError) in
+      .array(try flattened(a[0], isMatrix: false))
+    },
+    operation("%# hstore = text[]") { a, _ throws(EngineError) in
+      .array(try flattened(a[0], isMatrix: true))
+    },
+    typedOperation("anyelement #= hstore = anyelement", strict: false, .stable, populate),
     operation("hstore @> hstore = bool") { a, _ throws(EngineError) in try contains(a[0], a[1]) },
     operation("hstore <@ hstore = bool") { a, _ throws(EngineError) in try contains(a[1], a[0]) },
   ]

@@ -10,7 +10,8 @@ enum TrigramExtension {
   static let bundle = BundledExtension(
     name: "pg_trgm", version: "1.6",
     comment: "text similarity measurement and index searching based on trigrams",
-    functions: functions, operators: operators)
+    functions: functions,
+    operators: operators + wordOperators(isStrict: false) + wordOperators(isStrict: true))
 
   /// The trigrams of a text in their order, and where its words begin among them.
   private static func sequence(_ text: [UInt8]) -> (trigrams: [[UInt8]], wordStarts: [Int]) {
@@ -100,20 +101,26 @@ enum TrigramExtension {
       .bool(similarity(a) >= Double(Float(threshold("similarity", context))))
     },
     operation("text <-> text = float4") { a, _ in .double(Double(Float(1 - similarity(a)))) },
-    operation("text <% text = bool", .stable) { a, context throws(EngineError) in
-      .bool(
-        try extent(a, isStrict: false, context.budget) >= threshold("word_similarity", context))
-    },
-    operation("text %> text = bool", .stable) { a, context throws(EngineError) in
-      .bool(
-        try extent(a.reversed(), isStrict: false, context.budget)
-          >= threshold("word_similarity", context))
-    },
-    operation("text <<-> text = float4") { a, context throws(EngineError) in
-      .double(Double(Float(1 - (try extent(a, isStrict: false, context.budget)))))
-    },
-    operation("text <->> text = float4") { a, context throws(EngineError) in
-      .double(Double(Float(1 - (try extent(a.reversed(), isStrict: false, context.budget)))))
-    },
   ]
+
+  /// `<%` and `<<->`, or the strict `<<%` and `<<<->`, and their commutators.
+  private static func wordOperators(isStrict: Bool) -> [OperatorDefinition] {
+    let setting = isStrict ? "strict_word_similarity" : "word_similarity"
+    let names =
+      isStrict
+      ? [("<<%", "<<<->"), ("%>>", "<->>>")] : [("<%", "<<->"), ("%>", "<->>")]
+    return zip(names, [false, true]).flatMap { name, isReversed in
+      @Sendable func similarity(_ a: [SQLValue], _ budget: StatementBudget) throws(EngineError)
+        -> Double
+      { try extent(isReversed ? a.reversed() : a, isStrict: isStrict, budget) }
+      return [
+        operation("text \(name.0) text = bool", .stable) { a, context throws(EngineError) in
+          .bool(try similarity(a, context.budget) >= threshold(setting, context))
+        },
+        operation("text \(name.1) text = float4") { a, context throws(EngineError) in
+          .double(Double(Float(1 - (try similarity(a, context.budget)))))
+        },
+      ]
+    }
+  }
 }

@@ -39,9 +39,14 @@ protocol RowProducer {
   /// The next values of a function with one column, made as a column; empty at the end.
   /// - Returns: nil if it has no such way.
   mutating func nextColumn(count: Int) -> ColumnVector?
+
+  /// All rows at once, if producing them needs the running statement; otherwise nil.
+  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]]?
 }
 
 extension RowProducer {
+  func rows(in context: ExecutionContext) throws(EngineError) -> [[SQLValue]]? { nil }
+
   mutating func nextColumn(count: Int) -> ColumnVector? { nil }
 }
 

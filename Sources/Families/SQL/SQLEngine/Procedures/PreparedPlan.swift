@@ -58,6 +58,8 @@ final class PreparedPlan {
     named = binder.foundNames.objects.union(binder.foundNames.relations.values)
   }
 
+  var writes: Bool { write != nil }
+
   /// Begins a run.
   func open(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     throws(EngineError) -> Cursor

@@ -1,186 +1,144 @@
 import EngineAPI
 
-/// A part of a document in which the words of a query are marked.
+/// An excerpt of a document in which the words of a query are highlighted: `ts_headline`.
 ///
-/// **Source:** PostgreSQL 15, manual, "Highlighting Results"; wparser_def.c (mark_hl_words).
-/// Differs:
-/// of several fragments those with the most words of the query come, without being stretched.
+/// A *cover* is a shortest run of tokens that satisfies the query. The excerpt is the best cover,
+/// or with `MaxFragments` several of them, widened to the requested number of words.
+///
+/// **Source:** PostgreSQL 15, manual, "Highlighting Results"; the behavior of its default parser.
 struct TextHeadline {
-  var startMark = "<b>"
-  var endMark = "</b>"
-  var wordCountMax = 35
-  var wordCountMin = 15
-  var shortWordLength = 3
-  var marksAll = false
-  var fragmentCountMax = 0
-  var delimiter = " ... "
-
-  /// - Throws: 22023 for an option that there is not.
-  init(options: [UInt8]) throws(EngineError) {
-    let text = String(decoding: options, as: UTF8.self)
-    for option in Self.split(text) {
-      let sides = option.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      let key = sides[0].trimmingBlanks.lowercased()
-      var value = sides.count > 1 ? sides[1].trimmingBlanks : ""
-      if value.count > 1, value.hasPrefix("\""), value.hasSuffix("\"") {
-        value = String(value.dropFirst().dropLast())
-      }
-      switch key {
-      case "": continue
-      case "startsel": startMark = value
-      case "stopsel": endMark = value
-      case "maxwords": wordCountMax = Int(value) ?? wordCountMax
-      case "minwords": wordCountMin = Int(value) ?? wordCountMin
-      case "shortword": shortWordLength = Int(value) ?? shortWordLength
-      case "highlightall":
-        marksAll = ["1", "on", "true", "t", "y", "yes"].contains(value.lowercased())
-      case "maxfragments": fragmentCountMax = Int(value) ?? 0
-      case "fragmentdelimiter": delimiter = value
-      default: throw .invalidParameter("unrecognized headline parameter: \"\(key)\"")
-      }
+  struct Token {
+    enum Kind {
+      case word, space, tag
+      /// A number, an XML entity or a protocol: it counts as a word, but should not end an excerpt.
+      case symbol
+      /// A hyphenated word or a URL. It is followed by its parts, which are shown in its place.
+      case compound
     }
-    guard marksAll || wordCountMin < wordCountMax else {
-      throw .invalidParameter("MinWords should be less than MaxWords")
-    }
-    guard wordCountMin > 0 else { throw .invalidParameter("MinWords should be positive") }
-  }
 
-  /// At commas that are in no quotes.
-  private static func split(_ text: String) -> [Substring] {
-    var isQuoted = false
-    return text.split { character in
-      if character == "\"" { isQuoted.toggle() }
-      return character == "," && !isQuoted
-    }
-  }
-
-  private struct Token {
+    var kind: Kind
     var text: [UInt8]
-    var isWord: Bool
-    var isMarked: Bool
-    /// A part of a compound that stands before it: not shown twice.
-    var isHidden: Bool
-    /// How many words are shown before it.
-    var wordsBefore: Int
+    /// The position that it has in the document's tsvector.
+    var position: Int
+    /// The words of the query that it matches.
+    var matches: [TextQuery.Word] = []
+
+    var isMatch: Bool { !matches.isEmpty }
+    var wordCount: Int { kind == .word || kind == .symbol ? 1 : 0 }
   }
 
-  func text(
-    _ document: [UInt8], _ query: TextQuery, _ configuration: SearchConfiguration,
-    _ budget: StatementBudget
-  ) throws(EngineError) -> [UInt8] {
-    let tokens = try tokens(document, query, configuration, budget)
-    if marksAll { return shown(tokens[...]) }
-    let hits = tokens.indices.filter { tokens[$0].isMarked }
-    guard !hits.isEmpty else {
-      return shown(tokens[..<end(in: tokens, from: 0, words: wordCountMin)])
-    }
-    if fragmentCountMax > 0 { return fragments(tokens, hits) }
-    return shown(tokens[best(tokens, hits)])
-  }
+  let options: HeadlineOptions
+  let budget: StatementBudget
+  private let query: TextQuery
+  private(set) var tokens: [Token] = []
 
-  private func tokens(
-    _ document: [UInt8], _ query: TextQuery, _ configuration: SearchConfiguration,
-    _ budget: StatementBudget
-  ) throws(EngineError) -> [Token] {
+  init(
+    of document: [UInt8], _ query: TextQuery, _ options: HeadlineOptions,
+    _ configuration: SearchConfiguration, _ budget: StatementBudget
+  ) throws(EngineError) {
+    (self.options, self.budget, self.query) = (options, budget, query)
     let scalars = UTF8Text.scalars(document)
-    let words = Set(query.words.filter { !$0.isPrefix }.map(\.lexeme))
-    let prefixes = query.words.filter(\.isPrefix).map(\.lexeme)
-    var end = 0
-    var wordCount = 0
-    var tokens: [Token] = []
-    for token in SearchParser.tokens(in: scalars) {
-      if tokens.count % 1024 == 0 { try budget.check(taking: 1 << 16) }
-      let text = UTF8Text.bytes(scalars[token.range])
-      let lexeme =
-        token.kind == .between
-        ? nil : configuration.lexeme(for: text, isPlain: token.kind == .literal)
-      let isMarked =
-        lexeme.map { lexeme in
-          words.contains(lexeme) || prefixes.contains { lexeme.starts(with: $0) }
-        } ?? false
-      let isWord = token.kind != .between
-      let isHidden = token.range.upperBound <= end
-      end = max(end, token.range.upperBound)
-      tokens.append(
-        Token(
-          text: text, isWord: isWord, isMarked: isMarked, isHidden: isHidden,
-          wordsBefore: wordCount))
-      if isWord, !isHidden { wordCount += 1 }
+    let parsed = SearchParser.tokens(in: scalars)
+    let words = query.words
+    var position = 0
+    for (index, source) in parsed.enumerated() {
+      if index % 1024 == 0 { try budget.check(taking: 1 << 17) }
+      let text = UTF8Text.bytes(scalars[source.range])
+      let isCompound = index + 1 < parsed.count && parsed[index + 1].range.overlaps(source.range)
+      let kind = isCompound ? .compound : Self.kind(of: source, text)
+      if kind == .space, tokens.last?.kind == .space, !"<-+&/".utf8.contains(text[0]) {
+        tokens[tokens.count - 1].text += text
+        continue
+      }
+      var token = Token(kind: kind, text: text, position: 0)
+      if source.kind != .between {
+        position += 1
+        token.position = min(position, SearchConfiguration.positionMax)
+        if let lexeme = configuration.lexeme(for: text, isPlain: source.kind == .literal) {
+          token.matches = words.filter {
+            $0.isPrefix ? lexeme.starts(with: $0.lexeme) : lexeme == $0.lexeme
+          }
+        }
+      }
+      tokens.append(token)
     }
-    return tokens
   }
 
-  private func shown(_ tokens: ArraySlice<Token>) -> [UInt8] {
+  private static func kind(of token: SearchParser.Token, _ text: [UInt8]) -> Token.Kind {
+    guard token.kind == .between else {
+      let isNumber = token.kind == .literal && text.allSatisfy("0123456789+-.eE".utf8.contains)
+      return isNumber && text[0] | 0x20 != UInt8(ascii: "e") ? .symbol : .word
+    }
+    return token.range.count == 1 ? .space : text[0] == UInt8(ascii: "<") ? .tag : .symbol
+  }
+
+  func text() throws(EngineError) -> [UInt8] {
+    var ranges: [Range<Int>]
+    if options.fragmentCountMax != 0 {
+      ranges = try fragments(of: try covers())
+    } else {
+      ranges =
+        options.marksAll ? [tokens.indices] : try excerpt(of: try covers()).map { [$0] } ?? []
+    }
+    if ranges.isEmpty { ranges = [0..<end(from: 0, wordCount: options.wordCountMin)] }
     var result: [UInt8] = []
-    for token in tokens where !token.isHidden {
-      result +=
-        token.isMarked ? Array(startMark.utf8) + token.text + Array(endMark.utf8) : token.text
+    var previousEnd: Int?
+    for range in ranges {
+      if let previousEnd, previousEnd < range.lowerBound { result += options.delimiter }
+      previousEnd = range.upperBound
+      for token in tokens[range] where token.kind != .compound {
+        if token.kind == .tag, !options.marksAll {
+          result.append(UInt8(ascii: " "))
+        } else if token.isMatch {
+          try budget.check(taking: options.startMark.count + options.endMark.count)
+          result += options.startMark + token.text + options.endMark
+        } else {
+          result += token.text
+        }
+      }
     }
     return result
   }
 
-  /// Behind so many words.
-  private func end(in tokens: [Token], from start: Int, words: Int) -> Int {
-    var count = 0
-    for index in start..<tokens.count where tokens[index].isWord && !tokens[index].isHidden {
-      count += 1
-      if count >= words { return index + 1 }
-    }
-    return tokens.count
-  }
-
-  private func wordCount(_ tokens: [Token], _ range: Range<Int>) -> Int {
-    guard let last = tokens[range].last else { return 0 }
-    let isShown = last.isWord && !last.isHidden
-    return last.wordsBefore + (isShown ? 1 : 0) - tokens[range.lowerBound].wordsBefore
-  }
-
-  private func isGoodEnd(_ token: Token) -> Bool {
-    token.isWord && (token.isMarked || token.text.count > shortWordLength)
-  }
-
-  /// The run with the most marked words: stretched to the least length, ending with a long word.
-  private func best(_ tokens: [Token], _ hits: [Int]) -> Range<Int> {
-    var best = 0..<0
-    var bestCount = 0
-    // Behind the last hit that is near enough to the first: it never goes back.
-    var end = 0
-    for (place, start) in hits.enumerated() {
-      while end < hits.count, wordCount(tokens, start..<(hits[end] + 1)) <= wordCountMax {
-        end += 1
+  /// For each matching token, the shortest cover that begins with it, unless that is very long.
+  private func covers() throws(EngineError) -> [Range<Int>] {
+    guard let root = query.root else { return [] }
+    let length = max(min(options.wordCountMax, 1 << 24) * 10, 100)
+    let lengthMax = length * max(options.fragmentCountMax, 1)
+    let hits = tokens.indices.filter { tokens[$0].isMatch }
+    var covers: [Range<Int>] = []
+    for (index, start) in hits.enumerated() {
+      var found: [TextQuery.Word: Set<Int>] = [:]
+      for last in hits[index...] {
+        guard last - start < lengthMax else { break }
+        try budget.check()
+        for word in tokens[last].matches { found[word, default: []].insert(tokens[last].position) }
+        if TextQuery.holds(root, contains: { found[$0] != nil }, positions: { found[$0] ?? [] }) {
+          covers.append(start..<last + 1)
+          break
+        }
       }
-      let count = end - place
-      if count > bestCount { (best, bestCount) = (start..<(hits[end - 1] + 1), count) }
     }
-    return stretched(best, tokens)
+    return covers
   }
 
-  private func stretched(_ range: Range<Int>, _ tokens: [Token]) -> Range<Int> {
-    var (start, end) = (range.lowerBound, range.upperBound)
-    while end < tokens.count,
-      wordCount(tokens, start..<end) < wordCountMin || !isGoodEnd(tokens[end - 1]),
-      wordCount(tokens, start..<end) < wordCountMax
-    {
+  /// The index after a number of words, or `limit` if that comes first.
+  func end(from start: Int, wordCount: Int, limit: Int? = nil) -> Int {
+    var (end, count) = (start, 0)
+    while end < limit ?? tokens.count, count < wordCount {
+      count += tokens[end].wordCount
       end += 1
     }
-    while start > 0, wordCount(tokens, start..<end) < wordCountMin || !isGoodEnd(tokens[start]) {
-      start -= 1
-    }
-    return start..<end
+    return end
   }
 
-  private func fragments(_ tokens: [Token], _ hits: [Int]) -> [UInt8] {
-    var parts: [Range<Int>] = []
-    for hit in hits where parts.last?.contains(hit) != true {
-      guard parts.count < fragmentCountMax else { break }
-      let before = parts.last?.upperBound ?? 0
-      var start = hit
-      while start > before, wordCount(tokens, (start - 1)..<(hit + 1)) <= max(wordCountMax / 2, 1) {
-        start -= 1
-      }
-      while start < hit, !tokens[start].isWord { start += 1 }
-      parts.append(start..<end(in: tokens, from: start, words: wordCountMax))
-    }
-    return Array(parts.map { shown(tokens[$0]) }.joined(separator: Array(delimiter.utf8)))
+  func wordCount(_ range: Range<Int>) -> Int { tokens[range].reduce(0) { $0 + $1.wordCount } }
+
+  func matchCount(_ range: Range<Int>) -> Int { tokens[range].count(where: \.isMatch) }
+
+  /// Whether an excerpt may begin or end with a token.
+  func isBoundary(_ index: Int) -> Bool {
+    let token = tokens[index]
+    return token.isMatch || token.kind == .word && token.text.count > options.shortWordSizeBytes
   }
 }

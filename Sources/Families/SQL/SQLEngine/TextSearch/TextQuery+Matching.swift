@@ -13,13 +13,28 @@ extension TextQuery {
   func matches(_ vector: TextVector) -> Bool { root.map { Self.holds($0, vector) } ?? false }
 
   static func holds(_ node: Node, _ vector: TextVector) -> Bool {
+    holds(node) { word in
+      !matching(word, vector).isEmpty
+    } positions: { word in
+      let positions = matching(word, vector).flatMap(\.positions).filter {
+        word.weights == 0 || word.weights >> $0.weight & 1 == 1
+      }
+      return Set(positions.map(\.place))
+    }
+  }
+
+  static func holds(_ node: Node, contains: (Word) -> Bool, positions: (Word) -> Set<Int>) -> Bool {
     switch node {
-    case .word(let word): return !matching(word, vector).isEmpty
-    case .not(let operand): return !holds(operand, vector)
-    case .and(let a, let b): return holds(a, vector) && holds(b, vector)
-    case .or(let a, let b): return holds(a, vector) || holds(b, vector)
+    case .word(let word): return contains(word)
+    case .not(let operand): return !holds(operand, contains: contains, positions: positions)
+    case .and(let a, let b):
+      return holds(a, contains: contains, positions: positions)
+        && holds(b, contains: contains, positions: positions)
+    case .or(let a, let b):
+      return holds(a, contains: contains, positions: positions)
+        || holds(b, contains: contains, positions: positions)
     case .phrase:
-      let found = places(of: node, vector)
+      let found = places(of: node, positions)
       return found.isNegated || !found.places.isEmpty
     }
   }
@@ -31,23 +46,19 @@ extension TextQuery {
     }
   }
 
-  private static func places(of node: Node, _ vector: TextVector) -> Places {
+  private static func places(of node: Node, _ positions: (Word) -> Set<Int>) -> Places {
     switch node {
-    case .word(let word):
-      let positions = matching(word, vector).flatMap(\.positions).filter {
-        word.weights == 0 || word.weights >> $0.weight & 1 == 1
-      }
-      return Places(places: Set(positions.map(\.place)))
+    case .word(let word): return Places(places: positions(word))
     case .not(let operand):
-      var found = places(of: operand, vector)
+      var found = places(of: operand, positions)
       found.isNegated.toggle()
       return found
     case .and(let a, let b):
-      return aligned(places(of: a, vector), places(of: b, vector), both)
+      return aligned(places(of: a, positions), places(of: b, positions), both)
     case .or(let a, let b):
-      return aligned(places(of: a, vector), places(of: b, vector), either)
+      return aligned(places(of: a, positions), places(of: b, positions), either)
     case .phrase(let a, let b, let distance):
-      let (left, right) = (places(of: a, vector), places(of: b, vector))
+      let (left, right) = (places(of: a, positions), places(of: b, positions))
       var result = both(moved(left, by: distance + right.width), right)
       result.width = distance + left.width + right.width
       return result

@@ -188,10 +188,10 @@ enum TextSearchFunctions {
   private static var headlines: [FunctionDefinition] {
     ["text, tsquery", "text, tsquery, text"].flatMap { arguments in
       both("ts_headline", arguments, "text") { configuration, a, context throws(EngineError) in
-        let headline = try TextHeadline(options: a.count > 2 ? a[2].bytes : [])
-        return .text(
-          try headline.text(
-            a[0].bytes, try query(a[1], &context), configuration, context.budget))
+        let options = try HeadlineOptions(parsing: a.count > 2 ? a[2].bytes : [], &context)
+        let headline = try TextHeadline(
+          of: a[0].bytes, try query(a[1], &context), options, configuration, context.budget)
+        return .text(try headline.text())
       }
     }
   }

@@ -28,8 +28,9 @@ struct CompiledSet {
       return SetRun(try context.session.routines.rows(of: id, call.types, values, context), type)
     }
     guard case .set(let body) = call.body else { return SetRun([values], type) }
-    return SetRun(
-      try body(values, call.types, &context.session.evaluation), type, fields: call.outputs)
+    var producer = try body(values, call.types, &context.session.evaluation)
+    if let rows = try producer.rows(in: context) { producer = ListProducer(rows) }
+    return SetRun(producer, type, fields: call.outputs)
   }
 }
 
