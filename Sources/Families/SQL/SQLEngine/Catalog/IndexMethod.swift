@@ -43,6 +43,11 @@ struct IndexMethod: Sendable {
       id: 4000, name: "spgist", features: [.include, .exclusion],
       options: ["fillfactor": .integer(10...100)]),
     IndexMethod(
+      id: 14100, name: "bloom", features: [.multicolumn],
+      options: (1...32).reduce(into: ["length": .integer(1...4096)]) {
+        $0["col\($1)"] = .integer(1...4095)
+      }, owner: "bloom"),
+    IndexMethod(
       id: 14013, name: "hnsw", features: [],
       options: ["m": .integer(2...100), "ef_construction": .integer(4...1000)], owner: "vector"),
     IndexMethod(

@@ -115,6 +115,7 @@ struct OperatorClass: Sendable {
       method: "gist", pattern: "gist_*_ops", owner: "btree_gist",
       classes: numbersAndTimes
         + "bit vbit:varbit bool bpchar text bytea cidr inet cash:money enum:anyenum"),
+    Group(method: "bloom", owner: "bloom", classes: "int4 text"),
     Group(method: "btree", owner: "citext", classes: "citext citext_pattern!citext"),
     Group(method: "hash", owner: "citext", classes: "citext"),
     Group(method: "btree", owner: "hstore", classes: "btree_hstore:hstore"),
