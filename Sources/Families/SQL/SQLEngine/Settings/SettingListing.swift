@@ -48,12 +48,10 @@ struct SettingListing {
   }
 
   private static var outputs: [FunctionDefinition.Output] {
-    let types: [Substring: SQLType] = [
-      "_text": SQLType.text.array, "int4": .int4, "bool": .bool,
-    ]
-    return columns.split(separator: ",").map { column in
+    columns.split(separator: ",").map { column in
       let words = column.split(separator: " ")
-      return FunctionDefinition.Output(name: String(words[0]), type: types[words[1]] ?? .text)
+      let type: TypeID? = BuiltinTypes.byName[String(words[1])]
+      return FunctionDefinition.Output(name: String(words[0]), type: type ?? TypeID.text)
     }
   }
 }

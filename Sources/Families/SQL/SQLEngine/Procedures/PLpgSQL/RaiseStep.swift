@@ -102,16 +102,11 @@ final class RaiseStep: PLpgSQLStep {
   }
 
   private func addNotice(_ notice: EngineError, to session: SQLSession) {
-    let order: [String: Int] = [
-      "debug5": 0, "debug4": 0, "debug3": 0, "debug2": 0, "debug1": 0, "debug": 0, "log": 1,
-      "notice": 2, "warning": 3, "error": 4,
-    ]
     let level = syntax.level
-    let threshold = order[(session.setting("client_min_messages") ?? "notice").lowercased()] ?? 2
-    guard level == .info || (order[level.rawValue] ?? 2) >= threshold else { return }
     var text = (level == .notice ? "" : "\(level.rawValue.uppercased()):  ") + notice.message
     if let detail = notice.detail { text += "\nDETAIL:  \(detail)" }
     if let hint = notice.hint { text += "\nHINT:  \(hint)" }
+    guard session.settings.sends(notice: text) else { return }
     if session.isDriver {
       let parts: DiagnosticFields = [
         .code: notice.code, .message: notice.message, .detail: notice.detail, .hint: notice.hint,
