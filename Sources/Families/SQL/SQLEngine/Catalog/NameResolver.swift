@@ -80,7 +80,7 @@ struct NameResolver {
     if let own = session.catalog.schema(named: name, in: database) { return own }
     // Those of the system are everybody's.
     return session.catalog.schema(named: name).flatMap {
-      $0 < Catalog.firstUserID && $0 != Catalog.publicSchema || Catalog.isTemporary($0) ? $0 : nil
+      Catalog.isSystem(schema: $0) || Catalog.isTemporary($0) ? $0 : nil
     }
   }
 

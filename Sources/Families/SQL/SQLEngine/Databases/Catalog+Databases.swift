@@ -14,6 +14,11 @@ extension Catalog {
     return DatabaseDefinition(entry)
   }
 
+  /// Whether a schema is one of the two that all databases share.
+  static func isSystem(schema: ObjectID) -> Bool {
+    schema == systemSchema || schema == informationSchema
+  }
+
   /// Where an object is visible.
   enum Scope: Equatable {
     /// In all databases: roles, databases and the system's own objects.
@@ -27,8 +32,7 @@ extension Catalog {
     switch object {
     case .schema(let schema):
       if Self.isTemporary(schema.id) { return .temporary(schema: schema.id) }
-      let isSystem = schema.id == Self.systemSchema || schema.id == Self.informationSchema
-      return isSystem ? .shared : .database(schema.database)
+      return Self.isSystem(schema: schema.id) ? .shared : .database(schema.database)
     case .extension(let found):
       return found.id < Self.firstUserID ? .shared : .database(found.database)
     case .entry(let entry): return scope(of: entry)

@@ -35,10 +35,7 @@ struct DatabaseCommands {
     try options.applyInitial(to: &new, from: template)
     try refuseTaken(statement.name)
     try awaitDeparture(from: template, called: "source database")
-    if options["location"] != nil {
-      session.notices.append(
-        "WARNING:  LOCATION is not supported anymore\nHINT:  Consider using tablespaces instead.")
-    }
+    for notice in options.notices(about: new) { session.notices.append(notice) }
     session.catalogEditor.putCopy(.entry(new.entry))
     session.owners.setOwner(of: new.id, to: owner)
     try DatabaseCopy(of: template.id, into: new.id, session).run()

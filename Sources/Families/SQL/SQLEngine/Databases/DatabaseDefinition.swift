@@ -20,8 +20,11 @@ struct DatabaseDefinition {
   var allowsConnections = true
   /// -1 for none.
   var connectionLimit = -1
+  /// The three locales are only recorded. See ``DatabaseOptions``.
   var collation = Self.defaultLocale
   var characterType = Self.defaultLocale
+  /// nil if the locale provider is libc.
+  var icuLocale: String?
 
   static let defaultLocale = "C.UTF-8"
   static let template1OID: ObjectID = 1
@@ -49,6 +52,7 @@ struct DatabaseDefinition {
     connectionLimit = entry["connection limit"].flatMap { Int($0) } ?? -1
     collation = entry["collation"] ?? Self.defaultLocale
     characterType = entry["character type"] ?? Self.defaultLocale
+    icuLocale = entry["icu locale"]
   }
 
   var entry: CatalogEntry {
@@ -59,6 +63,7 @@ struct DatabaseDefinition {
     if connectionLimit >= 0 { entry["connection limit"] = String(connectionLimit) }
     if collation != Self.defaultLocale { entry["collation"] = collation }
     if characterType != Self.defaultLocale { entry["character type"] = characterType }
+    entry["icu locale"] = icuLocale
     return entry
   }
 

@@ -3,8 +3,8 @@ import SQLSyntax
 
 /// Validates the options of CREATE DATABASE and ALTER DATABASE, and applies them to a definition.
 ///
-/// Text is always stored as UTF-8 and sorted by code point by default, so other encodings and
-/// locales are refused.
+/// **Differs:** text is always stored as UTF-8 and sorts by code point by default. Setup scripts and
+/// dumps routinely name another locale or encoding, so that produces a warning instead of an error.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE DATABASE" and "ALTER DATABASE".
 struct DatabaseOptions {
@@ -68,11 +68,31 @@ struct DatabaseOptions {
         hint: "Valid strategies are \"wal_log\" and \"file_copy\".")
     }
     try checkEncoding()
-    try checkProvider()
-    database.collation = try locale(
-      "lc_collate", "collation", inherited: template.collation, template)
-    database.characterType = try locale(
-      "lc_ctype", "LC_CTYPE", inherited: template.characterType, template)
+    database.collation = locale("lc_collate") ?? template.collation
+    database.characterType = locale("lc_ctype") ?? template.characterType
+    database.icuLocale = try icuLocale(inherited: template.icuLocale)
+    if self["collation_version"] != nil { throw .unsupported("COLLATION_VERSION") }
+  }
+
+  /// The warnings about options that have no effect on a new database.
+  func notices(about database: DatabaseDefinition) -> [String] {
+    var notices: [String] = []
+    if self["location"] != nil {
+      notices.append(
+        "WARNING:  LOCATION is not supported anymore\nHINT:  Consider using tablespaces instead.")
+    }
+    if let name = self["encoding"], !Self.isUTF8(name) {
+      notices.append("WARNING:  text is stored as UTF-8, not in the encoding \(name)")
+    }
+    let order = database.icuLocale ?? database.collation
+    if !["c", "posix", "cutf8"].contains(Self.folded(order)),
+      ["locale", "lc_collate", "icu_locale"].contains(where: { self[$0] != nil })
+    {
+      notices.append(
+        "WARNING:  text sorts by code point, not by the locale \"\(order)\"\nHINT:  For a "
+          + "linguistic order, add COLLATE \"und-x-icu\" to a column or an expression.")
+    }
+    return notices
   }
 
   private func integer(_ name: String) throws(EngineError) -> Int? {
@@ -88,51 +108,36 @@ struct DatabaseOptions {
     name.lowercased().filter { $0.isLetter || $0.isNumber }
   }
 
+  private static func isUTF8(_ name: String) -> Bool {
+    ["utf8", "unicode", "6"].contains(folded(name))
+  }
+
   private func checkEncoding() throws(EngineError) {
-    guard let option = given["encoding"], let name = self["encoding"] else { return }
-    let key = Self.folded(name)
-    if ["utf8", "unicode", "6"].contains(key) { return }
+    guard let option = given["encoding"], let name = self["encoding"], !Self.isUTF8(name) else {
+      return
+    }
     let families = ["sqlascii", "latin", "win", "iso8859", "euc", "koi8", "mule"]
     if let code = Int(name), !(0...34).contains(code) {
       throw .sql("42704", "\(name) is not a valid encoding code", at: option.name.span)
     }
-    guard Int(name) != nil || families.contains(where: key.hasPrefix) else {
+    guard Int(name) != nil || families.contains(where: Self.folded(name).hasPrefix) else {
       throw .sql("42704", "\(name) is not a valid encoding name", at: option.name.span)
     }
-    throw .unsupported("the database encoding \(name)", at: option.name.span)
-      .withHint("Use UTF8. Clients can still choose another client_encoding.")
   }
 
-  private func checkProvider() throws(EngineError) {
-    switch self["locale_provider"]?.lowercased() {
-    case nil, "libc":
-      guard self["icu_locale"] == nil else {
-        throw .sql("42P17", "ICU locale cannot be specified unless locale provider is ICU")
-      }
-    case "icu": throw .unsupported("an ICU locale for a whole database").withHint(Self.localeHint)
-    case let name?: throw .sql("42P17", "unrecognized locale provider: \(name)")
-    }
-    if self["collation_version"] != nil { throw .unsupported("COLLATION_VERSION") }
+  private func locale(_ option: String) -> String? {
+    (self[option] ?? self["locale"]).map { $0.isEmpty ? DatabaseDefinition.defaultLocale : $0 }
   }
 
-  private static let localeHint =
-    "Use the locale C.UTF-8, and add a COLLATE clause to the columns that need another sort order."
-
-  private func locale(
-    _ option: String, _ word: String, inherited: String, _ template: DatabaseDefinition
-  ) throws(EngineError) -> String {
-    guard let written = self[option] ?? self["locale"] else { return inherited }
-    let name = written.isEmpty ? DatabaseDefinition.defaultLocale : written
-    guard ["c", "posix", "cutf8"].contains(Self.folded(name)) else {
-      throw .unsupported("the database locale \"\(name)\"").withHint(Self.localeHint)
+  private func icuLocale(inherited: String?) throws(EngineError) -> String? {
+    switch self["locale_provider"]?.lowercased() ?? (inherited == nil ? "libc" : "icu") {
+    case "libc":
+      guard self["icu_locale"] != nil else { return nil }
+      throw .sql("42P17", "ICU locale cannot be specified unless locale provider is ICU")
+    case "icu":
+      if let name = self["icu_locale"] ?? self["locale"] ?? inherited { return name }
+      throw .sql("22023", "ICU locale must be specified")
+    case let name: throw .sql("42P17", "unrecognized locale provider: \(name)")
     }
-    guard name == inherited || template.oid == DatabaseDefinition.template0OID else {
-      throw .sql(
-        "22023",
-        "new \(word) (\(name)) is incompatible with the \(word) of the template database "
-          + "(\(inherited))",
-        hint: "Use the same \(word) as in the template database, or use template0 as template.")
-    }
-    return name
   }
 }

@@ -113,7 +113,7 @@ struct AccessControl {
 
   /// Whether names may be looked up in a schema.
   func maySee(_ schema: ObjectID) -> Bool {
-    session.roles.isSuperuser || schema < Catalog.firstUserID && schema != Catalog.publicSchema
+    session.roles.isSuperuser || Catalog.isSystem(schema: schema)
       || Catalog.isTemporary(schema) || mayUse(.usage, schema, as: session.roles.current.id)
   }
 

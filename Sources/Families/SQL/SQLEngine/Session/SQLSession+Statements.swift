@@ -11,7 +11,10 @@ extension SQLSession {
     switch statement {
     case .query(let query) where query.intoClause != nil:
       return try tables.selectInto(query, values)
-    case .query, .insert, .update, .delete, .merge: return try performPlan(statement, values)
+    case .update(let update):
+      guard let special = DatabaseUpdate(update) else { return try performPlan(statement, values) }
+      return try special.run(values, self)
+    case .query, .insert, .delete, .merge: return try performPlan(statement, values)
     case .call(let call): return try routineCommands.callProcedure(call, values)
     case .doBlock(let statement): return try routineCommands.performBlock(statement)
     case .copy(let statement): return try CopyCommand(session: self).copy(statement)

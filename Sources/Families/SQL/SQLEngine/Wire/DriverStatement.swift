@@ -76,7 +76,8 @@ extension Statement {
   var hasKeptPlan: Bool {
     switch self {
     case .query(let query): query.intoClause == nil
-    case .insert, .update, .delete, .merge: true
+    case .update(let update): DatabaseUpdate(update) == nil
+    case .insert, .delete, .merge: true
     default: false
     }
   }

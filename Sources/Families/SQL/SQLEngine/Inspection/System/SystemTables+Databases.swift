@@ -3,16 +3,18 @@ extension SystemTables {
   static let databaseTables: [SystemTable] = [
     SystemTable(
       1262, "pg_database",
-      "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char=c,"
+      "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char,"
         + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=0,"
         + " datminmxid xid=0, dattablespace oid=1663, datcollate text, datctype text,"
-        + " daticulocale text=null, datcollversion text=null, datacl _text"
+        + " daticulocale text, datcollversion text=null, datacl _text"
     ) { reader in
       reader.catalog.databases.map { database in
         [
           CatalogReader.id(database.oid), .text(database.name), reader.owner(of: database.id),
-          .bool(database.isTemplate), .bool(database.allowsConnections),
+          .text(database.icuLocale == nil ? "c" : "i"), .bool(database.isTemplate),
+          .bool(database.allowsConnections),
           .int(database.connectionLimit), .text(database.collation), .text(database.characterType),
+          CatalogReader.optional(database.icuLocale),
           accessList(of: database, reader.session.privileges),
         ]
       }
