@@ -32,7 +32,8 @@ final class FunctionCallRun: Activity {
       of: function.span, type: Self.regprocedure, isBinary: true)
     let text = try Self.statement(calling: signature ?? "")
     let types = try dialogue.preparing?.outline(of: text.span, parameterTypes: []).parameterTypes
-    guard let types, types.count == values.count, formats.count <= 1 || formats.count == types.count
+    guard let types, types.count == values.count,
+      [1, types.count].contains(formats.areBinary.count)
     else {
       throw EngineError(
         "08P01", .usage,
@@ -40,7 +41,7 @@ final class FunctionCallRun: Activity {
           + "\(types?.count ?? 0)")
     }
     pending = dialogue.ask(
-      text, try dialogue.parameters(values, types, ResultForms(areBinary: formats)),
+      text, try dialogue.parameters(values, types, formats),
       ResultForms(areBinary: [format == 1]))
   }
 
@@ -74,9 +75,7 @@ final class FunctionCallRun: Activity {
   }
 
   private func respond(_ outcome: Outcome) throws(EngineError) {
-    for notice in outcome.notices {
-      MessageWriter.write(notice: notice, to: &dialogue.connection.output)
-    }
+    dialogue.write(notices: outcome.notices)
     var value: [UInt8]?
     if case .rows(let source) = outcome {
       while let batch = try dialogue.session?.next(of: source) {

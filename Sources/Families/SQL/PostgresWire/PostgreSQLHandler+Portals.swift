@@ -87,7 +87,7 @@ extension PostgreSQLHandler {
   }
 
   /// Reads format codes. An empty list means text for all values.
-  private func formats(_ reader: inout MessageReader) throws(EngineError) -> ResultForms {
+  func formats(_ reader: inout MessageReader) throws(EngineError) -> ResultForms {
     let areBinary = try reader.list { (reader) throws(EngineError) in
       let format = try reader.integer(Int16.self)
       guard (0...1).contains(format) else {
@@ -99,7 +99,7 @@ extension PostgreSQLHandler {
   }
 
   /// The values as the engine takes them: `$1::23` is the first one, of the type 23.
-  private func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ forms: ResultForms)
+  func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ forms: ResultForms)
     throws(EngineError) -> Parameters
   {
     guard !values.isEmpty, let preparing else { return .none }

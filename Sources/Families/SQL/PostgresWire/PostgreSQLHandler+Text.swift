@@ -1,6 +1,7 @@
 import EngineAPI
 import SQLEngine
 import Server
+import Workbench
 
 /// Reads and writes statements, names and messages in the client's encoding.
 extension PostgreSQLHandler {
