@@ -90,7 +90,7 @@ struct OwnershipCheck {
 
   /// Whoever owns a schema may drop what is in it.
   private func requireOwnership(for drop: DropStatement) throws(EngineError) {
-    for object in drop.objects {
+    for object in drop.objects where session.missingType(of: object) == nil {
       if case .name(let name) = object, let found = session.names.findRelation(name),
         let schema = session.catalog.objects[found.schemaID], session.privileges.owns(schema)
       {

@@ -113,8 +113,9 @@ extension SQLSession {
     return tag("CREATE LANGUAGE")
   }
 
-  private func performDrop(_ statement: DropStatement) throws(EngineError) -> Outcome {
-    switch statement.kind {
+  private func performDrop(_ written: DropStatement) throws(EngineError) -> Outcome {
+    let statement = skippingMissingTypes(in: written)
+    return switch statement.kind {
     case .trigger: try triggerCommands.dropTriggers(statement)
     case let kind where kind.isRoutine: try routineCommands.dropRoutines(statement)
     case .policy: try policies.dropPolicies(statement)
