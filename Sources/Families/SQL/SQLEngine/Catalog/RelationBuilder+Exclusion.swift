@@ -54,7 +54,7 @@ extension RelationBuilder {
       attribute = try attributes([reference.column], of: .include)[0]
     }
     let bound = try bindKey(element)
-    if bound.isVolatile {
+    if InlinedVolatility(session: session).isVolatile(bound) {
       throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
     }
     var key = IndexDefinition.Key(

@@ -103,7 +103,7 @@ struct IndexCommands {
         attribute = index
       }
       let bound = try builder.bindKey(element)
-      if bound.isVolatile {
+      if InlinedVolatility(session: session).isVolatile(bound) {
         throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
       }
       let isDescending = element.direction == .descending

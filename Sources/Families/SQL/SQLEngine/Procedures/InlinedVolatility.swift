@@ -1,0 +1,40 @@
+import EngineAPI
+import SQLSyntax
+
+/// Whether an expression is volatile after PostgreSQL has inlined its simple SQL functions.
+///
+/// A function is VOLATILE unless it says otherwise. PostgreSQL still accepts it in an index if its
+/// whole body is `SELECT expression` and that expression is immutable.
+///
+/// **Source:** PostgreSQL wiki, "Inlining of SQL functions".
+struct InlinedVolatility {
+  let session: SQLSession
+  /// The functions being inlined; a recursive function is not inlined again.
+  var enclosing: [ObjectID] = []
+
+  func isVolatile(_ expression: BoundExpression) -> Bool {
+    expression.contains { part in
+      guard case .call(let call) = part, call.volatility == .volatile else { return false }
+      guard case .routine(let id, returnsSet: false) = call.body, !enclosing.contains(id),
+        let body = body(of: id, call.types)
+      else { return true }
+      let inner = InlinedVolatility(session: session, enclosing: enclosing + [id])
+      return body.hasSubquery || body.isStable || inner.isVolatile(body)
+    }
+  }
+
+  private func body(of id: ObjectID, _ types: CallTypes) -> BoundExpression? {
+    guard let routine = session.catalog.routine(id), !routine.isSecurityDefiner,
+      routine.settings.isEmpty, case .statements(let statements) = routine.body,
+      statements.count == 1, statements[0].isQuery
+    else { return nil }
+    let names = routine.parameters.filter(\.isInput).map(\.name)
+    guard names.count == types.arguments.count else { return nil }
+    let binder = Binder(session: session, parameterTypes: types.arguments)
+    binder.variables = ParameterScope(routine: routine.name, names: names, types: types.arguments)
+    guard case .project(.single, let items)? = try? binder.bindStatement(statements[0]).plan,
+      items.count == 1
+    else { return nil }
+    return items[0].expression
+  }
+}
