@@ -46,6 +46,22 @@ extension Binder {
     return .field(value, index, field.type)
   }
 
+  /// The values of a row's fields; the value itself if it is not a row.
+  func fieldValues(of value: BoundExpression) -> [BoundExpression] {
+    fields(of: value)?.enumerated().map { part($0, of: value, $1) } ?? [value]
+  }
+
+  /// `row.f` where `f` is not a field: a call of the function `f(row)`, if there is one.
+  func attributeCall(_ name: Identifier, on row: BoundExpression) throws(EngineError)
+    -> BoundExpression?
+  {
+    let candidates = try functions(named: QualifiedName(name)).filter { !$0.isAggregate }
+    guard let resolved = try? resolve(name.text, candidates, [row], at: name.span),
+      !resolved.isWindow
+    else { return nil }
+    return try placeSet(.call(resolved.call), at: name.span)
+  }
+
   /// The fields of a composite value; nil if it is none, or nobody knows.
   func fields(of value: BoundExpression) -> [TypeInfo.Field]? {
     if case .row(_, let fields, _) = value { return fields }
@@ -82,6 +98,7 @@ extension Binder {
           + "which is not a composite type", at: name.span)
     }
     guard let index = fields.firstIndex(where: { $0.name == name.text }) else {
+      if let call = try attributeCall(name, on: value) { return call }
       throw .sql(
         "42703", "column \"\(name.text)\" not found in data type \(typeName(value.type))",
         at: name.span)
@@ -198,5 +215,16 @@ extension Binder {
       value = try resolveOperator("->", value, key, at: index.span)
     }
     return value
+  }
+}
+
+extension Expression {
+  /// `ROW(…)` or `(a, b)`, also with a cast. Such rows are compared field by field.
+  var isRowConstructor: Bool {
+    switch kind {
+    case .row: true
+    case .cast(let operand, _): operand.isRowConstructor
+    default: false
+    }
   }
 }

@@ -205,6 +205,11 @@ extension Binder {
   private func distinctPair(_ a: BoundExpression, _ b: BoundExpression) throws(EngineError)
     -> BoundExpression
   {
+    // A comparison with the literal NULL needs no equality operator.
+    for (value, other) in [(a, b), (b, a)] where value.type.id != .unknown {
+      guard case .constant(.null, .unknown) = other else { continue }
+      return .distinct(value, .constant(.null, value.type), isNegated: false)
+    }
     let equality = try resolveOperator("=", a, b, at: .none)
     guard case .call(let call) = equality, call.arguments.count == 2 else {
       return .distinct(a, b, isNegated: false)
@@ -256,6 +261,11 @@ extension Binder {
           isAll: isNegated, element: type)
         return result
       }
+    }
+    if list.count == 1, operand.isRowConstructor, list[0].isRowConstructor {
+      let name = OperatorName(isNegated ? "<>" : "=", span: list[0].span)
+      return try bindRowComparison(
+        name, fieldValues(of: bind(operand)), fieldValues(of: bind(list[0])))
     }
     var parts: [BoundExpression] = []
     for element in list {

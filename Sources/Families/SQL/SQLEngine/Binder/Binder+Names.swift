@@ -74,6 +74,7 @@ extension Binder {
         return try bindVariable(reference, isColumn: true) ?? read(column)
       }
       if let variable = try bindVariable(reference, isColumn: false) { return variable }
+      if let call = try attributeCall(reference.column, on: rowValue(of: table)) { return call }
       throw .sql(
         "42703", "column \(table.alias).\(name) does not exist", at: reference.span,
         hint: columnHint(name, table: table))

@@ -69,7 +69,9 @@ extension Binder {
     let bound = try bindInner(query)
     let rights = bound.columns.map { BoundExpression.column($0.id, $0.type.asColumn) }
     var lefts = [left]
-    if case .row(let parts, _, _) = left { lefts = parts }
+    if case .row(let parts, _, _) = left, operand.isRowConstructor || rights.count > 1 {
+      lefts = parts
+    }
     guard lefts.count == rights.count else {
       throw .syntax(
         lefts.count < rights.count

@@ -56,7 +56,7 @@ enum AggregateFunctions {
     let types = [
       "int2", "int4", "int8", "oid", "float4", "float8", "numeric", "text", "bpchar", "date",
       "time", "timetz", "timestamp", "timestamptz", "interval", "anyarray", "anyenum", "money",
-      "xid8",
+      "xid8", "tid", "pg_lsn", "inet",
     ]
     return types.flatMap { type in
       [("min", -1), ("max", 1)].map { name, sign in
