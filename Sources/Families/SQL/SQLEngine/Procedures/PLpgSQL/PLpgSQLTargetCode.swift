@@ -17,6 +17,8 @@ struct PLpgSQLTargetCode {
   /// One step into a value, with its subscripts computed.
   private enum Step {
     case element(Int)
+    /// A text subscript, which names a member of a jsonb object.
+    case key([UInt8])
     case slice(Int?, Int?)
     case field(String)
   }
@@ -80,17 +82,23 @@ struct PLpgSQLTargetCode {
 
   private func step(_ part: Part, _ frame: PLpgSQLFrame) throws(EngineError) -> Step {
     func index(_ code: PLpgSQLCode?) throws(EngineError) -> Int? {
-      guard let code else { return nil }
-      guard case .int(let number) = try frame.value(code, as: .int4) else {
-        throw .sql("22004", "array subscript in assignment must not be null")
-      }
-      return Int(number)
+      try code.map { (code) throws(EngineError) in try Self.index(frame.value(code, as: .int4)) }
     }
     switch part {
     case .field(let name): return .field(name)
-    case .element(let code): return .element(try index(code) ?? 0)
+    case .element(let code):
+      let (value, type) = try frame.typedValue(code)
+      if case .text(let key) = value { return .key(key) }
+      return .element(try Self.index(frame.converted(value, from: type, to: .int4)))
     case .slice(let lower, let upper): return .slice(try index(lower), try index(upper))
     }
+  }
+
+  private static func index(_ value: SQLValue) throws(EngineError) -> Int {
+    guard case .int(let number) = value else {
+      throw .sql("22004", "array subscript in assignment must not be null")
+    }
+    return Int(number)
   }
 
   /// A value with a part of it replaced.
@@ -119,8 +127,19 @@ struct PLpgSQLTargetCode {
       record.values[index] = try changed(
         record.values[index], record.fields[index].type, rest, value, valueType, field, frame)
       return .record(record)
-    case .element, .slice:
-      return try changedArray(base, type, steps, value, valueType, name, frame)
+    case .element, .key, .slice:
+      guard frame.session.access.baseType(of: type).id == .jsonb else {
+        return try changedArray(base, type, steps, value, valueType, name, frame)
+      }
+      let keys = try steps.map { (step) throws(EngineError) -> SQLValue in
+        switch step {
+        case .element(let index): .int(index)
+        case .key(let key): .text(key)
+        case .slice, .field: throw .mismatch("jsonb subscript does not support slices or fields")
+        }
+      }
+      let member = try frame.converted(value, from: valueType, to: .jsonb)
+      return try JSONAssignment.apply([base] + keys + [member])
     }
   }
 
@@ -137,7 +156,10 @@ struct PLpgSQLTargetCode {
     var array = SQLArray([], of: element)
     if case .array(let given) = base { array = given }
     var indices: [Int] = []
-    var rest = steps
+    var rest = try steps.map { (step) throws(EngineError) -> Step in
+      guard case .key(let text) = step, element != .jsonb || steps.count == 1 else { return step }
+      return .element(try index(frame.converted(.text(text), from: .text, to: .int4)))
+    }[...]
     while case .element(let index)? = rest.first {
       indices.append(index)
       rest = rest.dropFirst()
