@@ -132,7 +132,7 @@ struct CopyScanner {
     while place < text.count, text[place] != 10, text[place] != format.delimiter {
       let byte = text[place]
       place += 1
-      if byte == UInt8(ascii: "\\"), place < text.count, text[place] != 10 {
+      if byte == UInt8(ascii: "\\"), place < text.count {
         readEscape(text)
       } else if byte != 13 || place < text.count && text[place] != 10 {
         made.append(byte)
