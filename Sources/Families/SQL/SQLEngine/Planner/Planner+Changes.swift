@@ -3,7 +3,7 @@ import EngineAPI
 /// Changes of rows.
 extension Planner {
   func planModify(_ node: ModifyNode) throws(EngineError) -> PlanNode {
-    let isInterleaved = node.input.runsStatements
+    let isInterleaved = node.input.runsStatements || node.returnsEachRow && node.input.hasEffects
     pullsRows = isInterleaved
     let input = try plan(node.input)
     let general = try RowChanges(node, input, isInterleaved: isInterleaved, self)

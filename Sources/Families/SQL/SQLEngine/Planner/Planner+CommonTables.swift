@@ -2,7 +2,7 @@ import EngineAPI
 
 /// WITH: each table is computed once, when it is first read.
 extension Planner {
-  func planWith(_ tables: [CommonTable], _ body: LogicalPlan) throws(EngineError)
+  func planWith(_ tables: [CommonTable], _ body: LogicalPlan, isPulled: Bool) throws(EngineError)
     -> PlanNode
   {
     var definitions: [CommonTableDefinitions.Definition] = []
@@ -10,6 +10,7 @@ extension Planner {
       commonTableNames[table.index] = table.name
       definitions.append(try definition(of: table))
     }
+    pullsRows = isPulled
     let main = try plan(body)
     let inputs = definitions.flatMap { [$0.base, $0.step].compactMap { $0 } } + [main]
     let result = PlanNode(

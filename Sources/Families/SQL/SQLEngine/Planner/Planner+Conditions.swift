@@ -50,13 +50,16 @@ extension Planner {
   }
 
   /// Conditions over a node that can't take them further down.
-  func filtered(_ node: PlanNode, _ conditions: [BoundExpression]) throws(EngineError)
+  func filtered(_ node: PlanNode, _ conditions: [BoundExpression], isPulled: Bool = false)
+    throws(EngineError)
     -> PlanNode
   {
     guard let condition = BoundExpression.conjunction(conditions) else { return node }
     let evaluator = try ExpressionCompiler(node.outputs, self).compile(condition)
+    let pace = isPulled ? pace(of: [condition], isPulled: true) : nil
     let result = PlanNode(
-      "Filter", node.outputs, inputs: [node], running: Filter(input: node, condition: evaluator))
+      "Filter", node.outputs, inputs: [node],
+      running: Filter(input: node, condition: evaluator, pace: pace))
     result.facts.rows = max(1, node.facts.rows * selectivity(conditions))
     result.facts.cost = node.facts.cost + node.facts.rows * settings.operation
     result.facts.order = node.facts.order

@@ -23,14 +23,15 @@ extension Planner {
     for condition in below { condition.collectDeep(into: &named) }
     let node = try requiring(named) { () throws(EngineError) in
       wantedOrder = wanted?.substituting(items)
-      pullsRows = pulls
+      // Calls with effects here and in the input take turns, row by row.
+      pullsRows = pulls || input.hasEffects && items.contains { $0.expression.effectCount > 0 }
       return try plan(input, conditions: below)
     }
     for item in items {
       if case .column(let id, _) = item.expression { origins[item.id] = origins[id] }
       define(item.id, as: item.expression)
     }
-    return try filtered(try projected(node, items, isPulled: pulls), above)
+    return try filtered(try projected(node, items, isPulled: pulls), above, isPulled: pulls)
   }
 
   private func isKept(_ item: LogicalPlan.Computed) -> Bool {
@@ -59,7 +60,7 @@ extension Planner {
   }
 
   /// How rows are gone through on which expressions are computed; nil for whole batches.
-  private func pace(of expressions: [BoundExpression], isPulled: Bool) -> RowwiseRun.Pace? {
+  func pace(of expressions: [BoundExpression], isPulled: Bool) -> RowwiseRun.Pace? {
     let effectCount = expressions.reduce(0) { $0 + $1.effectCount }
     guard isPulled else { return effectCount > 1 ? .rowsTogether : nil }
     if effectCount > 0 { return .rows }

@@ -31,11 +31,12 @@ extension Planner {
   /// The type of a column, as far as comparing its values needs it.
   func type(of id: ColumnID) -> TypeID { columnTypes[id] ?? .unknown }
 
-  func planSetOperation(_ node: SetOperationNode) throws(EngineError) -> PlanNode {
+  func planSetOperation(_ node: SetOperationNode, isPulled: Bool) throws(EngineError) -> PlanNode {
     var inputs: [PlanNode] = []
     var places: [[Int]] = []
     let members = members(of: node)
     for member in members {
+      pullsRows = isPulled && node.kind == .union && node.isAll
       let input = try plan(member.plan)
       let found = member.columns.compactMap { input.outputs.firstIndex(of: $0) }
       guard found.count == node.outputs.count else {

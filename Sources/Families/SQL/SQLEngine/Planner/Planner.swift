@@ -129,7 +129,8 @@ final class Planner {
       wantedOrder = nil
       pullsRows = pulls
       return try filtered(
-        try requiring(needed) { () throws(EngineError) in try planOther(logical) }, conditions)
+        try requiring(needed) { () throws(EngineError) in try planOther(logical) }, conditions,
+        isPulled: pulls)
     }
   }
 
@@ -153,8 +154,8 @@ final class Planner {
     case .sort(let input, let terms): return try planOrder(input, terms)
     case .limit(let node): return try planLimit(node)
     case .distinct(let input, let columns): return try planDistinct(try plan(input), columns)
-    case .setOperation(let node): return try planSetOperation(node)
-    case .with(let tables, let body): return try planWith(tables, body)
+    case .setOperation(let node): return try planSetOperation(node, isPulled: pulls)
+    case .with(let tables, let body): return try planWith(tables, body, isPulled: pulls)
     case .commonTable(let index, let columns): return planCommonTable(index, columns)
     case .lockRows(let input, let locks):
       pullsRows = pulls

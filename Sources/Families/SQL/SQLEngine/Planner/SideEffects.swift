@@ -66,11 +66,21 @@ extension TypeID {
 
 extension LogicalPlan {
   /// Whether rows are made by calls that may run statements.
-  var runsStatements: Bool {
+  var runsStatements: Bool { makesRows(with: \.runsStatements) }
+
+  /// Whether rows are made by calls whose effects others can see.
+  var hasEffects: Bool { makesRows { $0.effectCount > 0 } }
+
+  private func makesRows(with isMeant: (BoundExpression) -> Bool) -> Bool {
     switch self {
     case .project, .filter, .values, .projectSet:
-      expressions.contains(where: \.runsStatements) || inputs.contains(where: \.runsStatements)
+      expressions.contains(where: isMeant) || inputs.contains { $0.makesRows(with: isMeant) }
     default: false
     }
   }
+}
+
+extension ModifyNode {
+  /// Whether RETURNING has effects, and so is computed for each row before the next is written.
+  var returnsEachRow: Bool { returning?.contains { $0.expression.effectCount > 0 } ?? false }
 }

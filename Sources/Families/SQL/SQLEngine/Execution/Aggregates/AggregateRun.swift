@@ -164,9 +164,8 @@ final class AggregateRun {
     var selected = Array(0..<rows.count)
     if let filter = compiled.filter { selected = try filter.trueRows(rows, context) }
     let arguments = try compiled.arguments.values(rows, passing: selected, context)
-    if !compiled.order.isEmpty {
-      var columns: [ColumnVector] = []
-      for evaluator in compiled.order { columns.append(try evaluator.evaluate(rows, context)) }
+    if !call.orderBy.isEmpty {
+      let columns = try compiled.order.values(rows, passing: selected, context)
       selected = try sorted(selected, columns, KeyOrder(terms: call.orderBy.map(\.keyTerm)))
     } else if call.isDistinct {
       selected = try sorted(

@@ -6,23 +6,23 @@ struct CompiledAggregate {
   let arguments: FilteredArguments
   let direct: [any Evaluator]
   let filter: (any Evaluator)?
-  let order: [any Evaluator]
+  let order: FilteredArguments
 
   init(_ call: AggregateCall, _ compiler: ExpressionCompiler) throws(EngineError) {
     self.call = call
     arguments = try FilteredArguments(call.arguments, of: call.filter, compiler)
     direct = try compiler.compile(call.directArguments)
     filter = try compiler.compile(ifAny: call.filter)
-    order = try compiler.compile(call.orderBy.map(\.expression))
+    order = try FilteredArguments(call.orderBy.map(\.expression), of: call.filter, compiler)
   }
 
   /// Whether it must see all rows before it can begin: in an order, or each value once.
   var needsAllRows: Bool {
-    !order.isEmpty || call.isDistinct && !takesFirstOfEach || call.isOrderedSet
+    !call.orderBy.isEmpty || call.isDistinct && !takesFirstOfEach || call.isOrderedSet
   }
 
   /// Whether it takes each value once, and in any order: when the value comes first.
-  var takesFirstOfEach: Bool { call.isDistinct && order.isEmpty && call.ignoresOrder }
+  var takesFirstOfEach: Bool { call.isDistinct && call.orderBy.isEmpty && call.ignoresOrder }
 }
 
 extension AggregateCall {

@@ -48,9 +48,9 @@ final class SubqueryEvaluator: Evaluator {
       return try context.column(repeating: value, count: batch.count, type: subquery.type)
     }
     var results: [SQLValue] = []
-    var remembered: [String: SQLValue] = [:]
+    var remembered: [[UInt8]: SQLValue] = [:]
     for row in 0..<batch.count {
-      var key = ""
+      var key: [UInt8] = []
       for (id, place) in local {
         guard let place else { continue }
         let value = batch.columns[place][row]
@@ -76,11 +76,11 @@ final class SubqueryEvaluator: Evaluator {
     return value
   }
 
-  private static func key(of value: SQLValue) -> String {
+  private static func key(of value: SQLValue) -> [UInt8] {
     switch value {
-    case .int(let number): "\(number);"
-    case .text(let bytes): "'\(bytes.count)'" + String(decoding: bytes, as: UTF8.self) + ";"
-    default: "\(value);"
+    case .int(let number): Array("\(number);".utf8)
+    case .text(let bytes): Array("'\(bytes.count)'".utf8) + bytes
+    default: Array("\(value);".utf8)
     }
   }
 

@@ -7,6 +7,7 @@ struct RowChanges: PlanOperator {
   /// A row is written before the next is asked for: a function that runs statements sees those that
   /// were written before it was called.
   let isInterleaved: Bool
+  private let returnsEachRow: Bool
   private let operations: [Trigger.Operation]
   private let changedColumns: Set<Int>
   private let returning: [any Evaluator]
@@ -21,6 +22,7 @@ struct RowChanges: PlanOperator {
     self.node = node
     self.input = input
     self.isInterleaved = isInterleaved
+    returnsEachRow = node.returnsEachRow
     operations = node.operations
     changedColumns = node.changedColumns
     returning = try ExpressionCompiler(
@@ -49,7 +51,12 @@ struct RowChanges: PlanOperator {
       isInterleaved
       ? stream : .over(try stream.collect(columnCount: input.outputs.count, context.budget))
     var touched: Set<Int> = []
-    var written = Written(sources: .empty(columnCount: input.outputs.count))
+    let (columns, none) = (
+      node.rowColumns + node.systemColumns,
+      Written(sources: .empty(columnCount: input.outputs.count))
+    )
+    var written = none
+    var returned = Batch.empty(columnCount: returning.count)
     while let batch = try rows.next() {
       try context.checkInterrupt()
       for row in 0..<batch.count {
@@ -60,12 +67,17 @@ struct RowChanges: PlanOperator {
           let system = node.systemColumns.isEmpty ? [] : writer.systemValues
           written.append(values + system, from: source)
         }
+        if returnsEachRow {
+          let row = try written.rows(under: columns).computing(returning, context)
+          if returned.count == 0 { returned = row } else { returned.append(row) }
+          written = none
+        }
         if node.isCounted { context.affectedCount += 1 }
       }
     }
     try writer.finish()
     guard node.returning != nil else { return .empty }
-    let columns = node.rowColumns + node.systemColumns
+    if returnsEachRow { return .over(returned) }
     return .over(try written.rows(under: columns).computing(returning, context))
   }
 
