@@ -97,6 +97,9 @@ extension Catalog {
       let part = CatalogPart.trigger(of: id, trigger.id)
       result.append(
         Dependency(dependent: part, referenced: .object(id), kind: .automatic))
+      if let other = trigger.referencedTable, other != id {
+        result.append(Dependency(dependent: part, referenced: .object(other), kind: .automatic))
+      }
       guard trigger.rule == nil else { continue }
       result.append(
         Dependency(dependent: part, referenced: .object(trigger.routine), kind: .normal))

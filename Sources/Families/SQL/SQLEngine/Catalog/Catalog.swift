@@ -70,6 +70,7 @@ struct Catalog {
   /// Numbers of the built-in schemas, as PostgreSQL has them.
   static let systemSchema: ObjectID = 11
   static let publicSchema: ObjectID = 2200
+  static let publicComment = "standard public schema"
   static let informationSchema: ObjectID = 13212
   /// The extension that every database has: `plpgsql`.
   static let proceduralLanguage: ObjectID = 13568
@@ -82,7 +83,8 @@ struct Catalog {
   init(numbers: CatalogNumbers = CatalogNumbers()) {
     self.numbers = numbers
     _ = put(.schema(SchemaDefinition(id: Self.systemSchema, name: "pg_catalog")))
-    _ = put(.schema(SchemaDefinition(id: Self.publicSchema, name: "public")))
+    _ = put(
+      .schema(SchemaDefinition(id: Self.publicSchema, name: "public", comment: Self.publicComment)))
     _ = put(.schema(SchemaDefinition(id: Self.informationSchema, name: "information_schema")))
     _ = put(
       .extension(

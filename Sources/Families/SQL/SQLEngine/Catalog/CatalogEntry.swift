@@ -6,6 +6,10 @@
 struct CatalogEntry {
   enum Kind: String, CaseIterable {
     case role, policy, access, database, cast, collation, settings
+    case publication
+    case publishedTable = "publication of table"
+    case publishedSchema = "publication of schema"
+    case statistics = "statistics object"
     case defaultPrivileges = "default privileges"
     case largeObject = "large object"
     case searchConfiguration = "text search configuration"
@@ -67,5 +71,7 @@ struct CatalogEntry {
   }
 
   /// Whether it stands in a schema, rather than being a part of what ``home`` is.
-  var isInSchema: Bool { [.searchConfiguration, .searchDictionary, .collation].contains(kind) }
+  var isInSchema: Bool {
+    [.searchConfiguration, .searchDictionary, .collation, .statistics].contains(kind)
+  }
 }

@@ -49,6 +49,7 @@ extension CatalogObject {
 extension Relation {
   fileprivate var references: Set<ObjectID> {
     var found = Set(parents + (view?.dependencies ?? []))
+    found.formUnion(triggers.compactMap(\.referencedTable))
     if let owner { found.insert(owner.relation) }
     for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects ?? []) }
     for constraint in constraints {

@@ -74,19 +74,3 @@ struct IndexMethod: Sendable {
     throw .sql("0A000", "access method \"\(name)\" does not support \(feature.rawValue)")
   }
 }
-
-extension ExtensionCommands {
-  /// The schema of the types, functions and operators that an extension provides.
-  /// - Parameter owner: nil for built-in objects, which are in pg_catalog.
-  /// - Returns: nil if the extension is not installed in this database.
-  func schema(ofMembersOf owner: String?) -> ObjectID? {
-    guard let owner else { return Catalog.systemSchema }
-    if case .extension(let found)? = findExtension(owner) { return found.schema }
-    return nil
-  }
-
-  /// Whether the search path finds the objects that an extension provides.
-  func areMembersVisible(of owner: String?) -> Bool {
-    owner == nil || schema(ofMembersOf: owner).map(session.names.searchPath.contains) == true
-  }
-}

@@ -57,13 +57,7 @@ struct OperatorClassResolver {
     guard let found = operatorClass(of: key, in: index),
       key.operatorClass != nil || !found.isDefault
     else { return "" }
-    var text = " "
-    if !session.extensions.areMembersVisible(of: found.owner),
-      let schema = session.extensions.schema(ofMembersOf: found.owner)
-    {
-      text += Deparser.quoted(session.catalog.schemaName(schema)) + "."
-    }
-    text += found.name
+    let text = " " + session.extensions.shownName(found.name, ofMemberOf: found.owner)
     return key.classOptions.isEmpty ? text : text + " (\(StorageOptions.text(key.classOptions)))"
   }
 

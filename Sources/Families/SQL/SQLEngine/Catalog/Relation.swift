@@ -24,6 +24,7 @@ struct Relation {
   /// Declared UNLOGGED. The catalog and dumps report it, but its rows are still logged.
   var isUnlogged = false
   var onCommit: OnCommit = .preserve
+  var replicaIdentity = ReplicaIdentity.primaryKey
   var view: View?
   var sequence: SequenceParameters?
   /// The column that a sequence belongs to and falls with.
@@ -47,6 +48,12 @@ struct Relation {
   var partitionBound: Partitioning.Bound?
 
   enum OnCommit: Equatable { case preserve, deleteRows, drop }
+
+  /// The columns that identify an updated or deleted row in logical decoding.
+  enum ReplicaIdentity: Equatable {
+    case primaryKey, full, nothing
+    case index(ObjectID, columns: [Int])
+  }
 
   /// A query that is kept. Its names mean for ever what they meant when it was written: so it
   /// follows what is renamed, and does not see what is added.
@@ -101,6 +108,12 @@ struct RelationColumn {
   var statisticsTarget: Int?
   /// SET STORAGE; nil for the type's.
   var storage: Storage?
+  /// `pglz` or `lz4`. It is stored for the catalog and dumps; values are not compressed.
+  var compression: String?
+  /// `SET (n_distinct = …)`, as `name=value`.
+  var options: [String] = []
+  /// The table defines the column itself, although it also inherits it.
+  var isAlsoLocal = false
 
   enum Storage: String { case plain, external, extended, main }
 
@@ -138,6 +151,8 @@ struct Constraint {
   var isValidated = true
   /// CHECK … NO INHERIT.
   var isNoInherit = false
+  /// The table defines the check itself, although it also inherits it.
+  var isAlsoLocal = false
   var comment: String?
 }
 

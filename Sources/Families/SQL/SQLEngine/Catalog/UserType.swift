@@ -16,6 +16,8 @@ struct UserType {
   /// The table whose rows are of this type.
   var relation: ObjectID?
   var comment: String?
+  /// The comments on a composite type's fields or a domain's checks, by their names.
+  var partComments: [String: String] = [:]
 
   var name: String { info.name }
 

@@ -40,9 +40,9 @@ struct DatabaseCommands {
     session.owners.setOwner(of: new.id, to: owner)
     try DatabaseCopy(of: template.id, into: new.id, session).run()
     if let schema = session.catalog.schema(named: "public", in: new.id),
-      session.privileges.owner(of: schema) == session.privileges.owner(of: template.id)
+      let original = session.catalog.schema(named: "public", in: template.id)
     {
-      session.owners.setOwner(of: schema, to: owner)
+      session.owners.setOwner(of: schema, to: session.privileges.owner(of: original))
     }
     return session.tag("CREATE DATABASE")
   }

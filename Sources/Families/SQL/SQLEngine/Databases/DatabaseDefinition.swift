@@ -87,7 +87,8 @@ extension DatabaseDefinition {
     initial.comment = "default administrative connection database"
     return [template1, template0, initial].map { .entry($0.entry) }
       + zip(templateSchemas, [template1OID, template0OID]).map {
-        .schema(SchemaDefinition(id: $0, name: "public", database: $1))
+        .schema(
+          SchemaDefinition(id: $0, name: "public", comment: Catalog.publicComment, database: $1))
       }
   }
 

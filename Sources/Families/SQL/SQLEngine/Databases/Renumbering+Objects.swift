@@ -24,6 +24,9 @@ extension Renumbering {
     new.triggers = old.triggers.map(trigger)
     new.indexes = old.indexes.map(id)
     new.clusterIndex = old.clusterIndex.map(id)
+    if case .index(let index, let columns) = old.replicaIdentity {
+      new.replicaIdentity = .index(id(index), columns: columns)
+    }
     new.parents = old.parents.map(id)
     new.owner = old.owner.map { (id($0.relation), $0.attribute) }
     if let view = old.view {
@@ -69,6 +72,7 @@ extension Renumbering {
   private func trigger(_ old: Trigger) -> Trigger {
     var new = old
     (new.id, new.routine, new.parent) = (id(old.id), id(old.routine), old.parent.map(id))
+    new.referencedTable = old.referencedTable.map(id)
     return new
   }
 
@@ -135,6 +139,7 @@ extension Renumbering {
     new.named = Set(old.named.map(id))
     if case .aggregate(var aggregate) = old.body {
       aggregate.stateType = type(aggregate.stateType)
+      aggregate.moving = aggregate.moving.map { (type($0.type), $0.initial) }
       new.body = .aggregate(aggregate)
     }
     return new

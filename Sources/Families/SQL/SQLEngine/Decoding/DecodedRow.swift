@@ -10,10 +10,11 @@ struct DecodedRow {
   var new: [SQLValue?]?
 
   func changesKey(of table: TableOutline) -> Bool {
-    table.key.contains { index in
-      guard let before = old[index], let after = new?[index] else { return false }
-      return LogRecord.ComparableValue(before) != LogRecord.ComparableValue(after)
-    }
+    table.reportsOldRows
+      || table.key.contains { index in
+        guard let before = old[index], let after = new?[index] else { return false }
+        return LogRecord.ComparableValue(before) != LogRecord.ComparableValue(after)
+      }
   }
 
   static func all(of change: LogRecord.RowChange, _ table: TableOutline) throws(EngineError)

@@ -101,6 +101,7 @@ struct DecodedText {
       for (index, column) in table.columns.enumerated() where !column.isDropped {
         if let key, !key.contains(index) { continue }
         let value = index < values.count ? values[index] : .null
+        if key != nil, value?.isNull == true { continue }
         text += " \(Deparser.quoted(column.name))[\(typeName(column.type))]:"
         text +=
           try value.map { value throws(EngineError) in

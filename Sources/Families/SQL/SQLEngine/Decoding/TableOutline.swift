@@ -7,8 +7,10 @@ struct TableOutline {
   var name: String
   /// By attribute number less one; dropped ones keep their place.
   var columns: [RelationColumn]
-  /// The columns of the primary key; empty without one.
+  /// The columns of the replica identity; empty without one.
   var key: [Int]
+  /// REPLICA IDENTITY FULL: every UPDATE reports the old row.
+  var reportsOldRows: Bool
   /// Of a partition, and of a table that inherits.
   var parents: [ObjectID]
   var isPartition: Bool
@@ -16,10 +18,8 @@ struct TableOutline {
   init(_ relation: Relation) {
     (id, schema, name) = (relation.id, relation.schema, relation.name)
     columns = relation.columns
-    key =
-      relation.constraints.lazy.compactMap { constraint in
-        if case .primaryKey = constraint.kind { constraint.columns } else { nil }
-      }.first ?? []
+    key = relation.replicaColumns
+    reportsOldRows = relation.replicaIdentity == .full
     parents = relation.parents
     isPartition = relation.partitionBound != nil
   }

@@ -71,13 +71,19 @@ extension DefinitionPrinter {
         case .variadic: "VARIADIC "
         }
       if !parameter.name.isEmpty { text += Deparser.quoted(parameter.name) + " " }
-      text += session.access.displayName(of: parameter.type)
-      if withDefaults, let value = defaultText(of: parameter) { text += " DEFAULT " + value }
+      text += typeText(parameter.type)
+      if withDefaults, let value = defaultText(of: parameter, in: routine) {
+        text += " DEFAULT " + value
+      }
       return text
     }.joined(separator: ", ")
   }
 
-  func defaultText(of parameter: Routine.Parameter) -> String? {
+  private func typeText(_ type: SQLType) -> String {
+    TypeNames.display(SQLType(type.id), session.access)
+  }
+
+  func defaultText(of parameter: Routine.Parameter, in routine: Routine) -> String? {
     parameter.defaultValue.map { Deparser.text($0, style: .catalog) }
   }
 
@@ -86,17 +92,17 @@ extension DefinitionPrinter {
     let columns = routine.parameters.filter { $0.mode == .table }
     guard columns.isEmpty else {
       let parts = columns.map {
-        "\(Deparser.quoted($0.name)) \(session.access.displayName(of: $0.type))"
+        "\(Deparser.quoted($0.name)) \(typeText($0.type))"
       }
       return "TABLE(\(parts.joined(separator: ", ")))"
     }
-    return (routine.returnsSet ? "SETOF " : "") + session.access.displayName(of: routine.result)
+    return (routine.returnsSet ? "SETOF " : "") + typeText(routine.result)
   }
 
   private func aggregateDefinition(of routine: Routine, _ aggregate: UserAggregate) -> String {
     var settings = [
       "SFUNC = \(Deparser.text(aggregate.transition))",
-      "STYPE = \(session.access.displayName(of: aggregate.stateType))",
+      "STYPE = \(typeText(aggregate.stateType))",
     ]
     if let final = aggregate.final { settings.append("FINALFUNC = \(Deparser.text(final))") }
     if let initial = aggregate.initial {
@@ -105,8 +111,11 @@ extension DefinitionPrinter {
     for (option, name) in aggregate.helpers.sorted(by: { $0.key < $1.key }) {
       settings.append("\(option.uppercased()) = \(Deparser.text(name))")
     }
+    for (option, text) in aggregate.hints.sorted(by: { $0.key < $1.key }) {
+      settings.append("\(option.uppercased()) = \(text)")
+    }
     if let moving = aggregate.moving {
-      settings.append("MSTYPE = \(session.access.displayName(of: moving.type))")
+      settings.append("MSTYPE = \(typeText(moving.type))")
       if let initial = moving.initial {
         settings.append("MINITCOND = " + Deparser.literal(initial))
       }

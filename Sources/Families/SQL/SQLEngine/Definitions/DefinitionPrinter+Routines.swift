@@ -18,7 +18,8 @@ extension DefinitionPrinter {
       isShort
       ? session.describer.shownName(.relation(relation)) : qualifiedName(.relation(relation))
     let when = trigger.timing.keyword
-    let events = trigger.operations.map { operation in
+    let order: [Trigger.Operation] = [.insert, .delete, .update, .truncate]
+    let events = order.filter(trigger.operations.contains).map { operation in
       guard operation == .update, !trigger.columns.isEmpty else { return operation.rawValue }
       let columns = trigger.columns.map { Deparser.quoted(relation.columns[$0].name) }
       return "UPDATE OF \(columns.joined(separator: ", "))"
@@ -26,8 +27,13 @@ extension DefinitionPrinter {
     var text =
       "CREATE \(trigger.isConstraint ? "CONSTRAINT " : "")TRIGGER \(Deparser.quoted(trigger.name)) "
       + "\(when) \(events.joined(separator: " OR ")) ON \(table)"
-    if trigger.isDeferrable { text += " DEFERRABLE" }
-    if trigger.isInitiallyDeferred { text += " INITIALLY DEFERRED" }
+    if let other = trigger.referencedTable.flatMap({ session.catalog.objects[$0] }) {
+      text += " FROM " + session.describer.shownName(other)
+    }
+    if trigger.isConstraint {
+      text += trigger.isDeferrable ? " DEFERRABLE" : " NOT DEFERRABLE"
+      text += trigger.isInitiallyDeferred ? " INITIALLY DEFERRED" : " INITIALLY IMMEDIATE"
+    }
     if trigger.hasTransitionTables {
       text += " REFERENCING"
       if let name = trigger.oldTable { text += " OLD TABLE AS \(Deparser.quoted(name))" }
@@ -84,9 +90,10 @@ extension DefinitionPrinter {
       var evaluation = session.evaluation
       let printed = (try? TextForm.printed(value, as: type, &evaluation)) ?? []
       let text = String(decoding: printed, as: UTF8.self)
-      if case .double = value { return text }
-      if case .numeric = value { return text }
-      return [.int2, .int4, .int8].contains(type.id) ? text : Deparser.literal(text)
+      if case .bool(let flag) = value { return "\(flag)" }
+      // Only a constant whose bare form has the key's type goes without quotes.
+      let isBare = type.id == .int4 || type.id == .numeric && text.contains(".")
+      return isBare && !text.hasPrefix("-") ? text : Deparser.literal(text)
     }
     func limits(_ limits: [Partitioning.Limit]) -> String {
       zip(limits, types).map { limit, type in

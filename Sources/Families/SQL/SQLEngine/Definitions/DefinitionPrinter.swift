@@ -66,10 +66,14 @@ struct DefinitionPrinter {
     return count == objects.count ? named : syntax
   }
 
-  func indexDefinition(of index: IndexDefinition, style: Deparser.Style = .catalog) -> String? {
+  /// - Parameter isRecursive: the statement also creates the indexes of the table's partitions.
+  func indexDefinition(
+    of index: IndexDefinition, style: Deparser.Style = .catalog, isRecursive: Bool = false
+  ) -> String? {
     guard let relation = session.catalog.relation(index.relation) else { return nil }
     let keys = index.writtenPlaces.map { keyText(index.keys[$0], index, relation, style) }
     var text = "CREATE \(index.isUnique ? "UNIQUE " : "")INDEX \(Deparser.quoted(index.name)) ON "
+    if relation.isPartitioned, !isRecursive { text += "ONLY " }
     text +=
       style == .pretty
       ? session.describer.shownName(.relation(relation)) : qualifiedName(.relation(relation))

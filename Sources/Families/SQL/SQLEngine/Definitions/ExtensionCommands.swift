@@ -72,8 +72,27 @@ struct ExtensionCommands {
     return .object(found.id)
   }
 
-  /// The schema in which what an extension brings has its names; nil if it was not created.
-  private func schema(ofExtension name: String) -> ObjectID? { findExtension(name)?.homeSchema }
+  /// The schema of the types, functions and operators that an extension provides.
+  /// - Parameter owner: nil for built-in objects, which are in pg_catalog.
+  /// - Returns: nil if the extension is not installed in this database.
+  func schema(ofMembersOf owner: String?) -> ObjectID? {
+    guard let owner else { return Catalog.systemSchema }
+    if case .extension(let found)? = findExtension(owner) { return found.schema }
+    return nil
+  }
+
+  /// Whether the search path finds the objects that an extension provides.
+  func areMembersVisible(of owner: String?) -> Bool {
+    owner == nil || schema(ofMembersOf: owner).map(session.names.searchPath.contains) == true
+  }
+
+  /// The name of an extension's member, with its schema if the search path does not find it.
+  func shownName(_ name: String, ofMemberOf owner: String?) -> String {
+    guard !areMembersVisible(of: owner), let schema = schema(ofMembersOf: owner) else {
+      return name
+    }
+    return Deparser.quoted(session.catalog.schemaName(schema)) + "." + name
+  }
 
   /// An extension of the session's database, or the one that every database has.
   func findExtension(_ name: String) -> CatalogObject? {
@@ -88,7 +107,7 @@ struct ExtensionCommands {
     guard !parts.isEmpty else { return [] }
     let path = schema.map { [$0] } ?? session.names.searchPath
     return parts.compactMap { part in
-      self.schema(ofExtension: part.owner).flatMap {
+      self.schema(ofMembersOf: part.owner).flatMap {
         path.contains($0) ? part.definition : nil
       }
     }
@@ -97,14 +116,14 @@ struct ExtensionCommands {
   /// Functions of extensions, wherever their schemas are.
   func bundledFunctions(named name: String) -> [FunctionDefinition] {
     ExtensionLibrary.functions(named: name).compactMap { part in
-      schema(ofExtension: part.owner) == nil ? nil : part.definition
+      schema(ofMembersOf: part.owner) == nil ? nil : part.definition
     }
   }
 
   /// Operators of extensions, wherever their schemas are: dumps write `OPERATOR(public.%)`.
   func bundledOperators(named name: String) -> [OperatorDefinition] {
     ExtensionLibrary.operators(named: name).compactMap { part in
-      schema(ofExtension: part.owner) == nil ? nil : part.definition
+      schema(ofMembersOf: part.owner) == nil ? nil : part.definition
     }
   }
 
@@ -114,17 +133,10 @@ struct ExtensionCommands {
     guard let owner = ExtensionLibrary.owner(of: id) else {
       return schema == nil || schema == "pg_catalog" ? id : nil
     }
-    guard let home = self.schema(ofExtension: owner) else { return nil }
+    guard let home = self.schema(ofMembersOf: owner) else { return nil }
     let isMeant =
       schema.map { session.names.schema(named: $0) == home }
       ?? session.names.searchPath.contains(home)
     return isMeant ? id : nil
-  }
-}
-
-extension CatalogObject {
-  /// Where what an extension brings has its names.
-  fileprivate var homeSchema: ObjectID? {
-    if case .extension(let found) = self { found.schema } else { nil }
   }
 }

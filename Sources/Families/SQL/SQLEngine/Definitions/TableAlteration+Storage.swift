@@ -44,7 +44,7 @@ extension TableAlteration {
       guard name.text == "heap" else {
         throw .sql("42704", "access method \"\(name.text)\" does not exist", at: name.span)
       }
-    case .replicaIdentity(let identity): try checkReplicaIdentity(identity)
+    case .replicaIdentity(let identity): try setReplicaIdentity(identity)
     case .setOwner(let role):
       session.owners.setOwner(of: before.id, to: try session.owners.ownerID(role))
     case .rowSecurity(let change): session.policies.setRowSecurity(change, of: before.id)
@@ -96,20 +96,5 @@ extension TableAlteration {
         "cannot change logged status of table \"\(self.name)\" because it is temporary")
     }
     builder.relation.isUnlogged = !isLogged
-  }
-
-  private func checkReplicaIdentity(_ identity: AlterTableAction.ReplicaIdentity)
-    throws(EngineError)
-  {
-    guard case .index(let name) = identity else { throw .unsupported("logical replication") }
-    guard case .index(let index)? = session.catalog.find(.relation, name.text, in: before.schema)
-    else { throw .sql("42704", "index \"\(name.text)\" for table \"\(self.name)\" does not exist") }
-    guard index.relation == before.id else {
-      throw .sql("42809", "\"\(name.text)\" is not an index for table \"\(self.name)\"")
-    }
-    guard index.isUnique else {
-      throw .sql("42809", "cannot use non-unique index \"\(name.text)\" as replica identity")
-    }
-    throw .unsupported("logical replication")
   }
 }

@@ -3,6 +3,12 @@ import SQLSyntax
 
 /// What a function asks of the catalog: a definition's text, a name, a privilege.
 enum CatalogQuery: Sendable {
+  enum RoutinePart: Sendable {
+    case definition, arguments, identityArguments, result, body
+    /// The default of a parameter, counted from 1.
+    case argumentDefault(Int)
+  }
+
   case viewDefinition(UInt32, Deparser.Style)
   case indexDefinition(UInt32, column: Int, Deparser.Style)
   case constraintDefinition(UInt32, Deparser.Style)
@@ -16,9 +22,7 @@ enum CatalogQuery: Sendable {
   case schema(String)
   case role(String)
   case schemas(withImplicit: Bool)
-  case functionArguments(UInt32)
-  case functionResult(UInt32)
-  case functionDefinition(UInt32)
+  case routineText(UInt32, RoutinePart)
   /// What a text means for regproc, or with the types of its parameters for regprocedure.
   case routine(String, withTypes: Bool)
   case routineName(UInt32, withTypes: Bool)
@@ -85,10 +89,16 @@ enum CatalogFunctions {
     ask("pg_get_ruledef(oid) text") { .ruleDefinition(id($0)) },
     askAll("pg_get_ruledef(oid, bool) text") { .ruleDefinition(id($0[0])) },
     ask("pg_get_partkeydef(oid) text") { .partitionKey(id($0)) },
-    ask("pg_get_functiondef(oid) text") { .functionDefinition(id($0)) },
-    ask("pg_get_function_arguments(oid) text") { .functionArguments(id($0)) },
-    ask("pg_get_function_identity_arguments(oid) text") { .functionArguments(id($0)) },
-    ask("pg_get_function_result(oid) text") { .functionResult(id($0)) },
+    ask("pg_get_functiondef(oid) text") { .routineText(id($0), .definition) },
+    ask("pg_get_function_arguments(oid) text") { .routineText(id($0), .arguments) },
+    ask("pg_get_function_identity_arguments(oid) text") {
+      .routineText(id($0), .identityArguments)
+    },
+    ask("pg_get_function_result(oid) text") { .routineText(id($0), .result) },
+    ask("pg_get_function_sqlbody(oid) text") { .routineText(id($0), .body) },
+    askAll("pg_get_function_arg_default(oid, int4) text") {
+      .routineText(id($0[0]), .argumentDefault(Int($0[1].integer)))
+    },
     function("pg_get_expr(text, oid) text", .stable) { a, _ in a[0] },
     function("pg_get_expr(text, oid, bool) text", .stable) { a, _ in
       guard a[2].boolean, let expression = try? SQLParser.parseExpression(string(a[0])) else {

@@ -9,7 +9,11 @@ enum SnapshotFunctions {
         function("pg_current_xact_id() xid8", .stable) { _, context throws(EngineError) in
           try context.refuseDuringRecovery("pg_current_xact_id()")
           return FullTransactionID.value(UInt64(context.catalog.transactionNumber))
-        }
+        },
+        function("pg_export_snapshot() text", .volatile) { _, context throws(EngineError) in
+          guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
+          return .text(try ExportedSnapshots(session: session).export())
+        },
       ]
   }
 

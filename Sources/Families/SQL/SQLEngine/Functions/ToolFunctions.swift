@@ -15,8 +15,6 @@ enum ToolFunctions {
   private static let facts: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
     function("pg_get_statisticsobjdef_columns(oid) text", .stable) { _, _ in .null },
-    function("pg_get_function_sqlbody(oid) text", .stable) { _, _ in .null },
-    function("pg_get_function_arg_default(oid, int4) text", .stable) { _, _ in .null },
     function("pg_relation_is_publishable(regclass) bool", .stable) { _, _ in .bool(true) },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
     function("inet_client_addr() inet", .stable) { _, _ in .null },
@@ -25,7 +23,8 @@ enum ToolFunctions {
     function("acldefault(char, oid) _text", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
       let name = try context.catalog.answer(.roleName(owner), &context).bytes
-      return ownPrivileges(a[0].bytes.first ?? 0, of: String(decoding: name, as: UTF8.self))
+      return ownPrivileges(
+        a[0].bytes.first ?? 0, of: AccessControl.itemName(String(decoding: name, as: UTF8.self)))
     },
     setFunction(
       "pg_options_to_table(_text) setof record",

@@ -42,6 +42,8 @@ struct Partitioning {
 
   var strategy: Strategy
   var keys: [Key]
+  /// An earlier release created the table, and its rows are distributed by that release's hash.
+  var hasLegacyHash = false
 
   var types: [TypeID] { keys.map(\.bound.type.comparedAs) }
 

@@ -24,13 +24,27 @@ extension ObjectCodec {
     var marks: UInt8 = relation.isPopulated ? 1 : 0
     if relation.skipsReferences { marks |= 2 }
     if relation.isUnlogged { marks |= 16 }
+    if relation.replicaIdentity != .primaryKey { marks |= 32 }
     bytes.append(marks)
+    append(relation.replicaIdentity, to: &bytes)
     bytes.append(list: relation.options) { $0.append(text: $1) }
     bytes.append(optional: relation.clusterIndex) { $0.append(number: $1) }
     bytes.append(list: relation.triggers) { append($1, to: &$0) }
     bytes.append(list: relation.parents) { $0.append(number: $1) }
     bytes.append(optional: relation.partitioning) { append($1, to: &$0) }
     bytes.append(optional: relation.partitionBound) { append($1, to: &$0) }
+  }
+
+  private static func append(_ identity: Relation.ReplicaIdentity, to bytes: inout [UInt8]) {
+    switch identity {
+    case .primaryKey: break
+    case .full: bytes.append(0)
+    case .nothing: bytes.append(1)
+    case .index(let id, let columns):
+      bytes.append(2)
+      bytes.append(number: id)
+      bytes.append(list: columns) { $0.append(count: $1) }
+    }
   }
 
   private static func append(_ column: RelationColumn, to bytes: inout [UInt8]) {
@@ -43,7 +57,13 @@ extension ObjectCodec {
       bytes.append(optional: value.sequence) { $0.append(number: $1) }
     }
     bytes.append(column.identity.map { $0 == .always ? 1 : 2 } ?? 0)
-    bytes.append(flag: column.isDropped)
+    var marks: UInt8 = column.isDropped ? 1 : 0
+    if column.isAlsoLocal { marks |= 2 }
+    if column.compression != nil { marks |= 4 }
+    if !column.options.isEmpty { marks |= 8 }
+    bytes.append(marks)
+    if let compression = column.compression { bytes.append(text: compression) }
+    if marks & 8 != 0 { bytes.append(list: column.options) { $0.append(text: $1) } }
     bytes.append(optional: column.comment) { $0.append(text: $1) }
     bytes.append(optional: column.statisticsTarget) { $0.append(number: $1) }
     bytes.append(optional: column.storage) { $0.append(text: $1.rawValue) }
@@ -73,7 +93,7 @@ extension ObjectCodec {
     bytes.append(flag: constraint.isDeferrable)
     bytes.append(flag: constraint.isInitiallyDeferred)
     bytes.append(flag: constraint.isValidated)
-    bytes.append(flag: constraint.isNoInherit)
+    bytes.append((constraint.isNoInherit ? 1 : 0) | (constraint.isAlsoLocal ? 2 : 0))
     bytes.append(optional: constraint.comment) { $0.append(text: $1) }
   }
 

@@ -54,6 +54,11 @@ extension ObjectCodec {
       bytes.append(text: option)
       append(name, to: &bytes)
     }
+    for (option, text) in aggregate.hints.sorted(by: { $0.key < $1.key }) {
+      bytes.append(7)
+      bytes.append(text: option)
+      bytes.append(text: text)
+    }
     guard let moving = aggregate.moving else { return }
     bytes.append(6)
     TypeCodec.append(moving.type, to: &bytes)

@@ -14,7 +14,8 @@ extension ObjectCodec {
     bytes.append(number: trigger.routine)
     bytes.append(list: trigger.arguments) { $0.append(text: $1) }
     bytes.append(trigger.state.rawValue | (trigger.rule == nil ? 0 : ruleMark))
-    bytes.append(flag: trigger.isConstraint)
+    bytes.append((trigger.isConstraint ? 1 : 0) | (trigger.referencedTable == nil ? 0 : 2))
+    if let table = trigger.referencedTable { bytes.append(number: table) }
     bytes.append(flag: trigger.isDeferrable)
     bytes.append(flag: trigger.isInitiallyDeferred)
     bytes.append(optional: trigger.oldTable) { $0.append(text: $1) }
@@ -52,7 +53,9 @@ extension ObjectReader {
       throw bytes.fault("unknown trigger state")
     }
     trigger.state = known
-    trigger.isConstraint = try bytes.flag()
+    let marks = try bytes.byte()
+    trigger.isConstraint = marks & 1 != 0
+    if marks & 2 != 0 { trigger.referencedTable = try bytes.number(ObjectID.self) }
     trigger.isDeferrable = try bytes.flag()
     trigger.isInitiallyDeferred = try bytes.flag()
     trigger.oldTable = try optionalText()

@@ -26,6 +26,10 @@ extension ObjectCodec {
       bytes.append(optional: type.range.differenceFunction) { $0.append(text: $1) }
       bytes.append(optional: type.range.differenceRoutine) { $0.append(number: $1) }
     }
+    for (name, comment) in type.partComments.sorted(by: { $0.key < $1.key }) {
+      bytes.append(text: name)
+      bytes.append(text: comment)
+    }
   }
 
   private static func append(_ info: TypeInfo, to bytes: inout [UInt8]) {

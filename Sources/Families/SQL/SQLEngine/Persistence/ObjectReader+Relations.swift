@@ -25,6 +25,7 @@ extension ObjectReader {
     relation.isPopulated = marks & 1 != 0
     relation.skipsReferences = marks & 2 != 0
     relation.isUnlogged = marks & 16 != 0
+    if marks & 32 != 0 { relation.replicaIdentity = try replicaIdentity() }
     relation.options = try texts()
     relation.clusterIndex = try bytes.optional { (bytes) throws(RecordFault) in
       try bytes.number()
@@ -40,6 +41,14 @@ extension ObjectReader {
     return relation
   }
 
+  private mutating func replicaIdentity() throws(RecordFault) -> Relation.ReplicaIdentity {
+    switch try bytes.byte() {
+    case 0: return .full
+    case 1: return .nothing
+    default: return .index(try bytes.number(), columns: try attributes())
+    }
+  }
+
   private mutating func column() throws(RecordFault) -> RelationColumn {
     var column = RelationColumn(name: try bytes.text(), type: try bytes.type())
     column.isNotNull = try bytes.flag()
@@ -50,7 +59,10 @@ extension ObjectReader {
         sequence: try reader.bytes.optional { (bytes) throws(RecordFault) in try bytes.number() })
     }
     column.identity = try choice([nil, .always, .byDefault])
-    column.isDropped = try bytes.flag()
+    let marks = try bytes.byte()
+    (column.isDropped, column.isAlsoLocal) = (marks & 1 != 0, marks & 2 != 0)
+    if marks & 4 != 0 { column.compression = try bytes.text() }
+    if marks & 8 != 0 { column.options = try texts() }
     column.comment = try optionalText()
     column.statisticsTarget = try bytes.optional { (bytes) throws(RecordFault) in
       try bytes.number()
@@ -75,7 +87,8 @@ extension ObjectReader {
     constraint.isDeferrable = try bytes.flag()
     constraint.isInitiallyDeferred = try bytes.flag()
     constraint.isValidated = try bytes.flag()
-    constraint.isNoInherit = try bytes.flag()
+    let marks = try bytes.byte()
+    (constraint.isNoInherit, constraint.isAlsoLocal) = (marks & 1 != 0, marks & 2 != 0)
     constraint.comment = try optionalText()
     return constraint
   }

@@ -57,6 +57,9 @@ extension ObjectReader {
         let option = try bytes.text()
         aggregate.helpers[option] = try name()
       case 6: aggregate.moving = (try bytes.type(), try optionalText())
+      case 7:
+        let option = try bytes.text()
+        aggregate.hints[option] = try bytes.text()
       case let tag: try optionalPart(tag, of: &found)
       }
     }

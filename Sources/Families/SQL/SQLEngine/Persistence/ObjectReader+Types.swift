@@ -17,6 +17,10 @@ extension ObjectReader {
         try reader.number()
       }
     }
+    while !bytes.isAtEnd {
+      let name = try bytes.text()
+      type.partComments[name] = try bytes.text()
+    }
     return type
   }
 

@@ -10,7 +10,9 @@ struct AggregateCommands {
       throw .internalError("an aggregate without a name")
     }
     var options: [String: OptionValue] = [:]
-    for option in statement.options { options[option.name.text.lowercased()] = option.value }
+    for option in statement.options {
+      options[option.name.text.lowercased()] = option.value ?? .word("true")
+    }
     var parameters: [Routine.Parameter] = []
     for parameter in signature.parameters ?? [] {
       parameters.append(
@@ -65,6 +67,7 @@ struct AggregateCommands {
     for name in UserAggregate.helperNames {
       if let value = options[name] { aggregate.helpers[name] = try functionName(value) }
     }
+    for name in UserAggregate.hintNames { aggregate.hints[name] = options[name]?.text.lowercased() }
     if let state = options["mstype"] {
       aggregate.moving = (try type(state), options["minitcond"]?.text)
     }

@@ -19,6 +19,12 @@ struct UserAggregate {
   /// MSTYPE and MINITCOND.
   var moving: (type: SQLType, initial: String?)?
 
+  /// The options that are neither functions nor states, such as `sortop`, by name.
+  var hints: [String: String] = [:]
+
+  static let hintNames = [
+    "sortop", "sspace", "msspace", "finalfunc_modify", "mfinalfunc_modify", "mfinalfunc_extra",
+  ]
   static let helperNames = ["combinefunc", "msfunc", "minvfunc", "mfinalfunc"]
 }
 

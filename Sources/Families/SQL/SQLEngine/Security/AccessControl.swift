@@ -135,6 +135,7 @@ struct AccessControl {
   func changeAccess(of object: ObjectID, _ edit: (inout AccessRules) -> Void) {
     var rules =
       accessRules(of: object) ?? AccessRules(id: session.database.newObjectID(), object: object)
+    rules.owner = owner(of: object)
     edit(&rules)
     session.catalogEditor.put(.entry(rules.entry))
   }
@@ -144,7 +145,10 @@ struct AccessControl {
     if case .index(let index)? = session.catalog.objects[object] {
       return owner(of: index.relation)
     }
-    return accessRules(of: object)?.owner ?? Role.superuserID
+    if let rules = accessRules(of: object) { return rules.owner }
+    let isPublic =
+      object == Catalog.publicSchema || DatabaseDefinition.templateSchemas.contains(object)
+    return isPublic ? Role.databaseOwnerID : Role.superuserID
   }
 
   /// Whether the current role is a superuser or has the privileges of the object's owner.
@@ -189,31 +193,50 @@ struct AccessControl {
   /// - Parameter column: nil for the object as a whole.
   /// - Returns: nil if nobody has said anything.
   func accessList(of object: CatalogObject, column: Int? = nil) -> [String]? {
-    guard let rules = accessRules(of: object.id), rules.grants != nil || !rules.withheld.isEmpty
-    else { return nil }
-    typealias Line = (grantee: ObjectID, grantor: ObjectID, letters: [Character: Bool])
-    var lines: [Line] = []
-    if column == nil {
-      let own = Self.possible(on: object).filter { !rules.withheld.contains($0) }
-      lines.append(
-        (rules.owner, rules.owner, Dictionary(uniqueKeysWithValues: own.map { ($0.letter, false) }))
-      )
+    let rules = accessRules(of: object.id)
+    let all = grants(on: object.id)
+    let granted = all.filter { $0.column == column }
+    guard column == nil else { return granted.isEmpty ? nil : accessItems(granted) }
+    var isChanged = rules?.grants != nil && (all.isEmpty || !granted.isEmpty)
+    if case .schema = object, !granted.isEmpty { isChanged = true }
+    let withheld = rules?.withheld ?? []
+    guard isChanged || !withheld.isEmpty else { return nil }
+    let owner = owner(of: object.id)
+    let own = Self.possible(on: object).filter { !withheld.contains($0) }.map {
+      AccessRules.Grant(grantee: owner, grantor: owner, privilege: $0)
     }
-    for grant in grants(on: object.id) where grant.column == column {
+    switch object {
+    case .relation, .schema: return accessItems(own + granted)
+    default:
+      // The privileges that PUBLIC starts with precede the owner's.
+      let initial = granted.prefix { $0.grantee == Role.publicID }
+      return accessItems(initial + own + granted.dropFirst(initial.count))
+    }
+  }
+
+  /// One item for each pair of grantee and grantor, in the order of their first grants.
+  func accessItems(_ grants: [AccessRules.Grant]) -> [String] {
+    var lines: [(grantee: ObjectID, grantor: ObjectID, letters: [Character: Bool])] = []
+    for grant in grants {
       let place = lines.firstIndex { $0.grantee == grant.grantee && $0.grantor == grant.grantor }
       if place == nil { lines.append((grant.grantee, grant.grantor, [:])) }
       lines[place ?? lines.count - 1].letters[grant.privilege.letter] = grant.isGrantable
     }
     func name(_ id: ObjectID) -> String {
-      id == Role.publicID ? "" : session.roles.role(id)?.name ?? "\(id)"
+      id == Role.publicID ? "" : Self.itemName(session.roles.role(id)?.name ?? "\(id)")
     }
-    let texts = lines.filter { !$0.letters.isEmpty }.map { line in
+    return lines.map { line in
       let letters = AccessRules.Privilege.printed.map(\.letter).compactMap { letter in
         line.letters[letter].map { "\(letter)\($0 ? "*" : "")" }
       }
       return "\(name(line.grantee))=\(letters.joined())/\(name(line.grantor))"
     }
-    return column != nil && texts.isEmpty ? nil : texts
+  }
+
+  /// A role's name in an ACL item, quoted if it has more than letters, digits and underscores.
+  static func itemName(_ name: String) -> String {
+    if name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) { return name }
+    return "\"" + name.flatMap { $0 == "\"" ? [$0, $0] : [$0] } + "\""
   }
 
   static func possible(on object: CatalogObject) -> [AccessRules.Privilege] {

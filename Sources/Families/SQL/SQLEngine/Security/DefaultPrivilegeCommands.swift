@@ -22,8 +22,11 @@ struct DefaultPrivilegeCommands {
       for schema in schemas {
         let name = "\(owner) \(schema) \(kind.rawValue)"
         var rules = DefaultPrivileges(
-          id: session.database.newObjectID(), owner: owner, schema: schema, database: session.databaseID, kind: kind)
-        if let entry = session.names.entries(of: .defaultPrivileges).first(where: { $0.name == name }) {
+          id: session.database.newObjectID(), owner: owner, schema: schema,
+          database: session.databaseID, kind: kind)
+        if let entry = session.names.entries(of: .defaultPrivileges).first(where: {
+          $0.name == name
+        }) {
           rules = DefaultPrivileges(entry)
         }
         for grantee in grant.grantees {
@@ -42,14 +45,7 @@ struct DefaultPrivilegeCommands {
   private func privileges(_ grant: GrantStatement, onNew kind: ObjectKind) throws(EngineError)
     -> [AccessRules.Privilege]
   {
-    let possible: [AccessRules.Privilege] =
-      switch kind {
-      case .table: [.select, .insert, .update, .delete, .truncate, .references, .trigger]
-      case .sequence: [.usage, .select, .update]
-      case .function: [.execute]
-      case .schema: [.usage, .create]
-      default: [.usage]
-      }
+    let possible = DefaultPrivileges.possible(on: kind)
     let names = grant.privileges.map(\.name)
     if let wrong = names.first(where: { name in !possible.contains { $0.rawValue == name } }) {
       let word = kind == .table ? "relation" : kind.rawValue

@@ -50,6 +50,36 @@ struct DefaultPrivileges {
     return entry
   }
 
+  static func possible(on kind: ObjectKind) -> [AccessRules.Privilege] {
+    switch kind {
+    case .table: [.select, .insert, .update, .delete, .truncate, .references, .trigger]
+    case .sequence: [.usage, .select, .update]
+    case .function: [.execute]
+    case .schema: [.usage, .create]
+    default: [.usage]
+    }
+  }
+
+  /// pg_default_acl.defaclobjtype.
+  var kindLetter: String {
+    [.table: "r", .sequence: "S", .function: "f", .schema: "n"][kind] ?? "T"
+  }
+
+  /// The grants of pg_default_acl, ordered by grantee. An entry for all schemas replaces the usual
+  /// privileges and so includes them; an entry for one schema only adds to them.
+  var effectiveGrants: [AccessRules.Grant] {
+    var usual = schema == 0 ? [owner] : []
+    if schema == 0, !isWithoutPublic, kind == .function || kind == .type {
+      usual.append(Role.publicID)
+    }
+    let implied = usual.flatMap { grantee in
+      Self.possible(on: kind).map {
+        AccessRules.Grant(grantee: grantee, grantor: owner, privilege: $0)
+      }
+    }
+    return (implied + grants).sorted { $0.grantee < $1.grantee }
+  }
+
   /// Whether it changes nothing.
   var isEmpty: Bool { grants.isEmpty && !isWithoutPublic }
 

@@ -35,6 +35,8 @@ struct Role {
   static let readAllStatsID: ObjectID = 3375
   /// `pg_signal_backend`.
   static let signalBackendID: ObjectID = 4200
+  /// `pg_database_owner`, whose only member is the owner of the current database.
+  static let databaseOwnerID: ObjectID = 6171
   /// What PUBLIC stands for.
   static let publicID: ObjectID = 0
 
@@ -47,9 +49,11 @@ struct Role {
   /// Roles that every database has; their numbers are PostgreSQL's.
   static let predefined: [Role] = [
     ("pg_monitor", 3373), ("pg_read_all_settings", 3374), ("pg_read_all_stats", readAllStatsID),
-    ("pg_stat_scan_tables", 3377), ("pg_signal_backend", signalBackendID), ("pg_checkpoint", checkpointID),
+    ("pg_stat_scan_tables", 3377), ("pg_signal_backend", signalBackendID),
+    ("pg_checkpoint", checkpointID),
     ("pg_read_server_files", 4569), ("pg_write_server_files", 4570),
-    ("pg_execute_server_program", 4571), ("pg_database_owner", 6171), ("pg_read_all_data", 6181),
+    ("pg_execute_server_program", 4571), ("pg_database_owner", databaseOwnerID),
+    ("pg_read_all_data", 6181),
     ("pg_write_all_data", 6182),
   ].map { Role(id: $0.1, name: $0.0) }
 

@@ -113,6 +113,9 @@ struct SessionRoles {
         open.append(membership.role)
       }
     }
+    if held.contains(session.privileges.owner(of: session.databaseID)) {
+      held.insert(Role.databaseOwnerID)
+    }
     return held
   }
 

@@ -18,10 +18,16 @@ extension SessionAccess {
     case .isVisible(let id):
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .typeIsVisible(let id):
-      if BuiltinTypes.byID[TypeID(id)] != nil { return .bool(true) }
+      if BuiltinTypes.byID[TypeID(id)] != nil {
+        let owner = ExtensionLibrary.owner(of: TypeID(id))
+        return .bool(session.extensions.areMembersVisible(of: owner))
+      }
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .functionIsVisible(let id):
       if SystemTables.builtinFunctions.indices.contains(Int(id) - 1) { return .bool(true) }
+      if let member = ExtensionFunction.find(id) {
+        return .bool(session.extensions.areMembersVisible(of: member.owner))
+      }
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .roleName(let id):
       return .text(session.roles.role(id)?.name ?? "unknown (OID=\(id))")
@@ -33,8 +39,7 @@ extension SessionAccess {
       let path = withImplicit ? session.names.searchPath : session.names.listedSchemas
       let found = path.filter { catalog.objects[$0] != nil }.map { catalog.schemaName($0) }
       return .array(SQLArray(found.map { .text($0) }, of: .name))
-    case .functionArguments, .functionResult, .functionDefinition:
-      return routineText(question)
+    case .routineText(let id, let part): return try routineText(id, part)
     case .routine(let text, let withTypes):
       return CatalogReader.id(try routineID(of: text, withTypes: withTypes))
     case .routineName(let id, let withTypes):
@@ -72,8 +77,11 @@ extension SessionAccess {
     guard column > 0 else {
       return CatalogReader.optional(session.printer.indexDefinition(of: index, style: style))
     }
-    guard column <= index.keys.count else { return .text("") }
-    let key = index.keys[column - 1]
+    guard column <= index.keys.count else {
+      let names = session.catalog.relation(index.relation).map(index.attributeNames) ?? []
+      return .text(column <= names.count ? Deparser.quoted(names[column - 1]) : "")
+    }
+    let key = index.keys[index.writtenPlaces[column - 1]]
     guard let attribute = key.attribute else {
       return CatalogReader.optional(key.syntax.map { Deparser.text($0, style: style) })
     }
@@ -130,43 +138,53 @@ extension SessionAccess {
   }
 
   private func comment(_ id: UInt32, _ place: Int) -> SQLValue {
-    switch session.catalog.objects[id] {
-    case .relation(let relation):
-      guard place > 0 else { return CatalogReader.optional(relation.comment) }
-      guard relation.columns.indices.contains(place - 1) else { return .null }
-      return CatalogReader.optional(relation.columns[place - 1].comment)
-    case .index(let index): return CatalogReader.optional(index.comment)
-    case .type(let type): return CatalogReader.optional(type.comment)
-    case .schema(let schema): return CatalogReader.optional(schema.comment)
-    case .routine(let routine): return CatalogReader.optional(routine.comment)
-    case .extension(let found): return CatalogReader.optional(found.comment)
-    case .entry(let entry): return CatalogReader.optional(entry.comment)
-    default:
-      if let relation = session.catalog.holder(ofPart: id) {
-        if let found = relation.constraints.first(where: { $0.id == id }) {
-          return CatalogReader.optional(found.comment)
-        }
-      }
-      return .null
-    }
+    let holder =
+      session.catalog.objects[id]
+      ?? session.catalog.holder(ofPart: id).map(CatalogObject.relation)
+      ?? session.catalog.objects[CatalogReader.domain(ofCheck: id)]
+    return CatalogReader.optional(holder?.comments.first { $0.id == id && $0.part == place }?.text)
   }
 
-  private func routineText(_ question: CatalogQuery) -> SQLValue {
-    switch question {
-    case .functionArguments(let id):
-      guard let routine = session.catalog.routine(id) else { return .null }
-      let parts = routine.parameters.filter(\.isInput).map { parameter in
-        (parameter.name.isEmpty ? "" : Deparser.quoted(parameter.name) + " ")
-          + displayName(of: parameter.type)
-      }
-      return .text(parts.joined(separator: ", "))
-    case .functionResult(let id):
-      guard let routine = session.catalog.routine(id) else { return .null }
-      return routine.kind == .procedure ? .null : .text(session.printer.resultText(of: routine))
-    case .functionDefinition(let id):
-      guard let routine = session.catalog.routine(id) else { return .null }
-      return .text(session.printer.functionDefinition(of: routine))
-    default: return .null
+  private func routineText(_ id: UInt32, _ part: CatalogQuery.RoutinePart) throws(EngineError)
+    -> SQLValue
+  {
+    guard let routine = session.catalog.routine(id) ?? Routine(library: id, session) else {
+      return .null
     }
+    let printer = session.printer
+    switch part {
+    case .arguments: return .text(printer.argumentsText(of: routine))
+    case .identityArguments: return .text(printer.argumentsText(of: routine, withDefaults: false))
+    case .result: return routine.kind == .procedure ? .null : .text(printer.resultText(of: routine))
+    case .body: return CatalogReader.optional(printer.sqlBody(of: routine))
+    case .definition:
+      if routine.kind == .aggregate {
+        throw .sql("42809", "\"\(routine.name)\" is an aggregate function")
+      }
+      return .text(printer.functionDefinition(of: routine))
+    case .argumentDefault(let number):
+      guard routine.parameters.indices.contains(number - 1) else { return .null }
+      return CatalogReader.optional(
+        printer.defaultText(of: routine.parameters[number - 1], in: routine))
+    }
+  }
+}
+
+extension Routine {
+  /// The declaration of a built-in function or of an extension's, for the `pg_get_…` functions.
+  fileprivate init?(library id: ObjectID, _ session: SQLSession) {
+    let (builtin, member) = (SystemTables.builtinFunctions, ExtensionFunction.find(id))
+    guard
+      let found = builtin.indices.contains(Int(id) - 1) ? builtin[Int(id) - 1] : member?.definition,
+      let schema = session.extensions.schema(ofMembersOf: member?.owner)
+    else { return nil }
+    self = .native(
+      id, found.name, in: schema, found.arguments, result: found.result, symbol: found.name)
+    (isStrict, volatility, returnsSet) = (found.isStrict, found.volatility, found.returnsSet)
+    for (place, name) in zip(parameters.indices, found.argumentNames) {
+      parameters[place].name = name
+    }
+    if found.isVariadic, let last = parameters.indices.last { parameters[last].mode = .variadic }
+    if case .aggregate = found.implementation { kind = .aggregate }
   }
 }

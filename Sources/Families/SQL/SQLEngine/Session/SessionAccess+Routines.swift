@@ -31,6 +31,13 @@ extension SessionAccess {
     return first.id
   }
 
+  /// The overload of a function that best fits some argument types.
+  func routineID(_ name: QualifiedName, closestTo types: [TypeID]) -> UInt32? {
+    let found = routines((name.schema.map { [$0.text] } ?? []) + [name.name.text])
+    let best = found.first { $0.types == types } ?? found.first { $0.types.count == types.count }
+    return (best ?? found.first)?.id
+  }
+
   /// The functions that a name can mean, those of the library among them.
   private func routines(_ path: [String]) -> [(id: UInt32, types: [TypeID])] {
     guard let name = path.last else { return [] }
@@ -41,6 +48,11 @@ extension SessionAccess {
       for id in SystemTables.builtinFunctionIDs[name] ?? [] {
         found.append((id, SystemTables.builtinFunctions[Int(id) - 1].arguments))
       }
+    }
+    for function in ExtensionFunction.all where function.definition.name == name {
+      guard session.extensions.schema(ofMembersOf: function.owner).map(schemas.contains) == true
+      else { continue }
+      found.append((function.id, function.definition.arguments))
     }
     for routine in session.catalog.routines(named: name) where schemas.contains(routine.schema) {
       found.append((routine.id, routine.arguments.map(\.type.id)))
@@ -56,6 +68,9 @@ extension SessionAccess {
       name =
         isVisible ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
       types = routine.arguments.map(\.type)
+    } else if let function = ExtensionFunction.find(id) {
+      name = session.extensions.shownName(function.definition.name, ofMemberOf: function.owner)
+      types = function.definition.arguments.map { SQLType($0) }
     } else {
       let index = Int(id) - 1
       guard SystemTables.builtinFunctions.indices.contains(index) else { return nil }
@@ -63,6 +78,7 @@ extension SessionAccess {
       types = SystemTables.builtinFunctions[index].arguments.map { SQLType($0) }
     }
     guard withTypes else { return name }
-    return "\(name)(\(types.map { displayName(of: $0) }.joined(separator: ",")))"
+    return
+      "\(name)(\(types.map { TypeNames.display(SQLType($0.id), self) }.joined(separator: ",")))"
   }
 }

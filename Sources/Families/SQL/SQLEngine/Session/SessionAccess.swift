@@ -57,7 +57,11 @@ final class SessionAccess: CatalogAccess {
   }
 
   func shownName(of type: TypeInfo) -> String {
-    guard let object = catalog.objects[type.id.rawValue] else { return type.displayName }
+    guard case .type(let user)? = catalog.objects[type.id.rawValue] else {
+      return session.extensions.shownName(
+        type.displayName, ofMemberOf: ExtensionLibrary.owner(of: type.id))
+    }
+    let object = CatalogObject.type(user)
     return session.describer.isVisible(object)
       ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }

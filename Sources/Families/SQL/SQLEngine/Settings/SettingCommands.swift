@@ -16,14 +16,16 @@ struct SettingCommands {
     case .transaction(let modes):
       session.warnUnlessInBlock("SET TRANSACTION")
       try session.apply(modes)
+    case .snapshot(let name): try ExportedSnapshots(session: session).adopt(name)
     case .characteristics(let modes): setDefaults(modes)
-    default: throw .unsupported("this form of SET")
     }
     return session.tag("SET")
   }
 
   /// The setting that a SET names, and its new value; nil for DEFAULT.
-  func assignment(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?) {
+  func assignment(_ target: SetStatement.Target) throws(EngineError) -> (
+    key: String, value: String?
+  ) {
     switch target {
     case .variable(let name, let values):
       let key = try key(of: name)
@@ -37,7 +39,8 @@ struct SettingCommands {
   }
 
   /// Checks an assignment that is stored for later: that of a role, a database or a function.
-  func validated(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?) {
+  func validated(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?)
+  {
     let (key, value) = try assignment(target)
     try SettingNames.requireChangeable(key, isSuperuser: session.roles.isSuperuser)
     if let value { _ = try SettingRules.canonical(key, [value], current: session.setting(key)) }
@@ -96,7 +99,9 @@ struct SettingCommands {
   {
     let (before, wasReadOnly) = (session.settings, session.transaction?.isReadOnly == true)
     var keys: [String] = []
-    defer { if keys.contains("transaction_read_only") { session.transaction?.isReadOnly = wasReadOnly } }
+    defer {
+      if keys.contains("transaction_read_only") { session.transaction?.isReadOnly = wasReadOnly }
+    }
     do throws(EngineError) {
       for clause in clauses {
         let (key, value) = try assignment(clause.target)

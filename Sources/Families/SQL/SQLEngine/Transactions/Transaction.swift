@@ -90,6 +90,8 @@ final class Transaction {
   var readView: ReadView?
   /// Views of open cursors, which VACUUM has to respect.
   var heldViews: [ReadView] = []
+  /// The views of `pg_export_snapshot()`, by their identifiers.
+  var exportedViews: [String: ReadView] = [:]
   /// Open large objects by descriptor number.
   var largeObjects: [LargeObjectDescriptor?] = []
   /// What is known of its place in a serial order; nil unless it is serializable.

@@ -282,7 +282,7 @@ struct DumpScript {
     }
     for index in relation.indexes.compactMap({ catalog.index($0) })
     where index.parent == nil && !index.isConstraint {
-      if let text = session.printer.indexDefinition(of: index) { add(text) }
+      if let text = session.printer.indexDefinition(of: index, isRecursive: true) { add(text) }
     }
     if let index = relation.clusterIndex.flatMap({ catalog.index($0) }) {
       add("ALTER TABLE \(name(relation)) CLUSTER ON \(Deparser.quoted(index.name))")

@@ -33,9 +33,6 @@ extension SystemTables {
       "oid oid, evtname name, evtevent name, evtowner oid, evtfoid oid, evtenabled char,"
         + " evttags _text"),
     absent(
-      826, "pg_default_acl",
-      "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _text"),
-    absent(
       1214, "pg_shdepend",
       "dbid oid, classid oid, objid oid, objsubid int4, refclassid oid, refobjid oid,"
         + " deptype char"),
@@ -60,7 +57,6 @@ extension SystemTables {
       12_065, "pg_seclabels",
       "objoid oid, classoid oid, objsubid int4, objtype text, objnamespace oid, objname text,"
         + " provider text, label text"),
-    absent(2600, "pg_aggregate", "aggfnoid regproc, aggkind char, aggnumdirectargs int2"),
     absent(
       12_062, "pg_stat_ssl",
       "pid int4, ssl bool, version text, cipher text, bits int4, client_dn text"),

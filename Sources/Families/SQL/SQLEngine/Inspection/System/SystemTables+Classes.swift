@@ -15,11 +15,7 @@ extension SystemTables {
         + " relispartition bool, relrewrite oid=0, relfrozenxid xid=0, relminmxid xid=0,"
         + " relacl _text, reloptions _text, relpartbound text"
     ) { reader in
-      let indexes = reader.indexes.map { index -> [SQLValue] in
-        classRow(
-          reader, id: index.id, name: index.name, schema: index.schema, type: 0, kind: "i",
-          heap: index.storage, attributes: index.keys.count, options: index.options)
-      }
+      let indexes = reader.indexes.map { classRow(reader, $0) }
       let composites = reader.composites.map { type, fields in
         classRow(
           reader, id: type.id, name: type.name, schema: type.schema, type: type.id, kind: "c",
@@ -44,7 +40,10 @@ extension SystemTables {
         + " attfdwoptions _text=null, attmissingval text=null"
     ) { reader in
       let ofRelations = reader.relations.flatMap { relation in
-        relation.columns.enumerated().map { attributeRow(reader, relation.id, $0, $1) }
+        relation.columns.enumerated().map { index, column in
+          let inherited = reader.catalog.parentCount(ofColumn: column.name, in: relation)
+          return attributeRow(reader, relation.id, index, column, parentCount: inherited)
+        }
       }
       let ofComposites = reader.composites.flatMap { type, fields in
         fields.enumerated().map { place, field in
@@ -59,7 +58,7 @@ extension SystemTables {
         + " indnullsnotdistinct bool, indisprimary bool, indisexclusion bool, indimmediate bool,"
         + " indisclustered bool, indisvalid bool, indcheckxmin bool=f, indisready bool,"
         + " indislive bool,"
-        + " indisreplident bool=f, indkey int2vector, indcollation oidvector, indclass oidvector,"
+        + " indisreplident bool, indkey int2vector, indcollation oidvector, indclass oidvector,"
         + " indoption int2vector, indexprs text, indpred text"
     ) { reader in reader.indexes.map { indexRow(reader, $0) } },
     SystemTable(2604, "pg_attrdef", "oid oid, adrelid oid, adnum int2, adbin text") { reader in
@@ -83,7 +82,7 @@ extension SystemTables {
         + " confrelid oid, confupdtype char, confdeltype char, confmatchtype char, conislocal bool,"
         + " coninhcount int4, connoinherit bool, conkey _int2, confkey _int2,"
         + " conpfeqop _oid=null, conppeqop _oid=null, conffeqop _oid=null,"
-        + " confdelsetcols _int2=null, conexclop _oid=null, conbin text"
+        + " confdelsetcols _int2, conexclop _oid=null, conbin text"
     ) { reader in
       let ofDomains = reader.domainChecks.map { type, place, check -> [SQLValue] in
         [
@@ -91,6 +90,7 @@ extension SystemTables {
           CatalogReader.id(type.schema), .text("c"), .bool(false), .bool(false),
           .bool(check.isValidated), .int(0), CatalogReader.id(type.id), .int(0), .int(0), .int(0),
           .text(" "), .text(" "), .text(" "), .bool(true), .int(0), .bool(false), .null, .null,
+          .null,
           .text(Deparser.text(check.syntax)),
         ]
       }
@@ -105,9 +105,9 @@ extension SystemTables {
     var row = classRow(
       reader, id: relation.id, name: relation.name, schema: relation.schema, type: type,
       kind: relation.kindLetter, heap: relation.heap, attributes: relation.columns.count,
-      options: relation.options)
+      options: relation.options + (relation.view?.checkOption.map { ["check_option=\($0)"] } ?? []))
     row[11] = .bool(!relation.indexes.isEmpty)
-    row[13] = .text(relation.isTemporary ? "t" : "p")
+    row[13] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
     row[16] = .int(
       relation.constraints.filter { if case .check = $0.kind { true } else { false } }.count)
     row[17] = .bool(
@@ -116,7 +116,7 @@ extension SystemTables {
     row[18] = .bool(
       relation.triggers.contains { $0.rule == nil }
         || relation.constraints.contains { if case .foreignKey = $0.kind { true } else { false } })
-    row[23] = .text(relation.kind == .table || relation.kind == .materializedView ? "d" : "n")
+    row[23] = .text(relation.replicaIdentityLetter)
     row[19] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
     let rules = reader.session.privileges.accessRules(of: relation.id)
     row[20] = .bool(rules?.hasRowSecurity == true)
@@ -128,6 +128,19 @@ extension SystemTables {
     return row
   }
 
+  private static func classRow(_ reader: CatalogReader, _ index: IndexDefinition) -> [SQLValue] {
+    let table = reader.catalog.relation(index.relation)
+    var row = classRow(
+      reader, id: index.id, name: index.name, schema: index.schema, type: 0,
+      kind: table?.isPartitioned == true ? "I" : "i", heap: index.storage,
+      attributes: index.keys.count + index.included.count, options: index.options)
+    row[6] = CatalogReader.id(IndexMethod.of(index).id)
+    if table?.isUnlogged == true { row[13] = .text("u") }
+    row[19] = .bool(!reader.catalog.partitions(of: index).isEmpty)
+    row[24] = .bool(index.parent != nil)
+    return row
+  }
+
   private static func classRow(
     _ reader: CatalogReader, id: ObjectID, name: String, schema: ObjectID, type: ObjectID,
     kind: String, heap: ObjectID, attributes: Int, options: [String]
@@ -136,7 +149,7 @@ extension SystemTables {
     let pages = reader.session.database.heaps[heap]
     return [
       CatalogReader.id(id), .text(name), CatalogReader.id(schema), CatalogReader.id(type), .int(0),
-      reader.owner(of: id), .int(kind == "i" ? 403 : isTable ? 2 : 0), CatalogReader.id(heap),
+      reader.owner(of: id), .int(isTable ? 2 : 0), CatalogReader.id(heap),
       .int(0), .int(pages?.pages.count ?? 0),
       .double(pages.map { Double(max(0, $0.versionCount - $0.endedCount)) } ?? -1), .bool(false),
       .bool(false),
@@ -150,17 +163,25 @@ extension SystemTables {
   private static func attributeRows(_ reader: CatalogReader, _ index: IndexDefinition)
     -> [[SQLValue]]
   {
-    index.keys.enumerated().map { place, key in
-      let column = key.attribute.flatMap { attribute in
-        reader.catalog.relation(index.relation)?.columns[attribute]
-      }
-      let name = column?.name ?? key.syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
-      return attributeRow(reader, index.id, place, RelationColumn(name: name, type: key.bound.type))
+    guard let relation = reader.catalog.relation(index.relation) else { return [] }
+    let types =
+      index.writtenPlaces.map { place in
+        let key = index.keys[place]
+        let stored = reader.session.operatorClasses.operatorClass(of: key, in: index)?.storedType
+        guard let stored, stored != .none else { return key.bound.type }
+        guard stored == .anyElement else { return SQLType(stored) }
+        return SQLType(reader.session.access.typeInfo(key.bound.type.id)?.elementID ?? stored)
+      } + index.included.map { relation.columns[$0].type }
+    return zip(index.attributeNames(of: relation), types).enumerated().map { place, part in
+      var column = RelationColumn(name: part.0, type: part.1)
+      column.statisticsTarget = index.statisticsTargets[place + 1]
+      return attributeRow(reader, index.id, place, column)
     }
   }
 
   private static func attributeRow(
-    _ reader: CatalogReader, _ relation: ObjectID, _ index: Int, _ column: RelationColumn
+    _ reader: CatalogReader, _ relation: ObjectID, _ index: Int, _ column: RelationColumn,
+    parentCount: Int = 0
   ) -> [SQLValue] {
     let info = reader.session.access.typeInfo(column.type.id)
     let layout = info.map(reader.layout)
@@ -184,12 +205,13 @@ extension SystemTables {
       .int(column.statisticsTarget ?? -1), .int(layout?.length ?? -1), .int(index + 1),
       .int(info?.isArray == true ? 1 : 0), .int(Int64(column.type.modifier)),
       .bool(layout?.isPassedByValue == true), .text(layout?.alignment ?? "i"), .text(storage),
-      .text(""),
+      .text(String((column.compression ?? "").prefix(1))),
       .bool(column.isNotNull), .bool(column.defaultValue != nil && column.identity == nil),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
-      .bool(column.isDropped), .bool(true), .int(0),
+      .bool(column.isDropped), .bool(parentCount == 0 || column.isAlsoLocal), .int(parentCount),
       CatalogReader.id(reader.session.collations.id(of: column.type)),
-      reader.accessList(relation, column: index), .null,
+      reader.accessList(relation, column: index),
+      column.options.isEmpty ? .null : CatalogReader.names(column.options),
     ]
   }
 
@@ -198,22 +220,26 @@ extension SystemTables {
     let constraint = relation?.constraints.first { $0.index == index.id }
     var isPrimary = false
     if case .primaryKey? = constraint?.kind { isPrimary = true }
-    let keys = index.keys.map { $0.attribute.map { $0 + 1 } ?? 0 } + index.included.map { $0 + 1 }
-    let expressions = index.keys.filter { $0.attribute == nil }.compactMap(\.syntax)
+    let written = index.writtenPlaces.map { index.keys[$0] }
+    let keys = written.map { $0.attribute.map { $0 + 1 } ?? 0 } + index.included.map { $0 + 1 }
+    let expressions = written.filter { $0.attribute == nil }.compactMap(\.syntax)
     return [
       CatalogReader.id(index.id), CatalogReader.id(index.relation), .int(keys.count),
       .int(index.keys.count), .bool(index.isUnique), .bool(!index.isNullsDistinct),
       .bool(isPrimary), .bool(!index.exclusion.isEmpty), .bool(constraint?.isDeferrable != true),
-      .bool(relation?.clusterIndex == index.id), .bool(true), .bool(true), .bool(true),
+      .bool(relation?.clusterIndex == index.id), .bool(reader.catalog.isComplete(index)),
+      .bool(true), .bool(true), .bool(relation?.replicaIndex == index.id),
       CatalogReader.vector(keys),
       CatalogReader.vector(
-        index.keys.map { key in
+        written.map { key in
           Int(reader.session.collations.id(of: key.bound.type))
         }, of: .oid),
       CatalogReader.vector(
-        index.keys.map { Self.operatorClass(of: $0, reader) }, of: .oid),
+        written.map {
+          Int(reader.session.operatorClasses.operatorClass(of: $0, in: index)?.id ?? 0)
+        }, of: .oid),
       CatalogReader.vector(
-        index.keys.map { ($0.isDescending ? 1 : 0) + ($0.nullsFirst ? 2 : 0) }),
+        written.map { ($0.isDescending ? 1 : 0) + ($0.nullsFirst ? 2 : 0) }),
       expressions.isEmpty
         ? .null : .text(expressions.map { Deparser.text($0) }.joined(separator: ", ")),
       index.predicate.map { .text(Deparser.text($0.syntax)) } ?? .null,
@@ -236,6 +262,7 @@ extension SystemTables {
       (letter, index) = ("f", reference.targetIndex)
       key = reference
     }
+    let inherited = reader.catalog.parents(of: constraint, in: relation)
     var columns = constraint.columns
     if case .exclude(let id) = constraint.kind, let index = reader.catalog.index(id) {
       columns = index.writtenPlaces.map { index.keys[$0].attribute ?? -1 }
@@ -244,11 +271,17 @@ extension SystemTables {
       CatalogReader.id(constraint.id), .text(constraint.name), CatalogReader.id(relation.schema),
       .text(letter), .bool(constraint.isDeferrable), .bool(constraint.isInitiallyDeferred),
       .bool(constraint.isValidated), CatalogReader.id(relation.id), .int(0),
-      CatalogReader.id(index), .int(0), CatalogReader.id(key?.target ?? 0),
+      CatalogReader.id(index), CatalogReader.id(letter == "c" ? 0 : inherited.first?.id ?? 0),
+      CatalogReader.id(key?.target ?? 0),
       .text(key?.onUpdate.letter ?? " "), .text(key?.onDelete.letter ?? " "),
-      .text(key.map { $0.isFull ? "f" : "s" } ?? " "), .bool(true), .int(0),
-      .bool(constraint.isNoInherit || letter != "c"), CatalogReader.numbers(columns),
-      key.map { CatalogReader.numbers($0.targetColumns) } ?? .null, expression,
+      .text(key.map { $0.isFull ? "f" : "s" } ?? " "),
+      .bool(inherited.isEmpty || constraint.isAlsoLocal), .int(inherited.count),
+      .bool(
+        constraint.isNoInherit || letter != "c" && !relation.isPartitioned && inherited.isEmpty),
+      columns.isEmpty ? .null : CatalogReader.numbers(columns),
+      key.map { CatalogReader.numbers($0.targetColumns) } ?? .null,
+      key.flatMap { $0.setColumns.isEmpty ? nil : CatalogReader.numbers($0.setColumns) } ?? .null,
+      expression,
     ]
   }
 }

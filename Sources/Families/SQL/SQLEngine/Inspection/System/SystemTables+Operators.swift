@@ -1,4 +1,4 @@
-/// Ranges, and what indexes compare keys by.
+/// Ranges, access methods and operator classes.
 extension SystemTables {
   static let operatorTables: [SystemTable] = [
     SystemTable(
@@ -15,59 +15,57 @@ extension SystemTables {
         ]
       }
     },
+    SystemTable(2601, "pg_am", "oid oid, amname name, amhandler regproc=0, amtype char") { reader in
+      [[.int(2), .text("heap"), .text("t")]]
+        + IndexMethod.all.filter { reader.session.extensions.schema(ofMembersOf: $0.owner) != nil }
+        .map { [CatalogReader.id($0.id), .text($0.name), .text("i")] }
+    },
     SystemTable(
       2616, "pg_opclass",
-      "oid oid, opcmethod oid=403, opcname name, opcnamespace oid=11, opcowner oid=10,"
-        + " opcfamily oid, opcintype oid, opcdefault bool, opckeytype oid=0"
-    ) { _ in
-      let usual = operatorClassTypes.map { type -> [SQLValue] in
-        let id: SQLValue = .int(firstOperatorClass + Int(type.id.rawValue))
-        return [id, .text("\(type.name)_ops"), id, CatalogReader.id(type.id.rawValue), .bool(true)]
+      "oid oid, opcmethod oid, opcname name, opcnamespace oid, opcowner oid=10,"
+        + " opcfamily oid, opcintype oid, opcdefault bool, opckeytype oid"
+    ) { reader in
+      OperatorClass.all.compactMap { found in
+        row(of: found, named: found.name, reader).map {
+          $0 + [
+            CatalogReader.id(familyID(of: found)), CatalogReader.id(found.type.rawValue),
+            .bool(found.isDefault), CatalogReader.id(found.storedType.rawValue),
+          ]
+        }
       }
-      let others = otherOperatorClasses.enumerated().map { place, name -> [SQLValue] in
-        let id: SQLValue = .int(firstOperatorClass - 1 - place)
-        return [id, .text(name), id, CatalogReader.id(TypeID.text.rawValue), .bool(false)]
-      }
-      return usual + others
     },
     SystemTable(
-      2753, "pg_opfamily",
-      "oid oid, opfmethod oid=403, opfname name, opfnamespace oid=11, opfowner oid=10"
-    ) { _ in
-      operatorClassTypes.map { type in
-        [.int(firstOperatorClass + Int(type.id.rawValue)), .text("\(type.name)_ops")]
+      2753, "pg_opfamily", "oid oid, opfmethod oid, opfname name, opfnamespace oid, opfowner oid=10"
+    ) { reader in
+      OperatorClass.all.filter { familyID(of: $0) == $0.id }.compactMap {
+        row(of: $0, named: $0.family, reader)
       }
     },
   ]
 
-  /// A class is numbered by its type: unlike PostgreSQL's, the numbers mean nothing else.
-  private static let firstOperatorClass = 10_000
-
-  /// Classes that an index has only if it names them.
-  private static let otherOperatorClasses = [
-    "text_pattern_ops", "varchar_pattern_ops", "bpchar_pattern_ops", "jsonb_path_ops",
-    "gin_trgm_ops", "gist_trgm_ops",
-  ]
-
-  /// Types whose values an index can order.
-  private static let operatorClassTypes = BuiltinTypes.byID.values.sorted { $0.id < $1.id }
-    .filter { type in
-      type.id.rawValue < 6000 && ![.pseudo, .geometric, .unknown].contains(type.category)
-        && !(type.isArray && type.elementID != nil)
-    }
-
-  static func operatorClass(of key: IndexDefinition.Key, _ reader: CatalogReader) -> Int {
-    if let place = key.operatorClass.flatMap({ otherOperatorClasses.firstIndex(of: $0) }) {
-      return firstOperatorClass - 1 - place
-    }
-    return operatorClass(of: key.bound.type, reader)
+  /// The first columns of a class or a family; nil if its extension is not installed.
+  private static func row(of found: OperatorClass, named name: String, _ reader: CatalogReader)
+    -> [SQLValue]?
+  {
+    guard let schema = reader.session.extensions.schema(ofMembersOf: found.owner),
+      let method = IndexMethod.all.first(where: { $0.name == found.method })
+    else { return nil }
+    return [
+      CatalogReader.id(found.id), CatalogReader.id(method.id), .text(name),
+      CatalogReader.id(schema),
+    ]
   }
 
-  /// The class by which an index orders keys of a type.
+  /// A family has the number of its first class.
+  private static func familyID(of found: OperatorClass) -> ObjectID {
+    familyIDs["\(found.method) \(found.family)"] ?? found.id
+  }
+
+  private static let familyIDs = Dictionary(
+    OperatorClass.all.map { ("\($0.method) \($0.family)", $0.id) }, uniquingKeysWith: min)
+
+  /// The class by which a B-tree orders keys of a type; 0 if there is none.
   static func operatorClass(of type: SQLType, _ reader: CatalogReader) -> Int {
-    let base = reader.session.access.baseType(of: type).id
-    let shown: TypeID = base == .varchar ? .text : base
-    return operatorClassTypes.contains { $0.id == shown }
-      ? firstOperatorClass + Int(shown.rawValue) : 0
+    Int(reader.session.operatorClasses.defaultClass(of: type, method: "btree")?.id ?? 0)
   }
 }

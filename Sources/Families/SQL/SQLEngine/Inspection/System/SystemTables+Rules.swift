@@ -7,7 +7,7 @@ extension SystemTables {
       2620, "pg_trigger",
       "oid oid, tgrelid oid, tgparentid oid, tgname name, tgfoid oid, tgtype int2, tgenabled char,"
         + " tgisinternal bool, tgconstrrelid oid, tgconstrindid oid, tgconstraint oid,"
-        + " tgdeferrable bool, tginitdeferred bool, tgnargs int2, tgattr int2vector, tgargs _text,"
+        + " tgdeferrable bool, tginitdeferred bool, tgnargs int2, tgattr int2vector, tgargs bytea,"
         + " tgqual text, tgoldtable name, tgnewtable name"
     ) { reader in
       reader.relations.flatMap { relation in
@@ -69,7 +69,7 @@ extension SystemTables {
     SystemTable(
       3350, "pg_partitioned_table",
       "partrelid oid, partstrat char, partnatts int2, partdefid oid, partattrs int2vector,"
-        + " partclass oidvector=null, partcollation oidvector=null,"
+        + " partclass oidvector, partcollation oidvector,"
         + " partexprs text"
     ) { reader in reader.relations.compactMap { partitioningRow(reader, $0) } },
     SystemTable(
@@ -105,6 +105,18 @@ extension SystemTables {
       }
     },
     SystemTable(
+      826, "pg_default_acl",
+      "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _text"
+    ) { reader in
+      reader.session.names.entries(of: .defaultPrivileges).map(DefaultPrivileges.init).map {
+        [
+          CatalogReader.id($0.id), CatalogReader.id($0.owner), CatalogReader.id($0.schema),
+          .text($0.kindLetter),
+          CatalogReader.names(reader.session.privileges.accessItems($0.effectiveGrants)),
+        ]
+      }
+    },
+    SystemTable(
       12_052, "pg_available_extensions", isView: true,
       "name name, default_version text, installed_version text, comment text"
     ) { reader in
@@ -130,10 +142,11 @@ extension SystemTables {
       CatalogReader.id(trigger.id), CatalogReader.id(relation.id),
       CatalogReader.id(trigger.parent ?? 0), .text(trigger.name),
       CatalogReader.id(trigger.routine), .int(trigger.bits), .text(trigger.state.letter),
-      .bool(false), .int(0), .int(0), CatalogReader.id(trigger.isConstraint ? trigger.id : 0),
+      .bool(false), CatalogReader.id(trigger.referencedTable ?? 0), .int(0),
+      CatalogReader.id(trigger.isConstraint ? trigger.id : 0),
       .bool(trigger.isDeferrable), .bool(trigger.isInitiallyDeferred),
       .int(trigger.arguments.count), CatalogReader.vector(trigger.columns.map { $0 + 1 }),
-      CatalogReader.names(trigger.arguments),
+      .text(trigger.arguments.flatMap { $0.utf8 + [0] }),
       CatalogReader.optional(trigger.condition.map { Deparser.text($0) }),
       CatalogReader.optional(trigger.oldTable), CatalogReader.optional(trigger.newTable),
     ]
@@ -147,6 +160,10 @@ extension SystemTables {
     let fallback = children.first {
       if case .isDefault? = $0.partitionBound { true } else { false }
     }
+    let classes = partitioning.keys.map {
+      reader.session.operatorClasses.defaultClass(
+        of: $0.bound.type, method: partitioning.strategy == .hash ? "hash" : "btree")
+    }
     let expressions = partitioning.keys.filter { $0.attribute == nil }.map {
       Deparser.text($0.syntax)
     }
@@ -154,6 +171,9 @@ extension SystemTables {
       CatalogReader.id(relation.id), .text(String(partitioning.strategy.rawValue.prefix(1))),
       .int(partitioning.keys.count), CatalogReader.id(fallback?.id ?? 0),
       CatalogReader.vector(partitioning.keys.map { ($0.attribute ?? -1) + 1 }),
+      CatalogReader.vector(classes.map { Int($0?.id ?? 0) }, of: .oid),
+      CatalogReader.vector(
+        partitioning.keys.map { Int(reader.session.collations.id(of: $0.bound.type)) }, of: .oid),
       expressions.isEmpty ? .null : .text(expressions.joined(separator: ", ")),
     ]
   }

@@ -70,7 +70,8 @@ struct SystemTable: Sendable {
 /// and meaning of the columns.
 enum SystemTables {
   static let all: [SystemTable] =
-    classTables + typeTables + operatorTables + otherTables + activityTables + statisticsTables
+    classTables + typeTables + routineTables + dependencyTables + operatorTables + otherTables
+    + activityTables + statisticsTables
     + listViews
     + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables
     + absentTables
@@ -170,7 +171,12 @@ struct CatalogReader {
     0x8000_0000 | type.id << 5 | ObjectID(min(place, 31))
   }
 
-  /// The same for the default of a column.
+  /// The inverse of ``checkID(_:_:)``.
+  static func domain(ofCheck id: ObjectID) -> ObjectID {
+    id >> 31 == 1 ? (id & 0x7FFF_FFFF) >> 5 : 0
+  }
+
+  /// The same for the default of a column, and for the label of an enum.
   static func defaultID(_ relation: ObjectID, _ index: Int) -> ObjectID {
     0x4000_0000 | (relation &* 2048 &+ ObjectID(index)) & 0x3FFF_FFFF
   }

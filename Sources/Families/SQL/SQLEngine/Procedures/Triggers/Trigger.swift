@@ -33,6 +33,8 @@ struct Trigger {
   var state = State.enabled
   /// A constraint trigger, which may wait for the end of the transaction.
   var isConstraint = false
+  /// FROM: the table whose removal also removes this constraint trigger.
+  var referencedTable: ObjectID?
   var isDeferrable = false
   var isInitiallyDeferred = false
   /// REFERENCING: under which names the rows of the whole statement are seen.

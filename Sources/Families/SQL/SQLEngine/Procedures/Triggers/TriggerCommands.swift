@@ -111,6 +111,9 @@ struct TriggerCommands {
     }
     trigger.arguments = statement.arguments
     trigger.isConstraint = statement.isConstraint
+    if let other = statement.referencedTable {
+      trigger.referencedTable = try session.names.relation(named: other).id
+    }
     trigger.isDeferrable =
       statement.constraintTiming.isDeferrable
       ?? (statement.constraintTiming.isInitiallyDeferred == true)

@@ -43,9 +43,14 @@ final class SerializableTransactions {
   private(set) var clock = 0
 
   /// Begins to track a transaction, which takes its snapshot now.
-  func begin(_ id: TransactionID, isReadOnly: Bool) -> SerializableTransaction {
-    let new = SerializableTransaction(id: id, snapshotMoment: clock, isReadOnly: isReadOnly)
-    if isReadOnly {
+  /// - Parameter exporter: the transaction whose snapshot it imports.
+  func begin(_ id: TransactionID, isReadOnly: Bool, exporter: SerializableTransaction? = nil)
+    -> SerializableTransaction
+  {
+    let new = SerializableTransaction(
+      id: id, snapshotMoment: exporter?.snapshotMoment ?? clock, isReadOnly: isReadOnly)
+    // The writers that overlap an older snapshot are unknown, so it never counts as safe.
+    if isReadOnly, exporter == nil {
       new.overlappedWriters = all.filter {
         $0.stage == .running && !$0.isDoomed && !$0.isReadOnly
       }

@@ -1,0 +1,67 @@
+import EngineAPI
+import SQLSyntax
+
+/// REPLICA IDENTITY.
+extension TableAlteration {
+  func setReplicaIdentity(_ identity: AlterTableAction.ReplicaIdentity) throws(EngineError) {
+    switch identity {
+    case .isDefault: builder.relation.replicaIdentity = .primaryKey
+    case .full: builder.relation.replicaIdentity = .full
+    case .nothing: builder.relation.replicaIdentity = .nothing
+    case .index(let name): builder.relation.replicaIdentity = try replicaIdentity(index: name.text)
+    }
+  }
+
+  private func replicaIdentity(index name: String) throws(EngineError) -> Relation.ReplicaIdentity {
+    guard case .index(let index)? = session.catalog.find(.relation, name, in: before.schema) else {
+      throw .sql("42704", "index \"\(name)\" for table \"\(self.name)\" does not exist")
+    }
+    guard index.relation == before.id else {
+      throw .sql("42809", "\"\(name)\" is not an index for table \"\(self.name)\"")
+    }
+    func refusal(_ kind: String, _ code: String = "0A000") -> EngineError {
+      .sql(code, "cannot use \(kind) index \"\(name)\" as replica identity")
+    }
+    guard index.isUnique else { throw refusal("non-unique", "42809") }
+    if session.catalog.constraint(ofIndex: index.id)?.isDeferrable == true {
+      throw refusal("non-immediate")
+    }
+    guard let columns = index.attributes else { throw refusal("expression") }
+    guard index.predicate == nil else { throw refusal("partial") }
+    for column in columns.map({ builder.relation.columns[$0] }) where !column.isNotNull {
+      throw .sql(
+        "42809",
+        "index \"\(name)\" cannot be used as replica identity because column \"\(column.name)\" "
+          + "is nullable")
+    }
+    return .index(index.id, columns: columns)
+  }
+}
+
+extension Relation {
+  /// The index of REPLICA IDENTITY USING INDEX, unless it has been dropped.
+  var replicaIndex: ObjectID? {
+    if case .index(let id, _) = replicaIdentity, indexes.contains(id) { id } else { nil }
+  }
+
+  /// The attributes that identify a row in logical decoding; empty if none do.
+  var replicaColumns: [Int] {
+    switch replicaIdentity {
+    case .full: liveColumns.map(\.index)
+    case .nothing: []
+    case .index(_, let columns): replicaIndex == nil ? [] : columns
+    case .primaryKey:
+      constraints.first { if case .primaryKey = $0.kind { true } else { false } }?.columns ?? []
+    }
+  }
+
+  /// pg_class.relreplident.
+  var replicaIdentityLetter: String {
+    switch replicaIdentity {
+    case .primaryKey: kind == .table || kind == .materializedView ? "d" : "n"
+    case .full: "f"
+    case .nothing: "n"
+    case .index: "i"
+    }
+  }
+}

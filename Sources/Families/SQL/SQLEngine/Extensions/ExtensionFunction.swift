@@ -1,0 +1,19 @@
+/// A function of a bundled extension, with its number in pg_proc.
+struct ExtensionFunction: Sendable {
+  var id: ObjectID
+  var owner: String
+  var definition: FunctionDefinition
+
+  /// Above the numbers of the system's tables, and below those of users' objects.
+  private static let firstID: ObjectID = 14_500
+
+  static let all: [ExtensionFunction] = ExtensionLibrary.all
+    .flatMap { bundle in bundle.functions.map { (bundle.name, $0) } }
+    .enumerated().map {
+      ExtensionFunction(id: firstID + ObjectID($0), owner: $1.0, definition: $1.1)
+    }
+
+  static func find(_ id: ObjectID) -> ExtensionFunction? {
+    id >= firstID && id - firstID < all.count ? all[Int(id - firstID)] : nil
+  }
+}

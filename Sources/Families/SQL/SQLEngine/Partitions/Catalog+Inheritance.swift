@@ -1,0 +1,35 @@
+/// Finds the parts of a table that it has from its parents. They are matched by name.
+extension Catalog {
+  /// The number of direct parents that have a column.
+  func parentCount(ofColumn name: String, in table: Relation) -> Int {
+    table.parents.count { relation($0)?.attribute(named: name) != nil }
+  }
+
+  /// The constraints of direct parents from which a constraint is inherited.
+  func parents(of constraint: Constraint, in table: Relation) -> [Constraint] {
+    if let id = constraint.index {
+      return index(id)?.parent.flatMap(self.constraint(ofIndex:)).map { [$0] } ?? []
+    }
+    return table.parents.compactMap { parent in
+      relation(parent)?.constraints.first { other in
+        guard other.name == constraint.name else { return false }
+        return switch (constraint.kind, other.kind) {
+        case (.check, .check): !other.isNoInherit
+        case (.foreignKey, .foreignKey): table.isPartition
+        default: false
+        }
+      }
+    }
+  }
+
+  /// The indexes that are attached to an index of a partitioned table.
+  func partitions(of parent: IndexDefinition) -> [IndexDefinition] {
+    objects(with: .reference(parent.id)).compactMap(index).filter { $0.parent == parent.id }
+  }
+
+  /// Whether every partition of the index's table has its part of the index.
+  func isComplete(_ index: IndexDefinition) -> Bool {
+    guard relation(index.relation)?.isPartitioned == true else { return true }
+    return partitions(of: index).count(where: isComplete) == children(of: index.relation).count
+  }
+}
