@@ -89,10 +89,8 @@ struct HstoreText {
       if isQuoted { index += 1 }
       while index < text.count {
         let byte = text[index]
-        if isQuoted ? byte == 34 : byte == 44 || ASCII.isSpace(byte) { break }
-        if !isQuoted, endsAtArrow, byte == 61, index + 1 < text.count, text[index + 1] == 62 {
-          break
-        }
+        let end = UInt8(ascii: isQuoted ? "\"" : endsAtArrow ? "=" : ",")
+        if byte == end || !isQuoted && ASCII.isSpace(byte) { break }
         if byte == 92, index + 1 < text.count { index += 1 }
         word.append(text[index])
         index += 1

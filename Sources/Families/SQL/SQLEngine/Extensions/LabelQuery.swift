@@ -12,6 +12,12 @@ struct LabelQuery {
     /// `%`: a word of the label, between underscores.
     var isWord = false
 
+    /// The label with its modifiers.
+    var written: [UInt8] {
+      let marks = (isWord ? "%" : "") + (ignoresCase ? "@" : "") + (isPrefix ? "*" : "")
+      return text + marks.utf8
+    }
+
     /// - Throws: 42601.
     init(_ bytes: some Collection<UInt8>) throws(EngineError) {
       text = Array(bytes)
@@ -24,11 +30,11 @@ struct LabelQuery {
       guard !text.isEmpty, text.allSatisfy({ ASCII.isWord($0) || $0 >= 0x80 }) else {
         throw .sql("42601", "lquery syntax error at character 1")
       }
-      if ignoresCase { text = text.map { ASCII.lowercased($0) } }
     }
 
     func matches(_ label: LabelTreeExtension.Label) -> Bool {
       let label = ignoresCase ? label.map { ASCII.lowercased($0) } : Array(label)
+      let text = ignoresCase ? text.map { ASCII.lowercased($0) } : text
       guard isWord else { return isPrefix ? label.starts(with: text) : label == text }
       let words = text.split(separator: 95)
       let parts = label.split(separator: 95)
@@ -47,12 +53,23 @@ struct LabelQuery {
     var isNegated: Bool
     var count: ClosedRange<Int>
 
+    var written: [UInt8] {
+      var bounds = count.lowerBound == 0 ? "" : String(count.lowerBound)
+      bounds += "," + (count.upperBound == .max ? "" : String(count.upperBound))
+      if count.lowerBound == count.upperBound { bounds = String(count.lowerBound) }
+      let suffix = count == (variants.isEmpty ? 0...Int.max : 1...1) ? "" : "{\(bounds)}"
+      let prefix = variants.isEmpty ? "*" : isNegated ? "!" : ""
+      return Array(prefix.utf8) + variants.map(\.written).joined(separator: [124]) + suffix.utf8
+    }
+
     func matches(_ label: LabelTreeExtension.Label) -> Bool {
       variants.isEmpty || variants.contains { $0.matches(label) } != isNegated
     }
   }
 
   private let levels: [Level]
+
+  var text: [UInt8] { Array(levels.map(\.written).joined(separator: [46])) }
 
   /// - Throws: 42601.
   init(parsing text: [UInt8]) throws(EngineError) {

@@ -2,8 +2,7 @@ import EngineAPI
 
 /// ltree: labels on the way from a root, `Top.Science.Astronomy`.
 ///
-/// **Source:** PostgreSQL 15, manual, "ltree". Differs: ltxtquery matches by `&`, `|` and `!`
-/// without parentheses.
+/// **Source:** PostgreSQL 15, manual, "ltree".
 enum LabelTreeExtension {
   static let bundle = BundledExtension(
     name: "ltree", version: "1.2", comment: "data type for hierarchical tree-like structures",
@@ -143,25 +142,7 @@ enum LabelTreeExtension {
         return .bool(false)
       },
       operation("ltree @ ltxtquery = bool") { a, _ throws(EngineError) in
-        .bool(try matchesWords(a[1].bytes, labels(a[0])))
+        .bool(try LabelTextQuery(parsing: a[1].bytes).matches(labels(a[0])))
       },
     ]
-
-  /// `Europe & Russia*@ & !Transportation`: `|` binds looser than `&`.
-  private static func matchesWords(_ query: [UInt8], _ labels: [Label]) throws(EngineError)
-    -> Bool
-  {
-    for side in query.split(separator: 124) {
-      var holds = true
-      for term in side.split(separator: 38) {
-        var word = Blanks.trimmed(Array(term))
-        let isNegated = word.first == 33
-        if isNegated { word = Blanks.trimmed(Array(word.dropFirst())) }
-        let item = try LabelQuery.Variant(word)
-        if labels.contains(where: { item.matches($0) }) == isNegated { holds = false }
-      }
-      if holds { return true }
-    }
-    return false
-  }
 }

@@ -86,7 +86,7 @@ enum NetworkFunctions {
 /// not there.
 enum GeometricFunctions {
   private static func numbers(_ value: SQLValue) -> [Double] {
-    GeometricText.numbers(in: value.bytes) ?? []
+    GeometricText.numbers(in: value.bytes)
   }
 
   private static func distance(_ a: SQLValue, _ b: SQLValue) -> Double {

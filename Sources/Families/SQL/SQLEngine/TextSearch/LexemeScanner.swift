@@ -49,7 +49,9 @@ struct LexemeScanner {
       throw error
     }
     let marks = isQuery ? Array("&|!():<".utf8) : Array(":".utf8)
-    while let byte = current, !ASCII.isSpace(byte), !marks.contains(byte) {
+    while let byte = current, !ASCII.isSpace(byte),
+      !marks.contains(byte) || !isQuery && word.isEmpty
+    {
       index += 1
       if byte == 92, let escaped = current {
         word.append(escaped)

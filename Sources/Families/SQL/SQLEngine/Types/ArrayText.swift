@@ -8,7 +8,7 @@ enum ArrayText {
   static func parse(_ text: [UInt8], element: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLArray
   {
-    var parser = ArrayParser(text: text)
+    var parser = ArrayParser(text: text, delimiter: delimiter(of: element.id, context))
     let shape = try parser.parse()
     var elements: [SQLValue] = []
     elements.reserveCapacity(shape.items.count)
@@ -20,6 +20,11 @@ enum ArrayText {
       }
     }
     return SQLArray(elements, dimensions: shape.dimensions, of: element.id)
+  }
+
+  /// Boxes contain commas, so semicolons separate them.
+  private static func delimiter(of element: TypeID, _ context: EvaluationContext) -> UInt8 {
+    UInt8(ascii: context.catalog.baseType(of: SQLType(element)).id == .box ? ";" : ",")
   }
 
   /// A domain may refuse nulls.
@@ -54,8 +59,9 @@ enum ArrayText {
     _ context: inout EvaluationContext
   ) throws(EngineError) {
     result.append(UInt8(ascii: "{"))
+    let delimiter = delimiter(of: array.elementType, context)
     for place in 0..<array.dimensions[depth].count {
-      if place > 0 { result.append(UInt8(ascii: ",")) }
+      if place > 0 { result.append(delimiter) }
       if depth + 1 < array.dimensions.count {
         try printed(array, depth: depth + 1, &index, into: &result, &context)
       } else {
@@ -65,18 +71,18 @@ enum ArrayText {
           result += Array("NULL".utf8)
         } else {
           let text = try TextForm.printed(value, as: SQLType(array.elementType), &context)
-          appendQuoted(text, to: &result)
+          appendQuoted(text, delimiter, to: &result)
         }
       }
     }
     result.append(UInt8(ascii: "}"))
   }
 
-  private static func appendQuoted(_ text: [UInt8], to result: inout [UInt8]) {
+  private static func appendQuoted(_ text: [UInt8], _ delimiter: UInt8, to result: inout [UInt8]) {
     let isPlain =
       !text.isEmpty
       && text.allSatisfy {
-        !Blanks.contains($0) && !"{}\",\\".utf8.contains($0)
+        !Blanks.contains($0) && $0 != delimiter && !"{}\"\\".utf8.contains($0)
       } && String(decoding: text, as: UTF8.self).lowercased() != "null"
     if isPlain {
       result += text
@@ -96,13 +102,14 @@ enum ArrayText {
 /// Cuts an array's text into the texts of its elements.
 private struct ArrayParser {
   let text: [UInt8]
+  let delimiter: UInt8
   private var offset = 0
   private var items: [[UInt8]?] = []
   /// The length of each dimension, once one of its lists has ended.
   private var counts: [Int?] = []
   private var leafDepth: Int?
 
-  init(text: [UInt8]) { self.text = text }
+  init(text: [UInt8], delimiter: UInt8) { (self.text, self.delimiter) = (text, delimiter) }
 
   mutating func parse() throws(EngineError) -> (
     items: [[UInt8]?], dimensions: [SQLArray.Dimension]
@@ -119,7 +126,7 @@ private struct ArrayParser {
     skipBlanks()
     guard offset == text.count else { throw malformed("Junk after closing right brace.") }
     if items.isEmpty {
-      guard bounds.isEmpty || counts.allSatisfy({ $0 == 0 }) else { throw mismatched() }
+      guard bounds.isEmpty else { throw mismatched() }
       return ([], [])
     }
     let lengths = counts.map { $0 ?? 0 }
@@ -168,6 +175,8 @@ private struct ArrayParser {
         throw malformed("Missing \"]\" after array dimensions.")
       }
       offset += 1
+      skipBlanks()
+      if upper == Int32.max { throw .sql("54000", "array lower bound is too large: \(lower)") }
       if upper < lower {
         throw .sql("2202E", "upper bound cannot be less than lower bound")
       }
@@ -175,7 +184,6 @@ private struct ArrayParser {
       if bounds.count > ArrayText.dimensionCountMax { throw .tooManyDimensions(bounds.count) }
     }
     if !bounds.isEmpty {
-      skipBlanks()
       guard peek == UInt8(ascii: "=") else {
         throw malformed("Missing \"=\" after array dimensions.")
       }
@@ -222,7 +230,7 @@ private struct ArrayParser {
       guard let next = peek else { throw malformed("Unexpected end of input.") }
       offset += 1
       if next == UInt8(ascii: "}") { break }
-      guard next == UInt8(ascii: ",") else { throw unexpected(next) }
+      guard next == delimiter else { throw unexpected(next) }
     }
     if let known = counts[depth], known != count { throw unbalanced() }
     counts[depth] = count
@@ -233,7 +241,7 @@ private struct ArrayParser {
   }
 
   private func unexpected(_ byte: UInt8) -> EngineError {
-    byte == UInt8(ascii: "{") || byte == UInt8(ascii: "}") || byte == UInt8(ascii: ",")
+    byte == UInt8(ascii: "{") || byte == UInt8(ascii: "}") || byte == delimiter
       ? malformed("Unexpected \"\(Character(UnicodeScalar(byte)))\" character.")
       : malformed("Unexpected array element.")
   }
@@ -251,7 +259,7 @@ private struct ArrayParser {
     var hasEscape = false
     loop: while let byte = peek {
       switch byte {
-      case UInt8(ascii: ","), UInt8(ascii: "}"): break loop
+      case delimiter, UInt8(ascii: "}"): break loop
       case UInt8(ascii: "{"), UInt8(ascii: "\""): throw unexpected(byte)
       case UInt8(ascii: "\\"):
         offset += 1

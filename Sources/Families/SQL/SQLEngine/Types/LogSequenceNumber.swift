@@ -16,7 +16,8 @@ enum LogSequenceNumber {
   static func parse(_ text: [UInt8]) throws(EngineError) -> Int64 {
     let written = String(decoding: text, as: UTF8.self)
     let parts = written.split(separator: "/", omittingEmptySubsequences: false)
-    let isWritten = parts.count == 2 && parts.allSatisfy { $0.allSatisfy(\.isHexDigit) }
+    let isWritten =
+      parts.count == 2 && parts.allSatisfy { $0.count <= 8 && $0.allSatisfy(\.isHexDigit) }
     guard isWritten, let high = UInt32(parts[0], radix: 16), let low = UInt32(parts[1], radix: 16)
     else { throw .sql("22P02", "invalid input syntax for type pg_lsn: \"\(written)\"") }
     return Int64(bitPattern: UInt64(high) << 32 | UInt64(low))

@@ -40,10 +40,12 @@ extension SQLRange {
   }
 
   private static func successor(_ value: Int64, _ subtype: TypeID) throws(EngineError) -> Int64 {
-    let limit = subtype == .int8 ? Int64.max : Int64(Int32.max)
+    let limit =
+      subtype == .int8 ? Int64.max : subtype == .date ? DateTimeRange.dateEnd - 1 : Int64(Int32.max)
     if value == limit {
       throw subtype == .int4
-        ? .outOfRange("integer") : subtype == .int8 ? .outOfRange("bigint") : .outOfRange("date")
+        ? .outOfRange("integer")
+        : subtype == .int8 ? .outOfRange("bigint") : .sql("22008", "date out of range")
     }
     return value + 1
   }

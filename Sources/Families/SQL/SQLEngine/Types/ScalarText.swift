@@ -63,7 +63,7 @@ enum ScalarText {
     let typeName = isReal ? "real" : "double precision"
     let body = String(decoding: Blanks.trimmed(text), as: UTF8.self)
     switch body.lowercased() {
-    case "nan": return .nan
+    case "nan", "+nan", "-nan": return .nan
     case "infinity", "inf", "+infinity", "+inf": return .infinity
     case "-infinity", "-inf": return -.infinity
     default: break
@@ -95,7 +95,30 @@ enum ScalarText {
     }
     if value == 0 { return Array((value.sign == .minus ? "-0" : "0").utf8) }
     let shortest = isReal ? Float(value).description : value.description
-    return arrange(Array(shortest.utf8), fixedDigitsMax: isReal ? 6 : 15)
+    let text = arrange(Array(shortest.utf8), fixedDigitsMax: isReal ? 6 : 15)
+    guard abs(value) >= (isReal ? 0x1p24 : 0x1p53), isHalfway(text, isReal: isReal) else {
+      return text
+    }
+    for digitCount in 2...17 {
+      let longer = Math.format(value, significantDigits: digitCount)
+      let text = arrange(Array(longer.utf8), fixedDigitsMax: isReal ? 6 : 15)
+      guard (isReal ? Float(longer).map(Double.init) : Double(longer)) == value else { continue }
+      if !isHalfway(text, isReal: isReal) { return text }
+    }
+    return text
+  }
+
+  /// Whether a large number in scientific notation, such as 1e+23, is exactly between two floats.
+  /// PostgreSQL prints more digits then, because reading it back depends on how ties are rounded.
+  private static func isHalfway(_ text: [UInt8], isReal: Bool) -> Bool {
+    let parts = text.split(separator: UInt8(ascii: "e")).map { $0.filter(ASCII.isDigit) }
+    let numbers = parts.map { $0.reduce(0) { $0 * 10 + Int($1 - 48) } }
+    guard numbers.count == 2, case let power = numbers[1] + 1 - parts[0].count,
+      (0...23).contains(power)
+    else { return false }
+    var odd = Int128(numbers[0] >> numbers[0].trailingZeroBitCount)
+    for _ in 0..<power { odd *= 5 }
+    return 128 - odd.leadingZeroBitCount == (isReal ? 25 : 54)
   }
 
   /// Turns Swift's shortest text into C's `%g` layout.

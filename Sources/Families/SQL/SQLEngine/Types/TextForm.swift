@@ -100,7 +100,9 @@ enum TextForm {
     _ text: [UInt8], _ type: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue? {
     switch type {
-    case .citext, .lquery, .ltxtquery: .text(text)
+    case .citext: .text(text)
+    case .lquery: .text(try LabelQuery(parsing: text).text)
+    case .ltxtquery: .text(try LabelTextQuery(parsing: text).text)
     case .ltree: .text(try LabelTreeExtension.parse(text))
     case .hstore: .text(try HstoreText(parsing: text).text)
     case .tsvector: .text(try TextVector(parsing: text).text)
@@ -145,6 +147,7 @@ enum TextForm {
       case .bytea:
         return ScalarText.printBytea(text, isEscape: context.settings.byteaOutputIsEscape)
       case .internalChar: return InternalCharacter.printed(text)
+      case .xml: return XMLText.printed(text)
       case .vector: return StoredVector(stored: text).text
       case .inet: return Array(NetworkAddress(stored: text).text(isNetwork: false).utf8)
       case .cidr: return Array(NetworkAddress(stored: text).text(isNetwork: true).utf8)

@@ -22,11 +22,13 @@ struct AssignmentConverter {
           of: id, CallTypes(arguments: [SQLType(source.id)], result: SQLType(base.id)), [value],
           session.plainContext())
       } else if source.id == base.id || path != nil {
-        result = try CastRegistry.cast(
-          value, from: source, to: base, isExplicit: false, &session.evaluation)
+        // A domain within the type is checked in the session's own context.
+        var copy = session.evaluation
+        result = try CastRegistry.cast(value, from: source, to: base, isExplicit: false, &copy)
       } else {
         let text = try TextForm.printed(value, as: source, &session.evaluation)
-        result = try TextForm.parse(text, as: base, &session.evaluation)
+        var copy = session.evaluation
+        result = try TextForm.parse(text, as: base, &copy)
       }
     }
     if base != target {

@@ -106,7 +106,8 @@ enum BinaryForm {
       for digit in digits { bytes.append(bigEndian: Int16(truncatingIfNeeded: digit)) }
     }
     guard let value = number.decimal else {
-      return append([], weight: 0, sign: NumericSign(number).rawValue, scale: 0)
+      // PostgreSQL sends the header bits of an infinity as its scale.
+      return append([], weight: 0, sign: NumericSign(number).rawValue, scale: number.isNaN ? 0 : 32)
     }
     append(
       value.digits, weight: value.weight, sign: NumericSign(number).rawValue,
@@ -135,7 +136,7 @@ enum BinaryForm {
         bytes.append(UInt8(String(decoding: pair, as: UTF8.self), radix: 16) ?? 0)
       }
     case .point, .lineSegment, .box, .line, .circle, .path, .polygon:
-      let numbers = GeometricText.numbers(in: text) ?? []
+      let numbers = GeometricText.numbers(in: text)
       if type == .path { bytes.append(text.first == UInt8(ascii: "(") ? 1 : 0) }
       if type == .path || type == .polygon {
         bytes.append(bigEndian: Int32(truncatingIfNeeded: numbers.count / 2))
@@ -146,6 +147,7 @@ enum BinaryForm {
     case .tsquery: append(try TextQuery(parsing: text), to: &bytes)
     case .snapshot, .txidSnapshot: append(try SnapshotText(parsing: text), to: &bytes)
     case .internalChar: bytes.append(text.first ?? 0)
+    case .xml: bytes += XMLText.printed(text)
     default: bytes += text
     }
   }

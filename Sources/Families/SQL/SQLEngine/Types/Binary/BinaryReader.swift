@@ -99,7 +99,9 @@ struct BinaryReader {
     case .inet, .cidr: return try address()
     case .vector: return try vector()
     case .macaddr, .macaddr8:
-      let pairs = rest().map { Hexadecimal.text(of: [$0]) }
+      let pairs = try take(type.id == .macaddr || end - offset == 6 ? 6 : 8).map {
+        Hexadecimal.text(of: [$0])
+      }
       return .text(pairs.joined(separator: ":"))
     default: return try readOther(type, &context)
     }
@@ -129,7 +131,7 @@ struct BinaryReader {
     case .multirange:
       let members = try RangeType(type.id, context.catalog)
       var ranges: [SQLRange] = []
-      for _ in 0..<max(0, try integer(Int32.self)) {
+      for _ in 0..<(try integer(UInt32.self)) {
         let size = Int(try integer(Int32.self))
         let start = offset
         _ = try take(size)
@@ -149,13 +151,14 @@ struct BinaryReader {
 
   /// The numbers of a point, or of what is made of points, in the brackets that their text has.
   private mutating func geometricText(_ type: TypeID) throws(EngineError) -> [UInt8] {
-    var isOpen = false
-    if type == .path { isOpen = try integer(UInt8.self) == 0 }
-    if type == .path || type == .polygon { _ = try integer(Int32.self) }
+    let isOpen = type == .path ? try integer(UInt8.self) == 0 : false
+    var count = type == .point ? 2 : type == .line || type == .circle ? 3 : 4
+    if type == .path || type == .polygon { count = 2 * Int(try integer(Int32.self)) }
+    guard count > 0 else { throw .sql("22P03", "invalid number of points in external value") }
     var numbers: [String] = []
-    while offset < end { numbers.append(GeometricText.printed(try double())) }
-    return Array((isOpen ? "[" : "(").utf8) + Array(numbers.joined(separator: ",").utf8)
-      + Array((isOpen ? "]" : ")").utf8)
+    for _ in 0..<count { numbers.append(GeometricText.printed(try double())) }
+    let list = numbers.joined(separator: ",")
+    return Array((type == .line ? "{\(list)}" : isOpen ? "[\(list)]" : list).utf8)
   }
 
   /// What stands behind the number of its version.
@@ -236,7 +239,9 @@ struct BinaryReader {
   private mutating func address() throws(EngineError) -> SQLValue {
     let head = Array(try take(4))
     let bytes = Array(try take(Int(head[3])))
-    guard bytes.count == (head[0] == 3 ? 16 : 4), Int(head[1]) <= bytes.count * 8 else {
+    guard (2...3).contains(head[0]), bytes.count == (head[0] == 3 ? 16 : 4),
+      Int(head[1]) <= bytes.count * 8
+    else {
       throw .sql("22P03", "invalid address family in external \"inet\" value")
     }
     return .text(NetworkAddress(address: bytes, bitCount: Int(head[1])).stored)
@@ -249,7 +254,7 @@ struct BinaryReader {
     guard (0...ArrayText.dimensionCountMax).contains(dimensionCount) else {
       throw .sql("22P03", "invalid number of dimensions: \(dimensionCount)")
     }
-    _ = try integer(Int32.self)
+    guard try integer(UInt32.self) <= 1 else { throw .sql("22P03", "invalid array flags") }
     let type = TypeID(try integer(UInt32.self))
     guard type == element else {
       throw .sql(

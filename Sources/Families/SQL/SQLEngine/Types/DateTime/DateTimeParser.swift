@@ -112,12 +112,12 @@ struct DateTimeParser {
 
   private mutating func takeNumberToken(_ text: [UInt8]) throws(DateTimeFault) {
     let point = text.firstIndex(of: UInt8(ascii: "."))
-    if point != nil, !date.isWhole { return try date.take(text) }
+    if point != nil, !date.isWhole, !isTimeOnly { return try date.take(text) }
     if let point, point > 2 {
       guard try takeNumberField(text) else { throw .format }
       return
     }
-    if text.count >= 6, !date.isWhole || !hasTime {
+    if text.count >= 6 || isTimeOnly && text.count == 4 && date.isEmpty, !date.isWhole || !hasTime {
       guard try takeNumberField(text) else { throw .format }
       return
     }
@@ -181,13 +181,13 @@ struct DateTimeParser {
       fields.minute = number(parts[1].prefix { $0 != 46 }.suffix(9))
       if parts.count == 3 { try seconds(parts[2]) }
     }
-    let f = fields
-    if f.minute > 59 || f.second > 60 || f.hour > 24
-      || (f.hour == 24 && (f.minute > 0 || f.second > 0 || f.microsecond > 0))
-    {
-      throw .fieldOverflow
-    }
+    try checkTime()
     hasTime = true
+  }
+
+  private func checkTime() throws(DateTimeFault) {
+    guard fields.minute < 60, fields.second <= 60, fields.timeOfDay <= Calendar.microsecondsPerDay
+    else { throw .fieldOverflow }
   }
 
   /// `-08`, `+05:30`, `-0800`, `+01:02:03`.
@@ -241,7 +241,9 @@ struct DateTimeParser {
     case .beforeChrist, .annoDomini: date.isBeforeChrist = meaning == .beforeChrist
     case .julian, .isoTime: pending = meaning
     case .zulu: zone = .secondsEast(0)
-    case .daylightSaving: throw .format
+    case .daylightSaving:
+      guard case .named(.fixed(let secondsEast, _)) = zone else { throw .format }
+      zone = .secondsEast(secondsEast + 3600)
     case .unit: throw .format
     default:
       if special != nil { throw .format }
@@ -255,12 +257,6 @@ struct DateTimeParser {
       if isAfternoon, fields.hour != 12 { fields.hour += 12 }
       if !isAfternoon, fields.hour == 12 { fields.hour = 0 }
     }
-    guard hasTime else { return }
-    let f = fields
-    if f.hour > 24 || f.minute > 59 || f.second > 60
-      || (f.hour == 24 && (f.minute > 0 || f.second > 0 || f.microsecond > 0))
-    {
-      throw .fieldOverflow
-    }
+    if hasTime { try checkTime() }
   }
 }

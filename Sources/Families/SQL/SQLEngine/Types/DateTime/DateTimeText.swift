@@ -156,7 +156,7 @@ enum DateTimeText {
   ) throws(DateTimeFault) -> SQLValue {
     guard hasTime else { throw .format }
     let time = rounded(fields.timeOfDay, modifier: type.modifier)
-    if case .named(.named) = zone, !hasDate { throw .format }
+    if case .named(let named) = zone, !hasDate, !named.hasConstantOffset { throw .format }
     if type.id == .time { return .int(time) }
     let west: Int
     switch zone {

@@ -93,6 +93,12 @@ enum SQLTimeZone: Sendable, Equatable {
 
   func secondsEast(at moment: Int64) -> Int { kind(at: moment).secondsEast }
 
+  /// Whether the offset is the same in winter and summer and before standard time, as in `UTC+3`.
+  var hasConstantOffset: Bool {
+    let day = Calendar.microsecondsPerDay
+    return [180 * day, -80_000 * day].allSatisfy { secondsEast(at: $0) == secondsEast(at: 0) }
+  }
+
   /// The moment at which clocks there show a local time.
   func moment(ofLocal local: Int64) -> Int64 {
     switch self {

@@ -92,14 +92,9 @@ private struct NumericParser {
     if leading > (Numeric.weightMax + 1) * 4, digits.contains(where: { $0 != 0 }) {
       throw .numericOverflow
     }
-    guard leading > -20_000 else {
-      return Numeric(BigDecimal(zeroWithScale: min(scale, Numeric.displayScaleMax)))
-    }
+    guard scale <= Numeric.displayScaleMax else { throw .numericOverflow }
     var value = BigDecimal(isNegative: isNegative, decimals: digits, scale: decimals - exponent)
     value.displayScale = scale
-    if scale > Numeric.displayScaleMax {
-      value = value.rounded(toScale: Numeric.displayScaleMax)
-    }
     return try Numeric(value).checked()
   }
 }

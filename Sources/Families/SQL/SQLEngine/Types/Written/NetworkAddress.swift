@@ -56,14 +56,15 @@ struct NetworkAddress {
     func invalid() -> EngineError { .invalidText(text, for: name) }
     guard (1...2).contains(parts.count), let first = parts.first else { throw invalid() }
     let bits = parts.count == 2 ? Int(parts[1]) : nil
-    if parts.count == 2, bits == nil { throw invalid() }
+    if parts.count == 2, bits == nil || !parts[1].utf8.allSatisfy(ASCII.isDigit) { throw invalid() }
     if first.contains(":") {
       guard let address = IPAddressText.bytes(of: first) else { throw invalid() }
       self.init(address: address, bitCount: bits ?? 128)
     } else {
-      guard var address = IPAddressText.octets(of: ArraySlice(first.utf8)) else { throw invalid() }
+      guard var address = Self.octets(of: first, isNetwork: isNetwork) else { throw invalid() }
       let given = address.count
-      guard isNetwork || given == 4 else { throw invalid() }
+      // A host address may leave out only bytes that are not part of its network.
+      guard isNetwork || (bits ?? 32) / 8 <= given else { throw invalid() }
       address += [UInt8](repeating: 0, count: 4 - given)
       self.init(
         address: address,
@@ -77,9 +78,26 @@ struct NetworkAddress {
     }
   }
 
+  /// A network may also be written in hexadecimal, as in `0x0a01`.
+  private static func octets(of text: String, isNetwork: Bool) -> [UInt8]? {
+    guard isNetwork, text.lowercased().hasPrefix("0x") else {
+      return IPAddressText.octets(of: ArraySlice(text.utf8))
+    }
+    let digits = Array(text.utf8.dropFirst(2))
+    guard (1...8).contains(digits.count) else { return nil }
+    return Hexadecimal.bytes(of: digits.count % 2 == 0 ? digits : digits + [48])
+  }
+
   /// A network of which only the first bytes are written has the bits of its class.
   private static func classBits(_ address: [UInt8], givenBytes: Int) -> Int {
-    let bits = address[0] >= 240 ? 32 : address[0] >= 192 ? 24 : address[0] >= 128 ? 16 : 8
+    if address[0] == 224, givenBytes == 1 { return 4 }
+    let bits =
+      switch address[0] {
+      case 240...: 32
+      case 192..<224: 24
+      case 128..<192: 16
+      default: 8
+      }
     return max(bits, givenBytes * 8)
   }
 

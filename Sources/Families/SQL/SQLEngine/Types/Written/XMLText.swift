@@ -1,9 +1,9 @@
 import DataFormats
 import EngineAPI
 
-/// The `xml` type, which stores its text after checking tags, attributes and nesting.
+/// The `xml` type, which stores its text after checking tags, attributes, nesting and references.
 ///
-/// Entity references are not checked, and no function looks inside a value.
+/// No function looks inside a value.
 enum XMLText {
   /// - Parameter isDocument: requires exactly one root element, as `SET xmloption = document` does.
   /// - Throws: 2200N, 2200M.
@@ -20,7 +20,55 @@ enum XMLText {
         throw error
       }
     }
-    guard !isDocument || rootCount == 1 else { throw error }
+    guard !isDocument || rootCount == 1, hasValidReferences(text),
+      text.allSatisfy({ $0 >= 0x20 || [9, 10, 13].contains($0) })
+    else { throw error }
     return text
+  }
+
+  /// Whether each `&` outside comments, CDATA and processing instructions begins a reference. A
+  /// document type may define entities, so any name is accepted after one.
+  private static func hasValidReferences(_ text: [UInt8]) -> Bool {
+    let sections = [("<!--", "-->"), ("<![CDATA[", "]]>"), ("<?", "?>")]
+    var (rest, hasDocumentType) = (text[...], false)
+    while let start = rest.firstIndex(where: { "<&".utf8.contains($0) }) {
+      rest = rest[start...]
+      if let (_, end) = sections.first(where: { rest.starts(with: $0.0.utf8) }) {
+        rest = rest[(rest.indices.first { rest[$0...].starts(with: end.utf8) } ?? rest.endIndex)...]
+        continue
+      }
+      if rest.starts(with: "<!DOCTYPE".utf8) { hasDocumentType = true }
+      guard rest.popFirst() == UInt8(ascii: "&") else { continue }
+      let name = rest.prefix { ASCII.isWord($0) || $0 >= 0x80 || "#-.:".utf8.contains($0) }
+      guard rest.dropFirst(name.count).first == UInt8(ascii: ";"),
+        hasDocumentType || isPredefined(String(decoding: name, as: UTF8.self))
+      else { return false }
+    }
+    return true
+  }
+
+  private static func isPredefined(_ name: String) -> Bool {
+    guard name.hasPrefix("#") else { return ["amp", "lt", "gt", "quot", "apos"].contains(name) }
+    let code =
+      name.hasPrefix("#x") ? UInt32(name.dropFirst(2), radix: 16) : UInt32(name.dropFirst())
+    return code.map { Unicode.Scalar($0) != nil && ($0 >= 0x20 || [9, 10, 13].contains($0)) }
+      ?? false
+  }
+
+  /// The text without the encoding in its XML declaration, and without a declaration that only
+  /// states defaults.
+  static func printed(_ text: [UInt8]) -> [UInt8] {
+    guard text.starts(with: "<?xml ".utf8), let end = text.firstIndex(of: UInt8(ascii: ">")) else {
+      return text
+    }
+    let words = text[..<end].split { ASCII.isSpace($0) || "=\"'?".utf8.contains($0) }
+      .map { String(decoding: $0, as: UTF8.self) }
+    func value(of name: String) -> String? { words.drop { $0 != name }.dropFirst().first }
+    let (version, body) = (value(of: "version") ?? "1.0", text[(end + 1)...])
+    let standalone = value(of: "standalone").map { " standalone=\"\($0)\"" } ?? ""
+    if version == "1.0", standalone.isEmpty {
+      return Array(body.dropFirst(body.first == 10 ? 1 : 0))
+    }
+    return Array("<?xml version=\"\(version)\"\(standalone)?>".utf8) + body
   }
 }
