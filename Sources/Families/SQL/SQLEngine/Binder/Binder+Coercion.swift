@@ -24,7 +24,11 @@ extension Binder {
     if case .parameter(let number, _) = expression, source.id == .unknown {
       return parameter(number, as: target, isExplicit: context == .explicit)
     }
-    if [.any, .anyElement, .anyCompatible].contains(target.id) { return expression }
+    if target.id == .any { return expression }
+    if target.id.isPolymorphic {
+      let types = PolymorphicTypes.resolve([target.id], [source.id], catalog: session.access)
+      return types == nil ? nil : expression
+    }
     if source.id == target.id {
       guard target.modifier != SQLType.noModifier else { return expression }
       return .cast(expression, to: target, isExplicit: context == .explicit)

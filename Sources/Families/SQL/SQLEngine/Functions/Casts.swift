@@ -155,6 +155,10 @@ enum Casts {
     let text: [UInt8]
     switch value {
     case .bool(let flag): text = Array((flag ? "true" : "false").utf8)
+    case .text(let stored) where source.id == .inet && target != .name:
+      // Unlike the type's output, the cast always shows the netmask.
+      let address = NetworkAddress(stored: stored)
+      text = Array("\(address.host)/\(address.bitCount)".utf8)
     case .text where [.inet, .cidr, .internalChar].contains(source.id):
       text = try TextForm.printed(value, as: source, &context)
     case .text(let bytes):

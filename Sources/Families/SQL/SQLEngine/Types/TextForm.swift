@@ -39,6 +39,8 @@ enum TextForm {
     case .multirange:
       let members = try RangeType(type.id, context.catalog)
       return .multirange(try RangeText.parseMultirange(text, of: members, &context))
+    case .pseudo where type.id == .record:
+      throw .sql("0A000", "input of anonymous composite types is not implemented")
     case .base, .pseudo:
       throw .sql("0A000", "cannot accept a value of type \(info.displayName)")
     }
