@@ -248,6 +248,7 @@ extension Catalog {
         Dependency(
           dependent: .object(type.id), referenced: .object(base.id.rawValue), kind: .normal))
     case .range(let subtype, _):
+      addCollation(of: SQLType(subtype).collated(type.range.collation), .object(type.id), &result)
       let needed = [
         subtype >= .firstUserDefined ? subtype.rawValue : nil,
         extensionObject(of: subtype, in: type.schema), type.range.differenceRoutine,

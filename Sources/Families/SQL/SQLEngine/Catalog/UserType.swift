@@ -29,10 +29,10 @@ struct UserType {
     var name: String
   }
 
-  /// The attributes of CREATE TYPE … AS RANGE that the catalog and dumps report.
+  /// The attributes of CREATE TYPE … AS RANGE besides the subtype.
   struct RangeOptions: Equatable {
-    /// nil for the subtype's.
-    var collation: String?
+    /// The order of the bounds; nil for the default collation.
+    var collation: Collation?
     /// SUBTYPE_DIFF, if it is a built-in function.
     var differenceFunction: String?
     /// SUBTYPE_DIFF, if it is a user's function.

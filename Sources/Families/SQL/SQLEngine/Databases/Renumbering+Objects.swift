@@ -121,6 +121,8 @@ extension Renumbering {
     case .composite(let fields): new.info.kind = .composite(fields: fields.map(field))
     case .range(let subtype, let multirange):
       new.info.kind = .range(subtype: typeID(subtype), multirange: typeID(multirange))
+      new.range.collation = type(SQLType.text.collated(old.range.collation)).collation
+      new.range.differenceRoutine = old.range.differenceRoutine.map(id)
     case .multirange(let range): new.info.kind = .multirange(range: typeID(range))
     case .base, .pseudo, .enumeration: break
     }

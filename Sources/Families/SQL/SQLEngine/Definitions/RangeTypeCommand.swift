@@ -5,7 +5,7 @@ import SQLSyntax
 /// and five constructor functions.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE TYPE". **Differs:** bounds are always ordered by the
-/// subtype's default B-tree order in the `C` collation, so other orders are refused.
+/// subtype's default B-tree operator class, so other classes are refused.
 struct RangeTypeCommand {
   let session: SQLSession
   let name: String
@@ -23,7 +23,11 @@ struct RangeTypeCommand {
     let subtype = try session.names.resolve(subtypeName).id
     try requireOrder(of: subtype, operatorClass: given["subtype_opclass"]?.name)
     var options = UserType.RangeOptions()
-    options.collation = try collation(given["collation"]?.name, of: subtype)
+    guard given["collation"] == nil || session.collations.isCollatable(SQLType(subtype)) else {
+      throw .sql("42809", "range collation specified but subtype does not support collation")
+    }
+    options.collation =
+      try session.collations.declared(SQLType(subtype), given["collation"]?.name).collation
     guard given["canonical"] == nil else {
       throw .sql(
         "42P17", "cannot specify a canonical function without a pre-created shell type",
@@ -75,38 +79,16 @@ struct RangeTypeCommand {
     let base = session.access.baseType(of: SQLType(subtype)).id
     guard let info = session.access.typeInfo(base), ![.pseudo, .unknown].contains(info.category)
     else { throw .sql("42804", "range subtype cannot be \(shown)") }
-    let unordered: [TypeID] = [.json, .jsonpath, .xml, .xid, .cid, .snapshot, .txidSnapshot]
-    guard info.category != .geometric, !unordered.contains(base) else {
+    guard let usual = session.operatorClasses.defaultClass(of: SQLType(base), method: "btree")
+    else {
       throw .sql(
         "42704", "data type \(shown) has no default operator class for access method \"btree\"",
         hint: "You must specify an operator class for the range type or define a default operator "
           + "class for the subtype.")
     }
-    guard let given = operatorClass?.name.text else { return }
-    let family =
-      switch info.kind {
-      case .array: "array"
-      case .enumeration: "enum"
-      case .composite: "record"
-      default: base == .varchar ? "text" : base == .cidr ? "inet" : info.name
-      }
-    guard given == family + "_ops" else {
+    if let given = operatorClass?.name.text, given != usual.name {
       throw .unsupported("a range type with the operator class \"\(given)\"")
     }
-  }
-
-  private func collation(_ given: QualifiedName?, of subtype: TypeID) throws(EngineError) -> String?
-  {
-    guard let name = given?.name.text else { return nil }
-    var base = session.access.baseType(of: SQLType(subtype)).id
-    base = session.access.typeInfo(base)?.elementID ?? base
-    guard session.access.typeInfo(base)?.category == .string else {
-      throw .sql("42809", "range collation specified but subtype does not support collation")
-    }
-    guard ["default", "C", "POSIX"].contains(name) else {
-      throw .unsupported("a range type with the collation \"\(name)\"")
-    }
-    return name == "default" ? nil : name
   }
 
   /// Only GiST indexes and estimates call the function in PostgreSQL. No result depends on it.

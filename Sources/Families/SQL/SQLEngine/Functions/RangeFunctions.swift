@@ -2,7 +2,9 @@ import EngineAPI
 
 /// Constructors, operators, functions and aggregates of ranges and multiranges.
 enum RangeFunctions {
-  static var functions: [FunctionDefinition] { constructors + facts + sets + aggregates }
+  static var functions: [FunctionDefinition] {
+    constructors + supportFunctions + facts + sets + aggregates
+  }
   static var operators: [OperatorDefinition] { tests + changes }
 
   private static let types: [(range: String, subtype: String, id: TypeID)] = [
@@ -10,6 +12,24 @@ enum RangeFunctions {
     ("daterange", "date", .date), ("tsrange", "timestamp", .timestamp),
     ("tstzrange", "timestamptz", .timestamptz),
   ]
+
+  /// The functions that pg_range names for the built-in types. A user's type may use them too.
+  private static var supportFunctions: [FunctionDefinition] {
+    types.flatMap { name, subtype, id in
+      let unit = id == .timestamp || id == .timestamptz ? 1e6 : 1
+      let difference = function("\(name)_subdiff(\(subtype), \(subtype)) float8") {
+        a, context throws(EngineError) in
+        guard case .numeric = a[0] else {
+          return .double(Double(Int128(a[0].integer) - Int128(a[1].integer)) / unit)
+        }
+        let exact = SQLValue.numeric(try Numeric.subtract(a[0].numeric, a[1].numeric))
+        return try CastRegistry.cast(exact, from: .numeric, to: .float8, isExplicit: true, &context)
+      }
+      guard [.int4, .int8, .date].contains(id) else { return [difference] }
+      // Every stored range is canonical.
+      return [difference, function("\(name)_canonical(\(name)) \(name)") { a, _ in a[0] }]
+    }
+  }
 
   private static var constructors: [FunctionDefinition] {
     types.flatMap { name, subtype, id in

@@ -22,7 +22,7 @@ extension ObjectCodec {
     bytes.append(optional: type.relation) { $0.append(number: $1) }
     bytes.append(optional: type.comment) { $0.append(text: $1) }
     if case .range = type.info.kind {
-      bytes.append(optional: type.range.collation) { $0.append(text: $1) }
+      TypeCodec.append(SQLType.text.collated(type.range.collation), to: &bytes)
       bytes.append(optional: type.range.differenceFunction) { $0.append(text: $1) }
       bytes.append(optional: type.range.differenceRoutine) { $0.append(number: $1) }
     }

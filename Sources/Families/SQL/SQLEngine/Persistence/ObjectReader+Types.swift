@@ -11,7 +11,7 @@ extension ObjectReader {
     type.relation = try bytes.optional { (reader) throws(RecordFault) in try reader.number() }
     type.comment = try optionalText()
     if case .range = type.info.kind {
-      type.range.collation = try optionalText()
+      type.range.collation = try bytes.type().collation
       type.range.differenceFunction = try optionalText()
       type.range.differenceRoutine = try bytes.optional { (reader) throws(RecordFault) in
         try reader.number()

@@ -119,11 +119,12 @@ extension RecordReader {
 
   private mutating func range(depth: Int) throws(RecordFault) -> SQLRange {
     let flags = try byte()
-    guard flags < 96 else { throw fault("invalid range flags") }
+    guard flags < 64 else { throw fault("invalid range flags") }
+    let order = flags & 32 != 0 ? TypeID(try number()) : TypeID.none
     return SQLRange(
       isEmpty: flags & 1 != 0, lower: flags & 2 != 0 ? try value(depth: depth) : nil,
       upper: flags & 4 != 0 ? try value(depth: depth) : nil, lowerIsInclusive: flags & 8 != 0,
       upperIsInclusive: flags & 16 != 0,
-      boundOrder: flags & 32 != 0 ? .citext : flags & 64 != 0 ? .bpchar : .none)
+      boundOrder: order)
   }
 }

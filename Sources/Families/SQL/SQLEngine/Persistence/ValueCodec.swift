@@ -133,8 +133,9 @@ enum ValueCodec {
     if value.upper != nil { flags |= 4 }
     if value.lowerIsInclusive { flags |= 8 }
     if value.upperIsInclusive { flags |= 16 }
-    if value.boundOrder != .none { flags |= value.boundOrder == .citext ? 32 : 64 }
+    if value.boundOrder != .none { flags |= 32 }
     bytes.append(flags)
+    if value.boundOrder != .none { bytes.append(number: value.boundOrder.rawValue) }
     if let lower = value.lower { append(lower, to: &bytes) }
     if let upper = value.upper { append(upper, to: &bytes) }
   }

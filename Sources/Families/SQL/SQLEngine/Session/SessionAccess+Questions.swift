@@ -24,7 +24,7 @@ extension SessionAccess {
       }
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .functionIsVisible(let id):
-      if SystemTables.builtinFunctions.indices.contains(Int(id) - 1) { return .bool(true) }
+      if SystemTables.builtinFunction(id) != nil { return .bool(true) }
       if let member = ExtensionFunction.find(id) {
         return .bool(session.extensions.areMembersVisible(of: member.owner))
       }
@@ -173,9 +173,9 @@ extension SessionAccess {
 extension Routine {
   /// The declaration of a built-in function or of an extension's, for the `pg_get_…` functions.
   fileprivate init?(library id: ObjectID, _ session: SQLSession) {
-    let (builtin, member) = (SystemTables.builtinFunctions, ExtensionFunction.find(id))
+    let (builtin, member) = (SystemTables.builtinFunction(id), ExtensionFunction.find(id))
     guard
-      let found = builtin.indices.contains(Int(id) - 1) ? builtin[Int(id) - 1] : member?.definition,
+      let found = builtin ?? member?.definition,
       let schema = session.extensions.schema(ofMembersOf: member?.owner)
     else { return nil }
     self = .native(

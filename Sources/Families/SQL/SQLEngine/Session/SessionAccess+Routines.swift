@@ -46,7 +46,7 @@ extension SessionAccess {
     var found: [(id: UInt32, types: [TypeID])] = []
     if schemas.contains(Catalog.systemSchema) || path.count == 1 {
       for id in SystemTables.builtinFunctionIDs[name] ?? [] {
-        found.append((id, SystemTables.builtinFunctions[Int(id) - 1].arguments))
+        found.append((id, SystemTables.builtinFunction(id)?.arguments ?? []))
       }
     }
     for function in ExtensionFunction.all where function.definition.name == name {
@@ -72,10 +72,8 @@ extension SessionAccess {
       name = session.extensions.shownName(function.definition.name, ofMemberOf: function.owner)
       types = function.definition.arguments.map { SQLType($0) }
     } else {
-      let index = Int(id) - 1
-      guard SystemTables.builtinFunctions.indices.contains(index) else { return nil }
-      name = SystemTables.builtinFunctions[index].name
-      types = SystemTables.builtinFunctions[index].arguments.map { SQLType($0) }
+      guard let function = SystemTables.builtinFunction(id) else { return nil }
+      (name, types) = (function.name, function.arguments.map { SQLType($0) })
     }
     guard withTypes else { return name }
     return

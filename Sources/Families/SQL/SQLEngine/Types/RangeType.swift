@@ -19,9 +19,10 @@ struct RangeType {
     guard case .range(let subtype, _)? = catalog.typeInfo(range)?.kind else {
       throw .internalError("type \(id.rawValue) is not a range type")
     }
-    let base = catalog.baseType(of: SQLType(subtype)).id
+    let collation = (catalog as? SessionAccess)?.userType(range)?.range.collation
+    let order = catalog.baseType(of: SQLType(subtype)).collated(collation).comparedAs
     (self.id, self.subtype) = (range, SQLType(subtype))
-    boundOrder = base == .citext || base == .bpchar ? base : .none
+    boundOrder = order.hasSortKeys || order == .bpchar ? order : .none
   }
 
   /// The range between two bounds, in its canonical form. A null bound is infinite.

@@ -15,7 +15,7 @@ extension DumpScript {
     let attributes: [(String, String?)] = [
       ("subtype", TypeNames.display(SQLType(subtype), session.access)),
       ("multirange_type_name", name(multirange.rawValue)),
-      ("collation", type.range.collation.map { "pg_catalog." + Deparser.quoted($0) }),
+      ("collation", type.range.collation.map { session.collations.qualifiedName($0.id) }),
       ("subtype_diff", type.range.differenceFunction ?? name(type.range.differenceRoutine)),
     ]
     let lines = attributes.compactMap { key, value in value.map { "\n    \(key) = \($0)" } }

@@ -51,13 +51,21 @@ extension SystemTables {
       ])
   }
 
-  private static func builtinFunction(named name: String?) -> SQLValue {
+  static func builtinFunction(named name: String?) -> SQLValue {
     CatalogReader.id(name.flatMap { builtinFunctionIDs[$0]?.first } ?? 0)
   }
 
   static let builtinFunctionIDs: [String: [ObjectID]] = Dictionary(
-    grouping: 1...ObjectID(builtinFunctions.count)
-  ) { builtinFunctions[Int($0) - 1].name }
+    grouping: builtinFunctions.indices.map { firstBuiltinFunctionID + ObjectID($0) }
+  ) { builtinFunction($0)?.name ?? "" }
+
+  /// Above PostgreSQL's fixed numbers, which the functions of large objects keep.
+  static let firstBuiltinFunctionID: ObjectID = 6500
+
+  static func builtinFunction(_ id: ObjectID) -> FunctionDefinition? {
+    let index = Int(id) - Int(firstBuiltinFunctionID)
+    return builtinFunctions.indices.contains(index) ? builtinFunctions[index] : nil
+  }
 }
 
 extension CatalogReader {

@@ -3,15 +3,23 @@ extension SystemTables {
   static let operatorTables: [SystemTable] = [
     SystemTable(
       3541, "pg_range",
-      "rngtypid oid, rngsubtype oid, rngmultitypid oid, rngcollation oid=0, rngsubopc oid,"
-        + " rngcanonical regproc=0, rngsubdiff regproc=0"
+      "rngtypid oid, rngsubtype oid, rngmultitypid oid, rngcollation oid, rngsubopc oid,"
+        + " rngcanonical regproc, rngsubdiff regproc"
     ) { reader in
       let types = BuiltinTypes.byID.values.sorted { $0.id < $1.id } + reader.types.map(\.info)
       return types.compactMap { info in
         guard case .range(let subtype, let multirange) = info.kind else { return nil }
+        let options = reader.session.access.userType(info.id)?.range
+        let collation = reader.session.collations.id(
+          of: SQLType(subtype).collated(options?.collation))
+        let difference = options == nil ? info.name + "_subdiff" : options?.differenceFunction
         return [
           CatalogReader.id(info.id.rawValue), CatalogReader.id(subtype.rawValue),
-          CatalogReader.id(multirange.rawValue), .int(operatorClass(of: SQLType(subtype), reader)),
+          CatalogReader.id(multirange.rawValue), CatalogReader.id(collation),
+          .int(operatorClass(of: SQLType(subtype), reader)),
+          builtinFunction(named: options == nil ? info.name + "_canonical" : nil),
+          options?.differenceRoutine.map { CatalogReader.id($0) }
+            ?? builtinFunction(named: difference),
         ]
       }
     },

@@ -45,7 +45,7 @@ extension SystemTables {
   ]
 
   private static let builtinRoutines: [[SQLValue]] = builtinFunctions.enumerated().map {
-    libraryRow(ObjectID($0 + 1), $1, in: Catalog.systemSchema)
+    libraryRow(firstBuiltinFunctionID + ObjectID($0), $1, in: Catalog.systemSchema)
   }
 
   private static func libraryRow(
