@@ -39,6 +39,7 @@ enum FunctionTables {
       ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
       CatalogFunctions.functions, HashFunctions.functions, RelationFunctions.functions,
       InformationFunctions.functions, UsageFunctions.functions, AccessListFunctions.functions,
+      IndexPropertyFunctions.functions, ObjectFunctions.functions,
     ]
   }
 }
@@ -53,7 +54,7 @@ enum OperatorTables {
       JSONOperators.operators, JSONPathFunctions.operators,
       BitFunctions.operators, RegularExpressionFunctions.operators,
       TextSearchFunctions.operators, NetworkFunctions.operators, GeometricFunctions.operators,
-      SlotFunctions.operators, MoneyFunctions.operators,
+      SlotFunctions.operators, MoneyFunctions.operators, AccessListFunctions.operators,
     ]
   }
 }

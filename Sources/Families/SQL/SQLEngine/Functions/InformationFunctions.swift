@@ -72,29 +72,34 @@ enum InformationFunctions {
         Catalog.isTemporary(id) && id != session.temporarySchema
           && session.catalog.objects[id] != nil)
     },
-    sessionFunction("pg_describe_object(oid, oid, int4) text") { a, session in
-      part(a[1].objectID, column: Int(a[2].integer), in: a[0].objectID, session.catalog).map {
-        .text(session.describer.describe($0))
-      }
-    },
     sessionFunction("pg_postmaster_start_time() timestamptz") { _, session in
       .int(session.database.openedMicroseconds - SQLSession.epochMicroseconds)
     },
+    sessionFunction("pg_conf_load_time() timestamptz") { _, session in
+      .int(session.database.openedMicroseconds - SQLSession.epochMicroseconds)
+    },
+    sessionFunction("current_query() text", .volatile) { _, session in
+      .text(session.activity.query)
+    },
+    listing(
+      "pg_available_extensions", ["name": .name, "default_version": .text, "comment": .text]),
+    listing(
+      "pg_available_extension_versions",
+      [
+        "name": .name, "version": .text, "superuser": .bool, "trusted": .bool, "relocatable": .bool,
+        "schema": .name, "requires": TypeID(1003), "comment": .text,
+      ]),
   ]
 
-  /// What a row of pg_depend names.
-  private static func part(_ id: ObjectID, column: Int, in table: ObjectID, _ catalog: Catalog)
-    -> CatalogPart?
+  /// A function that returns some columns of the system view of the same name.
+  private static func listing(_ name: String, _ columns: KeyValuePairs<String, TypeID>)
+    -> FunctionDefinition
   {
-    if let holder = catalog.holder(ofPart: id) {
-      let isConstraint = holder.constraints.contains { $0.id == id }
-      return isConstraint ? .constraint(of: holder.id, id) : .trigger(of: holder.id, id)
+    let names = columns.map(\.key)
+    let outputs = columns.map { FunctionDefinition.Output(name: $0.key, type: $0.value) }
+    return setFunction("\(name)() setof record", outputs: outputs, .stable) { _, _, context in
+      let session = (context.catalog as? SessionAccess)?.session
+      return ListProducer(session.map { CatalogReader(session: $0).rows(of: name, names) } ?? [])
     }
-    guard let object = catalog.objects[id], SystemTables.catalogID(of: object) == table else {
-      return nil
-    }
-    guard column != 0 else { return .object(id) }
-    return catalog.relation(id)?.columns.indices.contains(column - 1) == true
-      ? .column(id, column - 1) : nil
   }
 }

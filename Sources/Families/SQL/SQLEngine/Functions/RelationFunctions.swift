@@ -49,6 +49,12 @@ enum RelationFunctions {
   ]
 
   private static let partitions: [FunctionDefinition] = [
+    sessionFunction("pg_get_partition_constraintdef(oid) text") { a, session in
+      CatalogReader.optional(
+        session.catalog.relation(a[0].objectID).flatMap {
+          PartitionConstraint.text(of: $0, session)
+        })
+    },
     sessionFunction("pg_partition_root(regclass) regclass") { a, session in
       guard var root = session.catalog.relation(a[0].objectID),
         root.isPartition || root.isPartitioned

@@ -20,7 +20,7 @@ enum ToolFunctions {
     function("inet_client_addr() inet", .stable) { _, _ in .null },
     function("inet_client_port() int4", .stable) { _, _ in .null },
     function("inet_server_addr() inet", .stable) { _, _ in .null },
-    function("acldefault(char, oid) _text", .stable) { a, context throws(EngineError) in
+    function("acldefault(char, oid) aclitem[]", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
       let name = try context.catalog.answer(.roleName(owner), &context).bytes
       return ownPrivileges(
@@ -82,7 +82,7 @@ enum ToolFunctions {
     var items: [String] = []
     if !everybody.isEmpty { items.append("=\(everybody)/\(owner)") }
     if !own.isEmpty { items.append("\(owner)=\(own)/\(owner)") }
-    return CatalogReader.names(items)
+    return CatalogReader.accessList(of: items)
   }
 
   private static let keywords: [[SQLValue]] = Keyword.every.map { keyword in

@@ -7,7 +7,8 @@ extension SystemTables {
     SystemTable(largeObjectPagesID, "pg_largeobject", "loid oid, pageno int4, data bytea") { _ in
       []
     },
-    SystemTable(2995, "pg_largeobject_metadata", "oid oid, lomowner oid, lomacl _text") { reader in
+    SystemTable(2995, "pg_largeobject_metadata", "oid oid, lomowner oid, lomacl _aclitem") {
+      reader in
       let objects = reader.session.largeObjects
       return objects.all.map { id, owner in
         [

@@ -257,6 +257,6 @@ extension CatalogReader {
     let texts = catalog.objects[object].flatMap {
       session.privileges.accessList(of: $0, column: column)
     }
-    return texts.map { .array(SQLArray($0.map { .text($0) }, of: .text)) } ?? .null
+    return texts.map { Self.accessList(of: $0) } ?? .null
   }
 }

@@ -4,11 +4,11 @@ import SQLSyntax
 /// Functions that read access control lists, and inquiries about objects that have none.
 enum AccessListFunctions {
   static let functions: [FunctionDefinition] =
-    [explode] + parameterInquiries + absent("server", "server")
+    [explode, make] + parameterInquiries + absent("server", "server")
     + absent("foreign_data_wrapper", "foreign-data wrapper")
 
   private static let explode = setFunction(
-    "aclexplode(text[]) setof record",
+    "aclexplode(aclitem[]) setof record",
     outputs: [
       .init(name: "grantor", type: .oid), .init(name: "grantee", type: .oid),
       .init(name: "privilege_type", type: .text), .init(name: "is_grantable", type: .bool),
@@ -20,53 +20,42 @@ enum AccessListFunctions {
     var rows: [[SQLValue]] = []
     for item in a[0].array.elements {
       guard !item.isNull else { throw .sql("22004", "ACL arrays must not contain null values") }
-      rows += try grants(in: item.string, session)
+      let parsed = try AccessItem(parsing: item.string, session)
+      rows += AccessRules.Privilege.printed.compactMap { privilege in
+        parsed.privileges[privilege].map { isGrantable in
+          [
+            CatalogReader.id(parsed.grantor), CatalogReader.id(parsed.grantee),
+            .text(privilege.rawValue.uppercased()), .bool(isGrantable),
+          ]
+        }
+      }
     }
     return ListProducer(rows)
   }
 
-  /// One row for each privilege of an item such as `ann=r*w/bob`.
-  private static func grants(in item: String, _ session: SQLSession) throws(EngineError)
-    -> [[SQLValue]]
-  {
-    var rest = item[...]
-    let grantee = try role(&rest, session)
-    guard rest.popFirst() == "=" else { throw .sql("22P02", "missing \"=\" sign") }
-    let letters = rest.prefix { $0 != "/" }
-    rest = rest.dropFirst(letters.count + 1)
-    let grantor = rest.isEmpty ? Role.superuserID : try role(&rest, session)
-    let known = AccessRules.Privilege.printed
-    guard letters.allSatisfy({ $0 == "*" || known.map(\.letter).contains($0) }) else {
-      throw .sql("22P02", "invalid mode character: must be one of \"arwdDxtXUCTcsA\"")
+  private static let make = sessionFunction("makeaclitem(oid, oid, text, bool) aclitem") {
+    a, session throws(EngineError) in
+    let name = a[2].string.lowercased()
+    guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
+    else {
+      throw .sql("22023", "unrecognized privilege type: \"\(a[2].string)\"")
     }
-    return known.compactMap { privilege in
-      letters.firstIndex(of: privilege.letter).map { place in
-        [
-          CatalogReader.id(grantor), CatalogReader.id(grantee),
-          .text(privilege.rawValue.uppercased()), .bool(letters[place...].dropFirst().first == "*"),
-        ]
-      }
-    }
+    var item = AccessItem(grantee: a[0].objectID, grantor: a[1].objectID)
+    item.privileges[privilege] = a[3].boolean
+    return .text(item.text(session))
   }
 
-  /// Consumes a role's name, which may be quoted. The empty name means PUBLIC.
-  private static func role(_ text: inout Substring, _ session: SQLSession) throws(EngineError)
-    -> ObjectID
-  {
-    var name = ""
-    var isQuoted = false
-    while let next = text.first, isQuoted || next != "=" {
-      text.removeFirst()
-      if next != "\"" {
-        name.append(next)
-      } else if isQuoted, text.first == "\"" {
-        name.append(text.removeFirst())
-      } else {
-        isQuoted.toggle()
+  static let operators: [OperatorDefinition] = [
+    operation("aclitem = aclitem = bool") { a, _ in .bool(a[0].bytes == a[1].bytes) },
+    operation("aclitem[] @> aclitem = bool", .stable) { a, context throws(EngineError) in
+      guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
+      let wanted = try AccessItem(parsing: a[1].string, session)
+      for item in a[0].array.elements where !item.isNull {
+        if try AccessItem(parsing: item.string, session).includes(wanted) { return .bool(true) }
       }
-    }
-    return name.isEmpty ? Role.publicID : try session.roles.requireRole(Identifier(name)).id
-  }
+      return .bool(false)
+    },
+  ]
 
   private static let roleArguments = ["", "name, ", "oid, "]
 

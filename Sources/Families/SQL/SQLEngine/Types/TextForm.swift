@@ -114,6 +114,7 @@ enum TextForm {
         try SearchConfigurationName(String(decoding: text, as: UTF8.self), context.catalog).text)
     case .regdictionary: .text(text)
     case .snapshot, .txidSnapshot: .text(try SnapshotText(parsing: text).text)
+    case .aclitem: try AccessItem.normalized(text, context)
     case .inet, .cidr:
       .text(try NetworkAddress(parsing: text, isNetwork: type == .cidr).stored)
     case .macaddr: .text(try HardwareAddress.parse(text, byteCount: 6))

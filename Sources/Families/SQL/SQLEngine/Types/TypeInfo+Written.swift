@@ -13,6 +13,7 @@ extension BuiltinTypes {
     type(718, "circle", "circle", .geometric, length: 24, array: 719),
     type(774, "macaddr8", "macaddr8", .user, length: 8, array: 775),
     type(829, "macaddr", "macaddr", .user, length: 6, array: 1040),
+    type(1033, "aclitem", "aclitem", .user, length: 12, array: 1034),
     type(2970, "txid_snapshot", "txid_snapshot", .user, length: -1, array: 2949),
     type(5038, "pg_snapshot", "pg_snapshot", .user, length: -1, array: 5039),
     type(3614, "tsvector", "tsvector", .user, length: -1, array: 3643),

@@ -84,7 +84,8 @@ struct TypeLayout {
     let hasBinaryForm =
       info.category != .pseudo || info.length < 0 && !info.name.hasSuffix("range")
       || info.id == .void
-    guard hasBinaryForm || conversion == .input || conversion == .output else { return nil }
+    guard hasBinaryForm && info.id != .aclitem || conversion == .input || conversion == .output
+    else { return nil }
     return functionPrefix + conversion.rawValue
   }
 
@@ -108,7 +109,7 @@ struct TypeLayout {
   private static let unseparated: Set<String> = [
     "bool", "bytea", "char", "name", "int2", "int4", "int8", "int2vector", "text", "oid", "tid",
     "xid", "xid8", "cid", "oidvector", "float4", "float8", "unknown", "bpchar", "varchar",
-    "tsvector", "tsquery", "citext",
+    "tsvector", "tsquery", "citext", "aclitem",
   ]
 
   var takesModifier: Bool {

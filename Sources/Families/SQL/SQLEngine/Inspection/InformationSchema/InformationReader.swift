@@ -121,10 +121,6 @@ final class InformationReader {
 
   /// The rows of a table in pg_catalog, with some of its columns.
   func rows(of table: String, _ columns: String...) -> [[SQLValue]] {
-    guard let id = SystemTables.id(of: table, in: Catalog.systemSchema),
-      let relation = catalog.relation(id), let rows = SystemTables.table(id)?.rows(objects)
-    else { return [] }
-    let attributes = columns.map(relation.attribute(named:))
-    return rows.map { row in attributes.map { $0.map { row[$0] } ?? .null } }
+    objects.rows(of: table, columns)
   }
 }

@@ -20,12 +20,12 @@ extension SystemTables {
         + " subslotname name, subsynccommit text, subpublications _text"),
     absent(
       2328, "pg_foreign_data_wrapper",
-      "oid oid, fdwname name, fdwowner oid, fdwhandler oid, fdwvalidator oid, fdwacl _text,"
+      "oid oid, fdwname name, fdwowner oid, fdwhandler oid, fdwvalidator oid, fdwacl _aclitem,"
         + " fdwoptions _text"),
     absent(
       1417, "pg_foreign_server",
       "oid oid, srvname name, srvowner oid, srvfdw oid, srvtype text, srvversion text,"
-        + " srvacl _text, srvoptions _text"),
+        + " srvacl _aclitem, srvoptions _text"),
     absent(3118, "pg_foreign_table", "ftrelid oid, ftserver oid, ftoptions _text"),
     absent(1418, "pg_user_mapping", "oid oid, umuser oid, umserver oid, umoptions _text"),
     absent(
@@ -52,7 +52,7 @@ extension SystemTables {
         + " amproc regproc"),
     absent(
       3394, "pg_init_privs",
-      "objoid oid, classoid oid, objsubid int4, privtype char, initprivs _text"),
+      "objoid oid, classoid oid, objsubid int4, privtype char, initprivs _aclitem"),
     absent(
       12_065, "pg_seclabels",
       "objoid oid, classoid oid, objsubid int4, objtype text, objnamespace oid, objname text,"

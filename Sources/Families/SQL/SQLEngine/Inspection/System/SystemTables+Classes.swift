@@ -13,7 +13,7 @@ extension SystemTables {
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
         + " relforcerowsecurity bool, relispopulated bool, relreplident char,"
         + " relispartition bool, relrewrite oid=0, relfrozenxid xid=0, relminmxid xid=0,"
-        + " relacl _text, reloptions _text, relpartbound text"
+        + " relacl _aclitem, reloptions _text, relpartbound text"
     ) { reader in
       let indexes = reader.indexes.map { classRow(reader, $0) }
       let composites = reader.composites.map { type, fields in
@@ -36,7 +36,7 @@ extension SystemTables {
         + " attalign char, attstorage char,"
         + " attcompression char, attnotnull bool, atthasdef bool, atthasmissing bool,"
         + " attidentity char, attgenerated char, attisdropped bool, attislocal bool,"
-        + " attinhcount int4, attcollation oid, attacl _text, attoptions _text,"
+        + " attinhcount int4, attcollation oid, attacl _aclitem, attoptions _text,"
         + " attfdwoptions _text=null, attmissingval text=null"
     ) { reader in
       let ofRelations = reader.relations.flatMap { relation in

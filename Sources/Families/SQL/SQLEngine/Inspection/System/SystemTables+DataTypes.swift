@@ -11,7 +11,7 @@ extension SystemTables {
     typoutput regproc, typreceive regproc, typsend regproc, typmodin regproc, typmodout regproc, \
     typanalyze regproc, typalign char, typstorage char, typnotnull bool, typbasetype oid, \
     typtypmod int4, typndims int4, typcollation oid, typdefaultbin text, typdefault text, \
-    typacl _text
+    typacl _aclitem
     """
   ) { reader in
     reader.builtinTypes.map { typeRow(reader, $0, nil) }

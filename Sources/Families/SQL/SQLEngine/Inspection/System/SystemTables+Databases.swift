@@ -6,7 +6,7 @@ extension SystemTables {
       "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char,"
         + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=0,"
         + " datminmxid xid=0, dattablespace oid=1663, datcollate text, datctype text,"
-        + " daticulocale text, datcollversion text=null, datacl _text"
+        + " daticulocale text, datcollversion text=null, datacl _aclitem"
     ) { reader in
       reader.catalog.databases.map { database in
         [
@@ -44,8 +44,8 @@ extension SystemTables {
     -> SQLValue
   {
     guard let items = privileges.accessList(of: database.securedObject) else { return .null }
-    return CatalogReader.names(
-      items.filter { $0.hasPrefix("=") } + items.filter { !$0.hasPrefix("=") })
+    return CatalogReader.accessList(
+      of: items.filter { $0.hasPrefix("=") } + items.filter { !$0.hasPrefix("=") })
   }
 
   private static func activity(of session: SQLSession, seenBy viewer: SQLSession) -> [SQLValue] {

@@ -8,7 +8,7 @@ extension SystemTables {
     ) { _ in [] },
     SystemTable(
       6243, "pg_parameter_acl",
-      "oid oid, parname text, paracl _text"
+      "oid oid, parname text, paracl _aclitem"
     ) { _ in [] },
     SystemTable(
       12_320, "pg_publication_tables", isView: true,

@@ -1,7 +1,7 @@
 /// Schemas, roles, collations, sequences and tablespaces.
 extension SystemTables {
   static let otherTables: [SystemTable] = [
-    SystemTable(2615, "pg_namespace", "oid oid, nspname name, nspowner oid, nspacl _text") {
+    SystemTable(2615, "pg_namespace", "oid oid, nspname name, nspowner oid, nspacl _aclitem") {
       reader in
       reader.schemas.map {
         [
@@ -55,7 +55,8 @@ extension SystemTables {
       }
     },
     SystemTable(
-      1213, "pg_tablespace", "oid oid, spcname name, spcowner oid, spcacl _text, spcoptions _text"
+      1213, "pg_tablespace",
+      "oid oid, spcname name, spcowner oid, spcacl _aclitem, spcoptions _text"
     ) { _ in
       [
         [.int(1663), .text("pg_default"), CatalogReader.ownerID, .null, .null],

@@ -11,7 +11,7 @@ extension SystemTables {
         + " proparallel char, pronargs int2, pronargdefaults int2, prorettype oid,"
         + " proargtypes oidvector, proallargtypes _oid, proargmodes _char, proargnames _text,"
         + " proargdefaults text, protrftypes _oid=null, prosrc text, probin text=null,"
-        + " prosqlbody text, proconfig _text, proacl _text"
+        + " prosqlbody text, proconfig _text, proacl _aclitem"
     ) { reader in
       let ofExtensions = reader.extensions.flatMap { found in
         ExtensionFunction.all.filter { $0.owner == found.name }.map {
@@ -33,7 +33,7 @@ extension SystemTables {
     SystemTable(
       2612, "pg_language",
       "oid oid, lanname name, lanowner oid=10, lanispl bool, lanpltrusted bool,"
-        + " lanplcallfoid oid=0, laninline oid=0, lanvalidator oid=0, lanacl _text=null"
+        + " lanplcallfoid oid=0, laninline oid=0, lanvalidator oid=0, lanacl _aclitem=null"
     ) { _ in
       [
         [.int(12), .text("internal"), .bool(false), .bool(false)],

@@ -106,13 +106,13 @@ extension SystemTables {
     },
     SystemTable(
       826, "pg_default_acl",
-      "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _text"
+      "oid oid, defaclrole oid, defaclnamespace oid, defaclobjtype char, defaclacl _aclitem"
     ) { reader in
       reader.session.names.entries(of: .defaultPrivileges).map(DefaultPrivileges.init).map {
         [
           CatalogReader.id($0.id), CatalogReader.id($0.owner), CatalogReader.id($0.schema),
           .text($0.kindLetter),
-          CatalogReader.names(reader.session.privileges.accessItems($0.effectiveGrants)),
+          CatalogReader.accessList(of: reader.session.privileges.accessItems($0.effectiveGrants)),
         ]
       }
     },

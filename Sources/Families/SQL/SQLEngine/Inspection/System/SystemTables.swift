@@ -75,7 +75,7 @@ enum SystemTables {
     + listViews
     + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables
     + absentTables
-    + emptyTables
+    + emptyTables + serverTables
 
   private static let byID: [ObjectID: SystemTable] =
     Dictionary(uniqueKeysWithValues: all.map { ($0.id, $0) })
@@ -199,6 +199,15 @@ struct CatalogReader {
       return true
     }
     return schema.database == database && !schema.isHidden || Catalog.isTemporary(id)
+  }
+
+  /// The rows of a table in pg_catalog, with some of its columns.
+  func rows(of table: String, _ columns: [String]) -> [[SQLValue]] {
+    guard let id = SystemTables.id(of: table, in: Catalog.systemSchema),
+      let relation = catalog.relation(id), let rows = SystemTables.table(id)?.rows(self)
+    else { return [] }
+    let attributes = columns.map(relation.attribute(named:))
+    return rows.map { row in attributes.map { $0.map { row[$0] } ?? .null } }
   }
 
   func owner(of object: ObjectID) -> SQLValue { Self.id(session.privileges.owner(of: object)) }
