@@ -18,8 +18,9 @@ extension MessageWriter {
       error.category == .interrupted && !isState(error.code) ? cancelled : error.message
     (fields[.detail], fields[.hint], fields[.context]) = (error.detail, error.hint, error.context)
     if let start = error.span?.start, !text.isEmpty, start <= text.count {
-      fields[.position] =
-        "\(String(decoding: text[..<start], as: UTF8.self).unicodeScalars.count + 1)"
+      fields[.position] = "\(characterCount(text[..<start]) + 1)"
+    } else if error.context == nil, let position = position(ofInternal: fields, in: text) {
+      (fields[.position], fields[.internalPosition], fields[.internalQuery]) = (position, nil, nil)
     }
     write("E", severity: severity, fields, encoding, to: &output)
   }
@@ -49,6 +50,22 @@ extension MessageWriter {
       }
       body.append(0)
     }
+  }
+
+  private static func characterCount(_ text: ArraySlice<UInt8>) -> Int {
+    text.count { $0 & 0xC0 != 0x80 }
+  }
+
+  /// An error in the body of a routine is shown in the statement that defines the routine, if the
+  /// body is written there without escapes.
+  private static func position(ofInternal fields: DiagnosticFields, in text: [UInt8]) -> String? {
+    guard let body = fields[.internalQuery].map({ Array($0.utf8) }), body.count < text.count,
+      let offset = fields[.internalPosition].flatMap({ Int($0) })
+    else { return nil }
+    let starts = (1...(text.count - body.count)).filter {
+      "$'".utf8.contains(text[$0 - 1]) && text[$0...].starts(with: body)
+    }
+    return starts.count == 1 ? "\(characterCount(text[..<starts[0]]) + offset)" : nil
   }
 
   private static func isState(_ code: String) -> Bool {

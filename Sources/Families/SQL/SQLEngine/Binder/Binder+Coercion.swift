@@ -58,7 +58,11 @@ extension Binder {
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
     // A copy: a domain runs its checks, which take the session's own.
     var evaluation = session.evaluation
-    let parsed = try TextForm.parse(text, as: plain, &evaluation)
+    let parsed: SQLValue
+    do throws(EngineError) { parsed = try TextForm.parse(text, as: plain, &evaluation) } catch {
+      throw placed(
+        error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
+    }
     if plain.id == .regclass, case .int(let id) = parsed { note(ObjectID(truncatingIfNeeded: id)) }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }

@@ -29,6 +29,7 @@ extension Binder {
       if let number = literals?.parameter(for: literal, expression.span) {
         return .parameter(number, parameterTypes[number - 1] ?? .unknown)
       }
+      if case .string(let text) = literal { stringLiterals.append((text, expression.span)) }
       return try bindLiteral(literal)
     case .column(let reference): return try bindColumn(reference)
     case .parameter(let number): return try bindParameter(number, at: expression.span)

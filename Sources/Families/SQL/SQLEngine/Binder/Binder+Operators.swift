@@ -31,7 +31,11 @@ extension Binder {
       let operands = left.map { [$0, right] } ?? [right]
       var arguments: [BoundExpression] = []
       for (operand, type) in zip(operands, found.argumentTypes) {
-        arguments.append(try argument(operand, type))
+        // A parameter that is compared with an anonymous row is described as one.
+        let isRecord =
+          infersParameters && operand.isParameter && found.definition.right == .record
+          && operands.contains { $0.type.id == .record }
+        arguments.append(try argument(operand, isRecord ? .record : type))
       }
       let call = BoundCall(
         name: symbol, body: .typed(found.definition.body),
@@ -134,6 +138,10 @@ extension Binder {
     }
     return try quantified(left, name, list, isAll: isAll, element: SQLType(element))
   }
+}
+
+extension BoundExpression {
+  fileprivate var isParameter: Bool { if case .parameter = self { true } else { false } }
 }
 
 extension TypeInfo.Kind {

@@ -20,6 +20,8 @@ final class Binder {
   var variables: (any VariableScope)?
   /// Literals that are parameters of a plan that other statements share.
   var literals: LiteralSlots?
+  /// The string literals bound so far, for the position of an error in reading one.
+  var stringLiterals: [(text: String, span: SyntaxSpan)] = []
   /// Whether a `$n` beyond those given may turn up (PREPARE).
   var infersParameters = false
   private var nextColumn: ColumnID

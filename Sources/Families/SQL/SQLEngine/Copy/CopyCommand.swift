@@ -132,9 +132,14 @@ struct CopyCommand {
       + (columns.isEmpty ? "SELECT FROM " : "(\(list)) OVERRIDING SYSTEM VALUE SELECT * FROM ")
       + "\(Deparser.quoted(CopySource.name)) AS \(Deparser.quoted(relation.name))"
     if let filter = statement.filter { text += " WHERE \(Deparser.text(filter))" }
-    guard case .tag(let tag, _) = try session.performPlan(try parsed(text), []) else {
-      throw .internalError("an INSERT without a tag")
+    let outcome: Outcome
+    do throws(EngineError) { outcome = try session.performPlan(try parsed(text), []) } catch {
+      if !error.isWait, statement.filter == nil, let line = source.writtenLine {
+        session.routines.note(line)
+      }
+      throw error
     }
+    guard case .tag(let tag, _) = outcome else { throw .internalError("an INSERT without a tag") }
     return session.tag("COPY \(tag.split(separator: " ").last ?? "0")")
   }
 

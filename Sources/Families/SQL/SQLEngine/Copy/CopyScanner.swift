@@ -22,6 +22,8 @@ struct CopyScanner {
   private(set) var line = 0
   /// The row's line has nothing in it: that is a row of a table without columns.
   private(set) var isEmpty = false
+  /// Where the row is in the text, without its line break.
+  private(set) var extent = 0..<0
   private let dialect: CSVDialect
   private var place = 0
   private var isFirst = true
@@ -44,9 +46,11 @@ struct CopyScanner {
       row.removeAll(keepingCapacity: true)
       line += 1
       let start = place
+      extent = start..<text.count
       if format.isCSV { try readCSV(text) } else { readText(text) }
       // Behind the line's end, or behind that of the text.
       let length = min(place - 1, text.count) - start
+      extent = start..<start + length
       isEmpty = length == 0 || length == 1 && text[start] == 13
       guard isFirst, format.hasHeader else {
         isFirst = false

@@ -19,6 +19,8 @@ final class CopySource {
   private let names: [String]
   private let types: [SQLType]
   private let format: CopyText
+  /// Of the INSERT that reads the rows.
+  private var reader: ExecutionContext?
 
   init(
     _ data: [UInt8], _ format: CopyText, _ names: [String], _ types: [SQLType], table: String
@@ -37,6 +39,7 @@ final class CopySource {
     var scanner = CopyScanner(format, names)
     var columns = self.columns.map { CopyColumn(name: $0.name, type: $0.type) }
     var isDone = false
+    reader = context
     return BatchStream { () throws(EngineError) in
       guard !isDone else { return nil }
       try context.checkInterrupt()
@@ -45,7 +48,12 @@ final class CopySource {
       var evaluation = context.session.evaluation
       evaluation.notices = []
       try self.reading { (text) throws(EngineError) in
-        count = try self.readBatch(text, &scanner, into: &columns, &evaluation)
+        do throws(EngineError) {
+          count = try self.readBatch(text, &scanner, into: &columns, &evaluation)
+        } catch var error {
+          error.context = error.context ?? self.context(of: scanner, in: text)
+          throw error
+        }
       }
       isDone = count < ColumnVector.batchRowCountMax
       context.session.evaluation.notices += evaluation.notices
@@ -89,30 +97,45 @@ final class CopySource {
   private func check(_ scanner: CopyScanner) throws(EngineError) {
     let count = scanner.row.count
     if count < names.count {
-      throw error("missing data for column \"\(names[count])\"", scanner.line)
+      throw .sql("22P04", "missing data for column \"\(names[count])\"")
     }
     if names.isEmpty, scanner.isEmpty { return }
-    if count > names.count { throw error("extra data after last expected column", scanner.line) }
+    if count > names.count { throw .sql("22P04", "extra data after last expected column") }
   }
 
   /// An error of a value, with where the value stands.
   private func placed(_ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int)
     -> EngineError
   {
-    let text = cell.map { String(decoding: $0.prefix(Self.shownSizeBytesMax), as: UTF8.self) } ?? ""
-    let shown = text + (cell?.count ?? 0 > Self.shownSizeBytesMax ? "..." : "")
     var placed = error
     placed.context =
-      error.context ?? "COPY \(table), line \(line), column \(names[column])"
+      (error.context.map { $0 + "\n" } ?? "")
+      + "COPY \(table), line \(line), column \(names[column])"
       // What is no text can't be shown.
-      + (error.code == "22021" ? "" : ": \"\(shown)\"")
+      + (error.code == "22021" ? "" : cell.map(Self.quoted) ?? ": null input")
     return placed
   }
 
-  private func error(_ message: String, _ line: Int) -> EngineError {
-    var error = EngineError.sql("22P04", message)
-    error.context = "COPY \(table), line \(line)"
-    return error
+  private static func quoted(_ text: UnsafeBufferPointer<UInt8>) -> String {
+    var end = min(text.count, shownSizeBytesMax)
+    while end > 0, end < text.count, text[end] & 0xC0 == 0x80 { end -= 1 }
+    return ": \"\(String(decoding: text[..<end], as: UTF8.self))\(end < text.count ? "..." : "")\""
+  }
+
+  private func context(of scanner: CopyScanner, in text: UnsafeBufferPointer<UInt8>) -> String {
+    "COPY \(table), line \(scanner.line)"
+      + Self.quoted(UnsafeBufferPointer(rebasing: text[scanner.extent]))
+  }
+
+  /// The context line for an error in writing a row; nil if no row was being written.
+  /// - Precondition: no WHERE clause has left out rows.
+  var writtenLine: String? {
+    guard let row = reader?.writtenRow else { return nil }
+    var scanner = CopyScanner(format, names)
+    return data.withUnsafeBufferPointer { text in
+      for _ in 0...row where (try? scanner.next(text)) != true { return nil }
+      return context(of: scanner, in: text)
+    }
   }
 }
 

@@ -19,6 +19,8 @@ final class ExecutionContext {
   var meter: PlanMeter?
   /// Rows that the statement inserted, changed or deleted.
   var affectedCount = 0
+  /// The index of the input row that is being written, if rows are written one by one.
+  var writtenRow: Int?
 
   /// What operators keep for each other, and from batch to batch.
   final class Notes {

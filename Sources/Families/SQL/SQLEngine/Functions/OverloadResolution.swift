@@ -178,7 +178,7 @@ enum OverloadResolution {
     var types: [TypeID] = []
     for (parameter, argument) in zip(parameters, arguments) {
       if parameter == .any || parameter == .record || parameter == .recordArray {
-        types.append(argument != .unknown ? argument : parameter == .any ? .text : parameter)
+        types.append(argument == .unknown ? .text : argument)
       } else {
         let actual = assignment.actual(parameter, catalog)
         if actual == nil, argument == .unknown, !parameter.isCompatiblePolymorphic {

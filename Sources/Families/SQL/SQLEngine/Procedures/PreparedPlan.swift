@@ -20,7 +20,7 @@ final class PreparedPlan {
   let places: [Int]
   let cursorStrategy: CursorQuery.Strategy
   private let columnCount: Int
-  private let locks: [(relation: ObjectID, mode: LockMode)]
+  let locks: [(relation: ObjectID, mode: LockMode)]
   private let write: PlannedWrite?
 
   /// - Parameters:

@@ -243,7 +243,7 @@ struct RoutineBuilder {
       case .internal: throw .unsupported("LANGUAGE internal")
       }
     } catch {
-      throw error.withoutPlace
+      throw error.inInternalQuery(source)
     }
   }
 }

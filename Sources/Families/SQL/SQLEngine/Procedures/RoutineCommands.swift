@@ -41,7 +41,9 @@ struct RoutineCommands {
     session.security.onlyDefines = true
     defer { session.security.onlyDefines = isDefinition }
     do throws(EngineError) { return try session.routines.compile(routine, types) } catch {
-      throw error.withoutPlace
+      guard routine.language == .sql, !routine.source.isEmpty else { throw error.withoutPlace }
+      if error.span == nil { session.routines.note("SQL function \"\(routine.name)\"") }
+      throw error.inInternalQuery(routine.source)
     }
   }
 

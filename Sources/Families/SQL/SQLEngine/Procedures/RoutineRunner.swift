@@ -237,7 +237,7 @@ extension RoutineRunner {
   func placed(_ error: EngineError) -> EngineError {
     guard !errorContext.isEmpty else { return error }
     var error = error
-    error.context = errorContext.joined(separator: "\n")
+    error.context = ([error.context].compactMap { $0 } + errorContext).joined(separator: "\n")
     return error
   }
 

@@ -12,6 +12,8 @@ final class Cursor {
   let columns: [PlanColumn]
   /// The tables whose rows it shows one for one.
   let tables: [(relation: ObjectID, version: ColumnID)]
+  /// All relations that its query reads.
+  let relations: [ObjectID]
   let createdAt: Int64
   /// The transaction that it was declared in; nil if it has outlived it.
   var transaction: TransactionID?
@@ -39,6 +41,7 @@ final class Cursor {
     self.columns = columns
     self.tables = tables
     self.query = query
+    relations = query.plan.locks.map(\.relation)
     self.createdAt = createdAt
   }
 
@@ -70,7 +73,7 @@ final class Cursor {
       try reader.list { (reader) throws(RecordFault) in try reader.value() }
     }
     // WHERE CURRENT OF is refused for a cursor that has outlived its transaction.
-    tables = []
+    (tables, relations) = ([], [])
   }
 
   /// Writes a cursor that has outlived its transaction, with all its rows.

@@ -163,6 +163,18 @@ final class SessionCursors {
     return session.tag("CLOSE CURSOR")
   }
 
+  /// - Throws: 55006 if a cursor of the current transaction reads the table.
+  func requireUnused(_ name: QualifiedName, by command: String) throws(EngineError) {
+    guard !byName.isEmpty, case .relation(let table)? = session.names.findRelation(name),
+      byName.values.contains(where: { $0.transaction != nil && $0.relations.contains(table.id) }),
+      table.kind != .view
+    else { return }
+    throw .sql(
+      "55006",
+      "cannot \(command) \"\(table.name)\" because it is being used by active queries in this session"
+    )
+  }
+
   /// Closes a committing transaction's cursors, and materializes those WITH HOLD.
   func commit(_ id: TransactionID) throws(EngineError) {
     guard !byName.isEmpty else { return }

@@ -11,6 +11,13 @@ extension ClientEncoding {
     KOI8U SJIS BIG5 GBK UHC GB18030 JOHAB SHIFT_JIS_2004
     """.split(whereSeparator: \.isWhitespace).map(String.init)
 
+  /// The bytes of the longest character.
+  static let multibyteLengthMax = [
+    "EUC_JP": 3, "EUC_CN": 3, "EUC_KR": 3, "EUC_TW": 4, "EUC_JIS_2004": 3, "UTF8": 4,
+    "MULE_INTERNAL": 4, "SJIS": 2, "BIG5": 2, "GBK": 2, "UHC": 2, "GB18030": 4, "JOHAB": 3,
+    "SHIFT_JIS_2004": 2,
+  ]
+
   /// Other spellings, in lowercase and without punctuation.
   static let aliases = [
     "unicode": "UTF8", "iso88591": "LATIN1", "iso88592": "LATIN2", "iso88593": "LATIN3",

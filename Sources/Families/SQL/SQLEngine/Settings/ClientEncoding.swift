@@ -38,6 +38,7 @@ package struct ClientEncoding: Sendable {
     }
     var key = folded(name)
     if key.hasPrefix("windows") { key = "win" + key.dropFirst("windows".count) }
+    if key.hasPrefix("cp125") { key = "win" + key.dropFirst("cp".count) }
     return aliases[key] ?? names.first { folded($0) == key }
   }
 
@@ -138,10 +139,11 @@ package struct ClientEncoding: Sendable {
         (0xC2...0xF4).contains(first) && isWhole && second.contains(text[index + 1])
         && (2..<count).allSatisfy { text[index + $0] & 0xC0 == 0x80 }
       guard isValid else {
-        let bytes = (index..<min(index + (first < 0xC0 ? 1 : count), text.count)).map { place in
-          let digits = String(text[place], radix: 16)
-          return "0x" + (digits.count < 2 ? "0" : "") + digits
-        }
+        let bytes = (index..<min(index + ((0xC0..<0xF8).contains(first) ? count : 1), text.count))
+          .map { place in
+            let digits = String(text[place], radix: 16)
+            return "0x" + (digits.count < 2 ? "0" : "") + digits
+          }
         throw .sql(
           "22021",
           "invalid byte sequence for encoding \"UTF8\": \(bytes.joined(separator: " "))",

@@ -18,10 +18,12 @@ struct StatementLocks {
           try session.privileges.require(.truncate, on: .relation(relation))
         }
         try lock(table.name, .accessExclusive)
+        try session.cursors.requireUnused(table.name, by: "TRUNCATE")
       }
     case .drop(let drop): try takeLocks(for: drop)
     case .createIndex(let index):
       try lock(index.table, index.isConcurrent ? .shareUpdateExclusive : .share)
+      try session.cursors.requireUnused(index.table, by: "CREATE INDEX")
     case .alterTable(let alter): try takeLocks(for: alter)
     case .rename(let rename): try lock(rename.object, .accessExclusive)
     case .setSchema(let change): try lock(change.object, .accessExclusive)
@@ -31,6 +33,7 @@ struct StatementLocks {
     case .createRule(let rule): try lock(rule.table, .accessExclusive)
     case .refresh(let refresh):
       try lock(refresh.name, refresh.isConcurrent ? .exclusive : .accessExclusive)
+      try session.cursors.requireUnused(refresh.name, by: "REFRESH MATERIALIZED VIEW")
     case .vacuum(let vacuum):
       let isFull = vacuum.options.contains { $0.name.text == "full" }
       for table in vacuum.tables {
@@ -71,6 +74,7 @@ struct StatementLocks {
       guard drop.kind == .table, case .name(let name) = object,
         case .relation(let relation)? = session.names.findRelation(name)
       else { continue }
+      try session.cursors.requireUnused(name, by: "DROP TABLE")
       for constraint in relation.constraints {
         guard case .foreignKey(let key) = constraint.kind else { continue }
         try session.lock(key.target, .accessExclusive)
@@ -99,6 +103,7 @@ struct StatementLocks {
   private func takeLocks(for alter: AlterTableStatement) throws(EngineError) {
     let mode = alter.actions.map(\.lockMode).max() ?? .accessExclusive
     try lock(alter.table.name, mode)
+    try session.cursors.requireUnused(alter.table.name, by: "ALTER TABLE")
     for action in alter.actions {
       switch action {
       case .addConstraint(let constraint):

@@ -57,9 +57,11 @@ struct RowChanges: PlanOperator {
     )
     var written = none
     var returned = Batch.empty(columnCount: returning.count)
+    var earlierRowCount = 0
     while let batch = try rows.next() {
       try context.checkInterrupt()
       for row in 0..<batch.count {
+        context.writtenRow = earlierRowCount + row
         let source = ModifiedRow(batch, row, recheck)
         guard let values = try change(source, writer, &touched) else { continue }
         if let checks, !values.isEmpty { try checks.run(values, writer) }
@@ -74,6 +76,8 @@ struct RowChanges: PlanOperator {
         }
         if node.isCounted { context.affectedCount += 1 }
       }
+      earlierRowCount += batch.count
+      context.writtenRow = nil
     }
     try writer.finish()
     guard node.returning != nil else { return .empty }

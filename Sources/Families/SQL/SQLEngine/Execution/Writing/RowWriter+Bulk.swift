@@ -23,8 +23,10 @@ extension RowWriter {
     }
     guard let (columns, keys) = try complete(columns, count) else {
       for row in 0..<count {
+        context.writtenRow = context.affectedCount + row
         _ = try insert(columns.map { $0[row] }, conflict: nil)
       }
+      context.writtenRow = nil
       return
     }
     _ = try context.session.once {

@@ -22,6 +22,11 @@ enum EncodingFunctions {
     function("pg_char_to_encoding(name) int4", .stable) { a, _ in
       .int(ClientEncoding.canonicalName(a[0].string).flatMap(ClientEncoding.names.firstIndex) ?? -1)
     },
+    function("pg_encoding_max_length(int4) int4") { a, _ in
+      let (names, number) = (ClientEncoding.names, a[0].position)
+      guard names.indices.contains(number) else { return .null }
+      return .int(ClientEncoding.multibyteLengthMax[names[number]] ?? 1)
+    },
     function("pg_encoding_to_char(int4) name") { a, _ in
       let (names, number) = (ClientEncoding.names, a[0].position)
       return .text(names.indices.contains(number) ? names[number] : "")
