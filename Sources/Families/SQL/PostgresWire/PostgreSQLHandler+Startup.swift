@@ -63,7 +63,8 @@ extension PostgreSQLHandler {
   {
     session = opened
     let connect = DriverRequest.connect(
-      database: database, user: request.user, settings: request.settings + [(DriverRequest.addressKey, connection.client.address)])
+      database: database, user: request.user,
+      settings: request.settings + [(DriverRequest.addressKey, connection.client.address)])
     let answer = ask(connect)
     guard let result = answer.result else {
       activity = Admission(answer, of: self)
@@ -81,6 +82,7 @@ extension PostgreSQLHandler {
       throw error
     }
     MessageWriter.write("R", to: &connection.output) { $0.append(bigEndian: Int32(0)) }
+    if case .success(let outcome) = result { write(notices: outcome.notices) }
     reportSettings()
     let process = Int32(truncatingIfNeeded: preparing?.processNumber ?? 0)
     key = connection.cancellations.add(opened.interrupt, process: process, client: client.number)
@@ -131,7 +133,7 @@ struct StartupRequest {
       switch name {
       case "user": user = value
       case "database": database = value
-      case "options": settings += Self.settings(inOptions: value)
+      case "options": settings.insert(contentsOf: try Self.settings(inOptions: value), at: 0)
       case "replication":
         if !["false", "off", "no", "0"].contains(value.lowercased()) {
           throw EngineError("0A000", .unsupported, "replication connections are not supported")
@@ -149,11 +151,13 @@ struct StartupRequest {
   }
 
   /// `-c search_path=shop --work_mem=8MB`, with a backslash before blanks within.
-  private static func settings(inOptions text: String) -> [(name: String, value: String)] {
+  private static func settings(inOptions text: String) throws(EngineError) -> [(
+    name: String, value: String
+  )] {
     var words: [String] = [""]
     var isEscaped = false
     for letter in text {
-      if letter == " ", !isEscaped {
+      if letter.isWhitespace, !isEscaped {
         words.append("")
       } else if letter == "\\", !isEscaped {
         isEscaped = true
@@ -164,10 +168,20 @@ struct StartupRequest {
       isEscaped = false
     }
     var found: [(name: String, value: String)] = []
-    for word in words {
-      let setting = word.hasPrefix("--") || word.hasPrefix("-c") ? word.dropFirst(2) : word[...]
+    var rest = words.filter { !$0.isEmpty }[...]
+    while let word = rest.popFirst() {
+      guard word.hasPrefix("--") || word.hasPrefix("-c"),
+        let setting = word == "-c" ? rest.popFirst()?[...] : word.dropFirst(2)
+      else {
+        throw EngineError(
+          "42601", .syntax, "invalid command-line argument for server process: \(word)",
+          hint: "Write each option as -c name=value, with a backslash before a space in the value.")
+      }
       let parts = setting.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      guard parts.count == 2 else { continue }
+      guard parts.count == 2 else {
+        let form = word.hasPrefix("--") ? "--" : "-c "
+        throw EngineError("42601", .syntax, "\(form)\(setting) requires a value")
+      }
       // On a command line a hyphen may stand for the underscore.
       found.append((parts[0].replacing("-", with: "_"), String(parts[1])))
     }

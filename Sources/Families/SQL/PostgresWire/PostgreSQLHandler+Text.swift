@@ -28,7 +28,9 @@ extension PostgreSQLHandler {
   /// - Parameter text: of the statement that it is about.
   func write(_ error: EngineError, in text: [UInt8] = []) {
     // A session that has terminated itself reports that once, as FATAL.
-    if error.code == TerminationNotice.error.code { session?.takePushes() }
+    if Termination.allCases.contains(where: { $0.error.code == error.code }) {
+      session?.takePushes()
+    }
     guard !connection.isEnding else { return }
     write(notices: error.notices)
     MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)

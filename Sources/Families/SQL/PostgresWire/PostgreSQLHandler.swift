@@ -226,16 +226,17 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   func take(_ push: Push, for session: ClientSession) {
-    if push == TerminationNotice.push { return terminate() }
+    if let reason = Termination.allCases.first(where: { $0.push == push }) {
+      return terminate(reason)
+    }
     guard case .record(let record) = push else { return }
     notifications.append(record)
     if activity == nil, !isSkipping, !isGrouping { tellNotifications() }
   }
 
-  /// Another session has ended this one, with `pg_terminate_backend` or by dropping its database.
-  private func terminate() {
+  private func terminate(_ reason: Termination) {
     guard !connection.isEnding else { return }
-    MessageWriter.write(TerminationNotice.error, severity: "FATAL", to: &connection.output)
+    MessageWriter.write(reason.error, severity: "FATAL", to: &connection.output)
     activity = nil
     connection.end()
   }

@@ -112,9 +112,12 @@ extension Catalog {
           kind: relation.isPartition ? .automatic : .normal))
     }
     if let view = relation.view {
+      let owner = extensionID(of: relation)
       for other in view.dependencies {
         result.append(
-          Dependency(dependent: .object(id), referenced: .object(other), kind: .normal))
+          Dependency(
+            dependent: .object(id), referenced: .object(other),
+            kind: other == owner ? .internal : .normal))
       }
       for column in view.columns.sorted(by: { $0.attribute < $1.attribute }) {
         result.append(

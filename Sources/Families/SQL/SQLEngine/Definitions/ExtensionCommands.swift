@@ -28,6 +28,11 @@ struct ExtensionCommands {
         "0A000", "extension \"\(name)\" is not available", at: statement.name.span,
         hint: ExtensionLibrary.hint(for: name))
     }
+    guard bundle.isTrusted || session.roles.isSuperuser else {
+      throw .sql(
+        "42501", "permission denied to create extension \"\(name)\"", at: statement.name.span,
+        hint: "Must be superuser to create this extension.")
+    }
     let schema = try extensionSchema(statement)
     let id = session.database.newObjectID()
     session.catalogEditor.put(
@@ -38,8 +43,31 @@ struct ExtensionCommands {
     if name == LargeObjectExtension.bundle.name {
       try LargeObjectExtension.createFunctions(of: id, in: schema, session)
     }
+    for view in bundle.views { try createView(view.name, from: view.call, of: id, in: schema) }
     if let remark = bundle.remark { session.notices.append(remark) }
     return session.tag("CREATE EXTENSION")
+  }
+
+  private func createView(
+    _ name: String, from call: String, of owner: ObjectID, in schema: ObjectID
+  )
+    throws(EngineError)
+  {
+    let prefix = Deparser.quoted(session.catalog.schemaName(schema)) + "."
+    let script = """
+      CREATE VIEW \(prefix)\(name) AS SELECT * FROM \(prefix)\(call);
+      GRANT SELECT ON \(prefix)\(name) TO PUBLIC
+      """
+    for parsed in try SQLText.statements(script, for: session) {
+      do throws(EngineError) { _ = try session.perform(parsed.statement, []) } catch {
+        throw error.withoutPlace
+      }
+    }
+    guard case .relation(var view)? = session.catalog.find(.relation, name, in: schema) else {
+      return
+    }
+    view.view?.names.objects.insert(owner)
+    session.catalogEditor.put(.relation(view))
   }
 
   private func extensionSchema(_ statement: CreateExtensionStatement) throws(EngineError)
@@ -138,5 +166,12 @@ struct ExtensionCommands {
       schema.map { session.names.schema(named: $0) == home }
       ?? session.names.searchPath.contains(home)
     return isMeant ? id : nil
+  }
+}
+
+extension Catalog {
+  /// The extension that has created a view; nil for any other relation.
+  func extensionID(of relation: Relation) -> ObjectID? {
+    relation.view?.names.objects.first { if case .extension? = objects[$0] { true } else { false } }
   }
 }

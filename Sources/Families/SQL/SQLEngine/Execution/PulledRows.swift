@@ -20,6 +20,8 @@ final class PulledRows: RowSource {
   var notices: [String] = []
   /// The statement's, for `\view sql.slow`.
   var text: [UInt8] = []
+  /// Counted when the last row has been made.
+  var sample: StatementSample?
   private let plan: StatementPlan
   private let session: SQLSession
   /// Sessions don't keep their engine.
@@ -105,6 +107,7 @@ final class PulledRows: RowSource {
   private func end(_ run: Run) {
     self.run = nil
     tag = "SELECT \(rowCount)"
+    sample?.finish(tag: "SELECT \(rowCount)", in: session)
     session.recorder.note(
       plan, run.context, rowCount: rowCount, since: session.recorder.now(session) - nanoseconds)
     if session.recorder.isSlow {

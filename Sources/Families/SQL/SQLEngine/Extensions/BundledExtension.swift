@@ -10,6 +10,10 @@ struct BundledExtension: Sendable {
   var functions: [FunctionDefinition] = []
   var operators: [OperatorDefinition] = []
   var types: [TypeID] = []
+  /// Each selects all from a call of one of ``functions``, and every role may read it.
+  var views: [(name: String, call: String)] = []
+  /// Whether a role other than a superuser may create it.
+  var isTrusted = true
   /// What is said when it is created: for those that have nothing to do here.
   var remark: String?
 }

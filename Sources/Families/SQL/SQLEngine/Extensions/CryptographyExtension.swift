@@ -37,7 +37,7 @@ enum CryptographyExtension {
       return .text((0..<a[0].position).map { _ in drawnByte(&context) })
     },
     function("gen_random_uuid() uuid", .volatile) { _, context in
-      .uuid(UUIDExtension.random(&context))
+      .uuid(UUIDFunctions.random(&context))
     },
   ]
 

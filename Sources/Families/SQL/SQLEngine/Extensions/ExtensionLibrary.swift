@@ -31,6 +31,7 @@ enum ExtensionLibrary {
       "PARTITION BY works; the partitions have to be created by hand."
     case "postgres_fdw", "dblink", "file_fdw":
       "Use \\import or \\copy to load rows from files."
+    case "pg_uuidv7": "The function uuidv7() is built in."
     case "pg_cron": "\\watch repeats a statement while a session is open."
     default: "The rest of a script still works unless it uses the extension's objects."
     }
@@ -66,6 +67,7 @@ enum ExtensionLibrary {
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
       TableFunctions.bundle, LargeObjectExtension.bundle, VectorExtension.bundle,
+      StatementStatisticsExtension.bundle,
     ] + withoutFunctions
 
   /// Operator classes need no code here, and a server's tools find no server.
@@ -78,10 +80,6 @@ enum ExtensionLibrary {
     BundledExtension(
       name: "btree_gist", version: "1.7",
       comment: "support for indexing common datatypes in GiST"),
-    tool(
-      "pg_stat_statements", "1.10",
-      "track planning and execution statistics of all SQL statements executed",
-      "\\view sql.slow lists slow statements"),
     tool("pgstattuple", "1.5", "show tuple-level statistics", "\\view sql.pages shows pages"),
     tool(
       "pg_buffercache", "1.3", "examine the shared buffer cache",

@@ -25,7 +25,9 @@ enum UUIDExtension {
   private static let generators: [FunctionDefinition] = [
     function("uuid_generate_v1() uuid", .volatile) { _, context in timeBased(&context) },
     function("uuid_generate_v1mc() uuid", .volatile) { _, context in timeBased(&context) },
-    function("uuid_generate_v4() uuid", .volatile) { _, context in .uuid(random(&context)) },
+    function("uuid_generate_v4() uuid", .volatile) { _, context in
+      .uuid(UUIDFunctions.random(&context))
+    },
     function("uuid_generate_v3(uuid, text) uuid") { a, _ in
       named(a, version: 3, .md5)
     },
@@ -34,18 +36,11 @@ enum UUIDExtension {
     },
   ]
 
-  static func random(_ context: inout EvaluationContext) -> UUIDValue {
-    UUIDValue(
-      high: context.random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000,
-      low: context.random.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000)
-  }
-
   /// The time in steps of 100 ns since the Gregorian calendar, and a random node: its multicast bit
   /// says that it is no network card.
   private static func timeBased(_ context: inout EvaluationContext) -> SQLValue {
-    let microsecondsBefore1970: UInt64 = 12_219_292_800_000_000
     let now = context.time?.nowMicroseconds ?? 0
-    let ticks = (UInt64(bitPattern: now) &+ microsecondsBefore1970) &* 10
+    let ticks = UInt64(bitPattern: now &+ UUIDFunctions.gregorianOffsetMicroseconds) &* 10
     let high =
       (ticks & 0xFFFF_FFFF) << 32 | (ticks >> 32 & 0xFFFF) << 16 | 0x1000 | ticks >> 48 & 0xFFF
     let drawn = context.random.next()

@@ -31,7 +31,7 @@ enum FunctionTables {
       JSONFunctions.functions, JSONPathFunctions.functions, FormattingFunctions.functions,
       OverlapFunctions.functions, RangeFunctions.functions, OperatorFunctions.functions,
       BitFunctions.functions, BinaryFunctions.functions, IdentifierFunctions.functions,
-      SessionFunctions.functions,
+      SessionFunctions.functions, UUIDFunctions.functions,
       RegularExpressionFunctions.functions,
       TextSearchFunctions.functions, NetworkFunctions.functions, GeometricFunctions.functions,
       NormalFormFunctions.functions, MoneyFunctions.functions, SnapshotFunctions.functions,

@@ -34,11 +34,6 @@ enum MiscellaneousFunctions {
     typedFunction("num_nonnulls(variadic any) int4", strict: false) { a, types, _ in
       .int(counted(a, types).count { !$0.isNull })
     },
-    function("gen_random_uuid() uuid", .volatile) { _, context in
-      let high = context.random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000
-      let low = context.random.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
-      return .uuid(UUIDValue(high: high, low: low))
-    },
   ]
 
   private static func counted(_ a: [SQLValue], _ types: CallTypes) -> [SQLValue] {

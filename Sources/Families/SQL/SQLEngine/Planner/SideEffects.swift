@@ -3,7 +3,7 @@
 extension BoundExpression {
   /// Volatile, and still without an effect that anybody could see.
   private static let harmless: Set<String> = [
-    "random", "gen_random_uuid", "clock_timestamp", "timeofday", "pg_sleep",
+    "random", "gen_random_uuid", "uuidv4", "uuidv7", "clock_timestamp", "timeofday", "pg_sleep",
   ]
   /// Calls that have a value whatever they get. Every other may fail for one row and not for the
   /// next: sums overflow, and nothing can be divided by 0.

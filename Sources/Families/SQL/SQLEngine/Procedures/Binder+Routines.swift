@@ -22,6 +22,9 @@ extension Binder {
         return session.extensions.bundledFunctions(named: text, in: schema)
           + own.map { $0.definition }
       }
+      if !known.isEmpty, UUIDFunctions.replaceableNames.contains(text) {
+        return known.map { $0.definition }
+      }
       let found =
         library + session.extensions.bundledFunctions(named: text) + known.map { $0.definition }
       if !found.isEmpty { return found }
@@ -45,7 +48,8 @@ extension Binder {
         found.append(routine.definition)
       }
     }
-    return found
+    let isReplaced = !seen.isEmpty && UUIDFunctions.replaceableNames.contains(text)
+    return isReplaced ? Array(found.dropFirst(library.count)) : found
   }
 
   /// What a call gets for a parameter that it leaves out.

@@ -45,12 +45,13 @@ extension SQLEngine {
 
   /// A new value for `clock_timestamp()`. The clock counts milliseconds, so each reading adds a
   /// microsecond: values increase, and a loop that waits for a time ends even under a virtual clock.
-  func readClock() -> Int64 {
+  /// - Parameter isUnique: never repeats a value, even if it has to run ahead of the real time.
+  func readClock(isUnique: Bool) -> Int64 {
     let time = environment.time
     let elapsed = time.readElapsedMilliseconds()
     let now = time.nowMicroseconds + (elapsed ?? 0) * 1000 - SQLSession.epochMicroseconds
     // Fast readings must not run ahead of a clock that moves by itself.
-    let isAtLimit = elapsed != nil && lastClockReading >= now + 999
+    let isAtLimit = !isUnique && elapsed != nil && lastClockReading >= now + 999
     if !isAtLimit { lastClockReading = max(now, lastClockReading + 1) }
     return lastClockReading
   }
@@ -58,10 +59,10 @@ extension SQLEngine {
 
 extension EvaluationContext {
   /// `clock_timestamp()`, in microseconds since 2000.
-  func readClock() -> Int64 {
+  func readClock(isUnique: Bool = false) -> Int64 {
     guard let session = (catalog as? SessionAccess)?.session, let run = session.run else {
       return statementTime
     }
-    return run.clock.read(session.engine.readClock)
+    return run.clock.read { session.engine.readClock(isUnique: isUnique) }
   }
 }

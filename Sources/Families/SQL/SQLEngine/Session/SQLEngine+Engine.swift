@@ -4,6 +4,7 @@ import Storage
 /// What the shell asks of the engine between statements.
 extension SQLEngine {
   func advance() throws(EngineError) {
+    terminateIdleSessions()
     endOverdueWaits()
     guard failure == nil, let due = database.log.nextSyncMilliseconds,
       due <= environment.time.nowMilliseconds
@@ -16,8 +17,10 @@ extension SQLEngine {
 
   var nextDeadlineMilliseconds: Int64? {
     let sync = failure == nil ? database.log.nextSyncMilliseconds : nil
-    return [nextWaitDeadline, sync].compactMap { $0 }.min()
+    return [nextWaitDeadline, idleCheckMilliseconds, sync].compactMap { $0 }.min()
   }
+
+  var preamble: [String]? { statementStatistics.restoringCommand.map { [$0] } ?? [] }
 
   func settle() throws(EngineError) {
     isAttended = true

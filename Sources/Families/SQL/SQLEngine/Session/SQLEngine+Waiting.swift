@@ -55,6 +55,7 @@ extension SQLEngine {
       if case .success(.blocked) = answer { return }
       events.append(FinishedWait(session: session.name, result: answer))
     }
+    session.becomeIdle()
   }
 
   /// Ends a session's wait with an error.

@@ -25,6 +25,9 @@ final class SQLEngine: Engine {
   /// Why nothing runs any more: memory may not hold what the disk does. Nil while all is well.
   private(set) var failure: EngineError?
   let slowStatements = SlowStatements()
+  let statementStatistics = StatementStatistics()
+  /// No idle timeout expires before this time; nil if none is running.
+  var idleCheckMilliseconds: Int64?
   /// The number of the session that ran the last plan.
   var lastPlanned = 0
   /// Counts what was done from outside: statements and housekeeping.

@@ -32,6 +32,7 @@ extension SQLSession {
     engine.pulledRows?.finish()
     recorder.last = LastStatement(step: engine.stepCount)
     let result = start(statement, parameters)
+    becomeIdle()
     recorder.remember(result)
     if recorder.measuresRun || recorder.last.refusal != nil { recorder.keep(statement, parameters) }
     if recorder.isSlow { recorder.keepSlow(statement, self) }
@@ -60,19 +61,17 @@ extension SQLSession {
     do throws(EngineError) {
       copyInput.data = nil
       // A driver must not change its role without logging in.
-      if let words = Self.connectWords(statement), settings.values[SettingNames.client] == nil {
-        let outcome = try databases.connect(to: words.first, as: words.dropFirst().first)
-        let warnings = try StoredSettingCommands(session: self).applyInitialSettings()
-        guard case .tag(let text, _) = outcome else { return .success(outcome) }
-        return .success(.tag(text, notices: warnings))
+      if statement.count > 0, statement[0] == UInt8(ascii: "\\"), !isDriver,
+        let outcome = try performCommand(statement)
+      {
+        return .success(outcome)
       }
       if case .none = parameters,
         let known = statement.withUnsafeBufferPointer({ plans.find($0, self) })
       {
         recorder.noteCachedPlan()
         let begun = StatementRun(known.plan.statement, known.values, of: self, plan: known.plan)
-        run = begun
-        let result = proceed()
+        let result = launch(begun, statement)
         // Only now is its text needed: what it waits for may change what the plan is about.
         if run === begun { begun.text = statement.withUnsafeBufferPointer { Array($0) } }
         return result
@@ -82,27 +81,41 @@ extension SQLSession {
           return .success(.tag("", notices: []))
         }
         begun.keepSource(statement)
-        run = begun
-        return proceed()
+        return launch(begun, statement)
       }
       guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
-      run = StatementRun(parsed, try SQLText.values(parameters), of: self)
-      run?.keepSource(statement)
+      let begun = StatementRun(parsed, try SQLText.values(parameters), of: self)
+      begun.keepSource(statement)
+      return launch(begun, statement)
     } catch {
       failTransaction()
       routines.reset()
       return .failure(reported(error))
     }
+  }
+
+  private func launch(_ begun: StatementRun, _ text: Span<UInt8>) -> Result<Outcome, EngineError> {
+    run = begun
+    if engine.statementStatistics.isInstalled(in: database.catalog) {
+      begun.sample = StatementSample(begun.statement, text, in: self)
+    }
     return proceed()
   }
 
-  /// `\connect "shop" "reader"`: what the workbench says for its command; nil for any other text.
-  private static func connectWords(_ text: Span<UInt8>) -> [String]? {
-    guard text.count > 0, text[0] == UInt8(ascii: "\\") else { return nil }
+  /// Runs a command of the workbench, such as `\connect "shop" "reader"`; nil for any other text.
+  private func performCommand(_ text: Span<UInt8>) throws(EngineError) -> Outcome? {
     let line = text.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+    if line.hasPrefix(StatementStatistics.restoringPrefix) {
+      try engine.statementStatistics.restore(from: line)
+      return tag("")
+    }
     guard line.hasPrefix("\\connect") else { return nil }
     let words = line.split(separator: "\"").dropFirst().enumerated().filter { $0.offset % 2 == 0 }
-    return words.map { String($0.element) }
+      .map { String($0.element) }
+    let outcome = try databases.connect(to: words.first, as: words.dropFirst().first)
+    let warnings = try StoredSettingCommands(session: self).applyInitialSettings()
+    guard case .tag(let text, _) = outcome else { return outcome }
+    return .tag(text, notices: warnings)
   }
 
   /// Unless `\set AUTOCOMMIT off` was said, a statement outside of a block is committed at once.
@@ -144,7 +157,12 @@ extension SQLSession {
       }
     }
     do throws(EngineError) {
-      let outcome = try perform(run)
+      let outcome =
+        if let sample = run.sample {
+          try sample.measure(in: self) { () throws(EngineError) in try perform(run) }
+        } else {
+          try perform(run)
+        }
       self.run = nil
       if recorder.isSlow, let text = run.text { recorder.keepSlow(text.span, self) }
       return .success(outcome)

@@ -11,6 +11,7 @@ extension SQLSession {
 
   func restore(_ savedState: [UInt8]) throws(EngineError) {
     try SavedSession(session: self).restore(savedState)
+    scheduleIdleCheck()
   }
 
   func completions(in text: String, at offset: Int) -> CompletionList {

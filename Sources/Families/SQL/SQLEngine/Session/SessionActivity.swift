@@ -14,8 +14,10 @@ struct SessionActivity {
   private var queryBytes: [UInt8] = []
   /// Such as `127.0.0.1:51734`; empty for a session without a socket.
   var clientAddress = ""
-  /// See ``SQLEngine/terminate(_:)``.
-  var isTerminated = false
+  /// See ``SQLEngine/terminate(_:_:)``.
+  var termination: Termination?
+
+  var isTerminated: Bool { termination != nil }
 
   init(startMicroseconds: Int64) {
     self.startMicroseconds = startMicroseconds
@@ -43,7 +45,7 @@ struct SessionActivity {
     bytes.append(optional: queryStartMicroseconds) { $0.append(number: $1) }
     bytes.append(sized: queryBytes)
     bytes.append(text: clientAddress)
-    bytes.append(flag: isTerminated)
+    bytes.append(termination?.rawValue ?? 0)
   }
 
   init(_ reader: inout RecordReader) throws(RecordFault) {
@@ -54,6 +56,6 @@ struct SessionActivity {
     }
     queryBytes = try reader.array()
     clientAddress = try reader.text()
-    isTerminated = try reader.flag()
+    termination = Termination(rawValue: try reader.byte())
   }
 }

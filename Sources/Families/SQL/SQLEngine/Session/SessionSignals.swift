@@ -56,20 +56,32 @@ struct SessionSignals {
   /// Fails the first statement of a terminated session. A session at the prompt then reconnects, as
   /// psql does, to the initial database if its own is gone.
   func reportTermination() -> EngineError {
-    let name = session.databaseName
+    let (name, error) = (session.databaseName, session.activity.termination?.error ?? .terminated)
     guard !session.isDriver,
       let database = session.catalog.database(named: name) ?? session.catalog.database(0),
       (try? session.databases.enter(database, as: session.roles.connectedRole ?? Role.superuser))
         != nil
-    else { return .terminated }
-    return .terminated.withHint("The session has reconnected to database \"\(database.name)\".")
+    else { return error }
+    return error.withHint("The session has reconnected to database \"\(database.name)\".")
   }
 }
 
-/// The message that tells a protocol handler to close the connection of a terminated session.
-package enum TerminationNotice {
-  package static let push = Push.record(["terminated": .boolean(true)])
-  package static let error = EngineError.terminated
+/// Why the server has ended a session. Saved sessions store the raw value.
+package enum Termination: UInt8, CaseIterable {
+  case administrator = 1
+  case idleInTransaction, idle
+
+  /// The message that tells a protocol handler to close the connection.
+  package var push: Push { .record(["terminated": .int64(Int64(rawValue))]) }
+
+  package var error: EngineError {
+    switch self {
+    case .administrator: .terminated
+    case .idleInTransaction:
+      .sql("25P03", "terminating connection due to idle-in-transaction timeout")
+    case .idle: .sql("57P05", "terminating connection due to idle-session timeout")
+    }
+  }
 }
 
 extension SQLEngine {
@@ -93,9 +105,9 @@ extension SQLEngine {
   }
 
   /// Rolls back a session and releases its locks. It stays in ``sessions`` until it is closed.
-  func terminate(_ session: SQLSession) {
+  func terminate(_ session: SQLSession, _ reason: Termination = .administrator) {
     guard !session.activity.isTerminated else { return }
-    if session.isDriver { events.append(TerminationNotice.push, to: session.name) }
+    if session.isDriver { events.append(reason.push, to: session.name) }
     let waitCount = session.run == nil ? 0 : 1 + session.queue.count
     forget(session)
     session.rollBack()
@@ -103,7 +115,7 @@ extension SQLEngine {
     _ = session.notifications.unlisten(nil)
     // Only a damaged catalog can make this fail, and no client is left to report it to.
     try? session.releaseResources()
-    session.activity.isTerminated = true
+    session.activity.termination = reason
     guard waitCount > 0 else { return }
     let error = session.signals.reportTermination()
     for _ in 0..<waitCount {

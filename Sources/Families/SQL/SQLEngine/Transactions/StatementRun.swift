@@ -16,6 +16,8 @@ final class StatementRun {
   private(set) var source: String?
   let journal: StatementJournal
   var clock = ClockReadings()
+  /// Nil unless `pg_stat_statements` counts the statement.
+  var sample: StatementSample?
   /// It has been stopped by a wait, and is run anew.
   var isRepeated = false
   /// What the statement sees, if its transaction does not keep one view for all.

@@ -78,10 +78,12 @@ extension SQLSession {
     }
     if let failure = engine.failure { throw failure }
     engine.pulledRows?.finish()
+    defer { becomeIdle() }
+    var warnings: [String] = []
     switch request {
     case .connect(let database, let user, let settings):
       let key = DriverRequest.addressKey
-      try connect(driverTo: database, as: user, settings.filter { $0.name != key })
+      warnings = try connect(driverTo: database, as: user, settings.filter { $0.name != key })
       activity.clientAddress = settings.last { $0.name == key }?.value ?? ""
     case .prepare(let name, let text, let types): try prepared.prepare(name, text, types)
     case .deallocate(let name): prepared[name] = nil
@@ -96,19 +98,20 @@ extension SQLSession {
       return try execute(commits ? "COMMIT" : "ROLLBACK")
     case .fail: failTransaction()
     }
-    return .tag("", notices: [])
+    return .tag("", notices: warnings)
   }
 
   /// Applies a driver's startup message. Drivers name the database after the user by default; if
   /// there is no such database, they get the first one.
+  /// - Returns: warnings about stored settings.
   private func connect(
     driverTo database: String, as user: String, _ given: [(name: String, value: String)]
-  ) throws(EngineError) {
+  ) throws(EngineError) -> [String] {
     let isOwnName = database == user && catalog.find(.entry(.database), database, in: 0) == nil
     let role = try login.loginRole(named: user)
     _ = try databases.connect(to: isOwnName ? Catalog.defaultDatabaseName : database, as: role.name)
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
-    try StoredSettingCommands(session: self).applyInitialSettings(of: given)
+    return try StoredSettingCommands(session: self).applyInitialSettings(of: given)
   }
 }

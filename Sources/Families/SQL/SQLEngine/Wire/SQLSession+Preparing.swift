@@ -28,9 +28,13 @@ extension SQLSession: Preparing {
   func outline(of statement: Span<UInt8>, parameterTypes: [UInt32]) throws(EngineError)
     -> StatementOutline
   {
-    if settings.hasStandardStrings { return try driver.describe(statement, parameterTypes).outline }
-    let standard = LegacyStrings(statement).rewritten
-    return try driver.describe(standard.span, parameterTypes).outline
+    do throws(EngineError) {
+      if settings.hasStandardStrings {
+        return try driver.describe(statement, parameterTypes).outline
+      }
+      let standard = LegacyStrings(statement).rewritten
+      return try driver.describe(standard.span, parameterTypes).outline
+    } catch { throw NewerFeature.explained(error) }
   }
 
   func columns(ofCursor name: String) -> [Column]? {

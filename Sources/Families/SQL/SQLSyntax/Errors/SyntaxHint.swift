@@ -1,15 +1,20 @@
 import EngineAPI
 
-/// Finds the keyword that was meant where a syntax error has struck.
+/// Adds a hint to a syntax error: the keyword that was meant, or the version that has the syntax.
 enum SyntaxHint {
   /// The error with a hint, if the word at the error, or the one before it, is nearly a keyword
   /// that could stand there.
   static func improved(
     _ error: EngineError, in text: UnsafeBufferPointer<UInt8>, failing parser: Parser
   ) -> EngineError {
-    guard error.code == "42601", error.hint == nil, error.message.hasPrefix("syntax error") else {
-      return error
+    guard error.code == "42601" else { return error }
+    let offset = error.span.map { Int32(clamping: $0.start) } ?? parser.token.start
+    if let hint = NewerFeature.hint(forErrorAt: offset, in: text) {
+      var improved = error
+      improved.hint = hint
+      return improved
     }
+    guard error.hint == nil, error.message.hasPrefix("syntax error") else { return error }
     for word in [parser.token, parser.previous] where word.kind == .identifier {
       let written = parser.lexer.name(word)
       let keywords = expected(at: word.start, in: text)

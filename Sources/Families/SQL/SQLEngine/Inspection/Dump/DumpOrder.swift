@@ -31,7 +31,9 @@ struct DumpOrder {
       } else {
         type.relation == nil && !type.info.isArray
       }
-    case .relation(let relation): relation.kind != .composite && !relation.isTemporary
+    case .relation(let relation):
+      relation.kind != .composite && !relation.isTemporary
+        && catalog.extensionID(of: relation) == nil
     case .routine(let routine): !routine.isNative
     default: false
     }

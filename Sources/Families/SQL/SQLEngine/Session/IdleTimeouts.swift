@@ -1,0 +1,49 @@
+import EngineAPI
+
+/// `idle_in_transaction_session_timeout` and `idle_session_timeout`.
+extension SQLSession {
+  /// When the idle session is terminated, and why; nil if it is busy or has no timeout.
+  fileprivate var idleDeadline: (milliseconds: Int64, reason: Termination)? {
+    guard settings.hasIdleTimeout, run == nil, !isGrouping, !activity.isTerminated else {
+      return nil
+    }
+    let isInTransaction = transaction != nil
+    let timeout = settings.milliseconds(
+      of: isInTransaction ? "idle_in_transaction_session_timeout" : "idle_session_timeout")
+    guard timeout > 0 else { return nil }
+    let since = (activity.stateChangeMicroseconds + Self.epochMicroseconds) / 1000
+    return (since + timeout, isInTransaction ? .idleInTransaction : .idle)
+  }
+
+  /// Starts the idle timeout, after a statement or a driver's request.
+  func becomeIdle() {
+    guard settings.hasIdleTimeout else { return }
+    let elapsed = engine.environment.time.readElapsedMilliseconds() ?? 0
+    activity.stateChangeMicroseconds = engine.microseconds + elapsed * 1000
+    scheduleIdleCheck()
+  }
+
+  func scheduleIdleCheck() {
+    guard let due = idleDeadline?.milliseconds else { return }
+    engine.idleCheckMilliseconds = min(due, engine.idleCheckMilliseconds ?? .max)
+  }
+}
+
+extension SQLEngine {
+  func terminateIdleSessions() {
+    guard let check = idleCheckMilliseconds, check <= environment.time.nowMilliseconds else {
+      return
+    }
+    idleCheckMilliseconds = nil
+    for session in sessions {
+      guard let due = session.idleDeadline, due.milliseconds <= environment.time.nowMilliseconds
+      else {
+        session.scheduleIdleCheck()
+        continue
+      }
+      pulledRows?.finish()
+      terminate(session, due.reason)
+    }
+    settleWaits()
+  }
+}

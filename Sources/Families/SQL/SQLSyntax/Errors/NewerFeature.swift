@@ -1,0 +1,130 @@
+import EngineAPI
+
+/// A feature of PostgreSQL 16 or later, which fails here as it does in PostgreSQL 15. Its error
+/// gets a hint that names the version.
+///
+/// The features are rows of ``table``. They are consulted only after a statement has failed.
+public struct NewerFeature: Sendable {
+  private let version: Substring
+  private let kind: Substring
+  private let patterns: [Substring]
+  private let title: Substring
+  private let advice: Substring
+
+  private static let all: [NewerFeature] = table.split(separator: "\n").map { line in
+    let fields = line.split(separator: "|", omittingEmptySubsequences: false)
+    return NewerFeature(
+      version: fields[0], kind: fields[1], patterns: fields[2].split(separator: ";"),
+      title: fields[3], advice: fields[4])
+  }
+
+  private func hint(for pattern: Substring) -> String {
+    let subject = title.isEmpty ? "The \(kind) \(pattern)" : String(title)
+    let fact = "\(subject) was added in PostgreSQL \(version); Loupe implements PostgreSQL 15."
+    return advice.isEmpty ? fact : "\(fact) \(advice)"
+  }
+
+  /// The error with a hint, if its message is about a newer feature.
+  public static func explained(_ error: EngineError) -> EngineError {
+    guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
+    let message = Array(error.message.lowercased().utf8)
+    for feature in all {
+      for pattern in feature.patterns
+      where feature.fragments(of: pattern).contains(where: { message.holds(Array($0.utf8)) }) {
+        var explained = error
+        explained.hint = feature.hint(for: pattern)
+        return explained
+      }
+    }
+    return error
+  }
+
+  /// The parts of messages that say that a name is unknown.
+  private func fragments(of name: Substring) -> [String] {
+    switch kind {
+    case "function": ["function \(name)(", "function pg_catalog.\(name)("]
+    case "view": ["relation \"\(name)\" does not", "relation \"pg_catalog.\(name)\" does not"]
+    case "setting": ["parameter \"\(name)\""]
+    case "role": ["role \"\(name)\" does not"]
+    case "collation": ["collation \"\(name)\" for", "collation \"pg_catalog.\(name)\" for"]
+    case "option":
+      ["option \"\(name)\""]
+    case "message": [String(name)]
+    default: []
+    }
+  }
+
+  /// The hint for a syntax error, if the text around it has the syntax of a newer feature.
+  static func hint(forErrorAt offset: Int32, in text: UnsafeBufferPointer<UInt8>) -> String? {
+    let (words, failed) = words(ofStatementAt: offset, in: text)
+    for feature in all where feature.kind == "syntax" {
+      for pattern in feature.patterns {
+        let parts = pattern.split(separator: " ")
+        guard let mark = parts.firstIndex(of: "^") else { continue }
+        if matches(parts[(mark + 1)...], words[failed...]),
+          matches(parts[..<mark].reversed()[...], words[..<failed].reversed()[...])
+        {
+          return feature.hint(for: pattern)
+        }
+      }
+    }
+    // Many newer functions have keywords among their arguments.
+    for name in enclosingCalls(in: words[..<failed]) {
+      let feature = all.first { $0.kind == "function" && $0.patterns.contains(name) }
+      if let feature { return feature.hint(for: name) }
+    }
+    return nil
+  }
+
+  /// A statement's tokens in lowercase, and the index of the token at an offset.
+  private static func words(ofStatementAt offset: Int32, in text: UnsafeBufferPointer<UInt8>)
+    -> (words: [Substring], index: Int)
+  {
+    var (lexer, words, index) = (Lexer(text), [Substring](), 0)
+    while words.count < index + 16 {
+      let token = lexer.next()
+      if token.kind == .end || token.kind == .semicolon && token.start >= offset { break }
+      let bytes = UnsafeBufferPointer(rebasing: text[Int(token.start)..<Int(token.end)])
+      words.append(token.isString ? "'" : String(decoding: bytes, as: UTF8.self).lowercased()[...])
+      if token.kind == .semicolon { words = [] }
+      if token.start < offset { index = words.count }
+    }
+    return (words, index)
+  }
+
+  /// Whether the words start with a pattern.
+  private static func matches(_ parts: ArraySlice<Substring>, _ words: ArraySlice<Substring>)
+    -> Bool
+  {
+    guard let part = parts.first else { return true }
+    if part == "…" {
+      return words.indices.prefix(200).contains { matches(parts.dropFirst(), words[$0...]) }
+    }
+    guard let word = words.first else { return part == "$" }
+    let isMatch = part.split(separator: "/").contains { choice in
+      switch choice {
+      case "_": true
+      case "1_0": word.first?.isNumber == true && word.contains("_")
+      case "*": word == choice
+      default: choice.last == "*" ? word.starts(with: choice.dropLast()) : word == choice
+      }
+    }
+    return isMatch && matches(parts.dropFirst(), words.dropFirst())
+  }
+
+  /// The words before the parentheses that are still open, innermost first.
+  private static func enclosingCalls(in words: ArraySlice<Substring>) -> [Substring] {
+    var open: [Substring] = []
+    for index in words.indices {
+      if words[index] == "(" { open.append(index > 0 ? words[index - 1] : "") }
+      if words[index] == ")" { _ = open.popLast() }
+    }
+    return open.reversed()
+  }
+}
+
+extension [UInt8] {
+  fileprivate func holds(_ part: [UInt8]) -> Bool {
+    indices.prefix(200).contains { self[$0...].starts(with: part) }
+  }
+}

@@ -1,0 +1,127 @@
+import EngineAPI
+
+/// A statement with `$n` in place of its constants, as `pg_stat_statements` shows it.
+///
+///     select * from t where id = 42 and tag = $1 order by 1
+///     select * from t where id = $2 and tag = $1 order by 1
+///
+/// **Source:** PostgreSQL 15, manual, appendix "pg_stat_statements".
+/// **Differs:** it works on tokens, not on the analyzed query, so `t` and `public.t` are different
+/// and two tables of the same name are not.
+public struct NormalizedStatement {
+  /// The same for statements that differ only in constants, case, white space and comments.
+  public private(set) var fingerprint: UInt64 = 0
+  /// From the first token or comment to the last token.
+  private var text: [UInt8] = []
+  private var constants: [Range<Int>] = []
+  private var parameterCount = 0
+
+  /// What a bare integer means within one pair of parentheses.
+  private enum Place { case value, outputColumn, typeModifier }
+
+  /// - Parameter replacesConstants: false for a utility statement, which counts as it is written.
+  public init(_ source: [UInt8], replacesConstants: Bool) {
+    text = Array(source.drop(while: StatementShape.isBlank))
+    while let last = text.last, StatementShape.isBlank(last) || last == UInt8(ascii: ";") {
+      text.removeLast()
+    }
+    guard replacesConstants else {
+      fingerprint = StableHash.hash(text)
+      return
+    }
+    let bytes = text
+    bytes.span.withUnsafeBufferPointer { read(Lexer($0)) }
+  }
+
+  public var query: String {
+    var result: [UInt8] = []
+    var copied = 0
+    for (index, constant) in constants.enumerated() {
+      result += text[copied..<constant.lowerBound]
+      result += "$\(parameterCount + index + 1)".utf8
+      copied = constant.upperBound
+    }
+    return String(decoding: result + text[copied...], as: UTF8.self)
+  }
+
+  private mutating func read(_ start: Lexer) {
+    var lexer = start
+    let none = LexicalToken(kind: .end, keyword: .notKeyword, start: 0, end: 0)
+    var (earlier, last, token) = (none, none, lexer.next())
+    var places = [Place.value]
+    var key: [UInt8] = []
+    while token.kind != .end {
+      var next = lexer.next()
+      if token.kind == .minus, next.isNumber, !last.endsOperand {
+        next.start = token.start
+        (token, next) = (next, lexer.next())
+      }
+      if Self.isConstant(token, after: (earlier, last), before: next, in: places.last ?? .value) {
+        constants.append(Int(token.start)..<Int(token.end))
+        key += [0, token.isString ? LexicalToken.Kind.string.rawValue : token.kind.rawValue]
+      } else {
+        let bytes = text[Int(token.start)..<Int(token.end)]
+        let isWord = token.kind == .identifier || token.kind == .keyword
+        key += isWord ? bytes.lazy.map { $0 &- 0x41 < 26 ? $0 | 0x20 : $0 } : Array(bytes)
+        key.append(1)
+        if token.kind == .parameter {
+          let number = Int32(String(decoding: bytes.dropFirst(), as: UTF8.self)) ?? 0
+          parameterCount = max(parameterCount, Int(number))
+        }
+      }
+      Self.move(&places, over: token, after: (earlier, last))
+      (earlier, last, token) = (last, token, next)
+    }
+    fingerprint = StableHash.hash(key)
+  }
+
+  private static func isConstant(
+    _ token: LexicalToken, after before: (LexicalToken, LexicalToken), before next: LexicalToken,
+    in place: Place
+  ) -> Bool {
+    let (earlier, last) = before
+    switch token.kind {
+    case .integer where place == .outputColumn:
+      let isItem = last.keyword == .by || last.kind == .comma
+      return !isItem || ![.comma, .keyword, .rightParenthesis, .end].contains(next.kind)
+    case .integer: return place != .typeModifier
+    case .numeric, .nationalString, .bitString, .hexString: return true
+    case .keyword where [.null, .true, .false].contains(token.keyword):
+      return last.keyword != .is && !(last.keyword == .not && earlier.keyword == .is)
+    default: return token.isString
+    }
+  }
+
+  private static func move(
+    _ places: inout [Place], over token: LexicalToken, after before: (LexicalToken, LexicalToken)
+  ) {
+    let (earlier, last) = before
+    switch token.kind {
+    case .leftParenthesis, .leftBracket:
+      let isOfType = earlier.kind == .typecast || typesWithModifiers.contains(last.keyword)
+      places.append(isOfType ? .typeModifier : .value)
+    case .rightParenthesis, .rightBracket: if places.count > 1 { places.removeLast() }
+    case .keyword where token.keyword == .by: places[places.count - 1] = .outputColumn
+    case .keyword where token.keyword == .select: places[places.count - 1] = .value
+    default: break
+    }
+  }
+
+  private static let typesWithModifiers: [Keyword] = [
+    .varchar, .varying, .char, .character, .numeric, .decimal, .float, .bit, .time, .timestamp,
+    .interval,
+  ]
+}
+
+extension LexicalToken {
+  fileprivate var isNumber: Bool { kind == .integer || kind == .numeric }
+
+  /// Whether a minus sign after it is a subtraction.
+  fileprivate var endsOperand: Bool {
+    switch kind {
+    case .keyword: keyword.category != .reserved || keyword == .end || keyword == .null
+    case .rightParenthesis, .rightBracket, .parameter: true
+    default: isName || isNumber || isString
+    }
+  }
+}
