@@ -64,22 +64,12 @@ extension Binder {
     return .column(aggregate.id, aggregate.types.result)
   }
 
-  /// What a call means. What is kept is kept with the very aggregate that it means.
+  /// Chooses the aggregate that a call means.
   private func resolve(
     _ call: FunctionCall, _ candidates: [FunctionDefinition], _ arguments: [BoundExpression]
   ) throws(EngineError) -> ResolvedCall {
-    let resolved = try resolve(
+    try resolve(
       call.name.name.text, candidates, arguments, isVariadic: call.isVariadic, at: call.name.span)
-    guard case .aggregate(let aggregate) = resolved.definition.implementation,
-      aggregate.runsRoutines
-    else { return resolved }
-    for routine in session.catalog.routines(named: resolved.definition.name)
-    where routine.kind == .aggregate
-      && routine.parameters.filter(\.isInput).map(\.type.id) == resolved.definition.arguments
-    {
-      note(routine.id)
-    }
-    return resolved
   }
 
   private func sortTerms(of call: FunctionCall) throws(EngineError) -> [SortTerm] {

@@ -153,7 +153,11 @@ extension Binder {
         coerced.append(try argument(value, type))
       }
       let definition = found.definition
-      if case .routine(let id) = definition.implementation { note(id) }
+      if keptNames == nil, let routine = definition.routineID.flatMap(session.catalog.routine),
+        routine.id >= Catalog.firstUserID
+      {
+        foundNames.note(routine)
+      }
       coerced = try arrange(coerced, names, definition, found.defaultCount)
       if let start = found.variadicStart, start <= coerced.count {
         coerced = collect(coerced, from: start, definition)
@@ -212,6 +216,15 @@ extension Binder {
 
 extension FunctionDefinition {
   var isAggregate: Bool { if case .aggregate = implementation { true } else { false } }
+
+  /// Its ID in the catalog; nil for a built-in function.
+  var routineID: ObjectID? {
+    switch implementation {
+    case .routine(let id): id
+    case .aggregate(let aggregate): aggregate.routine
+    default: nil
+    }
+  }
 }
 
 extension BoundCall {

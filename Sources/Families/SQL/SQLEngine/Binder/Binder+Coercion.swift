@@ -56,6 +56,10 @@ extension Binder {
     if target.id == .unknown || target.id == .any { return .constant(value, target) }
     // A modifier cuts off or refuses only after the value has been read.
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
+    let name = plain.id == .regclass ? String(decoding: text, as: UTF8.self) : nil
+    if let name, let id = keptNames?.relation(literal: name) {
+      return .constant(.int(Int64(id)), plain)
+    }
     // A copy: a domain runs its checks, which take the session's own.
     var evaluation = session.evaluation
     let parsed: SQLValue
@@ -63,7 +67,9 @@ extension Binder {
       throw placed(
         error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
     }
-    if plain.id == .regclass, case .int(let id) = parsed { note(ObjectID(truncatingIfNeeded: id)) }
+    if let name, keptNames == nil, case .int(let id) = parsed, id >= Catalog.firstUserID {
+      foundNames.note(relation: ObjectID(truncatingIfNeeded: id), literal: name)
+    }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }
     return .constant(

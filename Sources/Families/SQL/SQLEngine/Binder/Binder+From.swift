@@ -278,7 +278,7 @@ extension Binder {
   }
 
   /// `unnest(a, b)` is `ROWS FROM (unnest(a), unnest(b))`.
-  private static func spread(_ item: FunctionReference.Item) -> [FunctionReference.Item] {
+  static func spread(_ item: FunctionReference.Item) -> [FunctionReference.Item] {
     guard case .call(let call) = item.expression.kind, call.name.name.text == "unnest",
       call.arguments.count > 1
     else { return [item] }

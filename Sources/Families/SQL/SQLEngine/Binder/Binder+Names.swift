@@ -25,10 +25,7 @@ extension Binder {
     while let here = current {
       let found = here.source.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
-      if let found = found.first {
-        note(reference, found.expression, in: here.source)
-        return read(found)
-      }
+      if let found = found.first { return read(found) }
       if let row = wholeRow(named: name, in: here) { return row }
       let system = here.source.tables.compactMap { table in
         table.systemColumns.first { $0.name == name }
@@ -70,7 +67,6 @@ extension Binder {
       let found = table.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let column = found.first ?? table.systemColumns.first(where: { $0.name == name }) {
-        note(reference, column.expression, in: Source(table))
         return try bindVariable(reference, isColumn: true) ?? read(column)
       }
       if let variable = try bindVariable(reference, isColumn: false) { return variable }

@@ -38,7 +38,7 @@ final class Binder {
   var foundNames = NameTable()
   /// From which column of a relation a column of a plan comes, outside of views.
   private(set) var origins: [ColumnID: ColumnAddress] = [:]
-  /// The same within a view, while ``resolved`` is asked for.
+  /// The same within a view, with ``tracksDefinitionColumns``.
   private var definitionOrigins: [ColumnID: ColumnAddress] = [:]
   /// Numbers under which the recursive term of a common table reads its hidden columns.
   var hiddenColumns: [Int: [ColumnID]] = [:]
@@ -50,11 +50,8 @@ final class Binder {
   var openPolicies: [ObjectID] = []
   /// The statement will read rows; not one that only defines a view.
   var readsRows = true
-  /// For a definition's text: what each column name in it is called now, by where it stands; nil
-  /// while nobody asks.
-  var resolved: [Int32: ColumnReference]?
-  /// And what each `*` stands for.
-  var expandedItems: [Int32: [ColumnReference]] = [:]
+  /// Whether the origins of columns are also noted within views and policies.
+  var tracksDefinitionColumns = false
   /// What columns of FROM are called, and the table that they are of: for EXPLAIN.
   var columnNames: [ColumnID: (table: String, name: String)] = [:]
   /// What is in the rows that columns of queries give as values of the type `record`.
@@ -79,41 +76,11 @@ final class Binder {
     return nextColumn
   }
 
-  /// Notes what a column that was found is called now.
-  func note(_ reference: ColumnReference, _ column: BoundExpression, in source: Source) {
-    guard resolved != nil, let now = currentName(of: column, in: source) else { return }
-    resolved?[reference.span.start] = now
-  }
-
-  func currentName(of column: BoundExpression, in source: Source) -> ColumnReference? {
-    guard case .column(let id, _) = column else { return nil }
-    for table in source.tables {
-      for candidate in table.columns {
-        guard case .column(id, _) = candidate.expression else { continue }
-        var name = candidate.name
-        if let origin = definitionOrigins[id],
-          let relation = session.catalog.relation(origin.relation)
-        {
-          name = relation.columns[origin.attribute].name
-        }
-        var alias = table.alias
-        if table.schema != nil, let id = table.relation,
-          let relation = session.catalog.relation(id)
-        {
-          alias = relation.name
-        }
-        return ColumnReference(
-          table: alias.isEmpty ? nil : QualifiedName(Identifier(alias)), Identifier(name))
-      }
-    }
-    return nil
-  }
-
   /// Notes from where a column of a plan comes.
   func note(_ id: ColumnID, _ relation: ObjectID, _ attribute: Int) {
     let address = ColumnAddress(relation: relation, attribute: attribute)
     if keptNames == nil { origins[id] = address }
-    if resolved != nil { definitionOrigins[id] = address }
+    if tracksDefinitionColumns { definitionOrigins[id] = address }
   }
 
   /// The columns of relations that a plan names.
@@ -123,7 +90,7 @@ final class Binder {
     return Set(used.compactMap { origins[$0] })
   }
 
-  /// The same of an expression in a definition whose names are looked up (``resolved``).
+  /// The same of an expression in a policy; see ``tracksDefinitionColumns``.
   func namedColumns(in expression: BoundExpression) -> Set<ColumnAddress> {
     var used: Set<ColumnID> = []
     expression.collectDeep(into: &used)

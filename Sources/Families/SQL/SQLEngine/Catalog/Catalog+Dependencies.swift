@@ -125,7 +125,8 @@ extension Catalog {
             dependent: .object(id), referenced: .column(column.relation, column.attribute),
             kind: .normal))
       }
-      for type in view.names.types.values.sorted() where type >= .firstUserDefined {
+      for type in view.names.types.values.sorted()
+      where type >= .firstUserDefined && !view.names.objects.contains(type.rawValue) {
         result.append(
           Dependency(dependent: .object(id), referenced: .object(type.rawValue), kind: .normal))
       }

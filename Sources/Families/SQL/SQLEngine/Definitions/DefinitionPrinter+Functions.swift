@@ -46,20 +46,6 @@ extension DefinitionPrinter {
     return words
   }
 
-  /// `RETURN …` or `BEGIN ATOMIC … END`; nil if the body is a string.
-  func sqlBody(of routine: Routine) -> String? {
-    guard routine.language == .sql, routine.source.isEmpty,
-      case .statements(let statements) = routine.body
-    else { return nil }
-    if routine.isReturnBody, case .query(let query)? = statements.first,
-      case .select(let core) = query.body, let item = core.items.first
-    {
-      return "RETURN " + Deparser.text(item.expression, style: .catalog)
-    }
-    let lines = statements.compactMap { Deparser.text($0) }.map { " \($0);\n" }
-    return "BEGIN ATOMIC\n" + lines.joined() + "END"
-  }
-
   /// The parameter list of CREATE FUNCTION, or without the defaults that of ALTER FUNCTION.
   func argumentsText(of routine: Routine, withDefaults: Bool = true) -> String {
     routine.parameters.filter { $0.mode != .table }.map { parameter in
@@ -81,10 +67,6 @@ extension DefinitionPrinter {
 
   private func typeText(_ type: SQLType) -> String {
     TypeNames.display(SQLType(type.id), session.access)
-  }
-
-  func defaultText(of parameter: Routine.Parameter, in routine: Routine) -> String? {
-    parameter.defaultValue.map { Deparser.text($0, style: .catalog) }
   }
 
   /// The text that follows RETURNS.

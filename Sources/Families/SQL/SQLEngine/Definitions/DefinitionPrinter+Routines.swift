@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Triggers, rules and partitions.
+/// Triggers and partitions.
 extension DefinitionPrinter {
   /// A name with its schema, in quotes where it needs them.
   func qualifiedName(_ object: CatalogObject) -> String {
@@ -40,7 +40,10 @@ extension DefinitionPrinter {
       if let name = trigger.newTable { text += " NEW TABLE AS \(Deparser.quoted(name))" }
     }
     text += trigger.isForEachRow ? " FOR EACH ROW" : " FOR EACH STATEMENT"
-    if let condition = trigger.condition { text += " WHEN (\(Deparser.text(condition)))" }
+    if let condition = conditionText(of: trigger, in: relation, style: isShort ? .pretty : .catalog)
+    {
+      text += " WHEN (\(condition))"
+    }
     let function = session.catalog.routine(trigger.routine).map { routine in
       routine.schema == Catalog.systemSchema
         ? Deparser.quoted(routine.name) : shownFunctionName(routine)
@@ -55,24 +58,13 @@ extension DefinitionPrinter {
       ? name : "\(Deparser.quoted(session.catalog.schemaName(routine.schema))).\(name)"
   }
 
-  func ruleDefinition(of trigger: Trigger, in relation: Relation) -> String {
-    let event = trigger.operations.first?.rawValue ?? ""
-    var text =
-      "CREATE RULE \(Deparser.quoted(trigger.name)) AS ON \(event) TO "
-      + qualifiedName(.relation(relation))
-    if let condition = trigger.condition { text += " WHERE \(Deparser.text(condition))" }
-    text += trigger.timing == .after ? " DO " : " DO INSTEAD "
-    let actions = trigger.rule ?? ""
-    return text + (actions.isEmpty ? "NOTHING" : "(\(actions))")
-  }
-
   /// `RANGE (a, lower(b))`.
   func partitionKey(of relation: Relation) -> String? {
     guard let partitioning = relation.partitioning else { return nil }
     let keys = partitioning.keys.map { key in
       let text =
         key.attribute.map { Deparser.quoted(relation.columns[$0].name) }
-        ?? "(\(Deparser.text(key.syntax)))"
+        ?? keyText(key.syntax, key.bound, in: relation, .catalog)
       guard let collation = key.bound.outerCollation else { return text }
       return text + " COLLATE " + session.collations.qualifiedName(collation.id)
     }
@@ -86,14 +78,7 @@ extension DefinitionPrinter {
       let types = parent.partitioning?.keys.map(\.bound.type)
     else { return nil }
     func text(_ value: SQLValue, _ type: SQLType) -> String {
-      if value.isNull { return "NULL" }
-      var evaluation = session.evaluation
-      let printed = (try? TextForm.printed(value, as: type, &evaluation)) ?? []
-      let text = String(decoding: printed, as: UTF8.self)
-      if case .bool(let flag) = value { return "\(flag)" }
-      // Only a constant whose bare form has the key's type goes without quotes.
-      let isBare = type.id == .int4 || type.id == .numeric && text.contains(".")
-      return isBare && !text.hasPrefix("-") ? text : Deparser.literal(text)
+      TypedConstant(value, type).text(.never, session)
     }
     func limits(_ limits: [Partitioning.Limit]) -> String {
       zip(limits, types).map { limit, type in

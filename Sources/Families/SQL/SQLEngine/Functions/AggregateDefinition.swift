@@ -17,14 +17,17 @@ struct AggregateDefinition: Sendable {
   var isStrict: Bool
   /// What the result is for no rows at all; count says 0, others NULL.
   var emptyResult: SQLValue
-  /// Its steps run functions that users made: see ``ExecutionContext/lending(to:_:)``.
-  var runsRoutines = false
+  /// Its ID if a user created it.
+  var routine: UInt32?
   /// Makes the states of all groups of one execution.
   /// - Parameter directArguments: those of an ordered-set aggregate, evaluated once.
   var makeAccumulator:
     @Sendable (
       _ types: CallTypes, _ directArguments: [SQLValue], _ context: inout EvaluationContext
     ) throws(EngineError) -> any GroupedAccumulator
+
+  /// Its steps run functions that users made: see ``ExecutionContext/lending(to:_:)``.
+  var runsRoutines: Bool { routine != nil }
 }
 
 /// The states of one aggregate for all groups of an execution: one call does a batch.

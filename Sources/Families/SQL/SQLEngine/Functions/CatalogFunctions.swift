@@ -9,7 +9,8 @@ enum CatalogQuery: Sendable {
     case argumentDefault(Int)
   }
 
-  case viewDefinition(UInt32, Deparser.Style)
+  case viewDefinition(UInt32, Deparser.Style, wrapColumn: Int = 0)
+  case expression(StoredExpression, Deparser.Style)
   case indexDefinition(UInt32, column: Int, Deparser.Style)
   case constraintDefinition(UInt32, Deparser.Style)
   case serialSequence(table: String, column: String)
@@ -27,7 +28,7 @@ enum CatalogQuery: Sendable {
   case routine(String, withTypes: Bool)
   case routineName(UInt32, withTypes: Bool)
   case triggerDefinition(UInt32, Deparser.Style)
-  case ruleDefinition(UInt32)
+  case ruleDefinition(UInt32, Deparser.Style)
   case partitionKey(UInt32)
   /// A relation, and those that it is a partition of.
   case partitionAncestors(UInt32)
@@ -70,12 +71,34 @@ enum CatalogFunctions {
     return definition(signature, isStrict: true, volatility, .asking(body))
   }
 
+  private static func viewByName(_ signature: String) -> FunctionDefinition {
+    let body: ScalarBody = { a, context throws(EngineError) in
+      let view = try TextForm.parse(Array(string(a[0]).utf8), as: SQLType(.regclass), &context)
+      let question = CatalogQuery.viewDefinition(id(view), a.count > 1 ? style(a[1]) : .catalog)
+      return try context.catalog.answer(question, &context)
+    }
+    return definition(signature, isStrict: true, .stable, .asking(body))
+  }
+
+  private static func expression(_ signature: String) -> FunctionDefinition {
+    let body: ScalarBody = { a, context throws(EngineError) in
+      guard let stored = StoredExpression(string(a[0])) else { return a[0] }
+      let question = CatalogQuery.expression(stored, a.count > 2 ? style(a[2]) : .catalog)
+      return try context.catalog.answer(question, &context)
+    }
+    return definition(signature, isStrict: true, .stable, .asking(body))
+  }
+
   static let functions: [FunctionDefinition] =
     definitions + names + PrivilegeFunctions.all
 
   private static let definitions: [FunctionDefinition] = [
     ask("pg_get_viewdef(oid) text") { .viewDefinition(id($0), .catalog) },
     askAll("pg_get_viewdef(oid, bool) text") { .viewDefinition(id($0[0]), style($0[1])) },
+    askAll("pg_get_viewdef(oid, int4) text") {
+      .viewDefinition(id($0[0]), .pretty, wrapColumn: Int($0[1].integer))
+    },
+    viewByName("pg_get_viewdef(text) text"), viewByName("pg_get_viewdef(text, bool) text"),
     ask("pg_get_indexdef(oid) text") { .indexDefinition(id($0), column: 0, .catalog) },
     askAll("pg_get_indexdef(oid, int4, bool) text") {
       .indexDefinition(id($0[0]), column: Int($0[1].integer), style($0[2]))
@@ -86,8 +109,8 @@ enum CatalogFunctions {
     },
     ask("pg_get_triggerdef(oid) text") { .triggerDefinition(id($0), .catalog) },
     askAll("pg_get_triggerdef(oid, bool) text") { .triggerDefinition(id($0[0]), style($0[1])) },
-    ask("pg_get_ruledef(oid) text") { .ruleDefinition(id($0)) },
-    askAll("pg_get_ruledef(oid, bool) text") { .ruleDefinition(id($0[0])) },
+    ask("pg_get_ruledef(oid) text") { .ruleDefinition(id($0), .catalog) },
+    askAll("pg_get_ruledef(oid, bool) text") { .ruleDefinition(id($0[0]), style($0[1])) },
     ask("pg_get_partkeydef(oid) text") { .partitionKey(id($0)) },
     ask("pg_get_functiondef(oid) text") { .routineText(id($0), .definition) },
     ask("pg_get_function_arguments(oid) text") { .routineText(id($0), .arguments) },
@@ -99,13 +122,7 @@ enum CatalogFunctions {
     askAll("pg_get_function_arg_default(oid, int4) text") {
       .routineText(id($0[0]), .argumentDefault(Int($0[1].integer)))
     },
-    function("pg_get_expr(text, oid) text", .stable) { a, _ in a[0] },
-    function("pg_get_expr(text, oid, bool) text", .stable) { a, _ in
-      guard a[2].boolean, let expression = try? SQLParser.parseExpression(string(a[0])) else {
-        return a[0]
-      }
-      return .text(Deparser.text(expression, style: .pretty))
-    },
+    expression("pg_get_expr(text, oid) text"), expression("pg_get_expr(text, oid, bool) text"),
     askAll("pg_get_serial_sequence(text, text) text") {
       .serialSequence(table: string($0[0]), column: string($0[1]))
     },

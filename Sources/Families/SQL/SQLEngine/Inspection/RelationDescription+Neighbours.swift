@@ -51,8 +51,10 @@ extension RelationDescription {
     guard !rules.isEmpty else { return [] }
     return ["Rules:"]
       + rules.flatMap { rule in
-        let text = session.printer.ruleDefinition(of: rule, in: relation)
-        return ["    \(rule.name) AS", "    " + text.part(behind: " AS ")]
+        let text = session.printer.ruleDefinition(of: rule, in: relation, style: .pretty)
+        let lines = ("    " + text.dropFirst("CREATE RULE ".count).dropLast()).split(
+          separator: "\n")
+        return lines.map(String.init)
       }
   }
 

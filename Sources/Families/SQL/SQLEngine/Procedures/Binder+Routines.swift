@@ -13,14 +13,13 @@ extension Binder {
     if isSystem { return library }
     let routines = session.catalog.routines(named: text)
     // In what is kept a name means the functions that it meant then, not those of whoever reads it.
-    if let kept = keptNames?.objects {
-      let known = routines.filter { kept.contains($0.id) }
+    if let known = keptNames?.routines(named: text, in: session.catalog) {
       // One that was named with its schema is that one, whatever the library has.
       let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
       let own = known.filter { $0.schema == schema }
-      if let schema, !own.isEmpty {
-        return session.extensions.bundledFunctions(named: text, in: schema)
-          + own.map { $0.definition }
+      if name.schema != nil, schema != Catalog.systemSchema, !known.isEmpty {
+        return session.extensions.bundledFunctions(named: text)
+          + (own.isEmpty ? known : own).map { $0.definition }
       }
       if !known.isEmpty, UUIDFunctions.replaceableNames.contains(text) {
         return known.map { $0.definition }
@@ -96,7 +95,7 @@ extension Routine {
     guard case .aggregate(let aggregate) = body else { return .routine(id) }
     return .aggregate(
       AggregateDefinition(
-        kind: .normal, isStrict: false, emptyResult: .null, runsRoutines: true
+        kind: .normal, isStrict: false, emptyResult: .null, routine: id
       ) { types, _, context throws(EngineError) in
         guard let access = context.catalog as? SessionAccess else {
           throw .internalError("an aggregate outside of a session")

@@ -68,12 +68,12 @@ struct PolicyCommands {
     return PolicyCondition(expression, binder.foundNames, on: relation)
   }
 
-  /// Binds a condition so that the binder knows what its names stand for now.
+  /// Binds a condition so that the binder knows which columns it names.
   private func resolving(_ condition: PolicyCondition, _ relation: Relation)
     -> (binder: Binder, bound: BoundExpression)?
   {
     let binder = Binder(session: session, firstColumn: relation.columns.count + 1)
-    binder.resolved = [:]
+    binder.tracksDefinitionColumns = true
     binder.actingRole = Role.superuserID
     let row = SourceTable(
       alias: relation.name,
@@ -100,25 +100,6 @@ struct PolicyCommands {
       policy.columns = namedColumns(of: policy)
       if !policy.columns.isEmpty { session.catalogEditor.put(.entry(policy.entry)) }
     }
-  }
-
-  /// A condition with the names that things have now.
-  func shownText(of condition: PolicyCondition?, of table: ObjectID) -> String? {
-    guard let condition, let names = condition.names,
-      let relation = session.catalog.relation(table),
-      let binder = resolving(condition, relation)?.binder,
-      let syntax = try? SQLText.expression(condition.text, for: session)
-    else { return condition?.text }
-    var mapping = session.printer.tableNames(names)
-    mapping.expression = { node in
-      guard case .column(var reference) = node.kind,
-        let now = binder.resolved?[reference.span.start]
-      else { return nil }
-      reference.column = now.column
-      if reference.table != nil { reference.table = now.table }
-      return Expression(.column(reference), span: node.span)
-    }
-    return Deparser.text(mapping.map(syntax))
   }
 
   func dropPolicies(_ statement: DropStatement) throws(EngineError) -> Outcome {

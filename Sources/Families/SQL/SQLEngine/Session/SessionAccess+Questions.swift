@@ -8,9 +8,13 @@ extension SessionAccess {
   {
     let catalog = session.catalog
     switch question {
-    case .viewDefinition(let id, let style):
+    case .viewDefinition(let id, let style, let wrapColumn):
       return CatalogReader.optional(
-        catalog.relation(id).flatMap { session.printer.viewDefinition(of: $0, style: style) })
+        catalog.relation(id).flatMap {
+          session.printer.viewDefinition(of: $0, style: style, wrapColumn: wrapColumn)
+        })
+    case .expression(let stored, let style):
+      return CatalogReader.optional(session.printer.text(of: stored, style: style))
     case .indexDefinition(let id, let column, let style): return indexText(id, column, style)
     case .constraintDefinition(let id, let style): return constraintText(id, style)
     case .serialSequence(let table, let column): return try serialSequence(table, column)
@@ -48,7 +52,7 @@ extension SessionAccess {
       return try PrivilegeInquiry(session: session).answer(question, &context)
     case .triggerDefinition(let id, let style):
       return triggerText(id, isRule: false, style)
-    case .ruleDefinition(let id): return triggerText(id, isRule: true, .catalog)
+    case .ruleDefinition(let id, let style): return triggerText(id, isRule: true, style)
     case .partitionAncestors(let id):
       var line = [id]
       while let last = catalog.relation(line[line.count - 1]), last.isPartition,
@@ -82,21 +86,21 @@ extension SessionAccess {
       return .text(column <= names.count ? Deparser.quoted(names[column - 1]) : "")
     }
     let key = index.keys[index.writtenPlaces[column - 1]]
-    guard let attribute = key.attribute else {
-      return CatalogReader.optional(key.syntax.map { Deparser.text($0, style: style) })
-    }
+    guard let relation = session.catalog.relation(index.relation) else { return .null }
     return CatalogReader.optional(
-      session.catalog.relation(index.relation).map {
-        Deparser.quoted($0.columns[attribute].name)
-      })
+      key.attribute.map { Deparser.quoted(relation.columns[$0].name) }
+        ?? key.syntax.map { session.printer.keyText($0, key.bound, in: relation, style) })
   }
 
   private func triggerText(_ id: UInt32, isRule: Bool, _ style: Deparser.Style) -> SQLValue {
+    if isRule, let view = session.catalog.relation(id) {
+      return CatalogReader.optional(session.printer.ruleDefinition(ofView: view, style: style))
+    }
     if let relation = session.catalog.holder(ofPart: id) {
       for trigger in relation.triggers where trigger.id == id && (trigger.rule != nil) == isRule {
         return .text(
           isRule
-            ? session.printer.ruleDefinition(of: trigger, in: relation)
+            ? session.printer.ruleDefinition(of: trigger, in: relation, style: style)
             : session.printer.triggerDefinition(
               of: trigger, in: relation, isShort: style == .pretty))
       }
@@ -113,7 +117,8 @@ extension SessionAccess {
     }
     for (type, place, check) in CatalogReader(session: session).domainChecks
     where CatalogReader.checkID(type, place) == id {
-      return .text("CHECK (\(Deparser.text(check.syntax, style: style)))")
+      let text = session.printer.text(of: check, in: type, style: style)
+      return .text("CHECK (\(text))" + (check.isValidated ? "" : " NOT VALID"))
     }
     return .null
   }

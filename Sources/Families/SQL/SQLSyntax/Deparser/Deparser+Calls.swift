@@ -86,13 +86,16 @@ extension Deparser {
 
   private mutating func write(_ frame: WindowFrame) {
     switch frame.mode {
-    case .rows: write("ROWS BETWEEN ")
-    case .range: write("RANGE BETWEEN ")
-    case .groups: write("GROUPS BETWEEN ")
+    case .rows: write("ROWS ")
+    case .range: write("RANGE ")
+    case .groups: write("GROUPS ")
     }
+    if frame.hasBetween { write("BETWEEN ") }
     write(frame.start)
-    write(" AND ")
-    write(frame.end)
+    if frame.hasBetween {
+      write(" AND ")
+      write(frame.end)
+    }
     switch frame.exclusion {
     case .none: break
     case .currentRow: write(" EXCLUDE CURRENT ROW")

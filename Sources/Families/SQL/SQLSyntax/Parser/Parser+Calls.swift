@@ -144,7 +144,8 @@ extension Parser {
     advance()
     var first: WindowFrame.Bound
     var last: WindowFrame.Bound = .currentRow
-    if take(.between) {
+    let hasBetween = take(.between)
+    if hasBetween {
       first = try frameBound()
       try expect(.and)
       last = try frameBound()
@@ -155,7 +156,8 @@ extension Parser {
     }
     let exclusion = try frameExclusion()
     return WindowFrame(
-      mode: mode, start: first, end: last, exclusion: exclusion, span: span(from: start))
+      mode: mode, start: first, end: last, hasBetween: hasBetween, exclusion: exclusion,
+      span: span(from: start))
   }
 
   private mutating func frameBound() throws(EngineError) -> WindowFrame.Bound {

@@ -62,6 +62,7 @@ public struct WindowFrame: Equatable, Sendable {
   public var start: Bound
   /// The current row if BETWEEN was not written.
   public var end: Bound
+  public var hasBetween: Bool
   public var exclusion: Exclusion
   public var span: SyntaxSpan = .none
 

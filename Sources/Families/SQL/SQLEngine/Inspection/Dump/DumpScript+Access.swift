@@ -58,10 +58,10 @@ extension DumpScript {
     if policy.isRestrictive { text += " AS RESTRICTIVE" }
     if policy.command != .all { text += " FOR \(policy.command.rawValue.uppercased())" }
     text += " TO \(policy.roles.map(role).joined(separator: ", "))"
-    if let filter = session.policies.shownText(of: policy.filter, of: policy.table) {
+    if let filter = session.printer.text(of: policy.filter, on: policy.table) {
       text += " USING (\(filter))"
     }
-    if let check = session.policies.shownText(of: policy.check, of: policy.table) {
+    if let check = session.printer.text(of: policy.check, on: policy.table) {
       text += " WITH CHECK (\(check))"
     }
     return text

@@ -188,10 +188,11 @@ struct DumpScript {
       var text = "CREATE DOMAIN \(name) AS \(session.access.displayName(of: base))"
       text += session.collations.clause(of: base)
       if type.domain?.isNotNull == true { text += " NOT NULL" }
-      if let value = type.domain?.defaultValue { text += " DEFAULT \(Deparser.text(value))" }
+      if let value = session.printer.defaultText(of: type) { text += " DEFAULT " + value }
       for check in type.domain?.checks ?? [] {
         text +=
-          "\n    CONSTRAINT \(Deparser.quoted(check.name)) CHECK (\(Deparser.text(check.syntax)))"
+          "\n    CONSTRAINT \(Deparser.quoted(check.name)) "
+          + "CHECK (\(session.printer.text(of: check, in: type)))"
       }
       add(text)
     case .range: add(definition(ofRange: type))
@@ -291,7 +292,7 @@ struct DumpScript {
       add(
         trigger.rule == nil
           ? session.printer.triggerDefinition(of: trigger, in: relation)
-          : session.printer.ruleDefinition(of: trigger, in: relation))
+          : String(session.printer.ruleDefinition(of: trigger, in: relation).dropLast()))
       if trigger.state == .disabled {
         let word = trigger.rule == nil ? "TRIGGER" : "RULE"
         add("ALTER TABLE \(name(relation)) DISABLE \(word) \(Deparser.quoted(trigger.name))")

@@ -108,10 +108,13 @@ extension InformationReader {
   }
 
   fileprivate func parameterRows(_ routine: ListedRoutine) -> [[SQLValue]] {
-    let declared = owns(routine.id) ? catalog.routine(routine.id)?.parameters ?? [] : []
+    let owned = owns(routine.id) ? catalog.routine(routine.id) : nil
     return routine.parameters.enumerated().map { index, parameter in
       let mode = ["o": "OUT", "t": "OUT", "b": "INOUT"][parameter.mode] ?? "IN"
-      let text = index < declared.count ? defaultText(of: declared[index]) : nil
+      let text = owned.flatMap {
+        index < $0.parameters.count
+          ? session.printer.defaultText(of: $0.parameters[index], in: $0) : nil
+      }
       return joinedRow(
         routine.specificName,
         [
@@ -119,9 +122,5 @@ extension InformationReader {
           dataType(parameter.type),
         ], name(of: parameter.type), [.text(String(index + 1)), CatalogReader.optional(text)])
     }
-  }
-
-  private func defaultText(of parameter: Routine.Parameter) -> String? {
-    parameter.defaultValue.map { Deparser.text($0) }
   }
 }

@@ -64,13 +64,11 @@ extension SystemTables {
     SystemTable(2604, "pg_attrdef", "oid oid, adrelid oid, adnum int2, adbin text") { reader in
       reader.relations.flatMap { relation in
         relation.liveColumns.compactMap { index, column -> [SQLValue]? in
-          guard let text = reader.session.printer.defaultText(of: column, in: relation) else {
-            return nil
-          }
+          guard column.hasDefault else { return nil }
           return [
             CatalogReader.id(CatalogReader.defaultID(relation.id, index)),
             CatalogReader.id(relation.id), .int(index + 1),
-            .text(text),
+            StoredExpression.value(.columnDefault, of: relation.id, index),
           ]
         }
       }
@@ -91,7 +89,7 @@ extension SystemTables {
           .bool(check.isValidated), .int(0), CatalogReader.id(type.id), .int(0), .int(0), .int(0),
           .text(" "), .text(" "), .text(" "), .bool(true), .int(0), .bool(false), .null, .null,
           .null,
-          .text(Deparser.text(check.syntax)),
+          StoredExpression.value(.domainCheck, of: type.id, place),
         ]
       }
       return reader.relations.flatMap { relation in
@@ -124,7 +122,7 @@ extension SystemTables {
     row[22] = .bool(relation.isPopulated)
     row[24] = .bool(relation.isPartition)
     row[25] = reader.accessList(relation.id)
-    row[27] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
+    row[27] = StoredExpression.value(.partitionBound, of: relation.id, if: relation.isPartition)
     return row
   }
 
@@ -206,7 +204,7 @@ extension SystemTables {
       .int(info?.isArray == true ? 1 : 0), .int(Int64(column.type.modifier)),
       .bool(layout?.isPassedByValue == true), .text(layout?.alignment ?? "i"), .text(storage),
       .text(String((column.compression ?? "").prefix(1))),
-      .bool(column.isNotNull), .bool(column.defaultValue != nil && column.identity == nil),
+      .bool(column.isNotNull), .bool(column.hasDefault),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
       .bool(column.isDropped), .bool(parentCount == 0 || column.isAlsoLocal), .int(parentCount),
       CatalogReader.id(reader.session.collations.id(of: column.type)),
@@ -222,7 +220,6 @@ extension SystemTables {
     if case .primaryKey? = constraint?.kind { isPrimary = true }
     let written = index.writtenPlaces.map { index.keys[$0] }
     let keys = written.map { $0.attribute.map { $0 + 1 } ?? 0 } + index.included.map { $0 + 1 }
-    let expressions = written.filter { $0.attribute == nil }.compactMap(\.syntax)
     return [
       CatalogReader.id(index.id), CatalogReader.id(index.relation), .int(keys.count),
       .int(index.keys.count), .bool(index.isUnique), .bool(!index.isNullsDistinct),
@@ -240,9 +237,8 @@ extension SystemTables {
         }, of: .oid),
       CatalogReader.vector(
         written.map { ($0.isDescending ? 1 : 0) + ($0.nullsFirst ? 2 : 0) }),
-      expressions.isEmpty
-        ? .null : .text(expressions.map { Deparser.text($0) }.joined(separator: ", ")),
-      index.predicate.map { .text(Deparser.text($0.syntax)) } ?? .null,
+      StoredExpression.value(.indexKeys, of: index.id, if: index.attributes == nil),
+      StoredExpression.value(.indexPredicate, of: index.id, if: index.predicate != nil),
     ]
   }
 
@@ -254,7 +250,7 @@ extension SystemTables {
     var key: ForeignKey?
     var expression: SQLValue = .null
     switch constraint.kind {
-    case .check(let syntax, _): expression = .text(Deparser.text(syntax))
+    case .check: expression = StoredExpression.value(.check, of: relation.id, Int(constraint.id))
     case .primaryKey(let id): (letter, index) = ("p", id)
     case .unique(let id): (letter, index) = ("u", id)
     case .exclude(let id): (letter, index) = ("x", id)

@@ -25,7 +25,7 @@ extension SystemTables {
     let base: SQLType? = if case .domain(let type) = info.kind { type } else { nil }
     let baseIsArray = base.flatMap { reader.session.access.typeInfo($0.id) }?.isArray == true
     let relation = user?.relation ?? (info.isComposite ? user?.id ?? 0 : 0)
-    let defaultText = CatalogReader.optional(user?.domain?.defaultValue.map { Deparser.text($0) })
+    let defaultText = user.flatMap { reader.session.printer.defaultText(of: $0) }
     let element = info.elementID.flatMap(reader.session.access.typeInfo) ?? info
     let modifier = reader.layout(of: element).takesModifier ? element.name + "typmod" : nil
     let functions =
@@ -46,8 +46,9 @@ extension SystemTables {
         .text(layout.alignment), .text(layout.storage), .bool(user?.domain?.isNotNull ?? false),
         CatalogReader.id(base?.id.rawValue ?? 0), .int(Int64(base?.modifier ?? -1)),
         .int(baseIsArray ? 1 : 0),
-        CatalogReader.id(reader.session.collations.id(of: SQLType(info.id))), defaultText,
-        defaultText, user.map { reader.accessList($0.id) } ?? .null,
+        CatalogReader.id(reader.session.collations.id(of: SQLType(info.id))),
+        StoredExpression.value(.domainDefault, of: info.id.rawValue, if: defaultText != nil),
+        CatalogReader.optional(defaultText), user.map { reader.accessList($0.id) } ?? .null,
       ])
   }
 

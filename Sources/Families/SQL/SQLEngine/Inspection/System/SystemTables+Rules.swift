@@ -82,7 +82,8 @@ extension SystemTables {
           CatalogReader.id(policy.id), .text(policy.name), CatalogReader.id(policy.table),
           .text(policy.command.letter), .bool(!policy.isRestrictive),
           .array(SQLArray(policy.roles.map { CatalogReader.id($0) }, of: .oid)),
-          text(policy.filter, policy, reader), text(policy.check, policy, reader),
+          StoredExpression.value(.policyFilter, of: policy.id, if: policy.filter != nil),
+          StoredExpression.value(.policyCheck, of: policy.id, if: policy.check != nil),
         ]
       }
     },
@@ -134,7 +135,7 @@ extension SystemTables {
   private static func text(
     _ condition: PolicyCondition?, _ policy: Policy, _ reader: CatalogReader
   ) -> SQLValue {
-    CatalogReader.optional(reader.session.policies.shownText(of: condition, of: policy.table))
+    CatalogReader.optional(reader.session.printer.text(of: condition, on: policy.table))
   }
 
   private static func triggerRow(_ trigger: Trigger, _ relation: Relation) -> [SQLValue] {
@@ -147,7 +148,8 @@ extension SystemTables {
       .bool(trigger.isDeferrable), .bool(trigger.isInitiallyDeferred),
       .int(trigger.arguments.count), CatalogReader.vector(trigger.columns.map { $0 + 1 }),
       .text(trigger.arguments.flatMap { $0.utf8 + [0] }),
-      CatalogReader.optional(trigger.condition.map { Deparser.text($0) }),
+      StoredExpression.value(
+        .triggerCondition, of: relation.id, Int(trigger.id), if: trigger.condition != nil),
       CatalogReader.optional(trigger.oldTable), CatalogReader.optional(trigger.newTable),
     ]
   }
@@ -164,9 +166,7 @@ extension SystemTables {
       reader.session.operatorClasses.defaultClass(
         of: $0.bound.type, method: partitioning.strategy == .hash ? "hash" : "btree")
     }
-    let expressions = partitioning.keys.filter { $0.attribute == nil }.map {
-      Deparser.text($0.syntax)
-    }
+    let hasExpressions = partitioning.keys.contains { $0.attribute == nil }
     return [
       CatalogReader.id(relation.id), .text(String(partitioning.strategy.rawValue.prefix(1))),
       .int(partitioning.keys.count), CatalogReader.id(fallback?.id ?? 0),
@@ -174,7 +174,7 @@ extension SystemTables {
       CatalogReader.vector(classes.map { Int($0?.id ?? 0) }, of: .oid),
       CatalogReader.vector(
         partitioning.keys.map { Int(reader.session.collations.id(of: $0.bound.type)) }, of: .oid),
-      expressions.isEmpty ? .null : .text(expressions.joined(separator: ", ")),
+      StoredExpression.value(.partitionKeys, of: relation.id, if: hasExpressions),
     ]
   }
 }

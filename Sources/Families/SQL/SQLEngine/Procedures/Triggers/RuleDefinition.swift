@@ -17,7 +17,7 @@ enum RuleDefinition {
   static func routine(of trigger: Trigger) throws(EngineError) -> Routine {
     var lines: [String] = []
     for action in try SQLParser.parse(trigger.rule ?? "").map(\.statement) {
-      let text = try text(of: action)
+      let text = try text(of: action.withoutReturning)
       lines.append(action.isQuery ? "PERFORM * FROM (\(text)) AS \"rule\";" : text + ";")
     }
     let row = trigger.operations.first == .delete ? "OLD" : "NEW"
@@ -38,7 +38,7 @@ enum RuleDefinition {
   }
 
   private static func text(of action: Statement) throws(EngineError) -> String {
-    guard let text = Deparser.text(action.withoutReturning) else {
+    guard let text = Deparser.text(action) else {
       throw .unsupported("this statement in a rule")
     }
     return text

@@ -1,0 +1,35 @@
+import SQLSyntax
+
+/// The functions that a stored query calls, and the relations that its `regclass` literals name.
+///
+/// ``NameTable/types`` holds their IDs under keys that no type has. Definitions from earlier
+/// releases have no such keys.
+extension NameTable {
+  /// Overloads share a name, so the ID that a function had at first makes its key unique.
+  mutating func note(_ routine: Routine) {
+    objects.insert(routine.id)
+    types["FUNCTION \(routine.id) \(routine.name)"] = TypeID(routine.id)
+  }
+
+  mutating func note(relation id: ObjectID, literal: String) {
+    objects.insert(id)
+    types["REGCLASS " + literal] = TypeID(id)
+  }
+
+  func relation(literal: String) -> ObjectID? { types["REGCLASS " + literal]?.rawValue }
+
+  /// The functions that had a name when the query was written.
+  func routines(named name: String, in catalog: Catalog) -> [Routine] {
+    var recorded: Set<ObjectID> = []
+    var found: [Routine] = []
+    for (key, id) in types where key.hasPrefix("FUNCTION ") {
+      recorded.insert(id.rawValue)
+      let written = key.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false).last
+      if written == name[...], let routine = catalog.routine(id.rawValue) { found.append(routine) }
+    }
+    found += catalog.routines(named: name).filter {
+      objects.contains($0.id) && !recorded.contains($0.id)
+    }
+    return found.sorted { $0.id < $1.id }
+  }
+}

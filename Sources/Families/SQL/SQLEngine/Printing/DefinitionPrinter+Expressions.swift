@@ -1,0 +1,184 @@
+import EngineAPI
+import SQLSyntax
+
+/// The expressions of tables, indexes, domains, triggers and policies.
+///
+/// An expression that ``DefinitionAnalyzer`` cannot analyze is printed as it was written.
+extension DefinitionPrinter {
+  /// The result of `pg_get_expr`; nil if the expression no longer exists.
+  func text(of stored: StoredExpression, style: Deparser.Style) -> String? {
+    switch session.catalog.objects[stored.object] {
+    case .relation(let relation): return text(stored.kind, stored.part, of: relation, style)
+    case .index(let index):
+      guard let relation = session.catalog.relation(index.relation) else { return nil }
+      if stored.kind == .indexPredicate { return predicateText(of: index, style: style) }
+      return index.writtenPlaces.map { index.keys[$0] }.compactMap { key in
+        key.syntax.flatMap {
+          key.attribute == nil ? expression($0, key.bound, in: relation, style).text : nil
+        }
+      }.joined(separator: ", ")
+    case .type(let type):
+      if stored.kind == .domainDefault { return defaultText(of: type, style: style) }
+      guard let checks = type.domain?.checks, checks.indices.contains(stored.part) else {
+        return nil
+      }
+      return text(of: checks[stored.part], in: type, style: style)
+    case .entry(let entry) where entry.kind == .policy:
+      let policy = Policy(entry)
+      let condition = stored.kind == .policyFilter ? policy.filter : policy.check
+      return text(of: condition, on: policy.table, style: style)
+    case .routine(let routine):
+      return routine.parameters.compactMap { defaultText(of: $0, in: routine) }
+        .joined(separator: ", ")
+    default: return nil
+    }
+  }
+
+  private func text(
+    _ kind: StoredExpression.Kind, _ part: Int, of relation: Relation, _ style: Deparser.Style
+  ) -> String? {
+    switch kind {
+    case .columnDefault where relation.columns.indices.contains(part):
+      return defaultText(of: relation.columns[part], in: relation, style: style)
+    case .check:
+      guard
+        case .check(let syntax, let bound)? = relation.constraints.first(where: { $0.id == part })?
+          .kind
+      else { return nil }
+      return expression(syntax, bound, as: .bool, in: relation, style).text
+    case .partitionKeys:
+      return relation.partitioning?.keys.filter { $0.attribute == nil }
+        .map { expression($0.syntax, $0.bound, in: relation, style).text }.joined(separator: ", ")
+    case .partitionBound: return partitionBound(of: relation)
+    case .triggerCondition:
+      return relation.triggers.first { $0.id == part }
+        .flatMap { conditionText(of: $0, in: relation, style: style) }
+    default: return nil
+    }
+  }
+
+  /// An expression over the columns of one table.
+  /// - Parameter type: the type that it is assigned to.
+  /// - Returns: also whether an index or partition key can hold it without parentheses.
+  func expression(
+    _ syntax: Expression, _ bound: BoundExpression, as type: SQLType? = nil, in relation: Relation,
+    _ style: Deparser.Style
+  ) -> (text: String, isCall: Bool) {
+    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
+    analyzer.references = StoredReferences(syntax, bound, session)
+    analyzer.imply(relation, written: relation.name)
+    return analyzer.text(of: syntax, as: type)
+  }
+
+  /// The expression of an index or partition key, in parentheses unless it is a call.
+  func keyText(
+    _ syntax: Expression, _ bound: BoundExpression, in relation: Relation, _ style: Deparser.Style
+  ) -> String {
+    let (text, isCall) = expression(syntax, bound, in: relation, style)
+    return isCall ? text : "(\(text))"
+  }
+
+  func predicateText(of index: IndexDefinition, style: Deparser.Style) -> String? {
+    guard let (syntax, bound) = index.predicate,
+      let relation = session.catalog.relation(index.relation)
+    else { return nil }
+    return expression(syntax, bound, as: .bool, in: relation, style).text
+  }
+
+  /// The default or generation expression of a column; nil if it has none.
+  func defaultText(
+    of column: RelationColumn, in relation: Relation, style: Deparser.Style = .catalog
+  ) -> String? {
+    guard column.hasDefault, let value = column.defaultValue else { return nil }
+    if let sequence = value.sequence, session.catalog.objects[sequence] != nil {
+      let name = TypedConstant(.int(Int64(sequence)), SQLType(.regclass))
+      return "nextval(\(name.text(.always, session)))"
+    }
+    return expression(value.syntax, value.bound, as: column.type, in: relation, style).text
+  }
+
+  // Domains and functions.
+
+  func defaultText(of domain: UserType, style: Deparser.Style = .catalog) -> String? {
+    guard let syntax = domain.domain?.defaultValue, case .domain(let base) = domain.info.kind
+    else { return nil }
+    return DefinitionAnalyzer(session: session, style: style, home: domain.schema)
+      .text(of: syntax, as: base).text
+  }
+
+  func text(
+    of check: UserType.Domain.Check, in domain: UserType, style: Deparser.Style = .catalog
+  ) -> String {
+    let analyzer = DefinitionAnalyzer(session: session, style: style, home: domain.schema)
+    analyzer.references = StoredReferences(check.syntax, check.bound, session)
+    if case .domain(let base) = domain.info.kind {
+      let value = TypedExpression(base, .delimited, "VALUE")
+      analyzer.scope.names.columns = [PrintScope.Column(name: "value", value: value)]
+    }
+    return analyzer.text(of: check.syntax, as: .bool).text
+  }
+
+  func defaultText(of parameter: Routine.Parameter, in routine: Routine) -> String? {
+    guard let syntax = parameter.defaultValue else { return nil }
+    let analyzer = DefinitionAnalyzer(session: session, style: .catalog, home: routine.schema)
+    analyzer.wrapping = .oneLine
+    return analyzer.text(of: syntax, as: parameter.type).text
+  }
+
+  // Triggers and policies.
+
+  func conditionText(of trigger: Trigger, in relation: Relation, style: Deparser.Style) -> String? {
+    guard let syntax = trigger.condition else { return nil }
+    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
+    analyzer.addRowVersions(of: relation)
+    return analyzer.text(of: syntax, as: .bool, indent: Layout.clauseIndent).text
+  }
+
+  func text(of condition: PolicyCondition?, on table: ObjectID, style: Deparser.Style = .catalog)
+    -> String?
+  {
+    guard let condition, let relation = session.catalog.relation(table),
+      let syntax = try? SQLText.expression(condition.text, for: session)
+    else { return condition?.text }
+    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
+    if let names = condition.names { analyzer.keep(names) { _ = $0.map(syntax) } }
+    analyzer.imply(relation, written: condition.table ?? relation.name)
+    return analyzer.text(of: syntax, as: .bool).text
+  }
+}
+
+extension DefinitionAnalyzer {
+  /// Makes the columns of a table visible that the text does not name.
+  fileprivate func imply(_ relation: Relation, written: String) {
+    let table = add(relation, nil, written: written)
+    table.entry.isImplied = true
+    scope.names = PrintScope.Names(table)
+  }
+
+  /// Makes OLD and NEW visible.
+  func addRowVersions(of relation: Relation) {
+    for name in ["old", "new"] {
+      scope.names.tables.append(add(relation, TableAlias(Identifier(name)), written: name))
+    }
+  }
+
+  fileprivate func text(of syntax: Expression, as type: SQLType?, indent: Int = 0)
+    -> (text: String, isCall: Bool)
+  {
+    guard var value = try? analyze(syntax) else {
+      return (Deparser.text(syntax, style: isPretty ? .pretty : .catalog), false)
+    }
+    value = type.map { assigned(value, to: $0) } ?? decided(value)
+    let start = Layout(.beginQuery(scope.entries), .indent(indent))
+    return (text(of: "\(start)\(bare(value))"), value.isWrittenAsCall)
+  }
+}
+
+extension RelationColumn {
+  /// Whether pg_attrdef has a row for it. `DEFAULT NULL` is no default unless it needs a cast.
+  var hasDefault: Bool {
+    guard let value = defaultValue, identity == nil else { return false }
+    guard case .constant(.null, _) = value.bound, !value.isGenerated else { return true }
+    return type.modifier != SQLType.noModifier && type.id != .interval
+  }
+}

@@ -1,0 +1,126 @@
+import SQLSyntax
+
+/// A table, subquery, function or join in the FROM clause of a definition, with the names under
+/// which it is printed.
+///
+/// The printed names must be unambiguous although tables and columns were renamed or added after
+/// the definition was written. A name that is taken gets a number.
+final class FromEntry {
+  /// One column of an entry.
+  struct Column {
+    var entry: FromEntry
+    var index: Int
+
+    var name: String { entry.printedColumns[index] }
+  }
+
+  /// What the entry of a join knows about its two sides.
+  struct Join {
+    /// For each of its columns, the columns that it comes from: two for a column of USING.
+    var inputs: [[Column]]
+    /// Every entry inside of the join.
+    var members: [FromEntry]
+    /// Whether a column of USING is printed without a table, so that no other may have its name.
+    var hasBareColumn = false
+  }
+
+  /// Its alias, or else its current name. Empty for a join without an alias.
+  let preferredName: String
+  /// The preferred name, made unique when the query is rendered.
+  var printedName: String
+  var printedColumns: [String]
+  /// The name that it has without an alias; nil if the alias is always printed.
+  var ownName: String?
+  /// The names that its columns have without aliases; nil if the aliases are always printed.
+  var ownColumns: [String]?
+  /// The types of a column definition list, as in `f() AS t(a integer)`.
+  var columnTypes: [String]?
+  /// Whether it is the table of a constraint, index or policy, which only subqueries name.
+  var isImplied = false
+  var isLockable = false
+  var join: Join?
+  /// The names that USING gives to some columns, and that the other columns must avoid.
+  private var fixedNames: [Int: String] = [:]
+  private var avoidedNames: Set<String> = []
+
+  init(_ name: String, columns: [String]) {
+    preferredName = name
+    printedName = name
+    printedColumns = columns
+  }
+
+  /// Adds a name to a set, with the first free number if the set already has it.
+  static func unique(_ name: String, among used: inout Set<String>) -> String {
+    var candidate = name
+    var number = 0
+    while !used.insert(candidate).inserted {
+      number += 1
+      var stem = name
+      while stem.utf8.count + "_\(number)".utf8.count > Catalog.nameByteCountMax {
+        stem.removeLast()
+      }
+      candidate = "\(stem)_\(number)"
+    }
+    return candidate
+  }
+
+  /// Decides the column names of one FROM clause, in which a join follows its members.
+  static func nameColumns(of entries: [FromEntry]) {
+    let isGlobal = entries.contains { $0.join?.hasBareColumn == true }
+    var global: Set<String> = []
+    // Outer joins come before inner ones, and left ones before right ones.
+    func fix(_ entries: ArraySlice<FromEntry>) {
+      guard let last = entries.last else { return }
+      let members = last.join?.members ?? []
+      fix(entries.dropLast(members.count + 1))
+      let names = last.fixUsingNames(avoiding: global)
+      if isGlobal { global.formUnion(names) }
+      fix(members[...])
+    }
+    if entries.contains(where: { $0.join != nil }) { fix(entries[...]) }
+    for entry in entries { entry.nameColumns(avoiding: global) }
+  }
+
+  private func fixUsingNames(avoiding global: Set<String>) -> [String] {
+    var names: [String] = []
+    for (index, inputs) in (join?.inputs ?? []).enumerated() where inputs.count > 1 {
+      var used = avoidedNames.union(global).union(fixedNames.values)
+      let name = fixedNames[index] ?? Self.unique(printedColumns[index], among: &used)
+      fixedNames[index] = name
+      for input in inputs { input.entry.fixedNames[input.index] = name }
+      names.append(name)
+    }
+    for member in join?.members ?? [] { member.avoidedNames.formUnion(names) }
+    return names
+  }
+
+  private func nameColumns(avoiding global: Set<String>) {
+    if let inputs = join?.inputs, let written = ownColumns {
+      let current = inputs.map { $0[0].entry.printedColumns[$0[0].index] }
+      for index in written.indices where printedColumns[index] == written[index] {
+        printedColumns[index] = current[index]
+      }
+      ownColumns = current
+    }
+    var used = avoidedNames.union(global).union(fixedNames.values)
+    printedColumns = printedColumns.enumerated().map { index, name in
+      fixedNames[index] ?? Self.unique(name, among: &used)
+    }
+  }
+
+  var aliasText: String {
+    let name = " " + Deparser.quoted(printedName)
+    guard printedColumns != ownColumns, !printedColumns.isEmpty else {
+      return printedName == ownName ? "" : name
+    }
+    var columns = printedColumns.map { Deparser.quoted($0) }
+    if let columnTypes { columns = zip(columns, columnTypes).map { "\($0) \($1)" } }
+    return "\(name)(\(columns.joined(separator: ", ")))"
+  }
+
+  /// A reference to one of its columns.
+  func value(_ index: Int, _ type: SQLType) -> TypedExpression {
+    let column = Column(entry: self, index: index)
+    return TypedExpression(type, .column(column), Layout(.qualifier(self), .column(column)))
+  }
+}

@@ -1,0 +1,67 @@
+import SQLSyntax
+
+/// The names that one level of a definition's query can refer to.
+final class PrintScope {
+  /// A column under the name that it had when the definition was written.
+  struct Column {
+    var name: String
+    var value: TypedExpression
+    /// Where it comes from, if it is a column of FROM.
+    var origin: FromEntry.Column?
+  }
+
+  struct Table {
+    var name: String
+    var entry: FromEntry
+    var columns: [Column]
+    var rowType = SQLType.record
+    /// Set if it has no alias, so that a schema can qualify its name.
+    var relation: ObjectID?
+    var isScalarFunction = false
+  }
+
+  /// What a part of FROM contributes: tables, and the columns that `*` stands for.
+  struct Names {
+    var tables: [Table] = []
+    var columns: [Column] = []
+
+    static func + (a: Names, b: Names) -> Names {
+      Names(tables: a.tables + b.tables, columns: a.columns + b.columns)
+    }
+  }
+
+  let parent: PrintScope?
+  var names = Names()
+  /// Every entry of FROM, visible or not, in the order in which they are named.
+  var entries: [FromEntry] = []
+  var commonTables: [String: [Column]] = [:]
+  var windows: [NamedWindow] = []
+  /// How often its columns have been referred to.
+  var referenceCount = 0
+
+  init(parent: PrintScope?) { self.parent = parent }
+
+  /// This scope and those around it, innermost first.
+  var chain: [PrintScope] { Array(sequence(first: self) { $0.parent }) }
+
+  func commonTable(named name: String) -> [Column]? {
+    chain.compactMap { $0.commonTables[name] }.first
+  }
+}
+
+extension PrintScope.Names {
+  init(_ table: PrintScope.Table) { self.init(tables: [table], columns: table.columns) }
+}
+
+extension PrintScope.Column {
+  init(_ name: String, _ entry: FromEntry, _ index: Int, _ type: SQLType) {
+    self.init(
+      name: name, value: entry.value(index, type),
+      origin: FromEntry.Column(entry: entry, index: index))
+  }
+
+  /// An output of which only the name and the type matter.
+  init(_ name: String, _ type: SQLType) {
+    self.init(name: name, value: TypedExpression(type, .other, Layout()))
+  }
+}

@@ -1,0 +1,48 @@
+/// The value of a catalog column that has the type `pg_node_tree` in PostgreSQL, such as
+/// `pg_attrdef.adbin`. It says where an expression is stored, and `pg_get_expr` prints the
+/// expression. So reading a catalog table prints no definitions.
+///
+///     {DEFAULT 16385 2}
+struct StoredExpression {
+  enum Kind: String {
+    /// Of a relation, and the index of the column.
+    case columnDefault = "DEFAULT"
+    /// Of a relation, and the ID of the constraint.
+    case check = "CHECK"
+    case domainDefault = "DOMAINDEFAULT"
+    /// Of a domain, and the position of the check.
+    case domainCheck = "DOMAINCHECK"
+    case indexKeys = "INDEXKEYS"
+    case indexPredicate = "INDEXPREDICATE"
+    case partitionKeys = "PARTITIONKEYS"
+    case partitionBound = "PARTITIONBOUND"
+    case policyFilter = "POLICYFILTER"
+    case policyCheck = "POLICYCHECK"
+    /// Of a relation, and the ID of the trigger.
+    case triggerCondition = "TRIGGERCONDITION"
+    case parameterDefaults = "PARAMETERDEFAULTS"
+  }
+
+  var kind: Kind
+  var object: ObjectID
+  var part = 0
+
+  var value: SQLValue { .text("{\(kind.rawValue) \(object) \(part)}") }
+}
+
+extension StoredExpression {
+  init?(_ text: String) {
+    let words = text.dropFirst().dropLast().split(separator: " ")
+    guard text.hasPrefix("{"), words.count == 3, let kind = Kind(rawValue: String(words[0])),
+      let object = ObjectID(words[1]), let part = Int(words[2])
+    else { return nil }
+    self.init(kind: kind, object: object, part: part)
+  }
+
+  /// The value for a catalog row; NULL if the object has no such expression.
+  static func value(_ kind: Kind, of object: ObjectID, _ part: Int = 0, if exists: Bool = true)
+    -> SQLValue
+  {
+    exists ? StoredExpression(kind: kind, object: object, part: part).value : .null
+  }
+}
