@@ -177,6 +177,24 @@ import Testing
     #expect(second.rows("SELECT current_user", in: "main") == ["ann"])
   }
 
+  @Test func `a session saved in the first format keeps its prepared statements`() throws {
+    var bytes: [UInt8] = [1]
+    bytes.append(count: 1)
+    bytes.append(text: "postgres")
+    bytes += [UInt8](repeating: 1, count: MemoryLayout<SeededRandom>.size)
+    // No settings and no sequences.
+    for _ in 0..<2 { bytes.append(count: 0) }
+    bytes.append(flag: false)
+    bytes.append(count: 1)
+    for text in ["q", "SELECT 7"] { bytes.append(text: text) }
+    bytes.append(flag: true)
+    // No parameters, cursors or temporary objects.
+    for _ in 0..<5 { bytes.append(count: 0) }
+    let harness = try Harness()
+    try harness.session().restore(bytes)
+    #expect(harness.rows("EXECUTE q", in: "main") == ["7"])
+  }
+
   @Test func `an engine that nobody holds any more is gone, with all its sessions`() throws {
     weak var engine: SQLEngine?
     weak var session: SQLSession?

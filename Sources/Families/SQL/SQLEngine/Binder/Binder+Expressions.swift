@@ -31,7 +31,12 @@ extension Binder {
       }
       if case .string(let text) = literal { stringLiterals.append((text, expression.span)) }
       return try bindLiteral(literal)
-    case .column(let reference): return try bindColumn(reference)
+    case .column(let reference):
+      let column = try bindColumn(reference)
+      if level.clause.allowsAggregates, !level.isInAggregate, case .column(let id, _) = column {
+        level.columnSpans.append((id, expression.span))
+      }
+      return column
     case .parameter(let number): return try bindParameter(number, at: expression.span)
     case .unary(let name, let operand):
       return try bindOperator(name, nil, try bind(operand))

@@ -193,7 +193,8 @@ final class GroupingRewrite {
     }
     if case .column(let id, _) = expression, sources.contains(id) {
       guard isDetermined(id) else {
-        throw .mustBeGrouped(binder.describe(id), at: .none)
+        let span = binder.level.columnSpans.first { $0.id == id }?.span
+        throw .mustBeGrouped(binder.describe(id), at: span ?? .none)
       }
       keys.keys.append(expression)
       keyIDs.append(binder.newColumn())

@@ -102,6 +102,8 @@ final class QueryLevel {
   /// Inside of an aggregate's arguments.
   var isInAggregate = false
   var isInWindow = false
+  /// The column references that have to be grouped, for the position of an error.
+  var columnSpans: [(id: ColumnID, span: SyntaxSpan)] = []
 
   init(parent: QueryLevel?) { self.parent = parent }
 
