@@ -74,7 +74,9 @@ extension Binder {
     // What the catalogs say is worked out from the objects themselves.
     if current.view == nil { try session.names.refuseSystem(current) }
     switch current.kind {
-    case .table: break
+    case .table:
+      guard kind == .update || kind == .delete else { break }
+      try session.publications.requireReplicaIdentity(of: current, for: kind.rawValue.lowercased())
     case .materializedView:
       throw .sql("42809", "cannot change materialized view \"\(current.name)\"", at: name.span)
     case .sequence:

@@ -24,14 +24,14 @@ extension Catalog {
       if found.id >= Self.firstUserID { result.append(inSchema(found.id, found.schema)) }
     case .entry(let entry):
       for id in entry.needs.sorted() {
-        result.append(
-          Dependency(dependent: .object(entry.id), referenced: .object(id), kind: .normal))
+        let kind: Dependency.Kind = Publication(objects[id]) == nil ? .normal : .automatic
+        result.append(Dependency(dependent: .object(entry.id), referenced: .object(id), kind: kind))
       }
       for column in entry.neededColumns.sorted(by: { $0.attribute < $1.attribute }) {
         result.append(
           Dependency(
             dependent: .object(entry.id), referenced: .column(column.relation, column.attribute),
-            kind: .normal))
+            kind: entry.kind == .statistics ? .automatic : .normal))
       }
       guard entry.home != 0 else { break }
       result.append(

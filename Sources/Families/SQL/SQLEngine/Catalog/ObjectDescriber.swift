@@ -81,6 +81,7 @@ struct ObjectDescriber {
     return switch entry.kind {
     case .policy: "policy \(Deparser.quoted(entry.name)) on \(home)"
     case .largeObject: "large object \(entry.name)"
+    case .publishedTable, .publishedSchema: "publication of \(home)"
     case .access: "privileges for \(home)"
     case .cast:
       UserCast(entry).map {

@@ -134,6 +134,7 @@ extension RelationBuilder {
     if bound.hasSubquery {
       throw .sql("0A000", "cannot use subquery in check constraint", at: check.expression.span)
     }
+    if let name = check.name, merge(check: name, check.expression, bound) { return }
     let columns = bound.columns.sorted()
     // A check of one column is called after it, wherever it was written.
     let column = columns.count == 1 ? relation.columns[columns[0]].name : nil

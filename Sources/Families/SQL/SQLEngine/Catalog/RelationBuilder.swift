@@ -104,6 +104,7 @@ final class RelationBuilder {
     try checkType(type, of: definition.name.text, at: typeName.span)
     try append(RelationColumn(name: definition.name.text, type: type), at: definition.name.span)
     let index = relation.columns.count - 1
+    if let method = definition.compression { try setCompression(method, of: index) }
     if isSerial { try makeSequence(for: index, options: [], identity: nil) }
     try apply(definition.constraints, to: index)
   }
@@ -242,6 +243,7 @@ final class RelationBuilder {
     let id = try session.sequenceCommands.makeSequence(
       name, schema: relation.schema, type: type, options: rest,
       owner: (relation.id, index), isTemporary: relation.isTemporary)
+    if relation.isUnlogged { session.catalogEditor.change(id) { $0.isUnlogged = true } }
     let binder = Binder(session: session)
     let call = try binder.resolveCall(
       "nextval", [.constant(.int(Int64(id)), SQLType(.regclass))], at: .none)

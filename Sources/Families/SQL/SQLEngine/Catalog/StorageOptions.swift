@@ -44,6 +44,15 @@ enum StorageOptions {
     "security_invoker": .boolean,
   ]
 
+  static let columns: [String: Value] = [
+    "n_distinct": .real(-1...Double.greatestFiniteMagnitude),
+    "n_distinct_inherited": .real(-1...Double.greatestFiniteMagnitude),
+  ]
+
+  static func reset(_ options: [OptionSetting], in stored: inout [String]) {
+    stored.removeAll { line in options.contains { line.hasPrefix($0.name.text + "=") } }
+  }
+
   static func isKnown(_ option: OptionSetting, of kind: Relation.Kind) -> Bool {
     option.namespace == nil && (kind == .view ? views : tables)[option.name.text] != nil
   }
@@ -64,6 +73,10 @@ enum StorageOptions {
     }
     let known = relation.kind == .view ? views : relation.isPartitioned ? [:] : tables
     relation.options = try setting(own, known: known, in: relation.options)
+    if let place = relation.options.firstIndex(where: { $0.hasPrefix("check_option=") }) {
+      let isLocal = relation.options.remove(at: place).lowercased().hasSuffix("local")
+      relation.view?.checkOption = isLocal ? .local : .cascaded
+    }
   }
 
   /// - Returns: `stored` with the given parameters added or replaced.

@@ -161,6 +161,18 @@ extension Renumbering {
       if let known = policy.filter?.names { policy.filter?.names = names(known) }
       if let known = policy.check?.names { policy.check?.names = names(known) }
       return policy.entry
+    case .statistics, .publishedTable:
+      new.expressions = new.expressions.map { expression in
+        var copy = expression
+        copy.names = expression.names.map(names)
+        return copy
+      }
+      return new
+    case .searchConfiguration:
+      new.searchMappings = new.searchMappings.mapValues { dictionaries in
+        dictionaries.map { ObjectID($0).map { String(id($0)) } ?? $0 }
+      }
+      return new
     case .cast:
       guard var cast = UserCast(new) else { return new }
       (cast.source, cast.target) = (typeID(cast.source), typeID(cast.target))

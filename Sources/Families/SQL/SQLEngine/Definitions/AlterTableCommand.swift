@@ -24,6 +24,7 @@ struct AlterTableCommand {
       try session.names.refuseSystem(relation)
       for action in statement.actions { try refuse(action, on: relation) }
       try session.inheritance.refuseInherited(statement, relation)
+      session.inheritance.markLocalParts(below: relation, statement.actions)
       let alteration = TableAlteration(session: session, relation: relation)
       try alteration.run(statement.actions)
       if !statement.table.isOnly {
@@ -39,7 +40,7 @@ struct AlterTableCommand {
     let allowed: Bool
     switch (relation.kind, action) {
     case (.table, _): allowed = true
-    case (_, .setOwner): allowed = true
+    case (_, .setOwner), (.sequence, .setLogged): allowed = true
     case (.view, .setDefault), (.view, .dropDefault), (.view, .setOptions), (.view, .resetOptions):
       allowed = true
     case (.materializedView, .setStatistics), (.materializedView, .setStorage),
@@ -104,7 +105,7 @@ struct AlterTableCommand {
           continue
         }
         let index = try place(column)
-        fields.remove(at: index)
+        type.partComments[fields.remove(at: index).name] = nil
         type.info.kind = .composite(fields: fields)
         try CompositeChange(session: session, type: type, droppedIndex: index).apply()
       case .alterAttribute(let column, let typeName, let collation, _):

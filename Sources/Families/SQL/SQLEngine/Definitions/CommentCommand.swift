@@ -12,13 +12,14 @@ struct CommentCommand {
       try commentOnColumn(column, of: name, text)
     case (.constraint, .on(let name, let table)): try commentOnConstraint(name, of: table, text)
     case (.constraint, .constraintOnDomain(let name, let domain)):
-      let type = try session.names.userType(domain.name)
+      var type = try session.names.userType(domain.name)
       guard type.domain?.checks.contains(where: { $0.name == name.text }) == true else {
         throw .sql(
           "42704", "constraint \"\(name.text)\" for domain \(type.name) does not exist",
           at: name.span)
       }
-      throw .unsupported("a comment on a constraint of a domain", at: name.span)
+      type.partComments[name.text] = text
+      session.catalogEditor.put(.type(type))
     case (.type, .type(let name)), (.domain, .type(let name)):
       var type = try session.names.userType(name.name)
       if statement.kind == .domain, !type.info.isDomain {
@@ -51,7 +52,10 @@ struct CommentCommand {
       var entry = try session.largeObjects.entry(of: id)
       entry.comment = text
       session.catalogEditor.put(.entry(entry))
-    case (.trigger, .on(let name, let table)), (.policy, .on(let name, let table)):
+    case (let kind, .name(let name)) where kind.entryKind != nil:
+      try session.namedEntries.change(name, kind) { $0.comment = text }
+    case (.trigger, .on(let name, let table)), (.policy, .on(let name, let table)),
+      (.rule, .on(let name, let table)):
       try commentOnRule(statement.kind, name, of: table, text)
     case (.role, _), (.database, _), (.cast, _):
       try commentOnEntry(statement.object, statement.kind, text)
@@ -103,17 +107,13 @@ struct CommentCommand {
     session.catalogEditor.change(relation.id) { $0.constraints[place].comment = text }
   }
 
-  /// A trigger or a policy.
+  /// A trigger, a rule or a policy.
   private func commentOnRule(
     _ kind: ObjectKind, _ name: Identifier, of table: QualifiedName, _ text: String?
   ) throws(EngineError) {
     let relation = try session.names.relation(named: table)
     if kind == .policy { return try commentOnEntry(.policy, name, in: relation.id, text) }
-    guard let place = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
-      throw .sql(
-        "42704", "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
-        at: name.span)
-    }
+    let place = try relation.position(of: kind, named: name)
     session.catalogEditor.change(relation.id) { $0.triggers[place].comment = text }
   }
 
@@ -130,6 +130,17 @@ struct CommentCommand {
   private func commentOnColumn(_ column: Identifier, of name: QualifiedName, _ text: String?)
     throws(EngineError)
   {
+    if session.names.findRelation(name) == nil,
+      let id = session.access.typeID(named: name.name.text, schema: name.schema?.text),
+      var type = session.access.userType(id), case .composite(let fields) = type.info.kind
+    {
+      guard fields.contains(where: { $0.name == column.text }) else {
+        throw .undefinedColumn(column.text, of: type.name, at: column.span)
+      }
+      type.partComments[column.text] = text
+      session.catalogEditor.put(.type(type))
+      return
+    }
     let relation = try session.names.relation(named: name)
     guard [.table, .view, .materializedView, .composite].contains(relation.kind) else {
       throw .sql(

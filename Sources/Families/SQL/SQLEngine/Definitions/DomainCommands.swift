@@ -65,6 +65,7 @@ struct DomainCommands {
         return session.tag("ALTER DOMAIN")
       }
       domain.checks.removeAll { $0.name == name.text }
+      type.partComments[name.text] = nil
     case .validateConstraint(let name):
       guard let place = domain.checks.firstIndex(where: { $0.name == name.text }) else {
         throw .sql(
@@ -174,6 +175,7 @@ struct DomainCommands {
       throw .sql("42710", "constraint \"\(new)\" for domain \"\(type.name)\" already exists")
     }
     type.domain?.checks[place].name = new
+    type.partComments[new] = type.partComments.removeValue(forKey: name.text)
     session.catalogEditor.put(.type(type))
   }
 }

@@ -286,12 +286,13 @@ struct DropCommand {
       guard case .type(var type)? = session.catalog.objects[id],
         case .composite(var fields) = type.info.kind
       else { return }
-      fields.remove(at: index)
+      type.partComments[fields.remove(at: index).name] = nil
       type.info.kind = .composite(fields: fields)
       session.catalogEditor.put(.type(type))
     case .domainCheck(let id, let name):
       guard case .type(var type)? = session.catalog.objects[id] else { return }
       type.domain?.checks.removeAll { $0.name == name }
+      type.partComments[name] = nil
       session.catalogEditor.put(.type(type))
     }
   }

@@ -141,10 +141,7 @@ struct IndexCommands {
       case .setOptions(let options):
         changed.options = try StorageOptions.setting(
           options, known: IndexMethod.of(index).options, in: changed.options)
-      case .resetOptions(let options):
-        for option in options {
-          changed.options.removeAll { $0.hasPrefix(option.name.text + "=") }
-        }
+      case .resetOptions(let options): StorageOptions.reset(options, in: &changed.options)
       // An index is whose its table is.
       case .setOwner(let role): _ = try session.owners.ownerID(role)
       case .attachPartition(let name, _): try attach(name, to: index)
@@ -188,18 +185,24 @@ struct IndexCommands {
         detail: "Index \"\(part.name)\" is not an index on any partition of table "
           + "\"\(session.catalog.relation(index.relation)?.name ?? "")\".")
     }
-    guard part.isUnique == index.isUnique, keyTexts(part, partition) == keyTexts(index, table)
+    guard part.shape(on: partition) == index.shape(on: table)
     else {
       throw .sql("42P17", refusal, at: name.span, detail: "The index definitions do not match.")
     }
     part.parent = index.id
     session.catalogEditor.put(.index(part))
   }
+}
 
-  /// The keys and the predicate as they are written: names mean the same in both tables.
-  private func keyTexts(_ index: IndexDefinition, _ relation: Relation) -> [String] {
-    index.keys.map { key in
+extension IndexDefinition {
+  /// Equal for indexes of a partition and of its table that can be attached to each other.
+  func shape(on relation: Relation) -> [String] {
+    let keyTexts = keys.map { key in
       key.attribute.map { relation.columns[$0].name } ?? key.syntax.map { Deparser.text($0) } ?? ""
-    } + (index.predicate.map { ["WHERE " + Deparser.text($0.syntax)] } ?? [])
+    }
+    return [
+      method, "\(isUnique) \(isNullsDistinct)", predicate.map { Deparser.text($0.syntax) } ?? "",
+    ]
+      + keyTexts + keys.map { $0.operatorClass ?? "" } + included.map { relation.columns[$0].name }
   }
 }

@@ -26,13 +26,16 @@ struct RenameCommands {
     case (.type, .name(let name)), (.domain, .name(let name)):
       try renameType(name, to: new, statement.kind)
     case (.collation, .name(let name)): try session.collationCommands.move(name, to: new)
+    case (let kind, .name(let name)) where kind.entryKind != nil:
+      try session.namedEntries.change(name, kind) { $0.name = new }
     case (.schema, .name(let name)): try renameSchema(name.name, to: new)
     case (.database, .name(let name)):
       try session.databases.rename(name.name, to: statement.newName)
     case (.role, .name(let name)): try session.roleCommands.renameRole(name.name, to: new)
     case (.policy, .on(let name, let table)):
       try session.policies.renamePolicy(name, on: table, to: new)
-    case (.trigger, .on(let name, let table)): try renameTrigger(name, on: table, to: new)
+    case (.trigger, .on(let name, let table)), (.rule, .on(let name, let table)):
+      try renameTrigger(name, on: table, to: new)
     case (.function, .function(let signature)), (.procedure, .function(let signature)),
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
       try renameRoutine(signature, statement.kind, to: new)
@@ -196,6 +199,7 @@ struct RenameCommands {
       throw .sql("42701", "column \"\(new)\" of relation \"\(type.name)\" already exists")
     }
     fields[index].name = new
+    type.partComments[new] = type.partComments.removeValue(forKey: field.text)
     type.info.kind = .composite(fields: fields)
     session.catalogEditor.put(.type(type))
   }
@@ -220,6 +224,18 @@ struct RenameCommands {
       session.catalogEditor.put(.index(index))
     } else if relation.constraints.contains(where: { $0.name == new }) {
       throw .sql("42710", "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
+    }
+    rename(constraint: place, of: relation, to: new)
+  }
+
+  /// Inherited checks and foreign keys are matched by name, so the children's copies follow.
+  private func rename(constraint place: Int, of relation: Relation, to new: String) {
+    let old = relation.constraints[place]
+    for child in session.catalog.children(of: relation.id).compactMap(session.catalog.relation) {
+      let copy = child.constraints.firstIndex {
+        $0.index == nil && session.catalog.parents(of: $0, in: child).contains { $0.id == old.id }
+      }
+      if let copy { rename(constraint: copy, of: child, to: new) }
     }
     session.catalogEditor.change(relation.id) { $0.constraints[place].name = new }
   }
@@ -284,6 +300,8 @@ struct RenameCommands {
       (.routine, .function(let signature)), (.aggregate, .function(let signature)):
       try moveRoutine(signature, statement.kind, to: schema)
     case (.collation, .name(let name)): try session.collationCommands.move(name, schema: schema)
+    case (let kind, .name(let name)) where kind.entryKind != nil && kind != .publication:
+      try session.namedEntries.change(name, kind) { $0.home = schema }
     case (.extension, .name(let name)):
       guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
         throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)

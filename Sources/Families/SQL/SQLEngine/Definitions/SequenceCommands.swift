@@ -14,9 +14,12 @@ struct SequenceCommands {
       session.notices.append("relation \"\(name)\" already exists, skipping")
       return session.tag("CREATE SEQUENCE")
     }
-    _ = try makeSequence(
+    let id = try makeSequence(
       name, schema: schema, type: .int8, options: statement.options, owner: nil,
       isTemporary: statement.persistence == .temporary)
+    if statement.persistence == .unlogged {
+      session.catalogEditor.change(id) { $0.isUnlogged = true }
+    }
     return session.tag("CREATE SEQUENCE")
   }
 

@@ -7,23 +7,23 @@ extension TableAlteration {
     switch action {
     case .setStatistics(let target, let value): try setStatistics(target, value)
     case .setStorage(let column, let word): try setStorage(column, word)
-    case .setCompression(let column, _):
-      _ = try attribute(column)
-      throw .unsupported("compression of columns")
+    case .setCompression(let column, let method):
+      try builder.setCompression(method, of: try attribute(column))
     case .setColumnOptions(let column, let options):
-      _ = try attribute(column)
-      for option in options
-      where !["n_distinct", "n_distinct_inherited"].contains(option.name.text) {
-        throw unrecognized(option)
-      }
-      throw .unsupported("a column's own figures for the planner")
-    case .resetColumnOptions(let column, _): _ = try attribute(column)
+      let index = try attribute(column)
+      builder.relation.columns[index].options = try StorageOptions.setting(
+        options, known: StorageOptions.columns, in: builder.relation.columns[index].options)
+    case .resetColumnOptions(let column, let options):
+      StorageOptions.reset(options, in: &builder.relation.columns[try attribute(column)].options)
     case .setOptions(let options): try StorageOptions.set(options, of: &builder.relation)
     case .resetOptions(let options):
-      let names = options.map(\.name.text)
-      builder.relation.options.removeAll { line in
-        names.contains { line.hasPrefix($0 + "=") }
+      StorageOptions.reset(options, in: &builder.relation.options)
+      if options.contains(where: { $0.name.text == "check_option" }) {
+        builder.relation.view?.checkOption = nil
       }
+    case .setRule(let name, let state):
+      let index = try builder.relation.position(of: .rule, named: name)
+      builder.relation.triggers[index].state = Trigger.State(state)
     case .clusterOn(let name):
       builder.relation.clusterIndex = try ClusterCommand(session: session).clusterIndex(
         named: name, of: before
@@ -51,11 +51,6 @@ extension TableAlteration {
     case .ofType, .notOf: throw .unsupported("a typed table")
     default: throw .unsupported("this form of ALTER TABLE")
     }
-  }
-
-  private func unrecognized(_ option: OptionSetting) -> EngineError {
-    .sql(
-      "22023", "unrecognized parameter \"\(option.name.text)\"", at: option.name.span)
   }
 
   private func setStatistics(_ target: AlterTableAction.ColumnOrNumber, _ value: Int64)
@@ -96,5 +91,25 @@ extension TableAlteration {
         "cannot change logged status of table \"\(self.name)\" because it is temporary")
     }
     builder.relation.isUnlogged = !isLogged
+    for id in session.catalog.objects(with: .reference(before.id))
+    where session.catalog.relation(id)?.owner?.relation == before.id {
+      session.catalogEditor.change(id) { $0.isUnlogged = !isLogged }
+    }
+  }
+}
+
+extension RelationBuilder {
+  func setCompression(_ method: Identifier, of index: Int) throws(EngineError) {
+    let type = session.access.baseType(of: relation.columns[index].type)
+    guard method.text != "default" else { return relation.columns[index].compression = nil }
+    guard let info = session.access.typeInfo(type.id), info.length < 0, !info.isEnumeration else {
+      throw .sql(
+        "0A000",
+        "column data type \(session.access.displayName(of: type)) does not support compression")
+    }
+    guard ["pglz", "lz4"].contains(method.text) else {
+      throw .sql("22023", "invalid compression method \"\(method.text)\"")
+    }
+    relation.columns[index].compression = method.text
   }
 }

@@ -111,7 +111,8 @@ struct ViewCommands {
       }
     }
     var replaced = Relation(id: old.id, schema: old.schema, name: old.name, kind: .view)
-    replaced.columns = view.columns
+    // The existing columns keep their defaults and comments.
+    replaced.columns = old.columns + view.columns.dropFirst(old.columns.count)
     replaced.view = view.view
     replaced.options = view.options
     replaced.comment = old.comment

@@ -17,6 +17,7 @@ enum CatalogQuery: Sendable {
   /// `classoid` nil: of any catalog.
   case comment(UInt32, place: Int)
   case isVisible(UInt32)
+  case searchObjectIsVisible(UInt32)
   case typeIsVisible(UInt32)
   case functionIsVisible(UInt32)
   case roleName(UInt32)
@@ -28,6 +29,8 @@ enum CatalogQuery: Sendable {
   case routine(String, withTypes: Bool)
   case routineName(UInt32, withTypes: Bool)
   case triggerDefinition(UInt32, Deparser.Style)
+  case statisticsDefinition(UInt32, keysOnly: Bool)
+  case isPublishable(UInt32)
   case ruleDefinition(UInt32, Deparser.Style)
   case partitionKey(UInt32)
   /// A relation, and those that it is a partition of.
@@ -111,6 +114,11 @@ enum CatalogFunctions {
     askAll("pg_get_triggerdef(oid, bool) text") { .triggerDefinition(id($0[0]), style($0[1])) },
     ask("pg_get_ruledef(oid) text") { .ruleDefinition(id($0), .catalog) },
     askAll("pg_get_ruledef(oid, bool) text") { .ruleDefinition(id($0[0]), style($0[1])) },
+    ask("pg_get_statisticsobjdef(oid) text") { .statisticsDefinition(id($0), keysOnly: false) },
+    ask("pg_get_statisticsobjdef_columns(oid) text") {
+      .statisticsDefinition(id($0), keysOnly: true)
+    },
+    ask("pg_relation_is_publishable(regclass) bool") { .isPublishable(id($0)) },
     ask("pg_get_partkeydef(oid) text") { .partitionKey(id($0)) },
     ask("pg_get_functiondef(oid) text") { .routineText(id($0), .definition) },
     ask("pg_get_function_arguments(oid) text") { .routineText(id($0), .arguments) },
@@ -135,6 +143,9 @@ enum CatalogFunctions {
 
   private static let names: [FunctionDefinition] = [
     ask("pg_table_is_visible(oid) bool") { .isVisible(id($0)) },
+    ask("pg_statistics_obj_is_visible(oid) bool") { .isVisible(id($0)) },
+    ask("pg_ts_config_is_visible(oid) bool") { .searchObjectIsVisible(id($0)) },
+    ask("pg_ts_dict_is_visible(oid) bool") { .searchObjectIsVisible(id($0)) },
     ask("pg_type_is_visible(oid) bool") { .typeIsVisible(id($0)) },
     ask("pg_function_is_visible(oid) bool") { .functionIsVisible(id($0)) },
     ask("pg_get_userbyid(oid) name") { .roleName(id($0)) },

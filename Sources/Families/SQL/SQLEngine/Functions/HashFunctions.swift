@@ -32,7 +32,7 @@ enum HashFunctions {
   }
 }
 
-private struct Lookup3 {
+struct Lookup3 {
   private var a: UInt32
   private var b: UInt32
   private var c: UInt32

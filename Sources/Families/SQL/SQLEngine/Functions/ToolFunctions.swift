@@ -4,18 +4,15 @@ import SQLSyntax
 /// Functions that tools call on their way to something else. Where PostgreSQL has more to tell than
 /// there is here, they answer what it answers of a database without any of it.
 enum ToolFunctions {
-  static let functions: [FunctionDefinition] = visible + facts + sizes
+  static let functions: [FunctionDefinition] = visible + SearchTokenType.functions + facts + sizes
 
   /// Whether a thing is found without its schema: there are the system's only.
   private static let visible = [
-    "collation", "operator", "opclass", "opfamily", "conversion", "statistics_obj", "ts_config",
-    "ts_dict", "ts_parser", "ts_template",
+    "collation", "operator", "opclass", "opfamily", "conversion", "ts_parser", "ts_template",
   ].map { kind in function("pg_\(kind)_is_visible(oid) bool", .stable) { _, _ in .bool(true) } }
 
   private static let facts: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
-    function("pg_get_statisticsobjdef_columns(oid) text", .stable) { _, _ in .null },
-    function("pg_relation_is_publishable(regclass) bool", .stable) { _, _ in .bool(true) },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
     function("inet_client_addr() inet", .stable) { _, _ in .null },
     function("inet_client_port() int4", .stable) { _, _ in .null },

@@ -22,6 +22,18 @@ extension Catalog {
     }
   }
 
+  /// Keeps the columns and checks that a table does not inherit now local from here on.
+  func markLocalParts(of table: inout Relation) {
+    for (index, column) in table.liveColumns
+    where parentCount(ofColumn: column.name, in: table) == 0 {
+      table.columns[index].isAlsoLocal = true
+    }
+    for (index, constraint) in table.constraints.enumerated()
+    where constraint.index == nil && parents(of: constraint, in: table).isEmpty {
+      table.constraints[index].isAlsoLocal = true
+    }
+  }
+
   /// The indexes that are attached to an index of a partitioned table.
   func partitions(of parent: IndexDefinition) -> [IndexDefinition] {
     objects(with: .reference(parent.id)).compactMap(index).filter { $0.parent == parent.id }

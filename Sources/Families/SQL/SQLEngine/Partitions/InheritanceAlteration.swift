@@ -91,6 +91,21 @@ struct InheritanceAlteration {
     }
   }
 
+  /// Call before a table gets columns or checks, which may merge with those of its descendants.
+  func markLocalParts(below relation: Relation, _ actions: [AlterTableAction]) {
+    let adds = actions.contains { action in
+      switch action {
+      case .addColumn, .addConstraint: true
+      default: false
+      }
+    }
+    guard adds, !relation.isPartitioned else { return }
+    for var member in session.catalog.family(of: relation.id) where member.id != relation.id {
+      session.catalog.markLocalParts(of: &member)
+      session.catalogEditor.put(.relation(member))
+    }
+  }
+
   func alterChildren(of relation: Relation, _ actions: [AlterTableAction]) throws(EngineError) {
     let children = session.catalog.children(of: relation.id)
     guard !children.isEmpty, let parent = session.catalog.relation(relation.id) else { return }
@@ -122,7 +137,7 @@ extension AlterTableAction {
     case .dropColumn(let name, _, let behavior):
       .dropColumn(name, ifExists: true, behavior)
     case .alterType, .setDefault, .dropDefault, .setNotNull, .dropNotNull, .dropExpression,
-      .setTriggers:
+      .setTriggers, .setStatistics, .setStorage:
       self
     case .addConstraint(let constraint): constraint.forChildren(of: parent, before: before)
     case .dropConstraint(let name, _, let behavior):
@@ -137,13 +152,13 @@ extension AlterTableAction {
     switch self {
     case .addColumn(let column, _): child.attribute(named: column.name.text) == nil
     case .dropColumn(let name, _, _):
-      !child.parents.contains { parent in
-        catalog.relation(parent)?.attribute(named: name.text) != nil
-      }
+      catalog.parentCount(ofColumn: name.text, in: child) == 0
+        && !child.columns.contains { $0.name == name.text && $0.isAlsoLocal }
     case .addConstraint(let constraint):
       !child.constraints.contains { $0.name == constraint.name?.text }
-    case .dropConstraint(let name, _, _), .validateConstraint(let name):
-      child.constraints.contains { $0.name == name.text }
+    case .dropConstraint(let name, _, _):
+      child.constraints.contains { $0.name == name.text && !$0.isAlsoLocal }
+    case .validateConstraint(let name): child.constraints.contains { $0.name == name.text }
     default: true
     }
   }

@@ -197,18 +197,11 @@ struct PartitionCommands {
     copy.arguments = trigger.arguments
     copy.state = trigger.state
     copy.isConstraint = trigger.isConstraint
+    copy.referencedTable = trigger.referencedTable
     copy.isDeferrable = trigger.isDeferrable
     copy.isInitiallyDeferred = trigger.isInitiallyDeferred
     copy.parent = trigger.id
     return copy
-  }
-
-  /// What the name of an index is made from.
-  private func keyNames(of index: IndexDefinition, _ relation: Relation) -> [String] {
-    index.keys.map { key in
-      key.attribute.map { relation.columns[$0].name }
-        ?? key.syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
-    }
   }
 
   /// Gives a partition an index like one of its table, or finds that it has one.
@@ -222,11 +215,9 @@ struct PartitionCommands {
     var places: [Int: Int] = [:]
     for (index, attribute) in attributes.enumerated() { places[index] = attribute }
     let carried = parent.constraints.first { $0.index == indexID }
-    let wanted = model.attributes?.compactMap { places[$0] }
     for own in partition.indexes {
-      guard var index = session.catalog.index(own), index.parent == nil, wanted != nil,
-        index.attributes == wanted, index.isUnique == model.isUnique, index.predicate == nil,
-        model.predicate == nil, index.isConstraint == (carried != nil)
+      guard var index = session.catalog.index(own), index.parent == nil,
+        index.shape(on: partition) == model.shape(on: parent), index.isConstraint || carried == nil
       else { continue }
       index.parent = indexID
       session.catalogEditor.put(.index(index))
@@ -236,7 +227,7 @@ struct PartitionCommands {
     if case .primaryKey? = carried?.kind { isPrimary = true }
     let parts =
       isPrimary
-      ? ["pkey"] : keyNames(of: model, parent) + [carried == nil ? "idx" : "key"]
+      ? ["pkey"] : model.attributeNames(of: parent) + [carried == nil ? "idx" : "key"]
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: partition.schema,
       name: session.names.freeName([partition.name] + parts, in: partition.schema), relation: id,
@@ -250,6 +241,7 @@ struct PartitionCommands {
     index.predicate = model.predicate.map { ($0.syntax, $0.bound.renumbering(places)) }
     index.included = model.included.compactMap { places[$0] }
     index.method = model.method
+    index.options = model.options
     index.isConstraint = carried != nil
     index.parent = indexID
     session.database.makeIndex(&index)

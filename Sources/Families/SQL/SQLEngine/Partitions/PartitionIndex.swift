@@ -52,7 +52,7 @@ final class PartitionIndex {
       else { return nil }
       return values[place].id
     case .hash:
-      let hash = Partitioning.hash(key)
+      let hash = partitioning.hash(key)
       return remainders.first { Int(hash % UInt64($0.modulus)) == $0.remainder }?.id
     }
   }

@@ -8,8 +8,6 @@ import SQLSyntax
 /// The table holds no rows itself; a partition may be partitioned again.
 ///
 /// **Source:** PostgreSQL 15, partitioning/partbounds.c; manual, section 5.11.
-/// **Differs from the source:** HASH uses a hash of its own, so a row may lie in another partition
-/// than PostgreSQL's.
 struct Partitioning {
   enum Strategy: String { case range, list, hash }
 
@@ -61,7 +59,7 @@ struct Partitioning {
       if key.contains(where: \.isNull) { return false }
       return compare(key, from) >= 0 && compare(key, to) < 0
     case .hash(let modulus, let remainder):
-      return Int(Self.hash(key) % UInt64(modulus)) == remainder
+      return Int(hash(key) % UInt64(modulus)) == remainder
     }
   }
 
@@ -92,12 +90,6 @@ struct Partitioning {
       }
     }
     return 0
-  }
-
-  static func hash(_ key: [SQLValue]) -> UInt64 {
-    var bytes: [UInt8] = []
-    for value in key { ValueCodec.append(value, to: &bytes) }
-    return StableHash.hash(bytes)
   }
 
   /// Whether two partitions would want the same rows.

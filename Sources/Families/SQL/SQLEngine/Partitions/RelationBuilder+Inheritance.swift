@@ -44,6 +44,7 @@ extension RelationBuilder {
     var copy = RelationColumn(name: column.name, type: column.type)
     copy.isNotNull = column.isNotNull
     copy.storage = column.storage
+    copy.compression = column.compression
     try append(copy, at: .none)
     return relation.columns.count - 1
   }
@@ -60,6 +61,23 @@ extension RelationBuilder {
         isValidated: constraint.isValidated))
   }
 
+  /// Merges a check into an inherited one that has the same name and condition.
+  /// - Returns: whether there is one.
+  func merge(check name: String, _ syntax: Expression, _ bound: BoundExpression) -> Bool {
+    let new = Constraint(id: 0, name: name, kind: .check(syntax, bound), columns: [])
+    func text(_ check: Constraint) -> String {
+      session.printer.constraintDefinition(of: check, in: relation)
+    }
+    guard let place = relation.constraints.firstIndex(where: { $0.name == name }),
+      text(relation.constraints[place]).hasPrefix(text(new)),
+      !relation.constraints[place].isAlsoLocal,
+      !session.catalog.parents(of: relation.constraints[place], in: relation).isEmpty
+    else { return false }
+    relation.constraints[place].isAlsoLocal = !relation.isPartition
+    session.notices.append("merging constraint \"\(name)\" with inherited definition")
+    return true
+  }
+
   /// A column that is written in the statement and inherited, too.
   /// - Returns: whether there is one.
   func merge(_ definition: ColumnDefinition) throws(EngineError) -> Int? {
@@ -71,6 +89,7 @@ extension RelationBuilder {
       return nil
     }
     guard let typeName = definition.type else { return index }
+    relation.columns[index].isAlsoLocal = true
     session.notices.append("merging column \"\(name)\" with inherited definition")
     let type = try session.names.resolve(typeName)
     guard type == relation.columns[index].type else {

@@ -35,6 +35,8 @@ extension TableAlteration {
     try checkColumns(of: child, against: parent)
     let bound = try session.partitions.partitionBound(
       syntax ?? .isDefault, of: child.name, in: parent)
+    for index in child.columns.indices { child.columns[index].isAlsoLocal = false }
+    for index in child.constraints.indices { child.constraints[index].isAlsoLocal = false }
     child.parents = [parent.id]
     child.partitionBound = bound
     session.catalogEditor.put(.relation(child))
@@ -115,6 +117,7 @@ extension TableAlteration {
         detail: "\"\(parent.name)\" is already a child of \"\(self.name)\".")
     }
     try checkColumns(of: builder.relation, against: parent)
+    session.catalog.markLocalParts(of: &builder.relation)
     builder.relation.parents.append(parent.id)
   }
 

@@ -2,8 +2,12 @@ import EngineAPI
 
 /// How a table is partitioned, and what a partition holds.
 extension ObjectCodec {
+  /// The strategy of tables that use PostgreSQL's hash. Plain `hash` is that of earlier releases.
+  fileprivate static let portableHash = "lookup3"
+
   static func append(_ partitioning: Partitioning, to bytes: inout [UInt8]) {
-    bytes.append(text: partitioning.strategy.rawValue)
+    let isPortable = partitioning.strategy == .hash && !partitioning.hasLegacyHash
+    bytes.append(text: isPortable ? portableHash : partitioning.strategy.rawValue)
     bytes.append(list: partitioning.keys) { bytes, key in
       bytes.append(optional: key.attribute) { $0.append(count: $1) }
       append(key.syntax, key.bound, to: &bytes)
@@ -40,7 +44,11 @@ extension ObjectCodec {
 
 extension ObjectReader {
   mutating func partitioning() throws(RecordFault) -> Partitioning {
-    guard let strategy = Partitioning.Strategy(rawValue: try bytes.text()) else {
+    let word = try bytes.text()
+    guard
+      let strategy = word == ObjectCodec.portableHash
+        ? .hash : Partitioning.Strategy(rawValue: word)
+    else {
       throw bytes.fault("unknown partitioning strategy")
     }
     let keys = try list { (reader) throws(RecordFault) in
@@ -50,7 +58,7 @@ extension ObjectReader {
         },
         syntax: try reader.syntax(), bound: try reader.bound())
     }
-    return Partitioning(strategy: strategy, keys: keys)
+    return Partitioning(strategy: strategy, keys: keys, hasLegacyHash: word == "hash")
   }
 
   mutating func partitionBound() throws(RecordFault) -> Partitioning.Bound {

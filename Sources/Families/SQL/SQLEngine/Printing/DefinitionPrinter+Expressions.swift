@@ -134,7 +134,10 @@ extension DefinitionPrinter {
     return analyzer.text(of: syntax, as: .bool, indent: Layout.clauseIndent).text
   }
 
-  func text(of condition: PolicyCondition?, on table: ObjectID, style: Deparser.Style = .catalog)
+  func text(
+    of condition: PolicyCondition?, on table: ObjectID, as type: SQLType? = .bool,
+    style: Deparser.Style = .catalog
+  )
     -> String?
   {
     guard let condition, let relation = session.catalog.relation(table),
@@ -143,7 +146,7 @@ extension DefinitionPrinter {
     let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
     if let names = condition.names { analyzer.keep(names) { _ = $0.map(syntax) } }
     analyzer.imply(relation, written: condition.table ?? relation.name)
-    return analyzer.text(of: syntax, as: .bool).text
+    return analyzer.text(of: syntax, as: type).text
   }
 }
 

@@ -64,6 +64,9 @@ struct DefaultPrivilegeCommands {
       rules.isWithoutPublic = !grant.isGrant
       return
     }
+    if grantee == rules.owner, rules.schema == 0, !grant.withGrantOption {
+      return grant.isGrant ? rules.withheld.subtract(wanted) : rules.withheld.formUnion(wanted)
+    }
     for privilege in wanted {
       if grant.isGrant {
         rules.grants.grant(

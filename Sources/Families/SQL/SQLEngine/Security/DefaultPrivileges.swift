@@ -13,6 +13,8 @@ struct DefaultPrivileges {
   var grants: [AccessRules.Grant]
   /// What everybody usually has on new functions and types has been taken away.
   var isWithoutPublic = false
+  /// The privileges that the owner does not get.
+  var withheld: Set<AccessRules.Privilege> = []
 
   init(id: ObjectID, owner: ObjectID, schema: ObjectID, database: ObjectID, kind: ObjectKind) {
     home = schema == 0 ? database : schema
@@ -31,6 +33,7 @@ struct DefaultPrivileges {
     schema = entry["schema"].flatMap { ObjectID($0) } ?? 0
     kind = entry["kind"].flatMap(ObjectKind.init) ?? .table
     grants = AccessRules(entry).grants ?? []
+    withheld = AccessRules(entry).withheld
     isWithoutPublic = entry[flag: "without public"]
   }
 
@@ -46,6 +49,7 @@ struct DefaultPrivileges {
     entry["kind"] = kind.rawValue
     entry[flag: "has grants"] = true
     entry[all: "grants"] = texts
+    entry[all: "withheld"] = withheld.map(\.rawValue).sorted()
     entry[flag: "without public"] = isWithoutPublic
     return entry
   }
@@ -73,7 +77,7 @@ struct DefaultPrivileges {
       usual.append(Role.publicID)
     }
     let implied = usual.flatMap { grantee in
-      Self.possible(on: kind).map {
+      Self.possible(on: kind).filter { grantee != owner || !withheld.contains($0) }.map {
         AccessRules.Grant(grantee: grantee, grantor: owner, privilege: $0)
       }
     }
@@ -81,7 +85,7 @@ struct DefaultPrivileges {
   }
 
   /// Whether it changes nothing.
-  var isEmpty: Bool { grants.isEmpty && !isWithoutPublic }
+  var isEmpty: Bool { grants.isEmpty && withheld.isEmpty && !isWithoutPublic }
 
   /// Whether it speaks of a role.
   func names(_ role: ObjectID) -> Bool {

@@ -57,11 +57,12 @@ struct OwnerCommands {
       }
     guard !defaults.isEmpty else { return }
     var grants = session.privileges.grants(on: object.id)
+    let withheld = Set(defaults.flatMap(\.withheld))
     if defaults.contains(where: \.isWithoutPublic) {
       grants.removeAll { $0.grantee == Role.publicID }
     }
     for grant in defaults.flatMap(\.grants) where !grants.contains(grant) { grants.append(grant) }
-    session.privileges.changeAccess(of: object.id) { $0.grants = grants }
+    session.privileges.changeAccess(of: object.id) { ($0.grants, $0.withheld) = (grants, withheld) }
   }
 
   // OWNER TO.
@@ -74,16 +75,10 @@ struct OwnerCommands {
     switch (statement.kind, statement.object) {
     case (.type, .type(let name)), (.domain, .type(let name)):
       object = .type(try session.names.userType(name.name))
-    case (.textSearchConfiguration, .name(let name)):
-      object = session.textSearch.findSearchObject(name, .searchConfiguration).map { .entry($0) }
+    case (let kind, .name(let name)) where kind.entryKind != nil:
+      object = .entry(try session.namedEntries.require(name, kind))
     case (.collation, .name(let name)):
       object = .entry(try session.collationCommands.requireEntry(name))
-    case (.textSearchDictionary, .name(let name)):
-      object = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
-    case (.largeObject, .number(let id)):
-      try session.largeObjects.requireOwner(of: id)
-      try session.largeObjects.setOwner(of: id, to: owner)
-      return result
     case (.schema, .name), (.database, .name), (_, .function):
       object = try session.grants.grantTarget(statement.object, statement.kind)
     default: object = nil
@@ -92,7 +87,7 @@ struct OwnerCommands {
     if statement.kind == .database, owner != session.privileges.owner(of: object.id) {
       try session.databases.requireCreationRight("change owner of database")
     }
-    if object.schemaID != 0 {
+    if object.schemaID != 0, statement.kind != .publication {
       try session.privileges.requireCreation(in: object.schemaID, as: owner)
     }
     setOwner(of: object.id, to: owner)
@@ -182,7 +177,7 @@ extension CatalogObject {
     case .relation, .routine, .schema, .extension: true
     case .type(let type): type.relation == nil && !type.info.isArray
     case .index: false
-    case .entry(let entry): entry.kind == .database || entry.isInSchema
+    case .entry(let entry): [.database, .publication].contains(entry.kind) || entry.isInSchema
     }
   }
 

@@ -25,6 +25,7 @@ struct OwnershipCheck {
         of: try session.databases.databaseObject(named: alter.name))
     case .searchMapping(let alter):
       try requireOwner(of: .name(alter.configuration), .textSearchConfiguration)
+    case .alterStatistics(let name, _, _): try requireOwner(ofNamed: name, .statistics)
     case .rename(let rename):
       try requireOwner(of: rename.object, rename.kind)
       if case .name(let name) = rename.object, let found = session.names.findRelation(name) {
@@ -131,11 +132,9 @@ struct OwnershipCheck {
     case .database:
       // One that is not there may be dropped IF EXISTS.
       found = try? session.databases.databaseObject(named: name.name)
-    case .textSearchConfiguration:
-      found = session.textSearch.findSearchObject(name, .searchConfiguration).map { .entry($0) }
+    case _ where kind.entryKind != nil:
+      found = session.namedEntries.find(name, kind).map { .entry($0) }
     case .collation: found = session.collationCommands.findEntry(name)
-    case .textSearchDictionary:
-      found = session.textSearch.findSearchObject(name, .searchDictionary).map { .entry($0) }
     case .type, .domain: return try requireOwner(ofType: name)
     case .table, .view, .materializedView, .sequence, .index, .foreignTable:
       return try requireOwner(ofRelation: name)

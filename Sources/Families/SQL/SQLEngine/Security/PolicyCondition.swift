@@ -1,3 +1,4 @@
+import EngineAPI
 import SQLSyntax
 
 /// USING or WITH CHECK of a policy. Like the query of a view it means for ever what it meant when
@@ -66,5 +67,41 @@ struct PolicyCondition {
     guard let names else { return [] }
     return names.objects.union(names.relations.values)
       .union(names.types.values.filter { $0 >= .firstUserDefined }.map(\.rawValue))
+  }
+}
+
+extension CatalogEntry {
+  /// The expressions of a statistics object, or the row filter of a published table. Like the
+  /// conditions of a policy, they follow renamed objects.
+  var expressions: [PolicyCondition] {
+    get { self[all: "expressions"].compactMap { PolicyCondition(self, $0) } }
+    set {
+      let facts = newValue.indices.map { "expression \($0)" }
+      self[all: "expressions"] = facts
+      for (expression, fact) in zip(newValue, facts) { expression.write(to: &self, fact) }
+    }
+  }
+
+  /// Adds an expression over a table's columns, and the objects and columns that it depends on.
+  @discardableResult
+  mutating func add(
+    _ expression: Expression, over table: Relation, in clause: String, _ session: SQLSession
+  ) throws(EngineError) -> BoundExpression {
+    let binder = session.binder(over: table, Clause(name: clause))
+    let bound = try binder.bind(expression)
+    if bound.hasSubquery {
+      throw .sql("0A000", "cannot use subquery in \(clause.dropLast())", at: expression.span)
+    }
+    let stored = PolicyCondition(expression, binder.foundNames, on: table)
+    expressions.append(stored)
+    needs.formUnion(stored.dependencies.subtracting([table.id]))
+    neededColumns.formUnion(bound.columns.map { ColumnAddress(relation: table.id, attribute: $0) })
+    return bound
+  }
+
+  /// The attribute indices of a statistics object's or a published table's column list.
+  var listedColumns: [Int] {
+    get { self[all: "columns"].compactMap { Int($0) } }
+    set { self[all: "columns"] = newValue.sorted().map { String($0) } }
   }
 }

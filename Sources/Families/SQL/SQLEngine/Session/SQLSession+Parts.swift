@@ -31,6 +31,9 @@ extension SQLSession {
   // Routines.
   var routineCommands: RoutineCommands { RoutineCommands(session: self) }
   var triggerCommands: TriggerCommands { TriggerCommands(session: self) }
+  var namedEntries: NamedEntryCommands { NamedEntryCommands(session: self) }
+  var statisticsObjects: StatisticsObjectCommands { StatisticsObjectCommands(session: self) }
+  var publications: PublicationCommands { PublicationCommands(session: self) }
   var rules: RuleCommands { RuleCommands(session: self) }
   var triggers: TriggerRunner { TriggerRunner(session: self) }
   var converter: AssignmentConverter { AssignmentConverter(session: self) }

@@ -71,6 +71,10 @@ extension SQLSession {
     case .createLanguage(let statement): return try createLanguage(statement)
     case .createRule(let statement): return try rules.createRule(statement)
     case .createCast(let statement): return try casts.createCast(statement)
+    case .createStatistics(let statement): return try statisticsObjects.create(statement)
+    case .alterStatistics(let name, let ifExists, let target):
+      return try statisticsObjects.setTarget(target, of: name, ifExists: ifExists)
+    case .publication(let statement): return try publications.run(statement)
     case .searchMapping(let statement): return try textSearch.alter(statement)
     case .define(let statement) where statement.kind == .aggregate:
       return try AggregateCommands(session: self).createAggregate(statement)
@@ -121,8 +125,7 @@ extension SQLSession {
     case .policy: try policies.dropPolicies(statement)
     case .rule: try rules.dropRules(statement)
     case .database: try databases.dropDatabase(statement)
-    case .textSearchConfiguration, .textSearchDictionary:
-      try textSearch.dropSearchObjects(statement)
+    case let kind where kind.entryKind != nil: try namedEntries.drop(statement)
     case .collation: try collationCommands.drop(statement)
     case .cast: try casts.dropCasts(statement)
     case .role, .user, .group: try roleCommands.dropRoles(statement)

@@ -21,6 +21,16 @@ extension SessionAccess {
     case .comment(let id, let place): return comment(id, place)
     case .isVisible(let id):
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
+    case .searchObjectIsVisible(let id):
+      return .bool(catalog.objects[id].map(session.describer.isVisible) ?? true)
+    case .statisticsDefinition(let id, let keysOnly):
+      guard case .entry(let entry)? = catalog.objects[id], entry.kind == .statistics else {
+        return .null
+      }
+      let objects = session.statisticsObjects
+      return .text(keysOnly ? objects.keysText(of: entry) : objects.definition(of: entry))
+    case .isPublishable(let id):
+      return catalog.relation(id).map { .bool($0.isPublishable) } ?? .null
     case .typeIsVisible(let id):
       if BuiltinTypes.byID[TypeID(id)] != nil {
         let owner = ExtensionLibrary.owner(of: TypeID(id))

@@ -51,6 +51,9 @@ extension Statement {
     case .createRole: "CREATE ROLE"
     case .createDatabase: "CREATE DATABASE"
     case .createStatistics: "CREATE STATISTICS"
+    case .alterStatistics: "ALTER STATISTICS"
+    case .publication(let statement):
+      statement.action == .create ? "CREATE PUBLICATION" : "ALTER PUBLICATION"
     case .createCast: "CREATE CAST"
     case .define(let statement): "CREATE \(statement.kind.rawValue.uppercased())"
     case .alterRole: "ALTER ROLE"

@@ -23,97 +23,144 @@ struct TextSearchCommands {
     var entry = CatalogEntry(
       id: session.database.newObjectID(), kind: kind, home: schema, name: name.name.text)
     entry["language"] = "simple"
-    for option in statement.options {
-      let value = option.value?.text ?? ""
-      switch option.name.text {
-      case "copy":
-        let source = try SearchConfigurationName(value, session.access)
-        entry["language"] = source.language
-        entry[flag: "unaccent"] = source.removesAccents
-      case "language": entry["language"] = value.lowercased()
-      case "template": try apply(template: value, to: &entry, at: option.name.span)
-      // Words that are too common are known by the language.
-      case "parser", "stopwords", "accept", "rules": break
-      default:
-        throw .sql(
-          "42601", "text search parameter \"\(option.name.text)\" not recognized",
-          at: option.name.span)
-      }
-    }
-    guard let language = entry["language"], SearchConfiguration.names.contains(language) else {
-      throw .invalidParameter(
-        "no Snowball stemmer available for language \"\(entry["language"] ?? "")\"")
+    if kind == .searchDictionary {
+      try defineDictionary(&entry, statement.options)
+    } else {
+      try defineConfiguration(&entry, statement.options)
     }
     session.catalogEditor.put(.entry(entry))
     return session.tag("CREATE \(kind.rawValue.uppercased())")
   }
 
-  private func apply(template name: String, to entry: inout CatalogEntry, at span: SyntaxSpan)
+  private func name(in option: OptionSetting) -> QualifiedName {
+    if case .type(let type)? = option.value { return type.name }
+    let parts = NameResolver.names(inList: option.value?.text ?? "", separatedBy: ".")
+    return QualifiedName(
+      schema: parts.count > 1 ? Identifier(parts[0]) : nil, Identifier(parts.last ?? ""))
+  }
+
+  private func unrecognized(_ option: OptionSetting) -> EngineError {
+    .syntax("text search parameter \"\(option.name.text)\" not recognized", at: option.name.span)
+  }
+
+  private func defineDictionary(_ entry: inout CatalogEntry, _ options: [OptionSetting])
     throws(EngineError)
   {
-    switch NameResolver.names(inList: name.split(separator: ".").joined(separator: ",")).last {
-    case "snowball", "simple": break
-    case "unaccent": entry[flag: "unaccent"] = true
-    default: throw .unsupported("a dictionary of template \(name)", at: span)
+    var texts: [String] = []
+    for option in options {
+      let value = option.value?.text ?? ""
+      switch option.name.text {
+      case "template":
+        entry["template"] = name(in: option).name.text
+        continue
+      case "language": entry["language"] = value.lowercased()
+      // The stop words are those of the language.
+      case "stopwords", "accept", "rules": break
+      default: throw unrecognized(option)
+      }
+      texts.append("\(Deparser.quoted(option.name.text)) = \(Deparser.literal(value))")
     }
+    guard let template = entry["template"] else {
+      throw .sql("42P17", "text search template is required")
+    }
+    guard ["snowball", "simple", "unaccent"].contains(template) else {
+      throw .unsupported("a dictionary of template \(template)")
+    }
+    guard let language = entry["language"], SearchConfiguration.names.contains(language) else {
+      throw .invalidParameter(
+        "no Snowball stemmer available for language \"\(entry["language"] ?? "")\"")
+    }
+    entry[flag: "unaccent"] = template == "unaccent"
+    entry["options"] = texts.isEmpty ? nil : texts.joined(separator: ", ")
+  }
+
+  private func defineConfiguration(_ entry: inout CatalogEntry, _ options: [OptionSetting])
+    throws(EngineError)
+  {
+    var mappings: [String: [String]] = [:]
+    for option in options {
+      let source = name(in: option)
+      switch option.name.text {
+      case "parser" where source.name.text == "default": break
+      case "parser":
+        throw .sql("42704", "text search parser \"\(NameTable.key(source))\" does not exist")
+      case "copy":
+        let language = try SearchConfigurationName(NameTable.key(source), session.access).language
+        mappings =
+          session.namedEntries.find(source, .textSearchConfiguration)?.searchMappings
+          ?? SearchTokenType.mappings(language: language)
+      default: throw unrecognized(option)
+      }
+    }
+    set(mappings, of: &entry)
   }
 
   func alter(_ statement: SearchMappingStatement) throws(EngineError) -> Outcome {
-    let name = statement.configuration
-    guard var entry = findSearchObject(name, .searchConfiguration) else {
-      throw .sql(
-        "42704", "text search configuration \"\(NameTable.key(name))\" does not exist",
-        at: name.span)
-    }
-    for dictionary in statement.dictionaries {
-      let text = dictionary.name.text
-      if text == "simple" { continue }
-      if text == "unaccent" {
-        entry[flag: "unaccent"] = true
-      } else if let own = findSearchObject(dictionary, .searchDictionary) {
-        if own["language"] != "simple" { entry["language"] = own["language"] }
-        if own[flag: "unaccent"] { entry[flag: "unaccent"] = true }
-      } else if text.hasSuffix("_stem"),
-        SearchConfiguration.names.contains(String(text.dropLast(5)))
-      {
-        entry["language"] = String(text.dropLast(5))
-      } else {
-        throw .sql(
-          "42704", "text search dictionary \"\(NameTable.key(dictionary))\" does not exist",
-          at: dictionary.span)
+    var entry = try session.namedEntries.require(statement.configuration, .textSearchConfiguration)
+    var mappings = entry.searchMappings
+    let dictionaries = try statement.dictionaries.map(dictionary)
+    let aliases = SearchTokenType.all.map(\.alias)
+    for token in statement.tokens.isEmpty ? aliases : statement.tokens.map(\.text) {
+      guard aliases.contains(token) else {
+        throw .invalidParameter("token type \"\(token)\" does not exist")
+      }
+      switch statement.action {
+      case .add, .alter: mappings[token] = dictionaries
+      case .replace:
+        mappings[token] = mappings[token]?.map { $0 == dictionaries[0] ? dictionaries[1] : $0 }
+      case .drop:
+        guard mappings.removeValue(forKey: token) == nil else { continue }
+        let message = "mapping for token type \"\(token)\" does not exist"
+        guard statement.ifExists else { throw .sql("42704", message) }
+        session.notices.append(message + ", skipping")
       }
     }
+    set(mappings, of: &entry)
     session.catalogEditor.put(.entry(entry))
     return session.tag("ALTER TEXT SEARCH CONFIGURATION")
   }
 
-  func findSearchObject(_ name: QualifiedName, _ kind: CatalogEntry.Kind) -> CatalogEntry? {
-    let schemas =
-      name.schema.map { session.names.schema(named: $0.text).map { [$0] } ?? [] }
-      ?? session.names.searchPath
-    for schema in schemas {
-      if case .entry(let entry)? = session.catalog.find(.entry(kind), name.name.text, in: schema) {
-        return entry
-      }
+  /// Stores the mappings, and the language that the dictionaries for words amount to.
+  private func set(_ mappings: [String: [String]], of entry: inout CatalogEntry) {
+    entry.searchMappings = mappings
+    (entry["language"], entry[flag: "unaccent"]) = ("simple", false)
+    for stored in SearchTokenType.words.flatMap({ mappings[$0] ?? [] }).reversed() {
+      let own = userDictionary(stored)
+      if stored == "unaccent" || own?[flag: "unaccent"] == true { entry[flag: "unaccent"] = true }
+      let language = stored.hasSuffix("_stem") ? String(stored.dropLast(5)) : own?["language"]
+      if let language, language != "simple" { entry["language"] = language }
     }
-    return nil
   }
 
-  func dropSearchObjects(_ statement: DropStatement) throws(EngineError) -> Outcome {
-    let kind: CatalogEntry.Kind =
-      statement.kind == .textSearchDictionary ? .searchDictionary : .searchConfiguration
-    var parts: [CatalogPart] = []
-    for case .name(let name) in statement.objects {
-      guard let entry = findSearchObject(name, kind) else {
-        let message = "\(kind.rawValue) \"\(NameTable.key(name))\" does not exist"
-        guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
-        session.notices.append(message + ", skipping")
-        continue
-      }
-      parts.append(.object(entry.id))
+  /// A dictionary in the form in which mappings store it.
+  private func dictionary(_ name: QualifiedName) throws(EngineError) -> String {
+    let text = name.name.text
+    let isBuiltin =
+      text == "simple" || text == "unaccent"
+      || text.hasSuffix("_stem") && SearchConfiguration.names.contains(String(text.dropLast(5)))
+    if isBuiltin, session.namedEntries.find(name, .textSearchDictionary) == nil { return text }
+    return String(try session.namedEntries.require(name, .textSearchDictionary).id)
+  }
+
+  private func userDictionary(_ stored: String) -> CatalogEntry? {
+    if let id = ObjectID(stored), case .entry(let entry)? = session.catalog.objects[id] {
+      entry
+    } else {
+      nil
     }
-    try session.dropper.drop(parts, isCascade: statement.behavior == .cascade)
-    return session.tag("DROP \(kind.rawValue.uppercased())")
+  }
+
+  /// The name of a mapping's dictionary, with its schema if the search path does not find it.
+  func shownName(ofDictionary stored: String) -> String {
+    if let entry = userDictionary(stored) { return session.describer.shownName(.entry(entry)) }
+    return session.extensions.shownName(stored, ofMemberOf: stored == "unaccent" ? stored : nil)
+  }
+
+  /// The text of a `regconfig` value, which stores the name that was visible when it was written.
+  func shownName(ofConfiguration stored: String) -> String {
+    if let found = try? SearchConfigurationName(stored, session.access) { return found.text }
+    let entry = session.names.entries(of: .searchConfiguration).first { $0.name == stored }
+    return entry.map { session.describer.shownName(.entry($0)) } ?? stored
   }
 }
 

@@ -47,7 +47,8 @@ extension Statement {
     case .grantRole(let statement): statement.isGrant ? "GRANT ROLE" : "REVOKE ROLE"
     case .defaultPrivileges: "ALTER DEFAULT PRIVILEGES"
     case .createTrigger, .createRule, .createExtension, .createRole, .createDatabase,
-      .createStatistics, .define, .createCast, .alterSequence, .alterDomain, .alterEnum, .alterRole,
+      .createStatistics, .alterStatistics, .publication, .define, .createCast, .alterSequence,
+      .alterDomain, .alterEnum, .alterRole,
       .alterDatabase, .refresh, .reassignOwned, .dropOwned, .unsupported:
       words
     }

@@ -151,6 +151,9 @@ enum TextForm {
         return ScalarText.printBytea(text, isEscape: context.settings.byteaOutputIsEscape)
       case .internalChar: return InternalCharacter.printed(text)
       case .xml: return XMLText.printed(text)
+      case .regconfig:
+        let commands = (context.catalog as? SessionAccess)?.session.textSearch
+        return commands.map { Array($0.shownName(ofConfiguration: value.string).utf8) } ?? text
       case .vector: return StoredVector(stored: text).text
       case .inet: return Array(NetworkAddress(stored: text).text(isNetwork: false).utf8)
       case .cidr: return Array(NetworkAddress(stored: text).text(isNetwork: true).utf8)

@@ -37,6 +37,13 @@ extension Parser {
     {
       return mapping
     }
+    if kind == .publication, case .name(let name) = object {
+      return try alterPublication(name.name)
+    }
+    if kind == .statistics, case .name(let name) = object {
+      try expect(.set, .statistics)
+      return .alterStatistics(name, ifExists: ifExists, target: try signedInteger())
+    }
     return try unsupported("ALTER " + kind.rawValue.uppercased())
   }
 

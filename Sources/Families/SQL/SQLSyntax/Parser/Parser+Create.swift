@@ -25,6 +25,7 @@ extension Parser {
     case .database: return .createDatabase(try createDatabase())
     case .statistics: return .createStatistics(try createStatistics())
     case .aggregate, .operator, .collation: return try define(orReplace: false)
+    case .publication: return try createPublication()
     case .cast: return .createCast(try createCast())
     case .policy: return try policy(isAlter: false)
     case .language, .trusted, .procedural: return try createLanguage(orReplace: false)
@@ -68,7 +69,7 @@ extension Parser {
     -> Statement
   {
     switch token.keyword {
-    case .publication, .subscription, .server, .foreign, .tablespace, .event, .access,
+    case .subscription, .server, .foreign, .tablespace, .event, .access,
       .conversion, .default, .transform:
       return try unsupported("CREATE " + token.keyword.spelling.uppercased())
     default:

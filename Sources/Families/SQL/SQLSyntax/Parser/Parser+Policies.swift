@@ -73,7 +73,8 @@ extension Parser {
         try parser.label()
       }
     }
-    if take(.replace) {
+    if action == .alter, take(.replace) {
+      statement.action = .replace
       statement.dictionaries = [try qualifiedName()]
       try expect(.with)
       statement.dictionaries.append(try qualifiedName())

@@ -42,5 +42,5 @@ public struct SearchMappingStatement: Equatable, Sendable {
   public var ifExists = false
 
   /// What is done.
-  public enum Action: Equatable, Sendable { case add, alter, drop }
+  public enum Action: Equatable, Sendable { case add, alter, replace, drop }
 }

@@ -33,6 +33,9 @@ public indirect enum Statement: Equatable, Sendable {
   case createRole(CreateRoleStatement)
   case createDatabase(CreateDatabaseStatement)
   case createStatistics(CreateStatisticsStatement)
+  /// `ALTER STATISTICS s SET STATISTICS 100`.
+  case alterStatistics(QualifiedName, ifExists: Bool, target: Int64)
+  case publication(PublicationStatement)
   /// `CREATE AGGREGATE | OPERATOR | COLLATION | …`: a name and a list of settings.
   case define(DefineStatement)
   case createCast(CreateCastStatement)

@@ -18,8 +18,7 @@ extension DumpScript {
       place = (type.info.isDomain ? "DOMAIN " : "TYPE ") + session.printer.qualifiedName(object)
       isOpen = true
     case .entry(let entry) where entry.kind == .largeObject: place = "LARGE OBJECT " + entry.name
-    case .entry(let entry):
-      place = entry.kind.rawValue.uppercased() + " " + session.printer.qualifiedName(object)
+    case .entry(let entry): place = title(of: entry)
     case .index, .extension: return
     }
     if isOpen, rules.grants?.contains(where: { $0.grantee == Role.publicID }) == false {
@@ -27,7 +26,7 @@ extension DumpScript {
     }
     var isPart = false
     if case .relation(let relation) = object { isPart = relation.owner != nil }
-    if rules.owner != Role.superuserID, !isPart {
+    if ![Role.superuserID, Role.databaseOwnerID].contains(rules.owner), !isPart {
       add("ALTER \(place) OWNER TO \(role(rules.owner))")
     }
     if rules.hasRowSecurity { add("ALTER \(place) ENABLE ROW LEVEL SECURITY") }

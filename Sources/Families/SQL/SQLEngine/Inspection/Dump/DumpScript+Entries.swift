@@ -13,25 +13,60 @@ extension DumpScript {
       if entry.kind == .collation {
         return ["CREATE COLLATION \(name) (\(CollationDefinition(entry).options))"]
       }
-      let language = entry["language"] ?? "simple"
-      let isSimple = language == "simple"
-      guard entry.kind == .searchConfiguration else {
-        let options =
-          entry[flag: "unaccent"]
-          ? "TEMPLATE = unaccent, RULES = 'unaccent'"
-          : isSimple
-            ? "TEMPLATE = pg_catalog.simple"
-            : "TEMPLATE = pg_catalog.snowball, LANGUAGE = \(Deparser.literal(language))"
-        return ["CREATE TEXT SEARCH DICTIONARY \(name) (\(options))"]
+      if entry.kind == .searchConfiguration {
+        return ["CREATE TEXT SEARCH CONFIGURATION \(name) (PARSER = pg_catalog.\"default\")"]
       }
-      let made = "CREATE TEXT SEARCH CONFIGURATION \(name) (COPY = pg_catalog.\(language))"
-      guard entry[flag: "unaccent"] else { return [made] }
-      return [
-        made,
-        "ALTER TEXT SEARCH CONFIGURATION \(name) ALTER MAPPING FOR hword, hword_part, word "
-          + "WITH unaccent, \(isSimple ? "simple" : language + "_stem")",
-      ]
+      guard entry.kind == .searchDictionary else { return [] }
+      let owner = entry.searchTemplate == "unaccent" ? "unaccent" : nil
+      let template = session.extensions.shownName(entry.searchTemplate, ofMemberOf: owner)
+      let options = entry.searchOptions.map { ", " + $0 } ?? ""
+      return ["CREATE TEXT SEARCH DICTIONARY \(name) (TEMPLATE = \(template)\(options))"]
     }
+  }
+
+  /// One statement for each list of dictionaries that a text search configuration uses.
+  var searchMappings: [String] {
+    session.names.entries(of: .searchConfiguration).flatMap { entry in
+      let mappings = entry.searchMappings
+      let groups = Dictionary(grouping: mappings.keys.sorted()) { token in
+        (mappings[token] ?? []).map(session.textSearch.shownName(ofDictionary:)).joined(
+          separator: ", ")
+      }
+      return groups.sorted { $0.key < $1.key }.map { dictionaries, tokens in
+        "ALTER TEXT SEARCH CONFIGURATION \(session.printer.qualifiedName(.entry(entry))) ADD "
+          + "MAPPING FOR \(tokens.joined(separator: ", ")) WITH \(dictionaries)"
+      }
+    }
+  }
+
+  var statisticsObjects: [String] {
+    session.names.entries(of: .statistics).flatMap { entry -> [String] in
+      guard session.statisticsObjects.table(of: entry)?.isTemporary == false else { return [] }
+      let name = session.printer.qualifiedName(.entry(entry))
+      return [session.statisticsObjects.definition(of: entry)]
+        + entry[all: "target"].map { "ALTER STATISTICS \(name) SET STATISTICS \($0)" }
+    }
+  }
+
+  func statements(of publication: Publication) -> [String] {
+    let name = Deparser.quoted(publication.entry.name)
+    let creation =
+      "CREATE PUBLICATION \(name)\(publication.isForAllTables ? " FOR ALL TABLES" : "") WITH "
+      + "(publish = '\(publication.operations.joined(separator: ", "))', "
+      + "publish_via_partition_root = \(publication.isViaRoot))"
+    return [creation]
+      + publication.members(in: session.catalog).map { member in
+        var text = "ALTER PUBLICATION \(name) ADD "
+        guard let table = session.catalog.relation(member.home) else {
+          return text + "TABLES IN SCHEMA "
+            + Deparser.quoted(session.catalog.schemaName(member.home))
+        }
+        text += "TABLE ONLY " + self.name(table)
+        let columns = member.listedColumns.map { Deparser.quoted(table.columns[$0].name) }
+        if !columns.isEmpty { text += " (\(columns.joined(separator: ", ")))" }
+        let filter = session.printer.text(of: member.expressions.first, on: table.id)
+        return text + (filter.map { " WHERE (\($0))" } ?? "")
+      }
   }
 
   func text(of cast: UserCast) -> String {
@@ -64,6 +99,9 @@ extension DumpScript {
       let revoked =
         rules.isWithoutPublic ? ["\(start) REVOKE ALL ON \(things) FROM PUBLIC"] : []
       return revoked
+        + rules.withheld.map {
+          "\(start) REVOKE \($0.rawValue.uppercased()) ON \(things) FROM \(role(rules.owner))"
+        }.sorted()
         + rules.grants.map { grant in
           "\(start) GRANT \(grant.privilege.rawValue.uppercased()) ON \(things) TO "
             + role(grant.grantee) + (grant.isGrantable ? " WITH GRANT OPTION" : "")

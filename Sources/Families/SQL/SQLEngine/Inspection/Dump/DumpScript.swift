@@ -30,6 +30,7 @@ struct DumpScript {
     for schema in schemas {
       for statement in searchObjects(in: schema.id) { add(statement) }
     }
+    for statement in searchMappings { add(statement) }
     var casts = session.casts.all
     var defined: Set<ObjectID> = []
     for object in objects {
@@ -56,12 +57,18 @@ struct DumpScript {
     for relation in relations where relation.kind == .materializedView && relation.isPopulated {
       add("REFRESH MATERIALIZED VIEW \(session.printer.qualifiedName(.relation(relation)))")
     }
-    let inSchemas = catalog.sorted.filter { object in
-      guard case .entry(let entry) = object, entry.isInSchema else { return false }
-      return schemas.contains { $0.id == entry.home }
+    for case .type(let type) in objects { addUnvalidatedChecks(of: type) }
+    for statement in statisticsObjects + session.publications.all.flatMap(statements) {
+      add(statement)
     }
-    for object in schemas.map({ CatalogObject.schema($0) }) + objects + inSchemas {
+    let entries = catalog.sorted.filter { object in
+      guard case .entry(let entry) = object else { return false }
+      if entry.kind == .publication { return entry.home == session.databaseID }
+      return entry.isInSchema && schemas.contains { $0.id == entry.home }
+    }
+    for object in schemas.map({ CatalogObject.schema($0) }) + objects + entries {
       access(to: object)
+      comment(on: object)
     }
     largeObjectAccess()
     for statement in defaultPrivileges { add(statement) }
@@ -145,7 +152,6 @@ struct DumpScript {
       }
     default: break
     }
-    comment(on: object)
   }
 
   private func options(of relation: Relation) -> String {
@@ -189,7 +195,7 @@ struct DumpScript {
       text += session.collations.clause(of: base)
       if type.domain?.isNotNull == true { text += " NOT NULL" }
       if let value = session.printer.defaultText(of: type) { text += " DEFAULT " + value }
-      for check in type.domain?.checks ?? [] {
+      for check in type.domain?.checks ?? [] where check.isValidated {
         text +=
           "\n    CONSTRAINT \(Deparser.quoted(check.name)) "
           + "CHECK (\(session.printer.text(of: check, in: type)))"
@@ -215,24 +221,32 @@ struct DumpScript {
   private mutating func defineSequence(_ relation: Relation) {
     guard let sequence = relation.sequence, !isOfIdentity(relation) else { return }
     let type = session.access.displayName(of: sequence.type)
-    add("CREATE SEQUENCE \(name(relation)) AS \(type) \(options(sequence))")
+    add(
+      "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")SEQUENCE \(name(relation)) AS \(type) \(options(sequence))"
+    )
   }
 
   private mutating func define(_ relation: Relation) {
-    var lines = relation.liveColumns.map { "    " + column($0.column, of: relation) }
-    for constraint in relation.constraints where constraint.words == "CHECK" {
+    var lines = relation.liveColumns.filter { isWritten($0.column, of: relation) }.map {
+      "    " + column($0.column, of: relation)
+    }
+    for constraint in relation.constraints
+    where constraint.words == "CHECK" && !isDeferred(constraint) {
+      let isInherited = !catalog.parents(of: constraint, in: relation).isEmpty
+      guard relation.isPartition || constraint.isAlsoLocal || !isInherited else { continue }
       lines.append(
         "    CONSTRAINT \(Deparser.quoted(constraint.name)) "
           + session.printer.constraintDefinition(of: constraint, in: relation))
     }
     let body = lines.isEmpty ? "" : "\n\(lines.joined(separator: ",\n"))\n"
-    var text = "CREATE TABLE \(name(relation)) (\(body))"
+    var text = "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")TABLE \(name(relation)) (\(body))"
     let parents = relation.parents.compactMap { catalog.relation($0) }
     if !parents.isEmpty, !relation.isPartition {
       text += "\nINHERITS (\(parents.map(name).joined(separator: ", ")))"
     }
     if let key = session.printer.partitionKey(of: relation) { text += "\nPARTITION BY \(key)" }
     add(text + options(of: relation))
+    for (_, column) in relation.liveColumns { addSettings(of: column, in: relation) }
     if let parent = parents.first, let bound = session.printer.partitionBound(of: relation) {
       add("ALTER TABLE ONLY \(name(parent)) ATTACH PARTITION \(name(relation)) \(bound)")
     }
@@ -293,47 +307,18 @@ struct DumpScript {
         trigger.rule == nil
           ? session.printer.triggerDefinition(of: trigger, in: relation)
           : String(session.printer.ruleDefinition(of: trigger, in: relation).dropLast()))
-      if trigger.state == .disabled {
-        let word = trigger.rule == nil ? "TRIGGER" : "RULE"
-        add("ALTER TABLE \(name(relation)) DISABLE \(word) \(Deparser.quoted(trigger.name))")
-      }
     }
+    addSettings(of: relation)
   }
 
   private mutating func references(of relation: Relation) {
-    let parent =
-      relation.isPartition ? relation.parents.first.flatMap { catalog.relation($0) } : nil
-    for constraint in relation.constraints where constraint.words == "FOREIGN KEY" {
-      // A partition has those of its table by being one.
-      if parent?.constraints.contains(where: { $0.name == constraint.name }) == true { continue }
+    for constraint in relation.constraints
+    where constraint.words == "FOREIGN KEY" || isDeferred(constraint) {
+      guard catalog.parents(of: constraint, in: relation).isEmpty else { continue }
       add(
-        "ALTER TABLE \(relation.isPartitioned ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
+        "ALTER TABLE \(relation.isPartitioned || constraint.words == "CHECK" ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) "
           + session.printer.constraintDefinition(of: constraint, in: relation))
-    }
-  }
-
-  // Comments.
-
-  private mutating func comment(on object: CatalogObject) {
-    func add(_ what: String, _ text: String?) {
-      guard let text else { return }
-      self.add("COMMENT ON \(what) IS \(Deparser.literal(text))")
-    }
-    switch object {
-    case .relation(let relation):
-      let word = relation.kind.objectKind.rawValue.uppercased()
-      add("\(word) \(name(relation))", relation.comment)
-      for (_, column) in relation.liveColumns where relation.kind != .sequence {
-        add("COLUMN \(name(relation)).\(Deparser.quoted(column.name))", column.comment)
-      }
-    case .type(let type):
-      add(
-        "\(type.info.isDomain ? "DOMAIN" : "TYPE") \(session.printer.qualifiedName(object))",
-        type.comment)
-    case .routine(let routine):
-      add("\(routine.kind.words.uppercased()) \(signature(of: routine))", routine.comment)
-    default: break
     }
   }
 

@@ -1,18 +1,7 @@
-/// Tables of what Loupe has none of: publications and foreign servers. Tools ask for
+/// Tables of what Loupe has none of: subscriptions and foreign servers. Tools ask for
 /// them, and no rows are the answer.
 extension SystemTables {
   static let absentTables: [SystemTable] = [
-    absent(
-      3381, "pg_statistic_ext",
-      "oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxstattarget int4,"
-        + " stxkeys _int2, stxkind _char, stxexprs text"),
-    absent(
-      6104, "pg_publication",
-      "oid oid, pubname name, pubowner oid, puballtables bool, pubinsert bool, pubupdate bool,"
-        + " pubdelete bool, pubtruncate bool, pubviaroot bool"),
-    absent(
-      6106, "pg_publication_rel", "oid oid, prpubid oid, prrelid oid, prqual text, prattrs _int2"),
-    absent(6237, "pg_publication_namespace", "oid oid, pnpubid oid, pnnspid oid"),
     absent(
       6100, "pg_subscription",
       "oid oid, subdbid oid, subname name, subowner oid, subenabled bool, subbinary bool,"

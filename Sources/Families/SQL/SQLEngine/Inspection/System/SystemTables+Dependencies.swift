@@ -124,12 +124,13 @@ extension SystemTables {
   private static func memberRows(of found: ExtensionDefinition) -> [[SQLValue]] {
     let name = found.name
     let classes = OperatorClass.all.filter { $0.owner == name }.map(\.id)
+    let templates = searchTemplates[name].map { [$0] } ?? []
     let members: [(catalog: ObjectID, ids: [ObjectID])] = [
       (1247, ExtensionLibrary.named(name)?.types.map(\.rawValue) ?? []),
       (1255, ExtensionFunction.all.filter { $0.owner == name }.map(\.id)),
       (2601, IndexMethod.all.filter { $0.owner == name }.map(\.id)),
       (2612, found.id == Catalog.proceduralLanguage ? [13_569] : []),
-      (2616, classes), (2753, classes),
+      (2616, classes), (2753, classes), (3600, templates), (3764, templates),
     ]
     return members.flatMap { catalog, ids in
       ids.map { row((catalog, $0, 0), (3079, found.id, 0), "e") }

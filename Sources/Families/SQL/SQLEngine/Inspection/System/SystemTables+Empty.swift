@@ -11,10 +11,6 @@ extension SystemTables {
       "oid oid, parname text, paracl _aclitem"
     ) { _ in [] },
     SystemTable(
-      12_320, "pg_publication_tables", isView: true,
-      "pubname name, schemaname name, tablename name, attnames _name, rowfilter text"
-    ) { _ in [] },
-    SystemTable(
       6102, "pg_subscription_rel",
       "srsubid oid, srrelid oid, srsubstate char, srsublsn pg_lsn"
     ) { _ in [] },

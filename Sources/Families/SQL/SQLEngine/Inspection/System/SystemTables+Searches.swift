@@ -1,6 +1,10 @@
 /// What text search knows: configurations, dictionaries, and the one parser.
 extension SystemTables {
-  private static let (parser, template) = (3722, 3727)
+  private static let parser = 3722
+  /// The numbers of the templates. The dictionary `unaccent` has the number of its template.
+  static let searchTemplates: [String: ObjectID] = [
+    "simple": 3727, "snowball": 13_500, "unaccent": 13_501,
+  ]
   /// PostgreSQL's number of the first built-in one; the others follow in their order.
   private static let firstConfiguration = 3748
 
@@ -10,12 +14,21 @@ extension SystemTables {
       "oid oid, cfgname name, cfgnamespace oid, cfgowner oid, cfgparser oid=3722"
     ) { reader in rows(reader, .searchConfiguration, from: firstConfiguration, suffix: "") },
     SystemTable(
-      3600, "pg_ts_dict",
-      "oid oid, dictname name, dictnamespace oid, dictowner oid, dicttemplate oid=3727,"
-        + " dictinitoption text=null"
+      3603, "pg_ts_config_map",
+      "mapcfg oid, maptokentype int4, mapseqno int4, mapdict regdictionary"
     ) { reader in
-      rows(reader, .searchDictionary, from: firstConfiguration + 100, suffix: "_stem")
+      SearchConfiguration.names.enumerated().flatMap {
+        mappingRows(SearchTokenType.mappings(language: $1), of: firstConfiguration + $0, reader)
+      }
+        + reader.session.names.entries(of: .searchConfiguration).flatMap {
+          mappingRows($0.searchMappings, of: Int($0.id), reader)
+        }
     },
+    SystemTable(
+      3600, "pg_ts_dict",
+      "oid oid, dictname name, dictnamespace oid, dictowner oid, dicttemplate oid,"
+        + " dictinitoption text"
+    ) { reader in dictionaryRows(reader) },
     SystemTable(
       3601, "pg_ts_parser",
       "oid oid, prsname name, prsnamespace oid=11, prsstart regproc=0, prstoken regproc=0,"
@@ -23,9 +36,52 @@ extension SystemTables {
     ) { _ in [[.int(parser), .text("default")]] },
     SystemTable(
       3764, "pg_ts_template",
-      "oid oid, tmplname name, tmplnamespace oid=11, tmplinit regproc=0, tmpllexize regproc=0"
-    ) { _ in [[.int(template), .text("simple")]] },
+      "oid oid, tmplname name, tmplnamespace oid, tmplinit regproc=0, tmpllexize regproc=0"
+    ) { reader in
+      searchTemplates.sorted { $0.value < $1.value }.compactMap { name, id in
+        reader.session.extensions.schema(ofMembersOf: name == "unaccent" ? name : nil).map {
+          [CatalogReader.id(id), .text(name), CatalogReader.id($0)]
+        }
+      }
+    },
   ]
+
+  private static func mappingRows(
+    _ mappings: [String: [String]], of id: Int, _ reader: CatalogReader
+  )
+    -> [[SQLValue]]
+  {
+    SearchTokenType.all.enumerated().flatMap { number, type in
+      (mappings[type.alias] ?? []).enumerated().map { place, dictionary in
+        [
+          .int(id), .int(number + 1), .int(place + 1),
+          .text(reader.session.textSearch.shownName(ofDictionary: dictionary)),
+        ]
+      }
+    }
+  }
+
+  private static func dictionaryRows(_ reader: CatalogReader) -> [[SQLValue]] {
+    func definition(_ template: String, _ options: String?) -> [SQLValue] {
+      [CatalogReader.id(searchTemplates[template] ?? 0), CatalogReader.optional(options)]
+    }
+    let definitions =
+      SearchConfiguration.names.map {
+        $0 == "simple"
+          ? definition($0, nil) : definition("snowball", "language = '\($0)', stopwords = '\($0)'")
+      }
+      + reader.session.names.entries(of: .searchDictionary).map {
+        definition($0.searchTemplate, $0.searchOptions)
+      }
+    let heads = rows(reader, .searchDictionary, from: firstConfiguration + 100, suffix: "_stem")
+    var result = zip(heads, definitions).map { $0 + $1 }
+    if let schema = reader.session.extensions.schema(ofMembersOf: "unaccent") {
+      let own = definition("unaccent", "rules = 'unaccent'")
+      result.append(
+        [own[0], .text("unaccent"), CatalogReader.id(schema), CatalogReader.ownerID] + own)
+    }
+    return result
+  }
 
   /// The built-in ones, then those of users.
   private static func rows(

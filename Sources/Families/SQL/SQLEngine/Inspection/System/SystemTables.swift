@@ -70,7 +70,8 @@ struct SystemTable: Sendable {
 /// and meaning of the columns.
 enum SystemTables {
   static let all: [SystemTable] =
-    classTables + typeTables + routineTables + dependencyTables + operatorTables + otherTables
+    classTables + typeTables + routineTables + dependencyTables + publicationTables + operatorTables
+    + otherTables
     + activityTables + statisticsTables
     + listViews
     + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables

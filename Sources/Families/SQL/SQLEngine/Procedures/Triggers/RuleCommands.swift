@@ -65,3 +65,15 @@ struct RuleCommands {
     return session.tag("DROP RULE")
   }
 }
+
+extension Relation {
+  /// The index in ``triggers`` of a trigger or a rule.
+  func position(of kind: ObjectKind, named name: Identifier) throws(EngineError) -> Int {
+    let found = triggers.firstIndex { $0.name == name.text && ($0.rule != nil) == (kind == .rule) }
+    if let found { return found }
+    throw .sql(
+      "42704",
+      "\(kind.rawValue) \"\(name.text)\" for \(kind == .rule ? "relation" : "table") "
+        + "\"\(self.name)\" does not exist", at: name.span)
+  }
+}

@@ -66,3 +66,14 @@ struct TriggerCall {
   /// The values of NEW, OLD and what begins with TG_.
   var variables: [(String, SQLValue)]
 }
+
+extension Trigger.State {
+  init(_ state: AlterTableAction.TriggerState) {
+    switch state {
+    case .enabled: self = .enabled
+    case .disabled: self = .disabled
+    case .replica: self = .replica
+    case .always: self = .always
+    }
+  }
+}

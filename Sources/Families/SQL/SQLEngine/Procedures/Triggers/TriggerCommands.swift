@@ -256,29 +256,17 @@ extension TableAlteration {
   func setTriggers(
     _ scope: AlterTableAction.TriggerScope, _ state: AlterTableAction.TriggerState
   ) throws(EngineError) {
-    let new: Trigger.State =
-      switch state {
-      case .enabled: .enabled
-      case .disabled: .disabled
-      case .replica: .replica
-      case .always: .always
-      }
+    let new = Trigger.State(state)
     if case .named(let name) = scope {
-      guard
-        let index = builder.relation.triggers.firstIndex(where: { $0.name == name.text })
-      else {
-        throw .sql(
-          "42704", "trigger \"\(name.text)\" for table \"\(self.name)\" does not exist",
-          at: name.span)
-      }
-      builder.relation.triggers[index].state = new
+      builder.relation.triggers[try builder.relation.position(of: .trigger, named: name)].state =
+        new
       return
     }
     if case .all = scope {
       try requireReferenceTriggers()
       builder.relation.skipsReferences = new == .disabled || new == .replica
     }
-    for index in builder.relation.triggers.indices {
+    for (index, trigger) in builder.relation.triggers.enumerated() where trigger.rule == nil {
       builder.relation.triggers[index].state = new
     }
   }

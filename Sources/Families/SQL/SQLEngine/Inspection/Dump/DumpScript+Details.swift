@@ -1,0 +1,120 @@
+import SQLSyntax
+
+/// Comments, and the settings that CREATE statements cannot express.
+extension DumpScript {
+  /// Whether CREATE TABLE lists a column, which it does unless the column is only inherited.
+  func isWritten(_ column: RelationColumn, of table: Relation) -> Bool {
+    table.isPartition || column.isAlsoLocal
+      || session.catalog.parentCount(ofColumn: column.name, in: table) == 0
+  }
+
+  /// A NOT VALID check is added after the rows, because they may violate it.
+  func isDeferred(_ constraint: Constraint) -> Bool {
+    constraint.words == "CHECK" && !constraint.isValidated
+  }
+
+  mutating func addUnvalidatedChecks(of type: UserType) {
+    for (place, check) in (type.domain?.checks ?? []).enumerated() where !check.isValidated {
+      var context = session.evaluation
+      let query = CatalogQuery.constraintDefinition(CatalogReader.checkID(type, place), .catalog)
+      guard let text = try? session.access.answer(query, &context) else { continue }
+      add(
+        "ALTER DOMAIN \(session.printer.qualifiedName(.type(type))) ADD CONSTRAINT "
+          + "\(Deparser.quoted(check.name)) \(text.string)")
+    }
+  }
+
+  mutating func addSettings(of column: RelationColumn, in table: Relation) {
+    var actions: [String] = []
+    if !isWritten(column, of: table) {
+      if !column.isComputed {
+        actions.append(
+          session.printer.defaultText(of: column, in: table).map { "SET DEFAULT " + $0 }
+            ?? "DROP DEFAULT")
+      }
+      if column.isNotNull { actions.append("SET NOT NULL") }
+    }
+    if let target = column.statisticsTarget { actions.append("SET STATISTICS \(target)") }
+    if let storage = column.storage { actions.append("SET STORAGE " + storage.rawValue) }
+    if let method = column.compression { actions.append("SET COMPRESSION " + method) }
+    if !column.options.isEmpty { actions.append("SET (\(StorageOptions.text(column.options)))") }
+    for action in actions {
+      add("ALTER TABLE ONLY \(name(table)) ALTER COLUMN \(Deparser.quoted(column.name)) \(action)")
+    }
+  }
+
+  /// The replica identity, and the triggers and rules that are not simply enabled.
+  mutating func addSettings(of table: Relation) {
+    let index = table.replicaIndex.flatMap(session.catalog.index)
+    let identity: String? =
+      switch table.replicaIdentity {
+      case .primaryKey: nil
+      case .full: "FULL"
+      case .nothing, .index: index.map { "USING INDEX " + Deparser.quoted($0.name) } ?? "NOTHING"
+      }
+    if let identity { add("ALTER TABLE ONLY \(name(table)) REPLICA IDENTITY \(identity)") }
+    let verbs: [Trigger.State: String] = [
+      .disabled: "DISABLE", .replica: "ENABLE REPLICA", .always: "ENABLE ALWAYS",
+    ]
+    for trigger in table.triggers {
+      guard let verb = verbs[trigger.state] else { continue }
+      add(
+        "ALTER TABLE \(name(table)) \(verb) \(word(for: trigger)) \(Deparser.quoted(trigger.name))")
+    }
+  }
+
+  private func word(for trigger: Trigger) -> String { trigger.rule == nil ? "TRIGGER" : "RULE" }
+
+  /// The kind and name of an entry, as COMMENT and ALTER take them.
+  func title(of entry: CatalogEntry) -> String {
+    guard entry.isInSchema else { return "PUBLICATION " + Deparser.quoted(entry.name) }
+    let word = entry.kind == .statistics ? "STATISTICS" : entry.kind.rawValue.uppercased()
+    return word + " " + session.printer.qualifiedName(.entry(entry))
+  }
+
+  private mutating func comment(_ text: String?, on title: String) {
+    if let text { add("COMMENT ON \(title) IS \(Deparser.literal(text))") }
+  }
+
+  mutating func comment(on object: CatalogObject) {
+    switch object {
+    case .relation(let relation): comment(on: relation)
+    case .type(let type):
+      let name = session.printer.qualifiedName(object)
+      comment(type.comment, on: "\(type.info.isDomain ? "DOMAIN" : "TYPE") \(name)")
+      for (part, text) in type.partComments.sorted(by: { $0.key < $1.key }) {
+        let quoted = Deparser.quoted(part)
+        comment(
+          text,
+          on: type.info.isDomain
+            ? "CONSTRAINT \(quoted) ON DOMAIN \(name)" : "COLUMN \(name).\(quoted)")
+      }
+    case .routine(let routine):
+      let isBare = routine.kind == .aggregate && routine.parameters.isEmpty
+      let name = isBare ? session.printer.qualifiedName(object) + "(*)" : signature(of: routine)
+      comment(routine.comment, on: "\(routine.kind.words.uppercased()) \(name)")
+    case .schema(let schema) where schema.comment != Catalog.publicComment:
+      comment(schema.comment, on: "SCHEMA " + Deparser.quoted(schema.name))
+    case .entry(let entry): comment(entry.comment, on: title(of: entry))
+    case .index(let index):
+      comment(index.comment, on: "INDEX " + session.printer.qualifiedName(object))
+    case .schema, .extension: break
+    }
+  }
+
+  private mutating func comment(on relation: Relation) {
+    let name = name(relation)
+    comment(relation.comment, on: "\(relation.kind.objectKind.rawValue.uppercased()) \(name)")
+    for (_, column) in relation.liveColumns {
+      comment(column.comment, on: "COLUMN \(name).\(Deparser.quoted(column.name))")
+    }
+    let parts =
+      relation.constraints.map { ("CONSTRAINT", $0.name, $0.comment) }
+      + relation.triggers.map { (word(for: $0), $0.name, $0.comment) }
+      + session.policies.policies(of: relation.id).map { ("POLICY", $0.name, $0.comment) }
+    for (word, part, text) in parts {
+      comment(text, on: "\(word) \(Deparser.quoted(part)) ON \(name)")
+    }
+    for index in relation.indexes.compactMap(session.catalog.index) { comment(on: .index(index)) }
+  }
+}
