@@ -9,7 +9,8 @@ extension SQLEngine {
   /// there under its name, then the new segment, and only then is anything removed. Once the
   /// checkpoint may be there, the segment before it must not grow any more: if a later step fails,
   /// the engine reads itself anew from the disk, as after a crash.
-  func checkpoint() throws(EngineError) {
+  /// - Parameter usesReserve: whether it may take the ``DiskReserve`` if the disk is full.
+  func checkpoint(usesReserve: Bool = true) throws(EngineError) {
     let log = database.log
     if let failure = log.failure { throw failure }
     // A standby skips a restartpoint that would have to describe the primary's open transactions.
@@ -24,7 +25,11 @@ extension SQLEngine {
       file.checkpointSizeBytes = try file.makingRoom { () throws(StorageError) in
         try writeCheckpoint(at: lsn, counters)
       }
-    } catch { throw error.isOutOfSpace ? .diskFull(error) : error.engineError }
+    } catch {
+      guard error.isOutOfSpace else { throw error.engineError }
+      guard usesReserve, log.reserve.release(on: environment.disk) else { throw .diskFull(error) }
+      return try checkpoint()
+    }
     do throws(StorageError) {
       try CheckpointFile.format.publish(lsn: lsn, on: environment.disk)
       try file.startSegment()
@@ -32,6 +37,7 @@ extension SQLEngine {
       try file.removeSegments(before: min(lsn, retained))
       try CheckpointFile.format.remove(before: lsn, on: environment.disk)
       log.noteCheckpoint(counters)
+      log.reserve.noteCheckpoint()
     } catch {
       try takeBack(after: error)
       throw error.engineError
@@ -41,8 +47,11 @@ extension SQLEngine {
   /// A checkpoint that nobody asked for: if it fails, the log stays as long as it is, and the next
   /// one is tried when it has doubled.
   func checkpointIfDue(_ session: SQLSession) {
+    if database.log.log?.segmentSizeBytes ?? 0 >= DiskReserve.sizeBytes {
+      database.log.reserve.keep(on: environment.disk)
+    }
     guard database.log.wantsCheckpoint(database.heaps) else { return }
-    do throws(EngineError) { try checkpoint() } catch {
+    do throws(EngineError) { try checkpoint(usesReserve: false) } catch {
       session.notices.append("the automatic checkpoint failed: \(error.message)")
       database.log.log?.postponeCheckpoint()
     }
@@ -57,7 +66,8 @@ extension SQLEngine {
       bytes.append(number: counters.nextObject)
       bytes.append(number: counters.nextTransaction)
     }
-    for object in loggedCatalog.sorted where object.isLogged && !DatabaseDefinition.isUnchanged(object) {
+    for object in loggedCatalog.sorted
+    where object.isLogged && !DatabaseDefinition.isUnchanged(object) {
       try writer.add(.object) { bytes in
         bytes.append(number: object.id)
         bytes.append(sized: ObjectCodec.encoded(object))

@@ -51,10 +51,16 @@ extension SQLEngine {
       log.append(
         kind, transaction.id, transaction.liveIDs, time: microseconds, database.counters, state)
     }
+    if log.reserve.isDiskFull, !transaction.catalogChanges.isEmpty {
+      // DROP and TRUNCATE have to be logged before a checkpoint can free their space.
+      _ = log.reserve.release(on: environment.disk)
+    }
     do throws(StorageError) {
       try log.commit(durability, at: kind == .commit ? place : nil)
+      log.reserve.isDiskFull = false
     } catch {
       if isWriting, error.isOutOfSpace, log.withdraw(from: start, movedSequences: moved, kind) {
+        log.reserve.isDiskFull = true
         throw .diskFull(error)
       }
       try takeBack(after: error)

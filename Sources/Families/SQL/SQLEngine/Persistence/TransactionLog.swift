@@ -58,6 +58,7 @@ final class TransactionLog {
   private(set) var recordCount = 0
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
   var scratch: [UInt8] = []
+  var reserve = DiskReserve()
   /// The buffer is handed to the disk when it is so large; more after the disk has refused it.
   private var earlyWriteSizeBytes = bufferSizeBytesMax
 
