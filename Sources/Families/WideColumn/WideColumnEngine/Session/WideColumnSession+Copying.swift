@@ -28,7 +28,7 @@ extension WideColumnSession {
     while let last = rest.last, last == ";" || last.isWhitespace { rest.removeLast() }
     switch name {
     case "SOURCE" where !rest.isEmpty: return "\\run \(rest)"
-    case "CAPTURE" where !rest.isEmpty: return "\\record \(rest)"
+    case "CAPTURE" where !rest.isEmpty: return rest.lowercased() == "off" ? "\\o" : "\\o \(rest)"
     case "EXPAND" where !rest.isEmpty: return "\\x \(rest.lowercased())"
     case "HELP", "?": return rest.isEmpty ? "\\help cql" : "\\help \(rest)"
     case "EXIT", "QUIT": return "\\quit"
