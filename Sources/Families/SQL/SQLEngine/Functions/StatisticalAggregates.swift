@@ -198,6 +198,12 @@ struct NumericSpreadState: AggregateState {
   }
 
   func finish(_ context: inout EvaluationContext) throws(EngineError) -> SQLValue {
+    try Self.result(count: count, sum: sum, squares: squares, isSample: isSample, isRoot: isRoot)
+  }
+
+  static func result(count: Int64, sum: Numeric, squares: Numeric, isSample: Bool, isRoot: Bool)
+    throws(EngineError) -> SQLValue
+  {
     if count == 0 || (isSample && count == 1) { return .null }
     if sum.decimal == nil { return .numeric(.nan) }
     let n = Numeric(count)

@@ -26,8 +26,14 @@ enum MovingAggregates {
       case .int2?, .int4?, .int8?, .numeric?:
         return MovingSum(
           column: arguments[0], isAverage: isAverage, isInteger: call.types.result.id == .int8)
+      case .interval?: return MovingIntervalSum(column: arguments[0], isAverage: isAverage)
       default: return nil
       }
+    case "var_pop", "var_samp", "variance", "stddev_pop", "stddev_samp", "stddev":
+      guard call.types.result.id == .numeric else { return nil }
+      return MovingSpread(
+        values: MovingSum(column: arguments[0], isAverage: false, isInteger: false),
+        isSample: !call.name.hasSuffix("_pop"), isRoot: call.name.hasPrefix("stddev"))
     case "min", "max", "bool_and", "bool_or", "every":
       guard !leavesAnywhere, let type else { return nil }
       // False is below true.
@@ -55,7 +61,7 @@ private struct MovingSum: MovingAggregate {
   let isAverage: Bool
   /// The result is a bigint.
   let isInteger: Bool
-  private var count: Int64 = 0
+  private(set) var count: Int64 = 0
   /// Of integers, and of the coefficients of numerics of one scale.
   private var coefficients: Int128 = 0
   /// Of all others.
@@ -107,7 +113,7 @@ private struct MovingSum: MovingAggregate {
     return .numeric(isAverage ? try Numeric.divide(sum, Numeric(count)) : sum)
   }
 
-  private func sum() throws(EngineError) -> Numeric {
+  func sum() throws(EngineError) -> Numeric {
     if nanCount > 0 || infinityCount > 0 && negativeInfinityCount > 0 { return .nan }
     if infinityCount > 0 { return .infinity }
     if negativeInfinityCount > 0 { return .negativeInfinity }
@@ -115,6 +121,62 @@ private struct MovingSum: MovingAggregate {
     var scale: Int16 = 0
     if case .decimals(_, let own) = column.storage { scale = own }
     return try NumericSumAccumulator.numeric(coefficients, scale: scale)
+  }
+}
+
+/// The variance or standard deviation of exact numbers.
+private struct MovingSpread: MovingAggregate {
+  var values: MovingSum
+  let isSample: Bool
+  let isRoot: Bool
+  /// Of the finite values.
+  var squares = Numeric.zero
+
+  mutating func add(_ place: Int) throws(EngineError) {
+    try values.add(place)
+    squares = try Numeric.add(squares, square(at: place))
+  }
+
+  mutating func remove(_ place: Int) throws(EngineError) {
+    try values.remove(place)
+    squares = try Numeric.subtract(squares, square(at: place))
+  }
+
+  private func square(at place: Int) throws(EngineError) -> Numeric {
+    switch values.column[place] {
+    case .int(let number): try Numeric.multiply(Numeric(number), Numeric(number))
+    case .numeric(let number) where number.decimal != nil: try Numeric.multiply(number, number)
+    default: .zero
+    }
+  }
+
+  func value() throws(EngineError) -> SQLValue {
+    let sum = try values.sum()
+    return try NumericSpreadState.result(
+      count: values.count, sum: sum, squares: squares.truncated(toScale: 2 * sum.displayScale),
+      isSample: isSample, isRoot: isRoot)
+  }
+}
+
+private struct MovingIntervalSum: MovingAggregate {
+  let column: ColumnVector
+  let isAverage: Bool
+  var sum = Interval()
+  var count = 0
+
+  mutating func add(_ place: Int) throws(EngineError) {
+    guard case .interval(let span) = column[place] else { return }
+    (sum, count) = (try IntervalMath.add(sum, span), count + 1)
+  }
+
+  mutating func remove(_ place: Int) throws(EngineError) {
+    guard case .interval(let span) = column[place] else { return }
+    (sum, count) = (try IntervalMath.subtract(sum, span), count - 1)
+  }
+
+  func value() throws(EngineError) -> SQLValue {
+    if count == 0 { return .null }
+    return .interval(isAverage ? try IntervalMath.divide(sum, by: Double(count)) : sum)
   }
 }
 
