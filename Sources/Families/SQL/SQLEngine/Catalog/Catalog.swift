@@ -27,6 +27,8 @@ struct Catalog {
     var routineIDs = LayeredTable<String, [ObjectID]>()
     /// Who inherits from whom.
     var childIDs = LayeredTable<ObjectID, [ObjectID]>()
+    /// The catalog version at which a table that has parents last changed.
+    var childVersions = LayeredTable<ObjectID, Int>()
     /// Tables whose foreign keys refer to a table.
     var referrerIDs = LayeredTable<ObjectID, [ObjectID]>()
     /// The types of relations' rows.
@@ -41,6 +43,7 @@ struct Catalog {
       names = other.names
       routineIDs = other.routineIDs
       childIDs = other.childIDs
+      childVersions = other.childVersions
       referrerIDs = other.referrerIDs
       rowTypeIDs = other.rowTypeIDs
       entryIDs = other.entryIDs
@@ -136,6 +139,7 @@ struct Catalog {
     case .routine(let routine): Self.add(routine.id, to: &tables.routineIDs[routine.name])
     case .relation(let relation):
       for parent in relation.parents { Self.add(relation.id, to: &tables.childIDs[parent]) }
+      if !relation.parents.isEmpty { tables.childVersions[relation.id] = version }
       for target in relation.referenceTargets {
         Self.add(relation.id, to: &tables.referrerIDs[target])
       }
@@ -149,7 +153,8 @@ struct Catalog {
   private static func add(_ id: ObjectID, to ids: inout [ObjectID]?) { ids = (ids ?? []) + [id] }
 
   private static func remove(_ id: ObjectID, from ids: inout [ObjectID]?) {
-    ids?.removeAll { $0 == id }
+    // Recent objects change most often. An object is removed as often as it was added.
+    if let position = ids?.lastIndex(of: id) { ids?.remove(at: position) }
     if ids?.isEmpty == true { ids = nil }
   }
 
@@ -161,6 +166,7 @@ struct Catalog {
     case .routine(let routine): Self.remove(routine.id, from: &tables.routineIDs[routine.name])
     case .relation(let relation):
       for parent in relation.parents { Self.remove(relation.id, from: &tables.childIDs[parent]) }
+      if !relation.parents.isEmpty { tables.childVersions[relation.id] = nil }
       for target in relation.referenceTargets {
         Self.remove(relation.id, from: &tables.referrerIDs[target])
       }
@@ -180,6 +186,7 @@ struct Catalog {
     tables.names.settle()
     tables.routineIDs.settle()
     tables.childIDs.settle()
+    tables.childVersions.settle()
     tables.referrerIDs.settle()
     tables.rowTypeIDs.settle()
     tables.entryIDs.settle()
@@ -202,6 +209,13 @@ struct Catalog {
 
   /// The tables that inherit from one, oldest first.
   func children(of id: ObjectID) -> [ObjectID] { (tables.childIDs[id] ?? []).sorted() }
+
+  func hasChildren(_ id: ObjectID) -> Bool { tables.childIDs[id] != nil }
+
+  /// The tables that inherit from one, in the order of their last changes.
+  func childrenByChange(of id: ObjectID) -> [ObjectID] { tables.childIDs[id] ?? [] }
+
+  func version(ofChild id: ObjectID) -> Int? { tables.childVersions[id] }
 
   /// The tables whose foreign keys refer to one, oldest first.
   func referrers(of id: ObjectID) -> [ObjectID] { (tables.referrerIDs[id] ?? []).sorted() }

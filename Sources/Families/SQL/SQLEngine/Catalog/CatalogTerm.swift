@@ -7,6 +7,8 @@ enum CatalogTerm: Hashable {
   case part(ObjectID)
   /// The object refers to the object with this number. Complete only for relations and indexes.
   case reference(ObjectID)
+  /// The object is the default partition of the table with this number.
+  case defaultPartition(ObjectID)
   /// The object is a schema.
   case schema
 }
@@ -40,6 +42,9 @@ extension CatalogObject {
       terms = [.name(relation.name)]
       for part in relation.constraints { terms.formUnion([.name(part.name), .part(part.id)]) }
       for part in relation.triggers { terms.formUnion([.name(part.name), .part(part.id)]) }
+      if relation.partitionBound?.isDefault == true {
+        terms.formUnion(relation.parents.map(CatalogTerm.defaultPartition))
+      }
       references = relation.references
     }
     return terms.union(references.map(CatalogTerm.reference))

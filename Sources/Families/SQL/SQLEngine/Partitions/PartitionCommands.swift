@@ -58,10 +58,8 @@ struct PartitionCommands {
         detail: "Specified lower bound \(try shown(from, partitioning)) is greater than or equal "
           + "to upper bound \(try shown(to, partitioning)).")
     }
-    for id in session.catalog.children(of: parent.id) {
-      guard let other = session.catalog.relation(id), let taken = other.partitionBound,
-        partitioning.overlap(bound, taken)
-      else { continue }
+    let partitions = session.writePlans.partitionIndex(of: parent, partitioning, session)
+    if let other = partitions.partition(overlapping: bound).flatMap(session.catalog.relation) {
       if bound.isDefault {
         throw .sql(
           "42P17",
@@ -286,12 +284,7 @@ struct PartitionCommands {
 
   /// A new partition must not claim rows that the default one holds.
   func checkDefault(of parent: Relation, except id: ObjectID) throws(EngineError) {
-    for child in session.catalog.children(of: parent.id) where child != id {
-      guard let relation = session.catalog.relation(child),
-        relation.partitionBound?.isDefault == true
-      else {
-        continue
-      }
+    for child in session.catalog.objects(with: .defaultPartition(parent.id)) where child != id {
       try checkRows(of: child) { member in
         "updated partition constraint for default partition \"\(member.name)\" would be violated "
           + "by some row"

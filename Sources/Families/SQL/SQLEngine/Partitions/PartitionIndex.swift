@@ -4,8 +4,8 @@ import Core
 ///
 /// **Source:** PostgreSQL 15, partitioning/partbounds.c (PartitionBoundInfo).
 final class PartitionIndex {
-  /// Of the catalog that it was made from.
-  let catalogVersion: Int
+  /// How many partitions it has, and the catalog version of the one that changed last.
+  private var known: (count: Int, version: Int?) = (0, nil)
   private let partitioning: Partitioning
   /// Ascending; no two overlap.
   private var ranges: [(from: [Partitioning.Limit], to: [Partitioning.Limit], id: ObjectID)] = []
@@ -16,23 +16,56 @@ final class PartitionIndex {
   /// Holds what no other does.
   private(set) var defaultID: ObjectID?
 
-  init(_ relation: Relation, _ partitioning: Partitioning, _ catalog: Catalog) {
-    self.partitioning = partitioning
-    catalogVersion = catalog.version
-    for id in catalog.children(of: relation.id) {
-      switch catalog.relation(id)?.partitionBound {
-      case .isDefault: defaultID = id
-      case .list(let list):
-        for value in list {
-          if value.isNull { nullID = id } else { values.append((value, id)) }
-        }
-      case .range(let from, let to): ranges.append((from, to, id))
-      case .hash(let modulus, let remainder): remainders.append((modulus, remainder, id))
-      case nil: break
+  init(_ partitioning: Partitioning) { self.partitioning = partitioning }
+
+  /// Adds the partitions that are new in the catalog.
+  /// - Returns: false if a known partition has changed or is gone. A new index is needed then.
+  func update(to catalog: Catalog, table: ObjectID) -> Bool {
+    // A change moves a partition to the end of this list, and so shifts the last known one.
+    let children = catalog.childrenByChange(of: table)
+    guard children.count >= known.count,
+      known.count == 0 || catalog.version(ofChild: children[known.count - 1]) == known.version
+    else { return false }
+    for id in children[known.count...] { add(id, catalog.relation(id)?.partitionBound) }
+    known = (children.count, children.last.flatMap(catalog.version(ofChild:)))
+    return true
+  }
+
+  private func add(_ id: ObjectID, _ bound: Partitioning.Bound?) {
+    switch bound {
+    case .isDefault: defaultID = id
+    case .list(let list):
+      for value in list {
+        if value.isNull { nullID = id } else { values.insert((value, id), at: position(of: value)) }
       }
+    case .range(let from, let to):
+      let position = ranges.partitionPoint { partitioning.compare($0.from, from) < 0 }
+      ranges.insert((from, to, id), at: position)
+    case .hash(let modulus, let remainder): remainders.append((modulus, remainder, id))
+    case nil: break
     }
-    ranges.sort { partitioning.compare($0.from, $1.from) < 0 }
-    values.sort { ValueOrder.compare($0.value, $1.value, as: partitioning.types[0]) < 0 }
+  }
+
+  private func position(of value: SQLValue) -> Int {
+    values.partitionPoint { ValueOrder.compare($0.value, value, as: partitioning.types[0]) < 0 }
+  }
+
+  /// A partition whose bound overlaps the given one.
+  func partition(overlapping bound: Partitioning.Bound) -> ObjectID? {
+    switch bound {
+    case .isDefault: return defaultID
+    case .list(let list): return list.lazy.compactMap { self.partition(of: [$0]) }.first
+    case .range(let from, let to):
+      let next = ranges.partitionPoint { partitioning.compare($0.to, from) <= 0 }
+      guard next < ranges.count, partitioning.compare(ranges[next].from, to) < 0 else { return nil }
+      return ranges[next].id
+    case .hash(let modulus, let remainder):
+      return remainders.first { other in
+        var (divisor, rest) = (modulus, other.modulus)
+        while rest != 0 { (divisor, rest) = (rest, divisor % rest) }
+        return remainder % divisor == other.remainder % divisor
+      }?.id
+    }
   }
 
   /// The partition of a key; nil if only the default one may have it.
@@ -47,7 +80,7 @@ final class PartitionIndex {
     case .list:
       if key[0].isNull { return nullID }
       let type = partitioning.types[0]
-      let place = values.partitionPoint { ValueOrder.compare($0.value, key[0], as: type) < 0 }
+      let place = position(of: key[0])
       guard place < values.count, ValueOrder.compare(values[place].value, key[0], as: type) == 0
       else { return nil }
       return values[place].id

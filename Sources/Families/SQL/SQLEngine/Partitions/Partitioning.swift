@@ -91,26 +91,6 @@ struct Partitioning {
     }
     return 0
   }
-
-  /// Whether two partitions would want the same rows.
-  func overlap(_ a: Bound, _ b: Bound) -> Bool {
-    switch (a, b) {
-    case (.isDefault, .isDefault): return true
-    case (.list(let values), .list(_)): return values.contains { holds([$0], b) }
-    case (.range(let from, let to), .range(let otherFrom, let otherTo)):
-      return compare(from, otherTo) < 0 && compare(otherFrom, to) < 0
-    case (.hash(let m, let r), .hash(let n, let s)):
-      let divisor = Self.greatestDivisor(m, n)
-      return r % divisor == s % divisor
-    default: return false
-    }
-  }
-
-  private static func greatestDivisor(_ a: Int, _ b: Int) -> Int {
-    var (a, b) = (a, b)
-    while b != 0 { (a, b) = (b, a % b) }
-    return max(a, 1)
-  }
 }
 
 /// A row of a tree of tables, in one number: the table's and that of the row's version.

@@ -60,17 +60,39 @@ struct PartitionPruning {
 
   /// The tables that have to be read.
   func members(of relation: Relation) -> [Relation] {
-    let family = session.catalog.family(of: relation.id)
     let limits = self.limits(relation)
-    guard !limits.isEmpty else { return family }
-    var excluded: Set<ObjectID> = []
-    return family.filter { member in
-      if let parent = member.parents.first, excluded.contains(parent) || misses(member, limits) {
-        excluded.insert(member.id)
-        return false
-      }
-      return true
+    guard !limits.isEmpty, relation.isPartitioned else {
+      return session.catalog.family(of: relation.id)
     }
+    var members = [relation]
+    var next = 0
+    while next < members.count {
+      members += partitions(of: members[next], limits)
+      next += 1
+    }
+    return members
+  }
+
+  /// The direct partitions that may hold a wanted row, oldest first.
+  private func partitions(of table: Relation, _ limits: [Comparison]) -> [Relation] {
+    guard let partitioning = table.partitioning else { return [] }
+    var own: [Comparison] = []
+    if let key = partitioning.keys.first, let attribute = key.attribute,
+      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
+    {
+      own = limits.filter { $0.column == table.columns[attribute].name }
+    }
+    var candidates: Set<ObjectID>?
+    for limit in own where limit.symbol == "=" && partitioning.keys.count == 1 {
+      let index = session.writePlans.partitionIndex(of: table, partitioning, session)
+      let found = limit.values.compactMap {
+        $0.isNull ? nil : index.partition(of: [$0]) ?? index.defaultID
+      }
+      candidates = candidates?.intersection(found) ?? Set(found)
+    }
+    return (candidates?.sorted() ?? session.catalog.children(of: table.id))
+      .compactMap(session.catalog.relation)
+      .filter { !misses($0.partitionBound, own, partitioning.types[0]) }
   }
 
   /// What the conditions say of a column, by its name.
@@ -95,15 +117,9 @@ struct PartitionPruning {
   }
 
   /// Whether a partition can't hold any of the rows.
-  private func misses(_ member: Relation, _ limits: [Comparison]) -> Bool {
-    guard let bound = member.partitionBound, let parent = member.parents.first,
-      let table = session.catalog.relation(parent), let partitioning = table.partitioning,
-      let key = partitioning.keys.first, let attribute = key.attribute,
-      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
-    else { return false }
-    let type = partitioning.types[0]
-    let mine = limits.filter { $0.column == table.columns[attribute].name }
-    for limit in mine {
+  private func misses(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID) -> Bool
+  {
+    for limit in limits {
       switch bound {
       case .list(let values):
         let isHeld = values.contains { value in
@@ -116,18 +132,7 @@ struct PartitionPruning {
         }) {
           return true
         }
-      case .hash where limit.symbol == "=" && partitioning.keys.count == 1:
-        if !limit.values.contains(where: { partitioning.holds([$0], bound) }) { return true }
-      case .isDefault where limit.symbol == "=" && partitioning.keys.count == 1:
-        // Nothing is left for it of what others hold.
-        let others = session.catalog.children(of: table.id).compactMap {
-          session.catalog.relation($0)?.partitionBound
-        }
-        let isLeft = limit.values.contains { value in
-          !value.isNull && !others.contains { partitioning.holds([value], $0) }
-        }
-        if !isLeft { return true }
-      case .hash, .isDefault: continue
+      case .hash, .isDefault, nil: continue
       }
     }
     return false

@@ -12,7 +12,7 @@ extension Planner {
     for output in scan.outputs where output.attribute >= 0 {
       origins[output.id] = (scan.relation, output.attribute)
     }
-    if scan.includesChildren, !session.catalog.children(of: relation.id).isEmpty {
+    if scan.includesChildren, session.catalog.hasChildren(relation.id) {
       return try planFamily(relation, scan, conditions)
     }
     var named: Set<ColumnID> = []

@@ -27,7 +27,7 @@ final class KeyedRow {
     }
     guard case .filter(.scan(let scan), let filter) = input,
       let table = planner.session.catalog.relation(scan.relation), table.kind == .table,
-      !SystemTables.isSystem(table), planner.session.catalog.children(of: table.id).isEmpty,
+      !SystemTables.isSystem(table), !planner.session.catalog.hasChildren(table.id),
       planner.settings.allowsIndexScan, !filter.hasSubquery,
       !computed.contains(where: \.expression.hasSubquery)
     else { return nil }

@@ -26,10 +26,13 @@ final class WritePlanCache {
   func partitionIndex(of relation: Relation, _ partitioning: Partitioning, _ session: SQLSession)
     -> PartitionIndex
   {
-    if let known = partitionIndexes[relation.id], known.catalogVersion == session.catalogVersion {
+    if let known = partitionIndexes[relation.id],
+      known.update(to: session.catalog, table: relation.id)
+    {
       return known
     }
-    let index = PartitionIndex(relation, partitioning, session.catalog)
+    let index = PartitionIndex(partitioning)
+    _ = index.update(to: session.catalog, table: relation.id)
     partitionIndexes[relation.id] = index
     return index
   }
