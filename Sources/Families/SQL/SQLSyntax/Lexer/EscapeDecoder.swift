@@ -99,7 +99,6 @@ struct EscapeDecoder {
     case UInt8(ascii: "n"): result.append(10)
     case UInt8(ascii: "r"): result.append(13)
     case UInt8(ascii: "t"): result.append(9)
-    case UInt8(ascii: "v"): result.append(11)
     case UInt8(ascii: "0")...UInt8(ascii: "7"): octal(letter - 48)
     case UInt8(ascii: "x") where Hexadecimal.value(of: lexer.byte(offset)) != nil: hexByte()
     default: result.append(letter)

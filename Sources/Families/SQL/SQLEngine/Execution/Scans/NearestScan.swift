@@ -82,7 +82,7 @@ struct NearestScan: PlanOperator {
 
     private func requireSize(of target: [Float]) throws(EngineError) {
       guard cache.vectors.count > 0 else { return }
-      try StoredVector.requireSameSize(cache.vectors[0].count, target.count)
+      try StoredVector.requireSameSize(target.count, cache.vectors[0].count)
     }
 
     /// The versions of the vectors that may follow those already returned, nearest first.
