@@ -58,7 +58,7 @@ import Testing
     "COMMENT ON ROLE ada IS 'a comment'",
   ]
 
-  private static let questions = [
+  static let questions = [
     "SELECT * FROM parents ORDER BY id", "SELECT * FROM s.kids ORDER BY a",
     "SELECT * FROM seen ORDER BY id", "SELECT * FROM narrow ORDER BY id",
     "SELECT * FROM kept ORDER BY 1", "SELECT twice(4), half(9), (rows()).*",

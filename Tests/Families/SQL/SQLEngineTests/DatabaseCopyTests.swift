@@ -9,7 +9,7 @@ import Testing
     let disk = MemoryDisk()
     let copy = try CatalogDurabilityTests.harness(disk)
     #expect(copy.run("CREATE DATABASE copy TEMPLATE postgres") == "CREATE DATABASE")
-    #expect(copy.engine.checkInvariants() == nil)
+    #expect(try copy.engine.checkInvariants() == nil)
     let catalog = copy.engine.database.catalog
     let objects = catalog.contents(ofDatabase: try #require(catalog.database(named: "copy")).id)
     let originals = Set(catalog.contents(ofDatabase: 0).map(\.id))

@@ -55,7 +55,7 @@ import Testing
 
   @Test func `an advisory lock is let go of as often as it was taken`() {
     let locks = LockManager()
-    let key = LockTarget.advisory(7)
+    let key = LockTarget.advisory(7, database: 0)
     for _ in 0..<2 { check(locks.take(key, .exclusive, owner: 1, part: 0), true, "its own") }
     check(locks.release(key, .exclusive, owner: 1, isOfSession: true), true, "once")
     check(locks.take(key, .exclusive, owner: 2, part: 0), false, "still held")
@@ -78,7 +78,7 @@ import Testing
     var random = SeededRandom(seed: seed)
     let (fast, plain) = (LockManager(), LockManager())
     // While somebody holds a strong lock, no lock takes the fast path.
-    let other = LockTarget.advisory(0)
+    let other = LockTarget.advisory(0, database: 0)
     _ = plain.take(other, .exclusive, owner: 9, part: 0)
     for step in 0..<3_000 {
       let (owner, part) = (random.below(4), TransactionID(3 + random.below(2)))
