@@ -5,7 +5,7 @@
 /// over by an earlier one.
 struct CatalogEntry {
   enum Kind: String, CaseIterable {
-    case role, policy, access, database, cast, collation, settings
+    case role, policy, access, database, cast, collation, settings, parameter
     case publication
     case publishedTable = "publication of table"
     case publishedSchema = "publication of schema"

@@ -45,7 +45,7 @@ extension Catalog {
   private func scope(of entry: CatalogEntry) -> Scope {
     let isOfDatabase = entry.home == 0 || database(entry.home) != nil
     switch entry.kind {
-    case .role, .database, .settings: return .shared
+    case .role, .database, .settings, .parameter: return .shared
     case .access where isOfDatabase: return .shared
     case .defaultPrivileges where DefaultPrivileges(entry).schema != 0:
       return scope(ofID: DefaultPrivileges(entry).schema)

@@ -1,5 +1,4 @@
 import EngineAPI
-import SQLSyntax
 
 /// The fields of an error or notice that only drivers receive, such as the violated constraint.
 ///
@@ -91,7 +90,7 @@ extension EngineError {
 extension SQLSession {
   /// An error as it leaves the engine: with its context and the notices that preceded it.
   func reported(_ error: EngineError, after notices: [String] = []) -> EngineError {
-    var failure = routines.placed(NewerFeature.explained(error))
+    var failure = routines.placed(error)
     failure.notices = notices
     return failure
   }

@@ -18,6 +18,18 @@ struct AdvisoryLock: Equatable, Sendable {
 
 /// Advisory locks, waiting, and what a session knows of its transaction.
 enum LockFunctions {
+  private static func sleep(seconds: Double, _ context: inout EvaluationContext)
+    throws(EngineError) -> SQLValue
+  {
+    let milliseconds =
+      seconds > 0 ? Int64(min((seconds * 1e6).rounded() / 1000, 1e15).rounded(.up)) : 0
+    if try !context.catalog.sleep(milliseconds: milliseconds) {
+      context.notices.append(
+        "pg_sleep does not advance time here; use \\clock, which affects all sessions")
+    }
+    return .text("")
+  }
+
   static let functions: [FunctionDefinition] = advisory + others + AdministrationFunctions.functions
 
   /// `pg_[try_]advisory_[xact_]lock[_shared]` and `pg_advisory_unlock[_shared]`, each over one key
@@ -30,7 +42,8 @@ enum LockFunctions {
         for scope in ["", "xact_"] {
           let isOfTransaction = scope == "xact_"
           @Sendable func lock(_ a: [SQLValue]) -> AdvisoryLock {
-            AdvisoryLock(keys: a.map(\.integer), isShared: isShared, isOfTransaction: isOfTransaction)
+            AdvisoryLock(
+              keys: a.map(\.integer), isShared: isShared, isOfTransaction: isOfTransaction)
           }
           result.append(
             function("pg_advisory_\(scope)lock\(suffix)(\(keys)) void", .volatile) {
@@ -67,14 +80,15 @@ enum LockFunctions {
       return .text("")
     },
     function("pg_sleep(float8) void", .volatile) { a, context throws(EngineError) in
-      // Time stands still while a statement runs: it is the workbench's to move.
-      let seconds = a[0].double > 0 ? a[0].double : 0
-      let milliseconds = Int64(min(seconds * 1000, 1e15))
-      if try !context.catalog.sleep(milliseconds: milliseconds) {
-        context.notices.append(
-          "pg_sleep does not advance time here; use \\clock, which affects all sessions")
-      }
-      return .text("")
+      try sleep(seconds: a[0].double, &context)
+    },
+    function("pg_sleep_for(interval) void", .volatile) { a, context throws(EngineError) in
+      let now = context.readClock()
+      let end = try IntervalMath.add(a[0].interval, to: now, in: context.settings.timeZone)
+      return try sleep(seconds: (Double(end) - Double(now)) / 1e6, &context)
+    },
+    function("pg_sleep_until(timestamptz) void", .volatile) { a, context throws(EngineError) in
+      try sleep(seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, &context)
     },
     function("pg_trigger_depth() int4", .stable) { _, context in
       .int(context.catalog.sessionFact("trigger_depth").flatMap { Int($0) } ?? 0)

@@ -54,8 +54,20 @@ struct VacuumCommand {
     return isOwner
   }
 
-  /// Sees to it that what VACUUM and ANALYZE name is there.
-  func check(_ tables: [VacuumTarget]) throws(EngineError) {
+  /// Checks the options, tables and columns of a VACUUM or ANALYZE.
+  func check(_ command: String, _ options: [OptionSetting], _ tables: [VacuumTarget])
+    throws(EngineError)
+  {
+    var known = ["verbose", "skip_locked"]
+    if command == "VACUUM" {
+      known += [
+        "analyze", "freeze", "full", "disable_page_skipping", "index_cleanup", "process_toast",
+        "truncate", "parallel",
+      ]
+    }
+    for name in options.map(\.name) where !known.contains(name.text) {
+      throw .sql("42601", "unrecognized \(command) option \"\(name.text)\"", at: name.span)
+    }
     for table in tables {
       let relation = try session.names.relation(named: table.table)
       var seen: Set<String> = []

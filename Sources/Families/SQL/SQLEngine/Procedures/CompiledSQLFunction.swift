@@ -50,6 +50,7 @@ final class CompiledSQLFunction: CompiledRoutine {
           throw .sql(
             "0A000", "\(statement.words) is not allowed in an SQL function")
         }
+        if refusal == nil { refusal = refusedWrite(statement) }
         steps.append(.utility(statement))
         continue
       }
@@ -74,8 +75,7 @@ final class CompiledSQLFunction: CompiledRoutine {
   /// What a function that does not change anything may not say.
   private func refusedWrite(_ statement: Statement) -> EngineError? {
     guard routine.volatility != .volatile, !statement.isQuery else { return nil }
-    let word = statement.tagWord.split(separator: " ").first ?? ""
-    return .sql("0A000", "\(word) is not allowed in a non-volatile function")
+    return .sql("0A000", "\(statement.words) is not allowed in a non-volatile function")
   }
 
   private func mismatch(_ type: String, _ detail: String) -> EngineError {

@@ -193,7 +193,7 @@ struct RoutineBuilder {
       if statement.isProcedure, option.isForFunctionsOnly {
         throw .sql("42P13", "invalid attribute in procedure definition")
       }
-      try routine.apply(option)
+      try routine.apply(session.settingCommands.resolved(option))
     }
   }
 

@@ -166,7 +166,7 @@ struct RoutineCommands {
     guard var routine = try findRoutine(statement.function, statement.kind) else {
       throw missingRoutine(statement.function, statement.kind)
     }
-    for option in statement.options { try routine.apply(option) }
+    for option in statement.options { try routine.apply(session.settingCommands.resolved(option)) }
     session.catalogEditor.put(.routine(routine))
     return session.tag("ALTER \(statement.kind.rawValue.uppercased())")
   }

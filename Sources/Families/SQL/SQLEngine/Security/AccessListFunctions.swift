@@ -59,24 +59,31 @@ enum AccessListFunctions {
 
   private static let roleArguments = ["", "name, ", "oid, "]
 
-  /// No privilege on a parameter can be granted, so only a superuser has any.
   private static let parameterInquiries = roleArguments.map { role in
     sessionFunction("has_parameter_privilege(\(role)text, text) bool") {
       a, session throws(EngineError) in
-      for privilege in a[a.count - 1].string.split(separator: ",") {
-        let words = privilege.lowercased().split(separator: " ").joined(separator: " ")
-        guard
-          ["set", "alter system"].contains(where: {
-            [$0, $0 + " with grant option"].contains(words)
-          })
-        else { throw .sql("22023", "unrecognized privilege type: \"\(privilege)\"") }
+      var role = session.roles.current.id
+      if a.count == 3, case .int = a[0] {
+        role = a[0].objectID
+      } else if a.count == 3 {
+        role = try session.roles.roleID(
+          a[0].string == "public" ? .isPublic : .named(Identifier(a[0].string)))
       }
-      guard a.count == 3 else { return .bool(session.roles.isSuperuser) }
-      if case .int = a[0] {
-        return .bool(session.roles.role(a[0].objectID)?.has(.superuser) == true)
+      let (key, privileges) = (
+        a[a.count - 2].string.lowercased(), ParameterPrivileges(session: session)
+      )
+      var isHeld = false
+      for text in a[a.count - 1].string.split(separator: ",") {
+        let words = text.lowercased().split(separator: " ")
+        let needsOption = words.suffix(3) == ["with", "grant", "option"]
+        let name = words.dropLast(needsOption ? 3 : 0).joined(separator: " ")
+        guard let privilege = ParameterPrivileges.Privilege(rawValue: name) else {
+          throw .sql("22023", "unrecognized privilege type: \"\(text)\"")
+        }
+        if needsOption, session.roles.role(role)?.has(.superuser) != true { continue }
+        isHeld = isHeld || privileges.has(privilege, on: key, role: role)
       }
-      if a[0].string == "public" { return .bool(false) }
-      return .bool(try session.roles.requireRole(Identifier(a[0].string)).has(.superuser))
+      return .bool(isHeld)
     }
   }
 

@@ -21,8 +21,9 @@ struct GrantCommands {
     if statement.isGrant, statement.withGrantOption, grantees.contains(Role.publicID) {
       throw .sql("0LP01", "grant options can only be granted to roles")
     }
-    // GRANT SET ON PARAMETER: every role may change every setting here.
-    let objects = statement.kind == .constraint ? [] : try targets(of: statement)
+    let isOnParameters = statement.kind == .constraint
+    if isOnParameters { try ParameterPrivileges(session: session).grant(statement, to: grantees) }
+    let objects = isOnParameters ? [] : try targets(of: statement)
     for object in objects {
       let wanted = try privileges(statement, on: object)
       let grantor = grantor(of: wanted, on: object)

@@ -118,6 +118,22 @@ extension SQLEngine {
     return first == .max ? nil : first
   }
 
+  /// Fails a wait. If a PL/pgSQL handler may catch a lock timeout, the statement runs again and
+  /// gets the error where it waited.
+  private func expireWait(of session: SQLSession, _ error: EngineError) {
+    guard error.code == EngineError.lockTimeout.code, let run = session.run,
+      run.waitsInGuardedBlock, run.journal.hasEntries
+    else { return fail(session, error) }
+    var relation: ObjectID?
+    if case .lock(.relation(let id), _)? = run.wait { relation = id }
+    stopWaiting(session)
+    run.journal.noteLockTimeout(on: relation)
+    pulledRows?.finish()
+    let result = session.proceed()
+    if case .success(.blocked) = result { return }
+    finish(session, result)
+  }
+
   /// Ends the waits whose time has come, in the order of their times.
   func endOverdueWaits() {
     guard !waiting.isEmpty else { return }
@@ -133,7 +149,7 @@ extension SQLEngine {
       return first.map { ($0.session, $0.error) }
     }
     while let due = next() {
-      fail(due.session, due.error)
+      expireWait(of: due.session, due.error)
       settleWaits()
     }
     if waiting.contains(where: { $0.run?.wait?.endMilliseconds != nil }) {

@@ -31,7 +31,10 @@ extension SQLSession {
     stack = StackMeter(sizeBytes: engine.environment.stackSizeBytes)
     engine.pulledRows?.finish()
     recorder.last = LastStatement(step: engine.stepCount)
-    let result = start(statement, parameters)
+    var result = start(statement, parameters)
+    if case .failure(let error) = result {
+      result = .failure(NewerFeature.explained(error, in: statement))
+    }
     becomeIdle()
     recorder.remember(result)
     if recorder.measuresRun || recorder.last.refusal != nil { recorder.keep(statement, parameters) }
@@ -186,6 +189,7 @@ extension SQLSession {
     run.clock.rewind()
     run.wait = nil
     run.awaitedRow = nil
+    run.waitsInGuardedBlock = false
     run.isSessionLock = false
     run.revivedParts = run.abortedParts
     database.transactions.revive(run.abortedParts.flatMap { $0 })
@@ -320,6 +324,7 @@ extension SQLSession {
     }
     rollBack(to: undo, start.transaction)
     run.journal.clear()
+    run.nextSleep = 0
     run.abortedParts = []
     run.start = nil
     return nil

@@ -136,11 +136,11 @@ extension SQLSession {
   private func performMaintenance(_ statement: Statement) throws(EngineError) -> Outcome {
     switch statement {
     case .analyze(let statement):
-      try VacuumCommand(session: self).check(statement.tables)
+      try VacuumCommand(session: self).check("ANALYZE", statement.options, statement.tables)
       try AnalyzeCommand(session: self).analyze(statement)
       return tag("ANALYZE")
     case .vacuum(let statement):
-      try VacuumCommand(session: self).check(statement.tables)
+      try VacuumCommand(session: self).check("VACUUM", statement.options, statement.tables)
       return try VacuumCommand(session: self).vacuum(statement)
     case .checkpoint:
       try engine.checkpoint()

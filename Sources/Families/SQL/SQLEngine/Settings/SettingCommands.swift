@@ -42,9 +42,18 @@ struct SettingCommands {
   func validated(_ target: SetStatement.Target) throws(EngineError) -> (key: String, value: String?)
   {
     let (key, value) = try assignment(target)
-    try SettingNames.requireChangeable(key, isSuperuser: session.roles.isSuperuser)
+    try SettingNames.requireChangeable(key, in: session)
     if let value { _ = try SettingRules.canonical(key, [value], current: session.setting(key)) }
     return (key, value)
+  }
+
+  /// A function's option, with a SET clause checked and FROM CURRENT replaced by the value.
+  func resolved(_ option: FunctionOption) throws(EngineError) -> FunctionOption {
+    guard case .set(let clause) = option else { return option }
+    let (key, value) = try validated(clause.target)
+    guard case .fromCurrent(let name) = clause.target, let value else { return option }
+    let values = SettingNames.items(of: value, for: key).map(SettingValue.string)
+    return .set(SetStatement(scope: clause.scope, target: .variable(name, values)))
   }
 
   private func key(of name: Identifier) throws(EngineError) -> String {
@@ -66,7 +75,7 @@ struct SettingCommands {
   ///   - isLocal: only until the transaction ends.
   /// - Throws: 22023, 42501, 55P02.
   func change(_ key: String, _ value: String?, isLocal: Bool) throws(EngineError) {
-    try SettingNames.requireChangeable(key, isSuperuser: session.roles.isSuperuser)
+    try SettingNames.requireChangeable(key, in: session)
     try assign(key, value, isLocal: isLocal)
   }
 

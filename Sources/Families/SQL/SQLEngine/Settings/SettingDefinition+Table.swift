@@ -18,6 +18,9 @@ extension SettingDefinition {
     autovacuum_analyze_scale_factor|sighup|real 0 100|0.1
     autovacuum_analyze_threshold|sighup|integer 0 max|50
     autovacuum_freeze_max_age|postmaster|integer 100000 2000000000|200000000
+    autovacuum_max_workers|postmaster|integer 1 262143|3
+    autovacuum_multixact_freeze_max_age|postmaster|integer 10000 2000000000|400000000
+    autovacuum_naptime|sighup|integer 1 2147483 s|1min
     autovacuum_vacuum_cost_delay|sighup|real -1 100 ms|2ms
     autovacuum_vacuum_cost_limit|sighup|integer -1 10000|-1
     autovacuum_vacuum_scale_factor|sighup|real 0 100|0.2
@@ -272,6 +275,7 @@ extension SettingDefinition {
     #Write-Ahead Log / Archiving
     archive_mode|postmaster|enum always,on,off|off
     #Write-Ahead Log / Checkpoints
+    checkpoint_completion_target|sighup|real 0 1|0.9
     checkpoint_timeout|sighup|integer 30 86400 s|5min
     max_wal_size|sighup|integer 2 max MB|1GB
     min_wal_size|sighup|integer 2 max MB|80MB
@@ -281,6 +285,7 @@ extension SettingDefinition {
     fsync|sighup|bool|on
     full_page_writes|sighup|bool|on
     synchronous_commit|user|enum local,remote_write,remote_apply,on,off|on
+    wal_buffers|postmaster|integer -1 262143 8kB|4MB
     wal_compression|superuser|enum pglz,lz4,zstd,on,off|off
     wal_init_zero|superuser|bool|on
     wal_level|postmaster|enum minimal,replica,logical|logical

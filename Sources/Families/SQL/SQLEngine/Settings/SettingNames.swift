@@ -3,7 +3,7 @@ import EngineAPI
 /// Looks up settings by their lowercase names.
 ///
 /// A name with a dot that is not in ``SettingDefinition/all`` is a custom setting, which holds any
-/// text. Names that start with `loupe.` hold session state that rolls back like a setting.
+/// text. Some names that start with `loupe.` hold session state that rolls back like a setting.
 enum SettingNames {
   /// Set if a driver has connected.
   static let client = "loupe.client"
@@ -11,7 +11,18 @@ enum SettingNames {
   static let channels = "loupe.channels"
   static let defaults = SettingDefinition.all.mapValues(\.defaultValue)
 
-  static func isInternal(_ key: String) -> Bool { key.hasPrefix("loupe.") }
+  static func isInternal(_ key: String) -> Bool { internalKeys.contains(key) }
+
+  private static let internalKeys: Set = [
+    client, channels, "loupe.autocommit", "loupe.database", "loupe.user", "loupe.role",
+    "loupe.session_authorization",
+  ]
+
+  /// The values with which SET restores a setting's text: one, except for a list of names.
+  static func items(of value: String, for key: String) -> [String] {
+    let names = key == "search_path" ? NameResolver.names(inList: value) : []
+    return names.isEmpty ? [value] : names
+  }
 
   /// The lowercase form of a name that SET accepts.
   /// - Throws: 42704, 42602.
@@ -38,15 +49,14 @@ enum SettingNames {
   }
 
   /// - Throws: 55P02 for a setting that no session can change, 42501 for one that needs a
-  ///   superuser.
-  static func requireChangeable(_ key: String, isSuperuser: Bool) throws(EngineError) {
+  ///   privilege.
+  static func requireChangeable(_ key: String, in session: SQLSession) throws(EngineError) {
     let isReserved = isInternal(key) && key != "loupe.autocommit"
     let message = "parameter \"\(key)\" cannot be changed"
     switch isReserved ? .internal : SettingDefinition.all[key]?.context ?? .user {
     case .user: return
     case .superuser:
-      guard !isSuperuser else { return }
-      throw .sql("42501", "permission denied to set parameter \"\(key)\"")
+      try requirePrivilege(on: key, in: session)
     case .internal: throw .sql("55P02", message)
     case .postmaster: throw .sql("55P02", message + " without restarting the server")
     case .sighup:
@@ -56,6 +66,13 @@ enum SettingNames {
         hint: isOfCluster
           ? "In a cluster, use ALTER SYSTEM SET and then SELECT pg_reload_conf()." : nil)
     }
+  }
+
+  static func requirePrivilege(on key: String, in session: SQLSession) throws(EngineError) {
+    if ParameterPrivileges(session: session).has(.set, on: key, role: session.roles.current.id) {
+      return
+    }
+    throw .sql("42501", "permission denied to set parameter \"\(key)\"")
   }
 
   /// A name as SHOW writes it.

@@ -59,13 +59,19 @@ struct StoredSettingCommands {
     if case .sessionAuthorization? = reset { target = .sessionAuthorization(nil) }
     if let target {
       let (key, value) = try session.settingCommands.validated(target)
+      // A custom setting may turn out to be a privileged setting of an extension.
+      if SettingDefinition.all[key] == nil {
+        try SettingNames.requirePrivilege(on: key, in: session)
+      }
       let new = value.map { [(name: SettingNames.shown(key), value: $0)] } ?? []
       let index = items.firstIndex { $0.name.lowercased() == key }
       items.replaceSubrange(index.map { $0..<$0 + 1 } ?? items.count..<items.count, with: new)
     } else {
       // RESET ALL keeps the settings that the current role may not change.
-      items.removeAll {
-        session.roles.isSuperuser || SettingDefinition.all[$0.name]?.context != .superuser
+      items.removeAll { item in
+        let key = item.name.lowercased()
+        return SettingDefinition.all[key]?.context == .user
+          || (try? SettingNames.requirePrivilege(on: key, in: session)) != nil
       }
     }
     guard !items.isEmpty else {
@@ -79,6 +85,7 @@ struct StoredSettingCommands {
 
   /// DROP ROLE.
   func removeSettings(ofRole role: ObjectID) {
+    ParameterPrivileges(session: session).revokeAll(from: role)
     for stored in session.catalog.storedSettings where stored.scope.role == role {
       session.catalogEditor.remove(stored.id)
     }
@@ -105,7 +112,7 @@ struct StoredSettingCommands {
     }
     for (name, value) in client {
       let key = try SettingNames.key(of: name)
-      try SettingNames.requireChangeable(key, isSuperuser: session.roles.sessionRole.has(.superuser))
+      try SettingNames.requireChangeable(key, in: session)
       try apply(key, value, source: "client")
     }
     return warnings

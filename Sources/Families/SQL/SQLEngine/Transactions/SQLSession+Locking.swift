@@ -15,6 +15,7 @@ extension SQLSession {
   /// - Returns: what is to be thrown.
   func wait(for wait: Wait) -> EngineError {
     guard let run else { return .internalError("nothing runs that could wait") }
+    do throws(EngineError) { try journal.repeatLockTimeout() } catch { return error }
     run.wait = wait
     return .mustWait
   }
@@ -27,6 +28,7 @@ extension SQLSession {
   func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError) {
     // Nothing changes the tables of the system beside a reader.
     guard relation >= Catalog.firstUserID, run != nil, let transaction else { return }
+    try journal.repeatLockTimeout(on: relation)
     if let held = transaction.heldLock, held.relation == relation, held.mode == mode { return }
     let target = LockTarget.relation(relation)
     if database.locks.take(target, mode, owner: number, part: lockPart) {

@@ -32,6 +32,8 @@ final class StatementJournal {
     /// A number of a sequence, or of a transaction's part.
     case number(Int64)
     case view(ReadView)
+    /// A wait that `lock_timeout` has ended, with the table if it was for a table lock.
+    case lockTimeout(relation: ObjectID?)
   }
 
   /// More than this is not kept for the next statement.
@@ -44,6 +46,19 @@ final class StatementJournal {
   var isReplaying: Bool { next < entries.count }
 
   var hasEntries: Bool { !entries.isEmpty }
+
+  /// Makes later runs fail where this one has stopped to wait, so that a handler gets the error.
+  func noteLockTimeout(on relation: ObjectID?) { entries.append(.lockTimeout(relation: relation)) }
+
+  /// Repeats a lock timeout that an earlier run had here, even if the lock is free by now.
+  /// - Parameter relation: repeats it only if it was for this table.
+  func repeatLockTimeout(on relation: ObjectID? = nil) throws(EngineError) {
+    guard isReplaying, case .lockTimeout(let awaited) = entries[next],
+      relation == nil || relation == awaited
+    else { return }
+    next += 1
+    throw .lockTimeout
+  }
 
   /// Goes back to the statement's beginning.
   func rewind() { next = 0 }
@@ -67,6 +82,7 @@ final class StatementJournal {
   @inline(__always)
   func once(_ effect: () throws(EngineError) -> Entry) throws(EngineError) -> Entry {
     if next < entries.count {
+      try repeatLockTimeout()
       defer { next += 1 }
       return entries[next]
     }

@@ -16,6 +16,11 @@ final class StatementRun {
   private(set) var source: String?
   let journal: StatementJournal
   var clock = ClockReadings()
+  /// When each `pg_sleep` ends. Unlike the journal, this outlives a rollback of definitions.
+  var sleepEnds: [Int64] = []
+  var nextSleep = 0
+  /// Whether the wait is inside a PL/pgSQL block with exception handlers.
+  var waitsInGuardedBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
   /// It has been stopped by a wait, and is run anew.

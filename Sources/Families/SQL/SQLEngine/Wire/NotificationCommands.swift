@@ -90,13 +90,16 @@ extension SessionAccess {
 
   /// Time passes for a driver's statement only: a person moves it himself.
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
-    guard session.settings.values[SettingNames.client] != nil, session.run != nil else {
+    guard session.settings.values[SettingNames.client] != nil, let run = session.run else {
       return false
     }
     let now = session.engine.environment.time.nowMilliseconds
     let entry = try session.once {
       // Counted from the last value of clock_timestamp(), rounded up.
-      .number((session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000 + milliseconds)
+      let start = (session.engine.statementTime + SQLSession.epochMicroseconds + 999) / 1000
+      if run.nextSleep == run.sleepEnds.count { run.sleepEnds.append(start + milliseconds) }
+      run.nextSleep += 1
+      return .number(run.sleepEnds[run.nextSleep - 1])
     }
     guard case .number(let end) = entry, now < end else { return true }
     throw session.wait(for: .time(milliseconds: end))

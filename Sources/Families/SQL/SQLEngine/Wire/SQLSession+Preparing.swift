@@ -34,7 +34,7 @@ extension SQLSession: Preparing {
       }
       let standard = LegacyStrings(statement).rewritten
       return try driver.describe(standard.span, parameterTypes).outline
-    } catch { throw NewerFeature.explained(error) }
+    } catch { throw NewerFeature.explained(error, in: statement) }
   }
 
   func columns(ofCursor name: String) -> [Column]? {

@@ -5,7 +5,7 @@
 /// | Kind | A pattern is |
 /// | --- | --- |
 /// | `function`, `view`, `setting`, `role`, `collation`, `option` | A name that was not found |
-/// | `message` | A part of the error message, in lowercase |
+/// | `message` | A part of the message in lowercase, and after `&` a part of the statement |
 /// | `syntax` | The tokens around a syntax error, with `^` before the token that failed |
 ///
 /// Among tokens, `a/b` is a choice, `a*` a prefix, `_` any token, `…` any number of tokens, `'` a
@@ -27,7 +27,6 @@ extension NewerFeature {
     16|syntax|create … table … ^ storage plain/external/extended/main/default|\
     STORAGE in a column definition|Use ALTER TABLE … ALTER COLUMN … SET STORAGE.
     16|syntax|set storage ^ default|SET STORAGE DEFAULT|
-    16|syntax|create statistics ^ on/(|CREATE STATISTICS without a name|
     16|syntax|reindex … database/system ^ $|REINDEX without the name of the database|
     16|message|column "system_user" does not|SYSTEM_USER|Use session_user.
     16|function|any_value||Use min(), max() or (array_agg(…))[1].
@@ -61,8 +60,10 @@ extension NewerFeature {
     Drop the column and add it again.
     17|syntax|set statistics ^ default|SET STATISTICS DEFAULT|Use SET STATISTICS -1.
     17|syntax|set access method ^ default|SET ACCESS METHOD DEFAULT|
-    17|syntax|force_null/force_not_null ^ *|Support for * in FORCE_NULL and FORCE_NOT_NULL|\
-    List the columns.
+    17|message|of jsonpath input&.integer();of jsonpath input&.bigint();\
+    of jsonpath input&.boolean();of jsonpath input&.decimal(;of jsonpath input&.number();\
+    of jsonpath input&.string();of jsonpath input&.date();of jsonpath input&.time|\
+    This jsonpath method|Use .double() or .datetime(), or cast the result.
     17|function|json_table||Use jsonb_to_recordset() or jsonb_path_query().
     17|function|json_value;json_query||Use jsonb_path_query_first().
     17|function|json_exists||Use jsonb_path_exists().
@@ -76,7 +77,6 @@ extension NewerFeature {
     17|message|type interval: "infinity";type interval: "-infinity";type interval: "+infinity"|\
     Support for infinite intervals|
     17|message|privilege type "maintain";privilege type: "maintain"|The MAINTAIN privilege|
-    17|message|cannot execute merge on relation|MERGE into a view|
     17|view|pg_stat_checkpointer;pg_wait_events||
     17|role|pg_maintain||
     17|collation|pg_c_utf8||Use the collation "C".
@@ -99,7 +99,8 @@ extension NewerFeature {
     18|syntax|returning ^ with|RETURNING WITH (OLD AS …, NEW AS …)|
     18|syntax|vacuum/analyze … ^ only|ONLY in VACUUM and ANALYZE|
     18|syntax|default privileges … on ^ large|Support for default privileges on large objects|
-    18|message|from-clause entry for table "old";from-clause entry for table "new"|\
+    18|message|from-clause entry for table "old"&returning;\
+    from-clause entry for table "new"&returning|\
     Support for OLD and NEW in RETURNING|
     18|function|array_sort||Use ARRAY(SELECT unnest(…) ORDER BY 1).
     18|function|casefold||Use lower().

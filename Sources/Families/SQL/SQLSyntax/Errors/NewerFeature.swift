@@ -25,12 +25,16 @@ public struct NewerFeature: Sendable {
   }
 
   /// The error with a hint, if its message is about a newer feature.
-  public static func explained(_ error: EngineError) -> EngineError {
+  public static func explained(_ error: EngineError, in statement: Span<UInt8>) -> EngineError {
     guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
-    let message = Array(error.message.lowercased().utf8)
+    let message = Array(error.message.utf8.prefix(200))
     for feature in all {
-      for pattern in feature.patterns
-      where feature.fragments(of: pattern).contains(where: { message.holds(Array($0.utf8)) }) {
+      for pattern in feature.patterns {
+        let parts = pattern.split(separator: "&")
+        guard feature.fragments(of: parts[0]).contains(where: { message.holds($0) }),
+          parts.count == 1
+            || statement.withUnsafeBufferPointer({ Array($0) }).holds(String(parts[1]))
+        else { continue }
         var explained = error
         explained.hint = feature.hint(for: pattern)
         return explained
@@ -124,7 +128,11 @@ public struct NewerFeature: Sendable {
 }
 
 extension [UInt8] {
-  fileprivate func holds(_ part: [UInt8]) -> Bool {
-    indices.prefix(200).contains { self[$0...].starts(with: part) }
+  /// Whether the text contains a lowercase part, in any case.
+  fileprivate func holds(_ part: String) -> Bool {
+    let bytes = Array(part.utf8)
+    return indices.contains { start in
+      self[start...].starts(with: bytes) { ($0 &- 0x41 < 26 ? $0 | 0x20 : $0) == $1 }
+    }
   }
 }

@@ -40,7 +40,11 @@ public struct PLpgSQLParser {
     }
     return try bytes.span.withUnsafeBufferPointer { (buffer) throws(EngineError) in
       var parser = PLpgSQLParser(buffer)
-      return try parser.function()
+      do throws(EngineError) { return try parser.function() } catch var error {
+        guard error.code == "42601", let start = error.span?.start else { throw error }
+        error.hint = NewerFeature.hint(forErrorAt: Int32(clamping: start), in: buffer) ?? error.hint
+        throw error
+      }
     }
   }
 

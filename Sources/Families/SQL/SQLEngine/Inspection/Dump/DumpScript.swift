@@ -72,6 +72,7 @@ struct DumpScript {
     }
     largeObjectAccess()
     for statement in defaultPrivileges { add(statement) }
+    addStoredSettings()
   }
 
   mutating func add(_ statement: String) { parts.append(.text(statement + ";\n")) }

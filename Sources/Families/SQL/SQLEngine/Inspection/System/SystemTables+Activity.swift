@@ -4,6 +4,9 @@ extension SystemTables {
     SystemTable(12_010, "pg_settings", isView: true, SettingListing.columns) { reader in
       SettingListing(session: reader.session).rows
     },
+    SystemTable(6243, "pg_parameter_acl", "oid oid, parname text, paracl _aclitem") { reader in
+      ParameterPrivileges(session: reader.session).rows
+    },
     SystemTable(2964, "pg_db_role_setting", "setdatabase oid, setrole oid, setconfig _text") {
       reader in
       reader.catalog.storedSettings.map { stored in

@@ -47,6 +47,7 @@ extension SystemTables {
       case .collation: 3456
       case .defaultPrivileges: 826
       case .settings: 2964
+      case .parameter: 6243
       case .searchConfiguration: 3602
       case .searchDictionary: 3600
       case .statistics: 3381
@@ -84,7 +85,9 @@ extension SystemTables {
     for dependency in catalog.dependencies(of: object) {
       var dependent = address(dependency.dependent, catalog)
       var referenced = address(dependency.referenced, catalog)
-      if let rule, dependency.dependent == .object(object.id), referenced.catalog != 2615 {
+      if let rule, dependency.dependent == .object(object.id), referenced.catalog != 2615,
+        dependency.kind != .internal
+      {
         dependent = rule
         if let key = catalog.constraint(ofIndex: referenced.id) { referenced = (2606, key.id, 0) }
       }

@@ -7,10 +7,6 @@ extension SystemTables {
       "objoid oid, classoid oid, provider text, label text"
     ) { _ in [] },
     SystemTable(
-      6243, "pg_parameter_acl",
-      "oid oid, parname text, paracl _aclitem"
-    ) { _ in [] },
-    SystemTable(
       6102, "pg_subscription_rel",
       "srsubid oid, srrelid oid, srsubstate char, srsublsn pg_lsn"
     ) { _ in [] },

@@ -20,8 +20,12 @@ extension SystemTables {
       12_001, "pg_roles", isView: true,
       "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
         + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"
-        + " rolpassword text, rolvaliduntil timestamptz, rolconfig _text=null"
-    ) { reader in roles(reader) { _ in .text("********") } },
+        + " rolpassword text, rolvaliduntil timestamptz, rolconfig _text"
+    ) { reader in
+      zip(roles(reader) { _ in .text("********") }, reader.session.roles.all).map { row, role in
+        row + [reader.catalog.storedSettings(.init(role: role.id))?.configuration ?? .null]
+      }
+    },
     SystemTable(1261, "pg_auth_members", "roleid oid, member oid, grantor oid, admin_option bool") {
       reader in
       reader.session.roles.all.flatMap { role in

@@ -191,12 +191,16 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     frame.subtransactionCount += 1
     do throws(EngineError) {
       let flow = try body.run(frame)
+      try session.journal.repeatLockTimeout()
       frame.subtransactionCount -= 1
       session.endSubtransaction(mark)
       return flow
     } catch {
       frame.subtransactionCount -= 1
-      guard error.isCatchable else { throw error }
+      guard error.isCatchable else {
+        session.run?.waitsInGuardedBlock = true
+        throw error
+      }
       try session.rollBackSubtransaction(mark)
       guard let handler = handlers.first(where: { $0.handles(error) }) else {
         throw error
