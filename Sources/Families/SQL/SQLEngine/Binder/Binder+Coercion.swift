@@ -56,8 +56,8 @@ extension Binder {
     if target.id == .unknown || target.id == .any { return .constant(value, target) }
     // A modifier cuts off or refuses only after the value has been read.
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
-    let name = plain.id == .regclass ? String(decoding: text, as: UTF8.self) : nil
-    if let name, let id = keptNames?.relation(literal: name) {
+    let name = NameTable.namesObjects(plain.id) ? String(decoding: text, as: UTF8.self) : nil
+    if let name, let id = keptNames?.object(literal: name, plain.id) {
       return .constant(.int(Int64(id)), plain)
     }
     // A copy: a domain runs its checks, which take the session's own.
@@ -67,8 +67,8 @@ extension Binder {
       throw placed(
         error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
     }
-    if let name, keptNames == nil, case .int(let id) = parsed, id >= Catalog.firstUserID {
-      foundNames.note(relation: ObjectID(truncatingIfNeeded: id), literal: name)
+    if let name, keptNames == nil, case .int(let id) = parsed {
+      foundNames.note(ObjectID(truncatingIfNeeded: id), literal: name, plain.id)
     }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }

@@ -248,7 +248,8 @@ extension Binder {
     var items: [FunctionScan.Item] = []
     var columns: [PlanColumn] = []
     var isScalar = false
-    for function in reference.functions.flatMap(Self.spread) {
+    let functions = reference.functions.flatMap(Self.spread)
+    for function in functions {
       var call = try inClause(.from) { () throws(EngineError) in
         try decided(try bind(function.expression))
       }
@@ -257,8 +258,8 @@ extension Binder {
         ? reference.alias?.definitions ?? [] : function.definitions
       let name = Self.outputName(of: function.expression)
       call = try listing(definitions, in: call)
-      let outputs = try functionColumns(
-        call, definitions, name: reference.alias?.name?.text ?? name, at: reference.span)
+      let alias = functions.count == 1 ? reference.alias?.name?.text : nil
+      let outputs = try functionColumns(call, definitions, name: alias ?? name, at: reference.span)
       isScalar = !outputs.isComposite
       items.append(
         FunctionScan.Item(

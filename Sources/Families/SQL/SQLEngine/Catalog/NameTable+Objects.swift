@@ -1,6 +1,7 @@
 import SQLSyntax
 
-/// The functions that a stored query calls, and the relations that its `regclass` literals name.
+/// The functions that a stored query calls, and the objects that literals of `regclass` and similar
+/// types name.
 ///
 /// ``NameTable/types`` holds their IDs under keys that no type has. Definitions from earlier
 /// releases have no such keys.
@@ -11,12 +12,23 @@ extension NameTable {
     types["FUNCTION \(routine.id) \(routine.name)"] = TypeID(routine.id)
   }
 
-  mutating func note(relation id: ObjectID, literal: String) {
-    objects.insert(id)
-    types["REGCLASS " + literal] = TypeID(id)
+  mutating func note(_ id: ObjectID, literal: String, _ type: TypeID) {
+    guard let key = Self.key(literal: literal, type), id >= Catalog.firstUserID else { return }
+    if type != .regtype { objects.insert(id) }
+    types[key] = TypeID(id)
   }
 
-  func relation(literal: String) -> ObjectID? { types["REGCLASS " + literal]?.rawValue }
+  func object(literal: String, _ type: TypeID) -> ObjectID? {
+    Self.key(literal: literal, type).flatMap { types[$0]?.rawValue }
+  }
+
+  static func namesObjects(_ type: TypeID) -> Bool {
+    type == .regclass || type == .regtype || type == .regproc || type == .regprocedure
+  }
+
+  private static func key(literal: String, _ type: TypeID) -> String? {
+    namesObjects(type) ? "LITERAL \(type.rawValue) \(literal)" : nil
+  }
 
   /// The functions that had a name when the query was written.
   func routines(named name: String, in catalog: Catalog) -> [Routine] {

@@ -1,3 +1,4 @@
+import EngineAPI
 import SQLSyntax
 
 /// Triggers and partitions.
@@ -48,7 +49,8 @@ extension DefinitionPrinter {
       routine.schema == Catalog.systemSchema
         ? Deparser.quoted(routine.name) : shownFunctionName(routine)
     }
-    let arguments = trigger.arguments.map { Deparser.literal($0) }.joined(separator: ", ")
+    let arguments = trigger.arguments.map { QuotedText.quoted($0, with: UInt8(ascii: "'")) }.joined(
+      separator: ", ")
     return text + " EXECUTE FUNCTION \(function ?? "")(\(arguments))"
   }
 

@@ -6,6 +6,13 @@ struct RenameCommands {
   let session: SQLSession
 
   func rename(_ statement: RenameStatement) throws(EngineError) -> Outcome {
+    let old = statement.object.nameInDefinitions(statement.kind)
+    return try RenameFollower.following(old, in: session) { () throws(EngineError) in
+      try changeName(statement)
+    }
+  }
+
+  private func changeName(_ statement: RenameStatement) throws(EngineError) -> Outcome {
     let new = statement.newName.text
     var word = statement.kind
     switch (statement.kind, statement.object) {
@@ -276,6 +283,13 @@ struct RenameCommands {
   // SET SCHEMA.
 
   func setSchema(_ statement: SetSchemaStatement) throws(EngineError) -> Outcome {
+    let old = statement.object.nameInDefinitions(statement.kind)
+    return try RenameFollower.following(old, in: session) { () throws(EngineError) in
+      try changeSchema(statement)
+    }
+  }
+
+  private func changeSchema(_ statement: SetSchemaStatement) throws(EngineError) -> Outcome {
     let result = "ALTER \(statement.kind.rawValue.uppercased())"
     guard let schema = session.names.schema(named: statement.schema.text) else {
       throw .undefinedSchema(statement.schema.text, at: statement.schema.span)

@@ -119,7 +119,8 @@ struct TableCommands {
         throw .sql("0A000", "materialized views must not use temporary tables or views")
       }
       relation.view = Relation.View(
-        query: query, names: binder.foundNames, checkOption: nil,
+        query: session.pinningTimes(in: query, binder.foundNames), names: binder.foundNames,
+        checkOption: nil,
         columns: binder.namedColumns(in: bound.plan))
     }
     let rows = table.withData ? try rows(of: bound, binder, values) : .empty(columnCount: 0)

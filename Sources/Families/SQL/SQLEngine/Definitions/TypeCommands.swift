@@ -63,6 +63,10 @@ struct TypeCommands {
         throw .sql("42710", "enum label \"\(new.text)\" already exists", at: new.span)
       }
       type.labels[place].name = new.text
+      return try RenameFollower.following(old.text, in: session) {
+        session.catalogEditor.put(.type(type))
+        return session.tag("ALTER TYPE")
+      }
     case .add(let label, let ifNotExists, let place):
       if type.labels.contains(where: { $0.name == label.text }) {
         let message = "enum label \"\(label.text)\" already exists"

@@ -37,7 +37,8 @@ struct ViewCommands {
     view.options = statement.options.filter { $0.name.text != "check_option" }
       .map { "\($0.name.text)=\($0.value?.text ?? "true")" }
     view.view = Relation.View(
-      query: query, names: binder.foundNames, checkOption: option,
+      query: session.pinningTimes(in: query, binder.foundNames), names: binder.foundNames,
+      checkOption: option,
       columns: binder.namedColumns(in: bound.plan))
     if case .relation(let old)? = existing { try replace(old, with: &view) }
     session.catalogEditor.put(.relation(view))

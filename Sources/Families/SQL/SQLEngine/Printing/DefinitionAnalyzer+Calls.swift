@@ -6,7 +6,7 @@ extension DefinitionAnalyzer {
   /// An overload, with the name that finds it under the current search path.
   private struct Candidate {
     var definition: FunctionDefinition
-    var name: String
+    var name: Layout
   }
 
   func call(_ syntax: FunctionCall) throws(EngineError) -> TypedExpression {
@@ -46,6 +46,10 @@ extension DefinitionAnalyzer {
     if name == "pg_typeof" {
       return TypedExpression(SQLType(.regtype), .call, "pg_typeof(\(value.layout))")
     }
+    if name == "pg_collation_for" {
+      let keyword = syntax.isSpecialSyntax ? "COLLATION FOR " : name
+      return TypedExpression(.text, .call, "\(keyword)(\(value.layout))")
+    }
     let isFunction = !candidates(syntax.name).isEmpty
     guard !isFunction || value.type.id == .unknown else { return nil }
     guard let target = try? type(named: TypeName(syntax.name)) else {
@@ -60,17 +64,18 @@ extension DefinitionAnalyzer {
   private func candidates(_ name: QualifiedName) -> [Candidate] {
     let text = name.name.text
     let library = FunctionRegistry.overloads(of: text).map {
-      Candidate(definition: $0, name: Deparser.quoted(text))
+      Candidate(definition: $0, name: "\(Deparser.quoted(text))")
     }
     if name.schema?.text == "pg_catalog" { return library }
     let bundled = ExtensionLibrary.functions(named: text)
       .filter { session.extensions.findExtension($0.owner) != nil }
       .map { part in
-        let shown = session.extensions.shownName(Deparser.quoted(text), ofMemberOf: part.owner)
-        return Candidate(definition: part.definition, name: shown)
+        let shown: () -> String = { [session] in
+          session.extensions.shownName(Deparser.quoted(text), ofMemberOf: part.owner)
+        }
+        return Candidate(definition: part.definition, name: Layout(.lookup(shown)))
       }
     var routines = references.routines(named: name)
-    // Earlier releases did not record the aggregates that a view calls.
     if routines.isEmpty, !references.isComplete || library.isEmpty && bundled.isEmpty {
       let named = name.schema.flatMap { session.names.schema(named: $0.text) }
       let all = session.catalog.routines(named: text)
@@ -87,11 +92,12 @@ extension DefinitionAnalyzer {
     return all.filter { seen.insert($0.definition.arguments).inserted }
   }
 
-  private func shownName(_ routine: Routine) -> String {
+  private func shownName(_ routine: Routine) -> Layout {
     let types = routine.arguments.map(\.type.id)
-    let isHidden = FunctionRegistry.overloads(of: routine.name).contains { $0.arguments == types }
-    return !isHidden && session.describer.isVisible(.routine(routine))
-      ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
+    return name(of: routine.id) { session, object in
+      let builtin = FunctionRegistry.overloads(of: session.catalog.routine(object.id)?.name ?? "")
+      return !builtin.contains { $0.arguments == types } && session.describer.isVisible(object)
+    }
   }
 
   /// A parameter of type `"any"` leaves a literal without a type.
@@ -145,7 +151,8 @@ extension DefinitionAnalyzer {
   /// The SQL-standard spelling of a call; nil if PostgreSQL prints it as an ordinary call.
   private func specialSyntax(_ name: String, _ values: [TypedExpression]) -> Layout? {
     let a = values.map(bare)
-    let word = values.first?.constant?.written ?? ""
+    let field = values.first?.constant?.written ?? ""
+    let word = field.utf8.allSatisfy { ($0 | 0x20) &- 97 < 26 } ? field : Deparser.literal(field)
     switch (name, a.count) {
     case ("extract", 2): return "EXTRACT(\(word) FROM \(a[1]))"
     case ("timezone", 2):
@@ -163,7 +170,6 @@ extension DefinitionAnalyzer {
       return a.count == 1 ? "TRIM(\(side) FROM \(a[0]))" : "TRIM(\(side) \(a[1]) FROM \(a[0]))"
     case ("normalize", 1): return "NORMALIZE(\(a[0]))"
     case ("normalize", 2): return "NORMALIZE(\(a[0]), \(values[1].constant?.written ?? ""))"
-    case ("pg_collation_for", 1): return "COLLATION FOR (\(a[0]))"
     default: return nil
     }
   }

@@ -24,7 +24,7 @@ extension DefinitionAnalyzer {
   }
 
   private func value(of text: String, as type: SQLType) -> SQLValue? {
-    if type.id == .regclass, let id = keptNames.relation(literal: text) { return .int(Int64(id)) }
+    if let id = keptNames.object(literal: text, type.id) { return .int(Int64(id)) }
     if type.id == .regclass, let stored = references.relation(named: text) { return stored }
     var evaluation = session.evaluation
     return try? TextForm.parse(Array(text.utf8), as: type, &evaluation)
@@ -83,6 +83,11 @@ extension DefinitionAnalyzer {
       return result
     default: break
     }
+    if isImplicit, isForStorage {
+      var result = expression
+      result.type = target
+      return result
+    }
     var layout = isPretty ? bareOperand(expression) : "(\(bare(expression)))"
     if let constant = expression.constant, constant.type == SQLType(target.id) {
       layout = Layout(.constant(constant, .never))
@@ -120,7 +125,7 @@ extension DefinitionAnalyzer {
     (objectIDs, objectIDs),
   ]
 
-  func collated(_ value: TypedExpression, _ name: String) -> TypedExpression {
+  func collated(_ value: TypedExpression, _ name: Layout) -> TypedExpression {
     TypedExpression(
       value.type, .collate(value, name), enclosed("\(operand(value)) COLLATE \(name)"))
   }

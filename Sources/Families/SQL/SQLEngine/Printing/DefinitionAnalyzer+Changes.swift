@@ -26,7 +26,7 @@ extension DefinitionAnalyzer {
     let relation = try relation(named: reference.name)
     let table = add(relation, reference.alias, written: reference.name.name.text)
     scope.names = PrintScope.Names(table)
-    let name = (reference.isOnly ? "ONLY " : "") + session.describer.shownName(.relation(relation))
+    let name: Layout = "\(reference.isOnly ? "ONLY " : "")\(shownName(relation))"
     return ("\(name)\(Layout(.alias(table.entry)))", table)
   }
 
@@ -96,7 +96,7 @@ extension DefinitionAnalyzer {
     var layout: Layout = "\(try with(syntax.with))\(Layout.statement("INSERT INTO "))"
     let relation = try relation(named: syntax.table)
     let table = add(relation, syntax.alias.map { TableAlias($0) }, written: syntax.table.name.text)
-    layout += "\(session.describer.shownName(.relation(relation)))"
+    layout += shownName(relation)
     layout += "\(Layout(.targetAlias(table.entry))) "
     var targets = try syntax.columns.map { (one) throws(EngineError) in try destination(one, table)
     }
@@ -120,7 +120,6 @@ extension DefinitionAnalyzer {
   private func inserted(_ syntax: Query, _ types: [SQLType]) throws(EngineError) -> (Layout, Int) {
     guard case .values(let written) = syntax.body, syntax == Query(syntax.body) else {
       let inner = try query(syntax, OutputUse(areNamesVisible: false, decidesLiterals: true))
-      for (column, type) in zip(inner.columns, types) { decideLiteral(column.value, as: type) }
       return (inner.layout, inner.columns.count)
     }
     let rows = try written.map(expanded).map { zip($0, types).map(assigned) }
@@ -140,7 +139,10 @@ extension DefinitionAnalyzer {
       var keys: [Layout] = []
       for element in elements {
         let value = try analyze(element.expression)
-        keys.append(value.isColumn || value.isWrittenAsCall ? bare(value) : "(\(bare(value)))")
+        var key = value.isColumn || value.isWrittenAsCall ? bare(value) : "(\(bare(value)))"
+        if let name = element.collation { key += " COLLATE \(collationName(name))" }
+        if let name = element.operatorClass { key += " \(Deparser.text(name))" }
+        keys.append(key)
       }
       layout += Layout("(\(list: keys))\(try filter(predicate))").withoutQualifiers
     }

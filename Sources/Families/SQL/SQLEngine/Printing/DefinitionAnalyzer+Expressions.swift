@@ -42,11 +42,12 @@ extension DefinitionAnalyzer {
     coerced(try analyze(expression), to: .bool)
   }
 
-  private func collationName(_ name: QualifiedName) -> String {
+  func collationName(_ name: QualifiedName) -> Layout {
     let id =
       keptNames.types[NameTable.collationKey(name)]?.rawValue ?? session.collations.find(name)?.id
       ?? find(.entry(.collation), name)?.id
-    return id.map(session.collations.qualifiedName) ?? Deparser.text(name)
+    return Layout(
+      .lookup { [session] in id.map(session.collations.qualifiedName) ?? Deparser.text(name) })
   }
 
   // Columns.
@@ -83,7 +84,7 @@ extension DefinitionAnalyzer {
       inputs.indices.contains(index)
     else { throw .unsupported("a parameter in a definition") }
     let hasTables = scope.chain.contains { !$0.entries.isEmpty }
-    let name = inputs[index].name
+    let name = isForStorage ? "" : inputs[index].name
     let text = (hasTables ? Deparser.quoted(routine.name) + "." : "") + Deparser.quoted(name)
     return TypedExpression(
       inputs[index].type, .delimited, "\(name.isEmpty ? "$\(index + 1)" : text)")
@@ -146,7 +147,7 @@ extension DefinitionAnalyzer {
   }
 
   func field(_ name: String, of value: TypedExpression) throws(EngineError) -> TypedExpression {
-    guard let found = fields(of: value)?.first(where: { $0.name == name }) else {
+    guard let all = fields(of: value), let index = all.firstIndex(where: { $0.name == name }) else {
       throw .undefinedColumn(name, at: .none)
     }
     var base: Layout = "(\(value.layout))"
@@ -155,7 +156,13 @@ extension DefinitionAnalyzer {
     case .field, .subscripts: base = value.layout
     default: break
     }
-    return TypedExpression(found.type, .field, "\(base).\(Deparser.quoted(name))")
+    let id = session.access.baseType(of: value.type).id
+    let current: () -> String = { [session] in
+      guard case .composite(let now)? = session.access.typeInfo(id)?.kind, now.count == all.count
+      else { return Deparser.quoted(name) }
+      return Deparser.quoted(now[index].name)
+    }
+    return TypedExpression(all[index].type, .field, "\(base).\(Layout(.lookup(current)))")
   }
 
   private func array(_ parts: [Expression]) throws(EngineError) -> TypedExpression {
@@ -164,7 +171,7 @@ extension DefinitionAnalyzer {
   }
 
   func array(_ elements: [TypedExpression], of type: SQLType) -> TypedExpression {
-    let label = elements.isEmpty ? "::" + typeName(SQLType(type.id)) : ""
+    let label: Layout = elements.isEmpty ? "::\(typeName(SQLType(type.id)))" : ""
     return TypedExpression(type, .delimited, "ARRAY[\(list: elements.map(\.layout))]\(label)")
   }
 

@@ -13,7 +13,6 @@ extension DefinitionAnalyzer {
       scope.names = scope.names + found.names
       layouts.append(found.layout)
     }
-    FromEntry.nameColumns(of: scope.entries)
     guard !layouts.isEmpty else { return Layout() }
     return "\(Layout.clause(keyword, plus: 2))\(Layout.items(layouts, areOutputs: false))"
   }
@@ -54,10 +53,11 @@ extension DefinitionAnalyzer {
   }
 
   /// A relation's name, with its schema if a common table would hide it.
-  func shownName(_ relation: Relation) -> String {
-    scope.commonTable(named: relation.name) == nil
-      ? session.describer.shownName(.relation(relation))
-      : session.printer.qualifiedName(.relation(relation))
+  func shownName(_ relation: Relation) -> Layout {
+    let hidden = scope.chain.flatMap(\.commonTableNames)
+    return name(of: relation.id) { session, object in
+      !hidden.contains(object.name) && session.describer.isVisible(object)
+    }
   }
 
   /// Adds an entry for a relation.
@@ -66,7 +66,7 @@ extension DefinitionAnalyzer {
     let live = relation.liveColumns
     let entry = FromEntry(alias?.name?.text ?? relation.name, columns: live.map(\.column.name))
     entry.ownName = alias == nil ? relation.name : nil
-    entry.ownColumns = entry.printedColumns
+    entry.source = (relation.id, 0)
     entry.isLockable = true
     let kept =
       keptNames.columns[relation.id]
@@ -75,7 +75,10 @@ extension DefinitionAnalyzer {
     var columns: [PrintScope.Column] = []
     for (place, column) in kept.enumerated() {
       guard let index = live.firstIndex(where: { $0.index == column.attribute }) else { continue }
-      if place < aliases.count { entry.printedColumns[index] = aliases[place] }
+      if place < aliases.count {
+        entry.preferredColumns[index] = aliases[place]
+        entry.source?.aliasCount = index + 1
+      }
       let name = place < aliases.count ? aliases[place] : column.name
       columns.append(PrintScope.Column(name, entry, index, live[index].column.type))
     }
@@ -130,20 +133,22 @@ extension DefinitionAnalyzer {
         ?? [PrintScope.Column(alias ?? Binder.outputName(of: item.expression), call.type)]
       columns += definitions.isEmpty ? own : definitions
       calls.append(call)
-      let parts = definitions.map { "\(Deparser.quoted($0.name)) \(typeName($0.value.type))" }
-      listed.append(
-        parts.isEmpty ? asCall(call) : "\(asCall(call)) AS (\(parts.joined(separator: ", ")))")
+      let parts = definitions.map { column -> Layout in
+        "\(Deparser.quoted(column.name)) \(typeName(column.value.type))"
+      }
+      listed.append(parts.isEmpty ? asCall(call) : "\(asCall(call)) AS (\(list: parts))")
     }
     if reference.withOrdinality { columns.append(PrintScope.Column("ordinality", .int8)) }
     var table = add(columns, reference.alias, named: Binder.outputName(of: items[0].expression))
     table.entry.ownColumns = nil
-    table.isScalarFunction = columns.count == 1 && fields(of: calls[0]) == nil
+    table.isScalarFunction =
+      columns.count == 1 && session.access.typeInfo(calls[0].type.id)?.isComposite != true
     if columns.count == fields(of: calls[0])?.count { table.rowType = calls[0].type }
     var layout: Layout = "ROWS FROM(\(list: listed))"
     if items.count == 1, definitions.isEmpty || !reference.withOrdinality {
       layout = asCall(calls[0])
       if !definitions.isEmpty {
-        table.entry.columnTypes = definitions.map { typeName($0.value.type) }
+        table.entry.columnTypes = definitions.map(\.value.type)
       }
     } else if let arrays = try unnestedArrays(items) {
       layout = "UNNEST(\(list: arrays))"

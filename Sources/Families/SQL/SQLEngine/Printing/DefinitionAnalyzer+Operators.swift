@@ -155,6 +155,14 @@ extension DefinitionAnalyzer {
 
   private func between(_ syntax: Expression.Between) throws(EngineError) -> TypedExpression {
     let isNegated = syntax.isNegated
+    if isForStorage {
+      let lower = try resolve(">=", try analyze(syntax.operand), try analyze(syntax.low))
+      let upper = try resolve("<=", try analyze(syntax.operand), try analyze(syntax.high))
+      let words = (isNegated ? "NOT " : "") + (syntax.isSymmetric ? "BETWEEN SYMMETRIC" : "BETWEEN")
+      return TypedExpression(
+        .bool, .other,
+        "(\(lower.left.layout) \(words) \(lower.right.layout) AND \(upper.right.layout))")
+    }
     func range(_ low: Expression, _ high: Expression) throws(EngineError) -> TypedExpression {
       let above = try binary(isNegated ? "<" : ">=", syntax.operand, low)
       let below = try binary(isNegated ? ">" : "<=", syntax.operand, high)
@@ -184,8 +192,12 @@ extension DefinitionAnalyzer {
         ([left] + fixed).map(\.type.id), context: "IN", catalog: session.access),
       id != .record, let type = arrayType(of: SQLType(id)), type.id != id
     {
-      let elements = array(fixed.map { coerced($0, to: id) }, of: type)
-      result = [try quantified(left, symbol, isNegated ? .all : .any, elements)]
+      let values = fixed.map { coerced($0, to: id) }
+      result = [try quantified(left, symbol, isNegated ? .all : .any, array(values, of: type))]
+      if isForStorage {
+        result[0].layout =
+          "(\(left.layout) \(isNegated ? "NOT IN" : "IN") (\(list: values.map(\.layout))))"
+      }
       items.removeAll(where: \.isFixed)
     }
     for item in items {

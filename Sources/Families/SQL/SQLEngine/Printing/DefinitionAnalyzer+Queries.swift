@@ -34,7 +34,9 @@ extension DefinitionAnalyzer {
     scope = PrintScope(parent: outer)
     defer { scope = outer }
     var result = try work()
-    let entries = reserved.map { FromEntry($0, columns: []) } + scope.entries
+    let around = outer.parent == nil && !reserved.isEmpty ? outer.entries : []
+    let entries =
+      (around.isEmpty ? reserved.map { FromEntry($0, columns: []) } : around) + scope.entries
     result.layout = "\(Layout(.beginQuery(entries)))\(result.layout)\(Layout(.endQuery))"
     return result
   }
@@ -75,6 +77,7 @@ extension DefinitionAnalyzer {
 
   func with(_ clause: WithClause?) throws(EngineError) -> Layout {
     guard let clause else { return Layout() }
+    scope.commonTableNames = clause.items.map(\.name.text)
     var pending = clause.items
     var parts: [Layout] = []
     while !pending.isEmpty {

@@ -21,30 +21,50 @@ final class DefinitionAnalyzer {
   /// Whether parentheses are printed only where they are needed.
   let isPretty: Bool
   var scope = PrintScope(parent: nil)
-  /// What the names of relations and types meant when the definition was written.
-  var keptNames = NameTable()
-  var references: StoredReferences
-  /// The schema in which a name is looked up if nothing else says what it means.
-  private let homeSchema: ObjectID
-  /// The function whose body is analyzed.
-  var routine: Routine?
+  let context: DefinitionContext
+  let references: StoredReferences
+  /// Whether the text will replace the stored syntax. It then has no implicit casts and keeps IN
+  /// and BETWEEN, so that it is printed as the old syntax was.
+  var isForStorage = false
   var wrapping = LayoutRenderer.Wrapping.column(0)
   /// Quoted literals that have been given a type.
   var literals: [TypedConstant] = []
 
-  init(session: SQLSession, style: Deparser.Style, home: ObjectID) {
+  init(_ context: DefinitionContext, _ session: SQLSession, style: Deparser.Style) {
+    self.context = context
     self.session = session
     isPretty = style == .pretty
-    homeSchema = home
-    references = StoredReferences(session)
+    references = StoredReferences(context, session)
     session.access.refreshCasts()
+    switch context.surroundings {
+    case .none, .parameters: break
+    case .table(let relation, let written):
+      scope.names = PrintScope.Names(add(relation, nil, written: written))
+      scope.entries[0].isImplied = true
+    case .rowVersions(let relation):
+      scope.names.tables = ["old", "new"].map {
+        add(relation, TableAlias(Identifier($0)), written: $0)
+      }
+    case .domainValue(let type):
+      let value = TypedExpression(type, .delimited, "VALUE")
+      scope.names.columns = [PrintScope.Column(name: "value", value: value)]
+    }
   }
 
-  /// Gives names the meanings that they had when a view or policy was created.
-  /// - Parameter visit: applies a mapping to its syntax.
-  func keep(_ names: NameTable, visit: (SyntaxMapping) -> Void) {
-    keptNames = names
-    references = StoredReferences(names, session, visit: visit)
+  /// What the names of relations and types meant when the definition was written.
+  var keptNames: NameTable { context.names ?? NameTable() }
+
+  /// The function whose body is analyzed.
+  var routine: Routine? {
+    if case .parameters(let routine) = context.surroundings { routine } else { nil }
+  }
+
+  /// Analyzes an expression that is a definition by itself.
+  func whole(_ syntax: Expression, indent: Int = 0) throws(EngineError) -> TypedExpression {
+    var value = try analyze(syntax)
+    value = context.type.map { assigned(value, to: $0) } ?? decided(value)
+    value.layout = "\(Layout(.beginQuery(scope.entries), .indent(indent)))\(bare(value))"
+    return value
   }
 
   func text(of layout: Layout) -> String {
@@ -94,12 +114,24 @@ final class DefinitionAnalyzer {
 
   // Names.
 
-  func typeName(_ type: SQLType) -> String { TypeNames.exact(type, session.access) }
+  func typeName(_ type: SQLType) -> Layout {
+    Layout(.lookup { [session] in TypeNames.exact(type, session.access) })
+  }
+
+  /// The name of a relation or function, with its schema unless the name alone finds it.
+  func name(of id: ObjectID, isFound: @escaping (SQLSession, CatalogObject) -> Bool) -> Layout {
+    let name: () -> String = { [session] in
+      guard let object = session.catalog.objects[id] else { return "" }
+      guard isFound(session, object) else { return session.printer.qualifiedName(object) }
+      return Deparser.quoted(session.catalog.routine(id)?.name ?? object.name)
+    }
+    return Layout(.lookup(name))
+  }
 
   /// The schemas in which to look for an object that the definition has no record of.
   var likelySchemas: [ObjectID] {
-    session.names.searchPath + [homeSchema]
-      + (session.names.schema(named: "public").map { [$0] } ?? [])
+    session.names.searchPath
+      + [session.names.schema(named: "public"), context.home].compactMap { $0 }
   }
 
   func find(_ space: NameSpace, _ name: QualifiedName) -> CatalogObject? {

@@ -12,11 +12,12 @@ extension DefinitionPrinter {
     case .index(let index):
       guard let relation = session.catalog.relation(index.relation) else { return nil }
       if stored.kind == .indexPredicate { return predicateText(of: index, style: style) }
-      return index.writtenPlaces.map { index.keys[$0] }.compactMap { key in
-        key.syntax.flatMap {
-          key.attribute == nil ? expression($0, key.bound, in: relation, style).text : nil
-        }
-      }.joined(separator: ", ")
+      return list(
+        index.writtenPlaces.map { index.keys[$0] }.compactMap { key in
+          key.syntax.flatMap {
+            key.attribute == nil ? expression($0, key.bound, in: relation, style).text : nil
+          }
+        })
     case .type(let type):
       if stored.kind == .domainDefault { return defaultText(of: type, style: style) }
       guard let checks = type.domain?.checks, checks.indices.contains(stored.part) else {
@@ -47,8 +48,8 @@ extension DefinitionPrinter {
       else { return nil }
       return expression(syntax, bound, as: .bool, in: relation, style).text
     case .partitionKeys:
-      return relation.partitioning?.keys.filter { $0.attribute == nil }
-        .map { expression($0.syntax, $0.bound, in: relation, style).text }.joined(separator: ", ")
+      let keys = relation.partitioning?.keys.filter { $0.attribute == nil } ?? []
+      return list(keys.map { expression($0.syntax, $0.bound, in: relation, style).text })
     case .partitionBound: return partitionBound(of: relation)
     case .triggerCondition:
       return relation.triggers.first { $0.id == part }
@@ -64,10 +65,27 @@ extension DefinitionPrinter {
     _ syntax: Expression, _ bound: BoundExpression, as type: SQLType? = nil, in relation: Relation,
     _ style: Deparser.Style
   ) -> (text: String, isCall: Bool) {
-    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
-    analyzer.references = StoredReferences(syntax, bound, session)
-    analyzer.imply(relation, written: relation.name)
-    return analyzer.text(of: syntax, as: type)
+    var syntax = syntax
+    // The collation of a key is printed as an attribute of the key.
+    while type == nil, case .collate(let operand, _) = syntax.kind { syntax = operand }
+    return text(of: syntax, DefinitionContext(table: relation, bound, as: type), style)
+  }
+
+  private func text(
+    of syntax: Expression, _ context: DefinitionContext, _ style: Deparser.Style,
+    wrapping: LayoutRenderer.Wrapping = .column(0), indent: Int = 0
+  ) -> (text: String, isCall: Bool) {
+    let analyzer = DefinitionAnalyzer(context, session, style: style)
+    analyzer.wrapping = wrapping
+    guard let value = try? analyzer.whole(syntax, indent: indent) else {
+      return (Deparser.text(syntax, style: style), false)
+    }
+    return (analyzer.text(of: value.layout), value.isWrittenAsCall)
+  }
+
+  /// An expression that starts a new line has no space before it.
+  private func list(_ texts: [String]) -> String {
+    texts.dropFirst().reduce(texts.first ?? "") { $0 + ($1.hasPrefix("\n") ? "," : ", ") + $1 }
   }
 
   /// The expression of an index or partition key, in parentheses unless it is a call.
@@ -100,38 +118,25 @@ extension DefinitionPrinter {
   // Domains and functions.
 
   func defaultText(of domain: UserType, style: Deparser.Style = .catalog) -> String? {
-    guard let syntax = domain.domain?.defaultValue, case .domain(let base) = domain.info.kind
-    else { return nil }
-    return DefinitionAnalyzer(session: session, style: style, home: domain.schema)
-      .text(of: syntax, as: base).text
+    domain.domain?.defaultValue.map { text(of: $0, DefinitionContext(domain: domain), style).text }
   }
 
   func text(
     of check: UserType.Domain.Check, in domain: UserType, style: Deparser.Style = .catalog
   ) -> String {
-    let analyzer = DefinitionAnalyzer(session: session, style: style, home: domain.schema)
-    analyzer.references = StoredReferences(check.syntax, check.bound, session)
-    if case .domain(let base) = domain.info.kind {
-      let value = TypedExpression(base, .delimited, "VALUE")
-      analyzer.scope.names.columns = [PrintScope.Column(name: "value", value: value)]
-    }
-    return analyzer.text(of: check.syntax, as: .bool).text
+    text(of: check.syntax, DefinitionContext(domain: domain, check), style).text
   }
 
   func defaultText(of parameter: Routine.Parameter, in routine: Routine) -> String? {
-    guard let syntax = parameter.defaultValue else { return nil }
-    let analyzer = DefinitionAnalyzer(session: session, style: .catalog, home: routine.schema)
-    analyzer.wrapping = .oneLine
-    return analyzer.text(of: syntax, as: parameter.type).text
+    let context = DefinitionContext(home: routine.schema, type: parameter.type)
+    return parameter.defaultValue.map { text(of: $0, context, .catalog, wrapping: .oneLine).text }
   }
 
   // Triggers and policies.
 
   func conditionText(of trigger: Trigger, in relation: Relation, style: Deparser.Style) -> String? {
-    guard let syntax = trigger.condition else { return nil }
-    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
-    analyzer.addRowVersions(of: relation)
-    return analyzer.text(of: syntax, as: .bool, indent: Layout.clauseIndent).text
+    let context = DefinitionContext(triggerOn: relation)
+    return trigger.condition.map { text(of: $0, context, style, indent: Layout.clauseIndent).text }
   }
 
   func text(
@@ -143,37 +148,7 @@ extension DefinitionPrinter {
     guard let condition, let relation = session.catalog.relation(table),
       let syntax = try? SQLText.expression(condition.text, for: session)
     else { return condition?.text }
-    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
-    if let names = condition.names { analyzer.keep(names) { _ = $0.map(syntax) } }
-    analyzer.imply(relation, written: condition.table ?? relation.name)
-    return analyzer.text(of: syntax, as: type).text
-  }
-}
-
-extension DefinitionAnalyzer {
-  /// Makes the columns of a table visible that the text does not name.
-  fileprivate func imply(_ relation: Relation, written: String) {
-    let table = add(relation, nil, written: written)
-    table.entry.isImplied = true
-    scope.names = PrintScope.Names(table)
-  }
-
-  /// Makes OLD and NEW visible.
-  func addRowVersions(of relation: Relation) {
-    for name in ["old", "new"] {
-      scope.names.tables.append(add(relation, TableAlias(Identifier(name)), written: name))
-    }
-  }
-
-  fileprivate func text(of syntax: Expression, as type: SQLType?, indent: Int = 0)
-    -> (text: String, isCall: Bool)
-  {
-    guard var value = try? analyze(syntax) else {
-      return (Deparser.text(syntax, style: isPretty ? .pretty : .catalog), false)
-    }
-    value = type.map { assigned(value, to: $0) } ?? decided(value)
-    let start = Layout(.beginQuery(scope.entries), .indent(indent))
-    return (text(of: "\(start)\(bare(value))"), value.isWrittenAsCall)
+    return text(of: syntax, DefinitionContext(table: relation, condition, as: type), style).text
   }
 }
 

@@ -9,8 +9,7 @@ extension DefinitionPrinter {
     -> String?
   {
     guard let view = relation.view else { return nil }
-    let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
-    analyzer.keep(view.names) { _ = $0.map(view.query) }
+    let analyzer = DefinitionAnalyzer(DefinitionContext(view: relation), session, style: style)
     analyzer.wrapping = .column(wrapColumn)
     let names = relation.columns.map(\.name)
     let use = DefinitionAnalyzer.OutputUse(
@@ -37,8 +36,8 @@ extension DefinitionPrinter {
     }
     text += rule.timing == .after ? " DO " : " DO INSTEAD "
     let actions = ((try? SQLParser.parse(rule.rule ?? "")) ?? []).map { parsed in
-      let analyzer = DefinitionAnalyzer(session: session, style: style, home: relation.schema)
-      analyzer.addRowVersions(of: relation)
+      let analyzer = DefinitionAnalyzer(
+        DefinitionContext(triggerOn: relation), session, style: style)
       let use = DefinitionAnalyzer.OutputUse(areNamesVisible: true, reserved: ["old", "new"])
       return (try? analyzer.statement(parsed.statement, use)).map { analyzer.text(of: $0.layout) }
         ?? Deparser.text(parsed.statement) ?? ""
@@ -60,8 +59,7 @@ extension DefinitionPrinter {
     guard routine.language == .sql, routine.source.isEmpty,
       case .statements(let statements) = routine.body
     else { return nil }
-    let analyzer = DefinitionAnalyzer(session: session, style: .catalog, home: routine.schema)
-    analyzer.routine = routine
+    let analyzer = DefinitionAnalyzer(DefinitionContext(bodyOf: routine), session, style: .catalog)
     if routine.isReturnBody, case .query(let query)? = statements.first,
       case .select(let core) = query.body, let item = core.items.first
     {

@@ -25,7 +25,8 @@ final class FromEntry {
   }
 
   /// Its alias, or else its current name. Empty for a join without an alias.
-  let preferredName: String
+  private(set) var preferredName: String
+  var preferredColumns: [String] { didSet { printedColumns = preferredColumns } }
   /// The preferred name, made unique when the query is rendered.
   var printedName: String
   var printedColumns: [String]
@@ -34,7 +35,9 @@ final class FromEntry {
   /// The names that its columns have without aliases; nil if the aliases are always printed.
   var ownColumns: [String]?
   /// The types of a column definition list, as in `f() AS t(a integer)`.
-  var columnTypes: [String]?
+  var columnTypes: [SQLType]?
+  /// The relation that it reads, and how many of its columns have aliases.
+  var source: (relation: ObjectID, aliasCount: Int)?
   /// Whether it is the table of a constraint, index or policy, which only subqueries name.
   var isImplied = false
   var isLockable = false
@@ -46,7 +49,23 @@ final class FromEntry {
   init(_ name: String, columns: [String]) {
     preferredName = name
     printedName = name
+    preferredColumns = columns
     printedColumns = columns
+  }
+
+  /// Starts again from the preferred names, which for a relation are its current ones.
+  func resetNames(_ catalog: Catalog) {
+    if let source, let relation = catalog.relation(source.relation) {
+      let names = relation.liveColumns.map(\.column.name)
+      if ownName != nil { (ownName, preferredName) = (relation.name, relation.name) }
+      ownColumns = names
+      preferredColumns =
+        Array(preferredColumns.prefix(source.aliasCount)) + names.dropFirst(source.aliasCount)
+    } else if join != nil, ownColumns != nil {
+      ownColumns = preferredColumns
+    }
+    (printedName, printedColumns) = (preferredName, preferredColumns)
+    (fixedNames, avoidedNames) = ([:], [])
   }
 
   /// Adds a name to a set, with the first free number if the set already has it.
@@ -108,13 +127,15 @@ final class FromEntry {
     }
   }
 
-  var aliasText: String {
+  func aliasText(_ session: SQLSession) -> String {
     let name = " " + Deparser.quoted(printedName)
     guard printedColumns != ownColumns, !printedColumns.isEmpty else {
       return printedName == ownName ? "" : name
     }
     var columns = printedColumns.map { Deparser.quoted($0) }
-    if let columnTypes { columns = zip(columns, columnTypes).map { "\($0) \($1)" } }
+    if let columnTypes {
+      columns = zip(columns, columnTypes).map { "\($0) \(TypeNames.exact($1, session.access))" }
+    }
     return "\(name)(\(columns.joined(separator: ", ")))"
   }
 

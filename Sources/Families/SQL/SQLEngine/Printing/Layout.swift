@@ -1,10 +1,12 @@
 /// The text of a definition before its lines are indented and its tables are named.
 ///
-/// Both depend on what surrounds the text, so ``LayoutRenderer`` decides them at the end. A layout
+/// Both depend on what surrounds the text, and names depend on the catalog and the search path, so ``LayoutRenderer`` decides them at the end. A layout
 /// is written as a string literal that interpolates strings and other layouts.
 struct Layout {
   enum Piece {
     case text(String)
+    /// The name of a catalog object, which is looked up when the layout is rendered.
+    case lookup(() -> String)
     /// Starts a line. `before` and `after` change the indentation from here on, and `plus` indents
     /// only this line.
     case line(before: Int, after: Int, plus: Int)

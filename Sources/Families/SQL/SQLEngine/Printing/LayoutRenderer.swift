@@ -37,6 +37,7 @@ struct LayoutRenderer {
   private mutating func write(_ piece: Layout.Piece) {
     switch piece {
     case .text(let words): text += words.utf8
+    case .lookup(let name): text += name().utf8
     case .line(let before, let after, let plus): startLine(before: before, after: after, plus: plus)
     case .indent(let change): indent += change
     case .beginQuery(let entries): beginQuery(entries)
@@ -54,8 +55,8 @@ struct LayoutRenderer {
       if name != column.name { text += (" AS " + Deparser.quoted(name)).utf8 }
     case .space(let isIndented): if isIndented != (wrapping == .oneLine) { text.append(Self.space) }
     case .targetAlias(let entry):
-      if entry.printedName != entry.ownName { text += (" AS" + entry.aliasText).utf8 }
-    case .alias(let entry): text += entry.aliasText.utf8
+      if entry.printedName != entry.ownName { text += (" AS" + entry.aliasText(session)).utf8 }
+    case .alias(let entry): text += entry.aliasText(session).utf8
     case .constant(let constant, let label): text += constant.text(label, session).utf8
     }
   }
@@ -63,6 +64,8 @@ struct LayoutRenderer {
   /// A name that this query or one around it already uses gets a number: `t_1`.
   private mutating func beginQuery(_ entries: [FromEntry]) {
     var names = queries.last?.names ?? []
+    for entry in entries { entry.resetNames(session.catalog) }
+    FromEntry.nameColumns(of: entries)
     for entry in entries where !entry.preferredName.isEmpty {
       entry.printedName = FromEntry.unique(entry.preferredName, among: &names)
     }

@@ -35,6 +35,8 @@ final class PrintScope {
   /// Every entry of FROM, visible or not, in the order in which they are named.
   var entries: [FromEntry] = []
   var commonTables: [String: [Column]] = [:]
+  /// Including those that have not been analyzed yet.
+  var commonTableNames: [String] = []
   var windows: [NamedWindow] = []
   /// How often its columns have been referred to.
   var referenceCount = 0

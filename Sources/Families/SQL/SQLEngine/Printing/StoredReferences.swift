@@ -1,47 +1,30 @@
 import SQLSyntax
 
-/// Finds the objects that a definition refers to, although they were renamed or are not on the
-/// search path.
+/// Finds the objects that a definition refers to, although they are not on the search path.
 ///
-/// A definition's syntax holds names as they were written, and its bound form holds object IDs.
-/// A name means the stored object that still has this name. The remaining names and objects were
-/// renamed, and are paired in the order of their first appearance.
+/// A definition's syntax holds names, and its bound form or ``NameTable`` holds object IDs. A name
+/// means the stored object that has this name.
 struct StoredReferences {
   private let session: SQLSession
+  private let names: NameTable
   /// Whether the definition has a record of every function that it calls.
-  private(set) var isComplete = false
-  private var names = NameTable()
+  let isComplete: Bool
   private var routines: [Routine] = []
   private var types: [TypeID] = []
   private var constants: [(type: TypeID, value: SQLValue)] = []
-  private var renamedRoutines: [String: Routine] = [:]
-  private var renamedTypes: [String: TypeID] = [:]
 
-  init(_ session: SQLSession) { self.session = session }
-
-  init(_ syntax: Expression, _ bound: BoundExpression, _ session: SQLSession) {
+  init(_ context: DefinitionContext, _ session: SQLSession) {
     self.session = session
-    var pending = [bound]
+    names = context.names ?? NameTable()
+    isComplete = context.names != nil || context.bound != nil
+    // Only definitions from earlier releases have objects without a record of their names.
+    for id in names.objects.subtracting(names.types.values.map(\.rawValue)).sorted()
+    where session.catalog.routine(id) == nil { constants.append((.regclass, .int(Int64(id)))) }
+    var pending = context.bound.map { [$0] } ?? []
     while let node = pending.popLast() {
       note(node)
       pending += node.children.reversed()
     }
-    pairRenamed { _ = $0.map(syntax) }
-  }
-
-  /// - Parameter visit: applies a mapping to the syntax that the names belong to.
-  init(_ names: NameTable, _ session: SQLSession, visit: (SyntaxMapping) -> Void) {
-    self.session = session
-    self.names = names
-    // Only definitions from earlier releases have objects without a record of their names.
-    for id in names.objects.subtracting(names.types.values.map(\.rawValue)).sorted() {
-      if let routine = session.catalog.routine(id) {
-        routines.append(routine)
-      } else {
-        constants.append((.regclass, .int(Int64(id))))
-      }
-    }
-    pairRenamed(visit)
   }
 
   private mutating func note(_ node: BoundExpression) {
@@ -68,38 +51,8 @@ struct StoredReferences {
     if !types.contains(element) { types.append(element) }
   }
 
-  private mutating func pairRenamed(_ visit: (SyntaxMapping) -> Void) {
-    isComplete = true
-    guard !routines.isEmpty || !types.isEmpty else { return }
-    var calls: [String] = []
-    var casts: [String] = []
-    var mapping = SyntaxMapping()
-    mapping.expression = { node in
-      if case .call(let call) = node.kind, !calls.contains(call.name.name.text) {
-        calls.append(call.name.name.text)
-      }
-      if case .cast(_, let type) = node.kind, !casts.contains(type.name.name.text) {
-        casts.append(type.name.name.text)
-      }
-      return nil
-    }
-    visit(mapping)
-    let lostCalls = calls.filter { name in
-      !routines.contains { $0.name == name } && FunctionRegistry.overloads(of: name).isEmpty
-        && ExtensionLibrary.functions(named: name).isEmpty
-    }
-    for (name, routine) in zip(lostCalls, routines.filter { !calls.contains($0.name) }) {
-      renamedRoutines[name] = routine
-    }
-    let names = types.map { session.access.typeInfo($0)?.name ?? "" }
-    let lostCasts = casts.filter { !names.contains($0) && BuiltinTypes.byName[$0] == nil }
-    let unnamed = zip(types, names).filter { !casts.contains($0.1) }
-    for (name, type) in zip(lostCasts, unnamed) { renamedTypes[name] = type.0 }
-  }
-
   func routines(named name: QualifiedName) -> [Routine] {
     let recorded = names.routines(named: name.name.text, in: session.catalog)
-    if recorded.isEmpty, let renamed = renamedRoutines[name.name.text] { return [renamed] }
     let found = recorded.isEmpty ? routines.filter { $0.name == name.name.text } : recorded
     let inSchema = found.filter { session.catalog.schemaName($0.schema) == name.schema?.text }
     return inSchema.isEmpty ? found : inSchema
@@ -108,7 +61,7 @@ struct StoredReferences {
   func type(named name: QualifiedName) -> TypeID? {
     let found = types.compactMap(session.access.userType).filter { $0.name == name.name.text }
     let inSchema = found.first { session.catalog.schemaName($0.schema) == name.schema?.text }
-    return (inSchema ?? found.first)?.info.id ?? renamedTypes[name.name.text]
+    return (inSchema ?? found.first)?.info.id
   }
 
   /// The stored relation that a `regclass` literal names.

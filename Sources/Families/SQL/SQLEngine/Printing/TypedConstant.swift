@@ -24,14 +24,18 @@ final class TypedConstant {
     self.position = position
   }
 
+  func unquoted(_ session: SQLSession) -> String {
+    var evaluation = session.evaluation
+    let printed = value.flatMap { try? TextForm.printed($0, as: type, &evaluation) }
+    return printed.map { String(decoding: $0, as: UTF8.self) } ?? written ?? ""
+  }
+
   /// A constant is labeled unless its text alone is read as its type.
   func text(_ label: Label, _ session: SQLSession) -> String {
     var text = "NULL"
     var isSelfEvident = false
     if value?.isNull != true {
-      var evaluation = session.evaluation
-      let printed = value.flatMap { try? TextForm.printed($0, as: type, &evaluation) }
-      text = printed.map { String(decoding: $0, as: UTF8.self) } ?? written ?? ""
+      text = unquoted(session)
       let isUnsigned = text.utf8.first.map { $0 &- 48 < 10 } == true
       switch type.id {
       case .bool:

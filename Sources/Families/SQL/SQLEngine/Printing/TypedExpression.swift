@@ -18,7 +18,7 @@ struct TypedExpression {
     case field
     /// - Parameter isCall: whether a function converts the value.
     case cast(TypedExpression, isImplicit: Bool, isCall: Bool)
-    case collate(TypedExpression, String)
+    case collate(TypedExpression, Layout)
     /// A binary operator's symbol; nil for a prefix operator.
     case operation(String?)
     /// IS NULL, IS DISTINCT FROM and the like.

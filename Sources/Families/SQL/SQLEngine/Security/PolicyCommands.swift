@@ -60,7 +60,7 @@ struct PolicyCommands {
   }
 
   /// Sees to it that an expression can be asked of a row, and notes what it names.
-  private func condition(_ expression: Expression, _ relation: Relation) throws(EngineError)
+  func condition(_ expression: Expression, _ relation: Relation) throws(EngineError)
     -> PolicyCondition
   {
     let binder = session.binder(over: relation, Clause(name: "policy expressions"))

@@ -3,8 +3,8 @@ import SQLSyntax
 
 /// The parts of a dump, in an order in which each finds what it needs.
 ///
-/// All names have their schemas. What was written by people (defaults, checks, bodies of functions)
-/// keeps its words: so each schema's things are made with that schema first in the search path.
+/// All names have their schemas. Only function bodies in quotes keep their text, so each schema's
+/// objects are created with that schema first in the search path.
 struct DumpScript {
   let session: SQLSession
   private let catalog: Catalog

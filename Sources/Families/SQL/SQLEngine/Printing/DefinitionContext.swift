@@ -1,0 +1,57 @@
+import SQLSyntax
+
+/// What the names in a stored expression or query can refer to, besides the catalog.
+struct DefinitionContext {
+  enum Surroundings {
+    case none
+    /// The columns of a table, which the definition calls `written`.
+    case table(Relation, written: String)
+    /// OLD and NEW.
+    case rowVersions(Relation)
+    /// VALUE, of a domain's base type.
+    case domainValue(SQLType)
+    case parameters(Routine)
+  }
+
+  var surroundings = Surroundings.none
+  /// The schema of the object that holds the definition.
+  var home: ObjectID
+  /// The bound form, if one is stored with the syntax.
+  var bound: BoundExpression?
+  /// What the names of a view or policy meant when it was created.
+  var names: NameTable?
+  /// The type that an expression is assigned to.
+  var type: SQLType?
+}
+
+extension DefinitionContext {
+  init(table: Relation, _ bound: BoundExpression, as type: SQLType? = nil) {
+    self.init(
+      surroundings: .table(table, written: table.name), home: table.schema, bound: bound, type: type
+    )
+  }
+
+  init(table: Relation, _ condition: PolicyCondition, as type: SQLType? = .bool) {
+    self.init(
+      surroundings: .table(table, written: condition.table ?? table.name), home: table.schema,
+      names: condition.names, type: type)
+  }
+
+  init(triggerOn table: Relation) {
+    self.init(surroundings: .rowVersions(table), home: table.schema, type: .bool)
+  }
+
+  init(view: Relation) { self.init(home: view.schema, names: view.view?.names) }
+
+  init(bodyOf routine: Routine) {
+    self.init(surroundings: .parameters(routine), home: routine.schema)
+  }
+
+  /// Of a check, or without one of the default.
+  init(domain: UserType, _ check: UserType.Domain.Check? = nil) {
+    let base = if case .domain(let type) = domain.info.kind { type } else { SQLType.unknown }
+    self.init(
+      surroundings: check == nil ? .none : .domainValue(base), home: domain.schema,
+      bound: check?.bound, type: check == nil ? base : .bool)
+  }
+}
