@@ -63,6 +63,17 @@ final class ExecutionContext {
     return try work(&copy)
   }
 
+  /// Hands the session's evaluation to a function. One that may check a domain within its result
+  /// gets a copy, because the check uses the session's own.
+  func lending<T>(
+    toFunctionReturning type: TypeID, _ work: (inout EvaluationContext) throws(EngineError) -> T
+  ) throws(EngineError) -> T {
+    guard type >= .firstUserDefined || type == .record else { return try work(&session.evaluation) }
+    var copy = session.evaluation
+    defer { session.evaluation.notices = copy.notices }
+    return try work(&copy)
+  }
+
   /// Polled once a batch.
   func checkInterrupt() throws(EngineError) { try budget.check() }
 

@@ -38,9 +38,10 @@ enum TableFunctions {
           "0A000", "function returning record called in context that cannot accept type record")
       }
       return QueryingRows { queries throws(EngineError) in
-        try body(a, types, queries).map { row throws(EngineError) in
+        var evaluation = queries.session.evaluation
+        return try body(a, types, queries).map { row throws(EngineError) in
           try zip(row, types).map { (text, type) throws(EngineError) in
-            try parsed(text, as: type, &queries.session.evaluation)
+            try parsed(text, as: type, &evaluation)
           }
         }
       }

@@ -14,8 +14,9 @@ enum CatalogQuery: Sendable {
   case indexDefinition(UInt32, column: Int, Deparser.Style)
   case constraintDefinition(UInt32, Deparser.Style)
   case serialSequence(table: String, column: String)
-  /// `classoid` nil: of any catalog.
   case comment(UInt32, place: Int)
+  /// Large objects are numbered independently of all other objects.
+  case largeObjectComment(UInt32)
   case isVisible(UInt32)
   case searchObjectIsVisible(UInt32)
   case typeIsVisible(UInt32)
@@ -138,7 +139,10 @@ enum CatalogFunctions {
       .comment(id($0[0]), place: Int($0[1].integer))
     },
     ask("obj_description(oid) text") { .comment(id($0), place: 0) },
-    askAll("obj_description(oid, name) text") { .comment(id($0[0]), place: 0) },
+    askAll("obj_description(oid, name) text") {
+      $0[1].string == "pg_largeobject"
+        ? .largeObjectComment(id($0[0])) : .comment(id($0[0]), place: 0)
+    },
   ]
 
   private static let names: [FunctionDefinition] = [

@@ -41,7 +41,7 @@ enum OverloadResolution {
             defaultCount: definition.arguments.count - arguments.count))
         continue
       }
-      if let found = candidate(index, definition, arguments.count, isVariadicArray) {
+      if let found = candidate(index, definition, arguments.count, isVariadicArray, catalog) {
         candidates.append(found)
       }
     }
@@ -72,7 +72,8 @@ enum OverloadResolution {
   }
 
   private static func candidate(
-    _ index: Int, _ definition: FunctionDefinition, _ count: Int, _ isVariadicArray: Bool
+    _ index: Int, _ definition: FunctionDefinition, _ count: Int, _ isVariadicArray: Bool,
+    _ catalog: any CatalogAccess
   ) -> Candidate? {
     let declared = definition.arguments
     if isVariadicArray {
@@ -82,7 +83,7 @@ enum OverloadResolution {
     }
     if definition.isVariadic {
       guard count >= declared.count, let last = declared.last else { return nil }
-      let element = variadicElement(last)
+      let element = variadicElement(last, catalog)
       let extra = [TypeID](repeating: element, count: count - declared.count + 1)
       return Candidate(
         index: index, parameters: declared.dropLast() + extra, isVariadicExpansion: true,
@@ -96,12 +97,12 @@ enum OverloadResolution {
       defaultCount: declared.count - count)
   }
 
-  private static func variadicElement(_ type: TypeID) -> TypeID {
+  private static func variadicElement(_ type: TypeID, _ catalog: any CatalogAccess) -> TypeID {
     switch type {
     case .any: .any
     case .anyArray: .anyElement
     case .anyCompatibleArray: .anyCompatible
-    default: BuiltinTypes.byID[type]?.elementID ?? type
+    default: catalog.typeInfo(type)?.elementID ?? type
     }
   }
 

@@ -62,6 +62,7 @@ struct LargeObjectAccess {
   }
 
   func setOwner(of id: Int64, to owner: ObjectID) throws(EngineError) {
+    _ = try store.owner(of: id, locks: true)
     try store.setOwner(of: id, to: owner)
     if let entry = existingEntry(of: id) { session.owners.setOwner(of: entry.id, to: owner) }
   }

@@ -163,6 +163,10 @@ final class PlanCache {
     case .date, .time, .timetz, .timestamp, .timestamptz:
       // 'now' is not the same before and after the transaction has begun.
       if bytes.contains(where: { $0 | 0x20 >= UInt8(ascii: "a") }) { return nil }
+    case .firstUserDefined...:
+      // The check of a domain within the type uses the session's own context.
+      var copy = session.evaluation
+      return try? TextForm.parse(bytes, as: type, &copy)
     default: break
     }
     return try? TextForm.parse(bytes, as: type, &session.evaluation)

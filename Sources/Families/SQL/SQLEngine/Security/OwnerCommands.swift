@@ -79,6 +79,9 @@ struct OwnerCommands {
       object = .entry(try session.namedEntries.require(name, kind))
     case (.collation, .name(let name)):
       object = .entry(try session.collationCommands.requireEntry(name))
+    case (.largeObject, .number(let id)):
+      try session.largeObjects.setOwner(of: id, to: owner)
+      return result
     case (.schema, .name), (.database, .name), (_, .function):
       object = try session.grants.grantTarget(statement.object, statement.kind)
     default: object = nil

@@ -19,6 +19,8 @@ extension SessionAccess {
     case .constraintDefinition(let id, let style): return constraintText(id, style)
     case .serialSequence(let table, let column): return try serialSequence(table, column)
     case .comment(let id, let place): return comment(id, place)
+    case .largeObjectComment(let id):
+      return CatalogReader.optional(session.largeObjects.existingEntry(of: Int64(id))?.comment)
     case .isVisible(let id):
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .searchObjectIsVisible(let id):

@@ -203,7 +203,10 @@ extension BoundCall {
   {
     switch body {
     case .scalar(let body): return try body(values, &context.session.evaluation)
-    case .typed(let body): return try body(values, types, &context.session.evaluation)
+    case .typed(let body):
+      return try context.lending(toFunctionReturning: types.result.id) {
+        (evaluation) throws(EngineError) in try body(values, types, &evaluation)
+      }
     case .asking(let body):
       // Whoever binds something takes the session's own.
       var evaluation = context.session.evaluation

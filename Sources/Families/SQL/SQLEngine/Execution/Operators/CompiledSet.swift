@@ -28,7 +28,9 @@ struct CompiledSet {
       return SetRun(try context.session.routines.rows(of: id, call.types, values, context), type)
     }
     guard case .set(let body) = call.body else { return SetRun([values], type) }
-    var producer = try body(values, call.types, &context.session.evaluation)
+    var producer = try context.lending(toFunctionReturning: call.types.result.id) {
+      (evaluation) throws(EngineError) in try body(values, call.types, &evaluation)
+    }
     if let rows = try producer.rows(in: context) { producer = ListProducer(rows) }
     return SetRun(producer, type, fields: call.outputs)
   }
@@ -68,7 +70,10 @@ final class SetRun {
     var found: [[SQLValue]] = []
     while found.count < wanted {
       try context.checkInterrupt()
-      let more = try producer.next(count: wanted - found.count, &context.session.evaluation)
+      let more = try context.lending(toFunctionReturning: fields.isEmpty ? type.id : .record) {
+        (evaluation) throws(EngineError) in
+        try producer.next(count: wanted - found.count, &evaluation)
+      }
       if more.isEmpty { break }
       found = found.isEmpty ? more : found + more
     }

@@ -13,6 +13,10 @@ extension PLpgSQLFrame {
   func assign(_ value: SQLValue, of type: SQLType, to index: Int) throws(EngineError) {
     let variable = code.variables[index]
     if variable.isComposite {
+      var value = value
+      if case .text = value, variable.type.id != .record {
+        value = try converted(value, from: type, to: variable.type)
+      }
       self[index] = try record(value, as: variable)
       return
     }
