@@ -112,6 +112,9 @@ extension PostgreSQLHandler {
             try preparing.text(of: value.span, type: type, isBinary: forms.isBinary(at: index)))
         }
       } catch var error {
+        if error.message == "incorrect binary data format" {
+          error.message += " in bind parameter \(index + 1)"
+        }
         error.context = "unnamed portal parameter $\(index + 1)"
         throw error
       }

@@ -115,14 +115,19 @@ extension Binder {
     _ = try attribute(Identifier(target.columns[-1 - place.attribute].name), target, .insert)
   }
 
-  private func checkCount(_ count: Int, _ places: [InsertedPlace], _ insert: InsertStatement)
-    throws(EngineError)
-  {
+  /// - Parameter values: the first row of VALUES, for the position of an error.
+  private func checkCount(
+    _ count: Int, _ places: [InsertedPlace], _ insert: InsertStatement, values: [Expression] = []
+  ) throws(EngineError) {
     if count > places.count {
-      throw .syntax("INSERT has more expressions than target columns", at: insert.table.span)
+      throw .syntax(
+        "INSERT has more expressions than target columns",
+        at: values.dropFirst(places.count).first?.span ?? insert.table.span)
     }
     if count < places.count, !insert.columns.isEmpty {
-      throw .syntax("INSERT has more target columns than expressions", at: insert.table.span)
+      throw .syntax(
+        "INSERT has more target columns than expressions",
+        at: insert.columns.dropFirst(count).first?.span ?? insert.table.span)
     }
   }
 
@@ -152,7 +157,7 @@ extension Binder {
   ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
     let rows = try expandingVariables(rows)
     let count = rows.first?.count ?? 0
-    try checkCount(count, places, insert)
+    try checkCount(count, places, insert, values: rows.first ?? [])
     let used = Array(places.prefix(count))
     var bound: [[BoundExpression]] = []
     let before = level.clause

@@ -68,6 +68,11 @@ struct AlterTableCommand {
   // Composite types.
 
   /// ALTER TYPE … ADD, DROP and ALTER ATTRIBUTE.
+  private func refuseRecursion(_ member: TypeName, in type: UserType) throws(EngineError) {
+    guard session.types.holds(try session.names.resolve(member).id, type.info.id) else { return }
+    throw .sql("42P16", "composite type \(type.name) cannot be made a member of itself")
+  }
+
   private func alterComposite(_ statement: AlterTableStatement) throws(EngineError) -> Outcome {
     let name = statement.table.name
     guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
@@ -85,6 +90,7 @@ struct AlterTableCommand {
     for action in statement.actions {
       switch action {
       case .addAttribute(let column, _):
+        try refuseRecursion(column.type, in: type)
         if fields.contains(where: { $0.name == column.name.text }) {
           throw .sql(
             "42701",
@@ -110,6 +116,7 @@ struct AlterTableCommand {
         try CompositeChange(session: session, type: type, droppedIndex: index).apply()
       case .alterAttribute(let column, let typeName, let collation, _):
         let index = try place(column)
+        try refuseRecursion(typeName, in: type)
         try session.types.refuseUsers(of: type)
         fields[index].type = try session.collations.declared(
           try session.names.resolve(typeName), collation)

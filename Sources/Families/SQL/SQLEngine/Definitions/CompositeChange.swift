@@ -18,7 +18,14 @@ struct CompositeChange {
     }
     for user in users { try session.lock(user.id, .accessExclusive) }
     for user in users { try requireRewritable(user) }
+    try requireIndependentDomains()
+    let views = try session.catalog.relations.filter(mayReadType).map {
+      (view) throws(EngineError) in (view, try columnTypes(of: view))
+    }
     session.catalogEditor.put(.type(type))
+    for (view, types) in views where try columnTypes(of: view) != types {
+      throw dependent("view \(view.name)")
+    }
     for user in users where !user.isPartitioned {
       let alteration = TableAlteration(session: session, relation: user)
       alteration.compositeChange = self
@@ -58,7 +65,45 @@ struct CompositeChange {
 
   private func holdsType(_ other: SQLType) -> Bool { session.types.holds(other.id, type.info.id) }
 
+  private func dependent(_ object: String) -> EngineError {
+    .sql(
+      "2BP01", "cannot alter type \(type.name) because other objects depend on it",
+      hint: "Drop the dependent object first.",
+      detail: "\(object) depends on the attributes of type \(type.name)")
+  }
+
+  private func requireIndependentDomains() throws(EngineError) {
+    for case .type(let other) in session.catalog.sorted {
+      let checks = other.domain?.checks ?? []
+      if checks.contains(where: { $0.bound.contains(where: dependsOnFields) }) {
+        throw dependent("type \(other.name)")
+      }
+    }
+  }
+
+  /// Whether a view names a type, a function or a table that stores the type.
+  private func mayReadType(_ relation: Relation) -> Bool {
+    guard let names = relation.view?.names else { return false }
+    return !names.objects.isEmpty
+      || names.relations.values.contains { id in
+        session.catalog.relation(id)?.liveColumns.contains { holdsType($0.column.type) } == true
+      }
+  }
+
+  /// - Returns: nil if the view's query is not valid.
+  private func columnTypes(of view: Relation) throws(EngineError) -> [TypeID]? {
+    let binder = Binder(session: session)
+    binder.readsRows = false
+    do throws(EngineError) {
+      return try binder.bindDefinition(of: view).columns.map(\.type.id)
+    } catch {
+      if error.isWait || error.category == .interrupted { throw error }
+      return nil
+    }
+  }
+
   private func requireRewritable(_ relation: Relation) throws(EngineError) {
+    try session.cursors.requireUnused(relation.id, by: "ALTER TABLE")
     let refusal = "cannot alter type \"\(type.name)\" because table \"\(relation.name)\" uses it"
     if relation.isTemporary, relation.schema != session.temporarySchema {
       throw .sql("0A000", refusal, detail: "It is a temporary table of another session.")

@@ -66,6 +66,9 @@ struct DropCommand {
             + Self.shortened(lines).joined(separator: "\n"))
       }
     }
+    for target in plan.targets where target.part == .object(target.part.object) {
+      try session.cursors.requireUnused(target.part.object, by: "DROP TABLE")
+    }
     for target in plan.targets { discard(target.part) }
   }
 

@@ -73,6 +73,9 @@ final class SessionCursors {
     if case .select(let core) = statement.query.body, core.into != nil {
       throw .syntax("DECLARE CURSOR must not contain SELECT INTO", at: statement.span)
     }
+    guard statement.query.with?.items.allSatisfy(\.statement.isQuery) ?? true else {
+      throw .sql("0A000", "DECLARE CURSOR must not contain data-modifying statements in WITH")
+    }
     byName[name] = try openCursor(statement, values)
     return session.tag("DECLARE CURSOR")
   }
@@ -165,8 +168,15 @@ final class SessionCursors {
 
   /// - Throws: 55006 if a cursor of the current transaction reads the table.
   func requireUnused(_ name: QualifiedName, by command: String) throws(EngineError) {
-    guard !byName.isEmpty, case .relation(let table)? = session.names.findRelation(name),
-      byName.values.contains(where: { $0.transaction != nil && $0.relations.contains(table.id) }),
+    guard !byName.isEmpty, case .relation(let table)? = session.names.findRelation(name) else {
+      return
+    }
+    try requireUnused(table.id, by: command)
+  }
+
+  func requireUnused(_ id: ObjectID, by command: String) throws(EngineError) {
+    guard byName.values.contains(where: { $0.transaction != nil && $0.relations.contains(id) }),
+      let table = session.catalog.relation(id),
       table.kind != .view
     else { return }
     throw .sql(

@@ -74,7 +74,6 @@ struct StatementLocks {
       guard drop.kind == .table, case .name(let name) = object,
         case .relation(let relation)? = session.names.findRelation(name)
       else { continue }
-      try session.cursors.requireUnused(name, by: "DROP TABLE")
       for constraint in relation.constraints {
         guard case .foreignKey(let key) = constraint.kind else { continue }
         try session.lock(key.target, .accessExclusive)

@@ -60,13 +60,23 @@ extension PLpgSQLParser {
     let statements: [ParsedStatement]
     do throws(EngineError) { statements = try SQLParser.parse(text) } catch {
       var error = error
-      error.span = nil
+      error.span = error.span.flatMap { position(of: $0, in: text) }
       throw error
     }
     guard statements.count == 1 else {
       throw EngineError("42601", .syntax, "syntax error at or near \";\"")
     }
     return statements[0].statement
+  }
+
+  /// The position in the body for one in the SQL text that was just read; nil if the text differs
+  /// from the body after that position.
+  private func position(of span: SourceSpan, in text: String) -> SourceSpan? {
+    let rest = text.utf8.dropFirst(span.start)
+    let start = [Int(previous.end), Int(token.start)].map { $0 - rest.count }.first {
+      $0 >= 0 && slice($0, $0 + rest.count).utf8.elementsEqual(rest)
+    }
+    return start.map { SourceSpan($0..<$0 + span.end - span.start) }
   }
 
   mutating func expression(of text: String) throws(EngineError) -> PLpgSQLExpression {
