@@ -36,6 +36,23 @@ import Testing
     #expect(harness.rows("SELECT * FROM small") == ["1", "2", "3"])
     #expect(try harness.engine.checkInvariants() == nil)
   }
+
+  @Test(arguments: ["DROP TABLE big", "TRUNCATE big"])
+  func `space can be freed on a disk that is full to the last byte`(statement: String) throws {
+    let disk = LimitedDisk(sizeBytesMax: 3 * DiskReserve.sizeBytes)
+    let harness = try Harness(disk: disk)
+    _ = harness.run("CREATE TABLE big (id int, filler text)")
+    _ = harness.run("CREATE TABLE small (id int)")
+    while harness.run(Self.block) == "INSERT 0 20" {}
+    let rest = [UInt8](repeating: 0, count: try disk.freeSizeBytes())
+    try disk.open("another-program", create: true).write(rest, at: 0)
+    #expect(harness.run("INSERT INTO small VALUES (1)").hasPrefix("53100"))
+    #expect(harness.run(statement).hasSuffix(" TABLE"))
+    #expect(harness.run("CHECKPOINT") == "CHECKPOINT")
+    #expect(harness.run("INSERT INTO small VALUES (2)") == "INSERT 0 1")
+    _ = harness.run("crash")
+    #expect(harness.rows("SELECT * FROM small") == ["2"])
+  }
 }
 
 /// A disk in memory that has only so much room.

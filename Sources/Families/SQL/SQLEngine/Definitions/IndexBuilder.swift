@@ -69,8 +69,8 @@ struct IndexBuilder {
       }
       throw EngineError.sql(
         "23505", "could not create unique index \"\(index.name)\"",
-        detail: "Key (\(index.columnNames(of: relation)))=(\(shown.joined(separator: ", ")))"
-          + " is duplicated."
+        detail: "Key (\(index.columnNames(of: relation, session)))="
+          + "(\(shown.joined(separator: ", "))) is duplicated."
       ).about(relation, in: session, constraint: index.name)
     }
   }

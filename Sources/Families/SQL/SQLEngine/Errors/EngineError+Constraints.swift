@@ -35,7 +35,7 @@ extension EngineError {
   ) -> EngineError {
     sql(
       "23505", "duplicate key value violates unique constraint \"\(index.name)\"",
-      detail: "Key (\(index.columnNames(of: table)))=(\(values)) already exists."
+      detail: "Key (\(index.columnNames(of: table, session)))=(\(values)) already exists."
     ).about(table, in: session, constraint: index.name).with([.routine: "_bt_check_unique"])
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// What an index says of rows: which are in it, and under which keys.
 struct IndexKeys {
@@ -77,8 +78,11 @@ extension IndexDefinition {
 
 extension IndexDefinition {
   /// Its keys, as errors name them.
-  func columnNames(of relation: Relation) -> String {
-    keys.map { key in key.attribute.map { relation.columns[$0].name } ?? "expr" }
-      .joined(separator: ", ")
+  func columnNames(of relation: Relation, _ session: SQLSession) -> String {
+    keys.map { key in
+      key.attribute.map { relation.columns[$0].name }
+        ?? key.syntax.map { session.printer.keyText($0, key.bound, in: relation, .pretty) }
+        ?? "expr"
+    }.joined(separator: ", ")
   }
 }
