@@ -79,7 +79,7 @@ enum SettingRules {
 
   /// `ISO, MDY`: a form and an order, each of which may be left as it is.
   private static func dateStyle(_ text: String, current: String) throws(EngineError) -> String {
-    let before = current.split(separator: ",").map { $0.trimmingBlanks }
+    var before = current.split(separator: ",").map { $0.trimmingBlanks }
     var form: String?
     var order: String?
     var conflicts = false
@@ -93,17 +93,13 @@ enum SettingRules {
       case "iso": set(&form, "ISO")
       case "sql": set(&form, "SQL")
       case _ where word.hasPrefix("postgres"): set(&form, "Postgres")
-      case "german":
-        set(&form, "German")
-        if order == nil { order = "DMY" }
+      case "german": set(&form, "German")
       case "ymd": set(&order, "YMD")
       case "dmy": set(&order, "DMY")
       case "mdy", "us": set(&order, "MDY")
       case _ where word.hasPrefix("euro"): set(&order, "DMY")
       case _ where word.hasPrefix("noneuro"): set(&order, "MDY")
-      case "default":
-        if form == nil { form = "ISO" }
-        if order == nil { order = "MDY" }
+      case "default": before = ["ISO", "MDY"]
       default:
         throw invalid("DateStyle", text, detail: "Unrecognized key word: \"\(word)\".")
       }
@@ -111,6 +107,7 @@ enum SettingRules {
     if conflicts {
       throw invalid("DateStyle", text, detail: "Conflicting \"datestyle\" specifications.")
     }
+    if form == "German", order == nil { order = "DMY" }
     return "\(form ?? before.first ?? "ISO"), \(order ?? before.last ?? "MDY")"
   }
 }

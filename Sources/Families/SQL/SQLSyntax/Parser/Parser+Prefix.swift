@@ -36,7 +36,9 @@ extension Parser {
     let place = span(from: sign)
     if case .literal(let literal) = operand.kind {
       switch literal {
-      case .integer(let value) where value != Int64.min:
+      case .integer(Int64.min):
+        return Expression(.literal(.numeric("9223372036854775808")), span: place)
+      case .integer(let value):
         return Expression(.literal(.integer(-value)), span: place)
       case .numeric(let digits):
         if digits == "9223372036854775808" {

@@ -171,8 +171,7 @@ enum BinaryForm {
   ) throws(EngineError) {
     bytes.append(bigEndian: Int32(truncatingIfNeeded: record.values.count))
     for (index, value) in record.values.enumerated() {
-      let declared = index < record.fields.count ? record.fields[index].type : .text
-      let type = declared.id == .unknown ? .text : declared
+      let type = index < record.fields.count ? record.fields[index].type : .text
       bytes.append(bigEndian: type.id.rawValue)
       try appendSized(value, as: type, to: &bytes, &context)
     }
