@@ -80,7 +80,7 @@ import Testing
       "CLOSE k", "BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT v", "ROLLBACK TO v",
       "BEGIN ISOLATION LEVEL SERIALIZABLE", "SELECT txid_current()", "SELECT pg_backend_pid()",
       "PREPARE TRANSACTION 'g'", "PREPARE TRANSACTION 'h'", "COMMIT PREPARED 'g'",
-      "ROLLBACK PREPARED 'g'", "COMMIT PREPARED 'h'",
+      "ROLLBACK PREPARED 'g'", "COMMIT PREPARED 'h'", "SELECT clock_timestamp(), uuidv7()",
     ]
     return statements[random.below(statements.count)]
   }

@@ -177,7 +177,9 @@ enum SQLManual {
   private static let sessionPages = [
     page("SET", "sessions", "[LOCAL] name TO value", "Changes a setting."),
     page("SHOW", "sessions", "name | ALL", "Shows a setting."),
-    page("RESET", "sessions", "name | ALL", "Restores a setting to its default."),
+    page(
+      "RESET", "sessions", "name | ALL",
+      "Restores the value that a setting had when the session connected."),
     page(
       "ALTER SYSTEM", "sessions", "SET name TO value | RESET name | RESET ALL",
       "Changes synchronous_standby_names, synchronous_commit or primary_conninfo on one node of "
