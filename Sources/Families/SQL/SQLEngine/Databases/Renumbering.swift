@@ -30,6 +30,7 @@ struct Renumbering {
   func type(_ old: SQLType) -> SQLType {
     var new = old
     new.id = typeID(old.id)
+    if let collation = old.collation { new.collation?.id = id(collation.id) }
     return new
   }
 

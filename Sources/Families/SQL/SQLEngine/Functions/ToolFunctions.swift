@@ -73,6 +73,7 @@ enum ToolFunctions {
       case UInt8(ascii: "l"), UInt8(ascii: "T"): ("U", "U")
       case UInt8(ascii: "n"): ("UC", "")
       case UInt8(ascii: "t"): ("C", "")
+      case UInt8(ascii: "L"): ("rw", "")
       case UInt8(ascii: "F"), UInt8(ascii: "S"): ("U", "")
       default: ("", "")
       }
