@@ -9,7 +9,7 @@ import RegularExpressions
 enum CaseInsensitiveText {
   static let bundle = BundledExtension(
     name: "citext", version: "1.6", comment: "data type for case-insensitive character strings",
-    functions: functions, operators: patterns, types: [.citext])
+    functions: functions + derivedFunctions, operators: patterns + patternOrder, types: [.citext])
 
   static func folded(_ text: [UInt8]) -> [UInt8] { text.map { ASCII.lowercased($0) } }
 
@@ -25,7 +25,7 @@ enum CaseInsensitiveText {
     }
   }
 
-  private static let patterns: [OperatorDefinition] =
+  static let patterns: [OperatorDefinition] =
     ["citext", "text"].flatMap { right in
       [("~~", false), ("!~~", true), ("~~*", false), ("!~~*", true)].map { name, negates in
         operation("citext \(name) \(right) = bool") { a, context throws(EngineError) in

@@ -61,13 +61,22 @@ enum ExtensionLibrary {
     return result
   }()
 
-  private static let list: [BundledExtension] =
+  private static let list: [BundledExtension] = declared.map { bundle in
+    var bundle = bundle
+    let names = Set(bundle.functions.map(\.name))
+    bundle.functions += TypeFunctions.functions(of: bundle.types).filter {
+      !names.contains($0.name)
+    }
+    return bundle
+  }
+
+  private static let declared: [BundledExtension] =
     [
       UUIDExtension.bundle, CryptographyExtension.bundle, TrigramExtension.bundle,
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
       TableFunctions.bundle, LargeObjectExtension.bundle, VectorExtension.bundle,
-      StatementStatisticsExtension.bundle,
+      StatementStatisticsExtension.bundle, DistanceExtension.bundle,
     ] + withoutFunctions
 
   /// Operator classes need no code here, and a server's tools find no server.
@@ -77,9 +86,6 @@ enum ExtensionLibrary {
     BundledExtension(
       name: "btree_gin", version: "1.3",
       comment: "support for indexing common datatypes in GIN"),
-    BundledExtension(
-      name: "btree_gist", version: "1.7",
-      comment: "support for indexing common datatypes in GiST"),
     tool("pgstattuple", "1.5", "show tuple-level statistics", "\\view sql.pages shows pages"),
     tool(
       "pg_buffercache", "1.3", "examine the shared buffer cache",

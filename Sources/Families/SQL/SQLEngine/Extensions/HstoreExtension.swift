@@ -7,7 +7,8 @@ enum HstoreExtension {
   static let bundle = BundledExtension(
     name: "hstore", version: "1.8", comment: "data type for storing sets of (key, value) pairs",
     functions: making + reading + sets + named,
-    operators: operators + comparisons, types: [.hstore])
+    operators: operators + comparisons,
+    types: [.hstore] + BuiltinTypes.indexKeyTypes(prefix: "ghstore"))
 
   private static func store(_ value: SQLValue) throws(EngineError) -> HstoreText {
     try HstoreText(parsing: value.bytes)
@@ -163,10 +164,19 @@ enum HstoreExtension {
       })
   }
 
+  /// The order of an index, which has no further meaning.
+  private static func precedes(_ a: SQLValue, _ b: SQLValue) -> Bool {
+    a.bytes.lexicographicallyPrecedes(b.bytes)
+  }
+
   /// An hstore is stored as its canonical text, so equal values have equal bytes.
   private static let comparisons: [OperatorDefinition] = [
     operation("hstore = hstore = bool") { a, _ in .bool(a[0].bytes == a[1].bytes) },
     operation("hstore <> hstore = bool") { a, _ in .bool(a[0].bytes != a[1].bytes) },
+    operation("hstore #<# hstore = bool") { a, _ in .bool(precedes(a[0], a[1])) },
+    operation("hstore #<=# hstore = bool") { a, _ in .bool(!precedes(a[1], a[0])) },
+    operation("hstore #># hstore = bool") { a, _ in .bool(precedes(a[1], a[0])) },
+    operation("hstore #>=# hstore = bool") { a, _ in .bool(!precedes(a[0], a[1])) },
   ]
 
   private static let operators: [OperatorDefinition] = [

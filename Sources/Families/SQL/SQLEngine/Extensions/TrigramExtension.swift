@@ -11,7 +11,8 @@ enum TrigramExtension {
     name: "pg_trgm", version: "1.6",
     comment: "text similarity measurement and index searching based on trigrams",
     functions: functions,
-    operators: operators + wordOperators(isStrict: false) + wordOperators(isStrict: true))
+    operators: operators + wordOperators(isStrict: false) + wordOperators(isStrict: true),
+    types: BuiltinTypes.indexKeyTypes(prefix: "gtrgm"))
 
   /// The trigrams of a text in their order, and where its words begin among them.
   private static func sequence(_ text: [UInt8]) -> (trigrams: [[UInt8]], wordStarts: [Int]) {

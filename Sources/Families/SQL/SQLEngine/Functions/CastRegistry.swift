@@ -159,6 +159,7 @@ enum CastTable {
     "int4>money:a", "int8>money:a", "numeric>money:a", "money>numeric:a", "xid8>xid:e",
     "regnamespace>int8:a,int4:a,oid:i", "regrole>int8:a,int4:a,oid:i",
     "citext>text:i,varchar:i,bpchar:a", "text>citext:a", "varchar>citext:a", "bpchar>citext:a",
+    "bool>citext:a", "inet>citext:a",
     "hstore>json:a,jsonb:a", "cidr>inet:i,text:a", "inet>cidr:a,text:a", "text>xml:e", "xml>text:a",
     "_int4>vector:a", "_float4>vector:a", "_float8>vector:a", "_numeric>vector:a",
     "vector>_float4:i",

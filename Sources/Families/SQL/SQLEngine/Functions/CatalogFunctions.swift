@@ -139,9 +139,14 @@ enum CatalogFunctions {
       .comment(id($0[0]), place: Int($0[1].integer))
     },
     ask("obj_description(oid) text") { .comment(id($0), place: 0) },
-    askAll("obj_description(oid, name) text") {
-      $0[1].string == "pg_largeobject"
-        ? .largeObjectComment(id($0[0])) : .comment(id($0[0]), place: 0)
+    function("obj_description(oid, name) text", .stable) { a, context throws(EngineError) in
+      let (object, name) = (id(a[0]), a[1].string)
+      let table = SystemTables.id(of: name, in: Catalog.systemSchema)
+      let builtin = SystemTables.builtinComments.first { $0.id == object && $0.catalog == table }
+      if let builtin { return .text(builtin.text) }
+      return try context.catalog.answer(
+        name == "pg_largeobject" ? .largeObjectComment(object) : .comment(object, place: 0),
+        &context)
     },
   ]
 

@@ -7,7 +7,9 @@ import SQLSyntax
 enum ObjectFunctions {
   static let functions: [FunctionDefinition] = [
     sessionFunction("pg_describe_object(oid, oid, int4) text") { a, session in
-      part(a, session).map { .text(session.describer.describe($0)) }
+      CatalogReader.optional(
+        part(a, session).map { session.describer.describe($0) }
+          ?? session.describer.describeLibraryObject(a[1].objectID, in: a[0].objectID))
     },
     identify,
   ]

@@ -15,7 +15,8 @@ enum TypeFunctions {
   static var names: [String] { Array(byName.keys) }
 
   private static let byName: [String: FunctionDefinition] = {
-    let types = BuiltinTypes.byID.values.sorted { $0.id < $1.id }.map { TypeLayout($0) }
+    let types = BuiltinTypes.byID.keys.filter { $0 < .firstBundled }.sorted()
+    let handler = internalOnly("plpgsql_call_handler() language_handler")
     let generic = [
       ("array_", "anyarray"), ("enum_", "anyenum"), ("range_", "anyrange"),
       ("multirange_", "anymultirange"), ("domain_", "any"),
@@ -25,9 +26,15 @@ enum TypeFunctions {
       return conversions.map { conversion(prefix + $0.rawValue, $0, type, extra: ", oid, int4") }
     }
     return Dictionary(
-      (generic + types.flatMap(conversions) + types.flatMap(support)).map { ($0.name, $0) }
+      (generic + functions(of: types) + [handler]).map { ($0.name, $0) }
     ) { first, _ in first }
   }()
+
+  static func functions(of types: [TypeID]) -> [FunctionDefinition] {
+    types.compactMap { BuiltinTypes.byID[$0] }.map { TypeLayout($0) }.flatMap {
+      conversions(of: $0) + support(of: $0)
+    }
+  }
 
   private static func conversions(of type: TypeLayout) -> [FunctionDefinition] {
     guard !type.info.isDomain else { return [] }

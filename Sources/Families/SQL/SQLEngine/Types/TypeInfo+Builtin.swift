@@ -95,6 +95,7 @@ enum BuiltinTypes {
     type(2277, "anyarray", "anyarray", .pseudo, length: -1, array: 0, kind: .pseudo),
     type(2278, "void", "void", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2279, "trigger", "trigger", .pseudo, length: 4, array: 0, kind: .pseudo),
+    type(2280, "language_handler", "language_handler", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2281, "internal", "internal", .pseudo, length: 8, array: 0, kind: .pseudo),
     type(2283, "anyelement", "anyelement", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2776, "anynonarray", "anynonarray", .pseudo, length: 4, array: 0, kind: .pseudo),

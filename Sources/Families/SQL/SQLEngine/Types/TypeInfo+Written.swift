@@ -23,13 +23,27 @@ extension BuiltinTypes {
   ]
 
   /// They have a name only where their extension has been created: see ``ExtensionLibrary``.
-  static let bundled: [TypeInfo] = [
-    type(14001, "citext", "citext", .string, length: -1, array: 14002),
-    type(14003, "hstore", "hstore", .user, length: -1, array: 14004),
-    type(14005, "ltree", "ltree", .user, length: -1, array: 14006),
-    type(14007, "lquery", "lquery", .user, length: -1, array: 14008),
-    type(14009, "ltxtquery", "ltxtquery", .user, length: -1, array: 14010),
-    type(14011, "vector", "vector", .user, length: -1, array: 14012),
-    type(14041, "lo", "lo", .numeric, length: 4, array: 14042, kind: .domain(base: .oid)),
-  ]
+  static let bundled: [TypeInfo] =
+    indexKeys + [
+      type(14001, "citext", "citext", .string, length: -1, array: 14002),
+      type(14003, "hstore", "hstore", .user, length: -1, array: 14004),
+      type(14005, "ltree", "ltree", .user, length: -1, array: 14006),
+      type(14007, "lquery", "lquery", .user, length: -1, array: 14008),
+      type(14009, "ltxtquery", "ltxtquery", .user, length: -1, array: 14010),
+      type(14011, "vector", "vector", .user, length: -1, array: 14012),
+      type(14041, "lo", "lo", .numeric, length: 4, array: 14042, kind: .domain(base: .oid)),
+    ]
+
+  /// The key types of GiST operator classes. As in PostgreSQL, SQL cannot make a value of them.
+  private static let indexKeys: [TypeInfo] = [
+    ("gbtreekey2", 2), ("gbtreekey4", 4), ("gbtreekey8", 8), ("gbtreekey16", 16),
+    ("gbtreekey32", 32), ("gbtreekey_var", -1), ("ghstore", -1), ("gtrgm", -1),
+  ].enumerated().map { index, key in
+    let id = 14061 + 2 * UInt32(index)
+    return type(id, key.0, key.0, .user, length: key.1, array: id + 1)
+  }
+
+  static func indexKeyTypes(prefix: String) -> [TypeID] {
+    indexKeys.filter { $0.name.hasPrefix(prefix) }.map(\.id)
+  }
 }

@@ -76,7 +76,9 @@ extension InformationSchema {
     ) { reader in
       reader.tables.flatMap { table in
         table.triggers.flatMap { trigger in
-          trigger.columns.filter { reader.sees(column: $0, of: table) }.map {
+          trigger.columns.filter {
+            reader.sees(table.id, column: $0, by: [.insert, .update, .references])
+          }.map {
             joinedRow(
               reader.name(trigger.name, in: table.schema), reader.name(of: table),
               [.text(table.columns[$0].name)])

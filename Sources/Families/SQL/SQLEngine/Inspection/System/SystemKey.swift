@@ -46,7 +46,7 @@ struct SystemKey: Sendable {
   private static let ownColumns: Set<String> = [
     "oid", "adrelid", "attrelid", "conrelid", "contypid", "enumtypid", "ev_class", "indexrelid",
     "indrelid", "inhrelid", "objid", "objoid", "partrelid", "relid", "seqrelid", "tgrelid",
-    "typrelid", "rngtypid",
+    "reltype", "typrelid", "rngtypid",
     "conname", "constraint_name", "event_object_table", "indexname", "indexrelname", "matviewname",
     "proname", "relname", "routine_name", "sequence_name", "sequencename", "table_name",
     "tablename", "tgname", "trigger_name", "typname", "view_name", "viewname",

@@ -53,7 +53,11 @@ extension SystemTables {
   }
 
   static func builtinFunction(named name: String?) -> SQLValue {
-    CatalogReader.id(name.flatMap { builtinFunctionIDs[$0]?.first } ?? 0)
+    guard let name else { return .int(0) }
+    let id =
+      builtinFunctionIDs[name]?.first
+      ?? ExtensionFunction.all.first { $0.definition.name == name }?.id
+    return CatalogReader.id(id ?? 0)
   }
 
   static let builtinFunctionIDs: [String: [ObjectID]] = Dictionary(

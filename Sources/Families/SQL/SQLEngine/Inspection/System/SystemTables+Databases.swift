@@ -43,7 +43,13 @@ extension SystemTables {
   private static func accessList(of database: DatabaseDefinition, _ privileges: AccessControl)
     -> SQLValue
   {
-    guard let items = privileges.accessList(of: database.securedObject) else { return .null }
+    guard let items = privileges.accessList(of: database.securedObject) else {
+      // The built-in templates lack the default privilege TEMPORARY, so null would be wrong.
+      let isTemplate = database.id != 0 && database.id < Catalog.firstUserID
+      let owner = Role.superuserName
+      return isTemplate
+        ? CatalogReader.accessList(of: ["=c/\(owner)", "\(owner)=CTc/\(owner)"]) : .null
+    }
     return CatalogReader.accessList(
       of: items.filter { $0.hasPrefix("=") } + items.filter { !$0.hasPrefix("=") })
   }

@@ -6,14 +6,18 @@ extension SystemTables {
   static let dependencyTables: [SystemTable] = [
     SystemTable(
       2609, "pg_description", "objoid oid, classoid oid, objsubid int4, description text"
-    ) { reader in reader.objectsOfDatabase.flatMap(comments) },
+    ) { reader in
+      builtinComments.map {
+        [CatalogReader.id($0.id), CatalogReader.id($0.catalog), .int(0), .text($0.text)]
+      } + reader.objectsOfDatabase.flatMap(comments)
+    },
     SystemTable(
       2608, "pg_depend",
       "classid oid, objid oid, objsubid int4, refclassid oid, refobjid oid, refobjsubid int4, "
         + "deptype char"
     ) { reader in
       reader.objectsOfDatabase.flatMap { dependencyRows(of: $0, reader.catalog) }
-        + reader.extensions.flatMap(memberRows)
+        + reader.extensions.filter { reader.mayListMembers(of: $0) }.flatMap(memberRows)
     },
     SystemTable(
       3079, "pg_extension",
@@ -133,6 +137,8 @@ extension SystemTables {
       (1255, ExtensionFunction.all.filter { $0.owner == name }.map(\.id)),
       (2601, IndexMethod.all.filter { $0.owner == name }.map(\.id)),
       (2612, found.id == Catalog.proceduralLanguage ? [13_569] : []),
+      (2605, ListedCast.all.filter { $0.owner == name }.map(\.cast.id)),
+      (2617, ListedOperator.all.filter { $0.owner == name }.map(\.id)),
       (2616, classes), (2753, classes), (3600, templates), (3764, templates),
     ]
     return members.flatMap { catalog, ids in
@@ -192,6 +198,11 @@ extension CatalogReader {
       if case .entry(let entry) = object, [.role, .database].contains(entry.kind) { return false }
       return session.names.isHere(object)
     }
+  }
+
+  /// Whether the scope has an extension, or a number that one of its members may have.
+  fileprivate func mayListMembers(of found: ExtensionDefinition) -> Bool {
+    scope?.contains { $0 == found.id || $0 < Catalog.firstUserID } ?? true
   }
 
   /// The installed extensions, oldest first, whatever the scope.

@@ -33,13 +33,16 @@ extension SystemTables {
     SystemTable(
       2612, "pg_language",
       "oid oid, lanname name, lanowner oid=10, lanispl bool, lanpltrusted bool,"
-        + " lanplcallfoid oid=0, laninline oid=0, lanvalidator oid=0, lanacl _aclitem=null"
+        + " lanplcallfoid oid, laninline oid=0, lanvalidator oid=0, lanacl _aclitem=null"
     ) { _ in
       [
-        [.int(12), .text("internal"), .bool(false), .bool(false)],
-        [.int(13), .text("c"), .bool(false), .bool(false)],
-        [.int(14), .text("sql"), .bool(false), .bool(true)],
-        [.int(13_569), .text("plpgsql"), .bool(true), .bool(true)],
+        [.int(12), .text("internal"), .bool(false), .bool(false), .int(0)],
+        [.int(13), .text("c"), .bool(false), .bool(false), .int(0)],
+        [.int(14), .text("sql"), .bool(false), .bool(true), .int(0)],
+        [
+          .int(13_569), .text("plpgsql"), .bool(true), .bool(true),
+          builtinFunction(named: "plpgsql_call_handler"),
+        ],
       ]
     },
   ]

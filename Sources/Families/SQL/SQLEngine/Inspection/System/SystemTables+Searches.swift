@@ -6,7 +6,7 @@ extension SystemTables {
     "simple": 3727, "snowball": 13_500, "unaccent": 13_501,
   ]
   /// PostgreSQL's number of the first built-in one; the others follow in their order.
-  private static let firstConfiguration = 3748
+  static let firstConfiguration = 3748
 
   static let searchTables: [SystemTable] = [
     SystemTable(

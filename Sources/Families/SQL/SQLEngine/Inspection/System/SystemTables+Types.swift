@@ -22,10 +22,14 @@ extension SystemTables {
       "oid oid, oprname name, oprnamespace oid, oprowner oid, oprkind char,"
         + " oprcanmerge bool=f, oprcanhash bool=f, oprleft oid, oprright oid, oprresult oid,"
         + " oprcom oid=0, oprnegate oid=0, oprcode regproc=0, oprrest regproc=0, oprjoin regproc=0"
-    ) { _ in
-      OperatorTables.all.flatMap { $0 }.enumerated().map { index, definition in
-        [
-          .int(index + 1), .text(definition.name), CatalogReader.id(Catalog.systemSchema),
+    ) { reader in
+      ListedOperator.all.compactMap { listed -> [SQLValue]? in
+        guard let schema = reader.session.extensions.schema(ofMembersOf: listed.owner) else {
+          return nil
+        }
+        let definition = listed.definition
+        return [
+          CatalogReader.id(listed.id), .text(definition.name), CatalogReader.id(schema),
           CatalogReader.ownerID, .text(definition.left == .none ? "l" : "b"),
           CatalogReader.id(definition.left.rawValue),
           CatalogReader.id(definition.right.rawValue),
@@ -37,12 +41,8 @@ extension SystemTables {
       2605, "pg_cast",
       "oid oid, castsource oid, casttarget oid, castfunc oid, castcontext char, castmethod char"
     ) { reader in
-      CastTable.all.enumerated().map { index, cast in
-        castRow(
-          UserCast(
-            id: ObjectID(index + 1), source: cast.source, target: cast.target,
-            context: cast.context, method: .function(0)))
-      } + reader.session.casts.all.map(castRow)
+      ListedCast.all.filter { reader.session.extensions.schema(ofMembersOf: $0.owner) != nil }
+        .map { castRow($0.cast) } + reader.session.casts.all.map(castRow)
     },
   ]
 
