@@ -104,6 +104,7 @@ extension Catalog {
       result.append(
         Dependency(dependent: part, referenced: .object(trigger.routine), kind: .normal))
     }
+    for key in relation.partitioning?.keys ?? [] { addObjects(in: key.bound, .object(id), &result) }
     for parent in relation.parents {
       // A partition goes with its table; who only inherits stands in the way.
       result.append(

@@ -20,6 +20,11 @@ struct SequenceCommands {
     if statement.persistence == .unlogged {
       session.catalogEditor.change(id) { $0.isUnlogged = true }
     }
+    for option in statement.options {
+      guard case .ownedBy(let column) = option.kind, let sequence = session.catalog.relation(id)
+      else { continue }
+      try setOwner(of: sequence, column)
+    }
     return session.tag("CREATE SEQUENCE")
   }
 

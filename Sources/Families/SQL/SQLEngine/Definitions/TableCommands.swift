@@ -37,6 +37,11 @@ struct TableCommands {
         statement.partitionBound ?? .isDefault, of: name, in: parent)
     }
     relation = try builder.finish()
+    // A new table has no rows that could violate a constraint.
+    if relation.constraints.contains(where: { !$0.isValidated }) {
+      for index in relation.constraints.indices { relation.constraints[index].isValidated = true }
+      session.catalogEditor.put(.relation(relation))
+    }
     session.types.makeRowType(relation)
     if let parent = parents.first, relation.isPartition {
       try session.partitions.checkDefault(of: parent, except: relation.id)

@@ -117,7 +117,10 @@ struct InheritanceAlteration {
         try session.lock(id, .accessExclusive)
         try TableAlteration(session: session, relation: child).run(own)
       }
-      if parent.isPartitioned { try session.partitions.equipPartition(id, from: parent.id) }
+      if parent.isPartitioned {
+        let added = parent.indexes.filter { !relation.indexes.contains($0) }
+        try session.partitions.equipPartition(id, from: parent.id, indexes: added)
+      }
       try alterChildren(of: child, own)
     }
   }

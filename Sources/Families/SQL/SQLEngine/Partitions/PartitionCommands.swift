@@ -163,9 +163,13 @@ struct PartitionCommands {
   }
 
   /// Gives a partition the indexes, keys, references and triggers of its table.
-  func equipPartition(_ id: ObjectID, from parentID: ObjectID) throws(EngineError) {
+  /// - Parameter indexes: the indexes to create; nil for all. An index that was created ON ONLY the
+  ///   table stays incomplete until its parts are attached.
+  func equipPartition(_ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil)
+    throws(EngineError)
+  {
     guard let parent = session.catalog.relation(parentID) else { return }
-    for index in parent.indexes { try equip(id, withIndex: index, of: parent) }
+    for index in indexes ?? parent.indexes { try equip(id, withIndex: index, of: parent) }
     guard var partition = session.catalog.relation(id) else { return }
     let places = partition.attributes(matching: parent)
     for constraint in parent.constraints {
@@ -184,7 +188,9 @@ struct PartitionCommands {
       partition.triggers.append(copy(of: trigger, places))
     }
     session.catalogEditor.put(.relation(partition))
-    for child in session.catalog.children(of: id) { try equipPartition(child, from: id) }
+    for child in session.catalog.children(of: id) {
+      try equipPartition(child, from: id, indexes: [])
+    }
   }
 
   private func copy(of trigger: Trigger, _ places: [Int?]) -> Trigger {

@@ -36,6 +36,7 @@ final class TypedConstant {
     var isSelfEvident = false
     if value?.isNull != true {
       text = unquoted(session)
+      if type.id == .regconfig { text = session.textSearch.shownName(ofConfiguration: text) }
       let isUnsigned = text.utf8.first.map { $0 &- 48 < 10 } == true
       switch type.id {
       case .bool:

@@ -138,7 +138,8 @@ struct GrantCommands {
     case (.relation(let relation), .sequence): relation.kind == .sequence
     case (.relation(let relation), .table):
       relation.kind != .sequence && relation.kind != .composite
-    case (.routine(let routine), _): kind.isRoutine && routine.isA(kind)
+    case (.routine(let routine), _):
+      kind.isRoutine && routine.isA(kind) || kind == .function && routine.kind == .aggregate
     default: false
     }
   }
@@ -164,6 +165,11 @@ struct GrantCommands {
       return .type(try session.names.userType(name))
     case (.database, .name(let name)): return try session.databases.databaseObject(named: name.name)
     case (_, .function(let signature)):
+      if kind == .function,
+        let aggregate = try? session.routineCommands.findRoutine(signature, .aggregate)
+      {
+        return .routine(aggregate)
+      }
       if let routine = try session.routineCommands.findRoutine(signature, kind) {
         return .routine(routine)
       }

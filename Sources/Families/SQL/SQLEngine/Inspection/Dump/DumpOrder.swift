@@ -40,7 +40,7 @@ struct DumpOrder {
   }
 
   private func needs(of object: CatalogObject) -> Set<ObjectID> {
-    var needs: Set<ObjectID> = []
+    var needs = Set(catalog.objectsNamedInDefaults(of: object))
     func note(_ type: TypeID) {
       guard type >= .firstUserDefined, case .type(let found)? = catalog.objects[type.rawValue]
       else {
@@ -72,6 +72,7 @@ struct DumpOrder {
       }
     case .relation(let relation):
       needs.formUnion(relation.parents)
+      for key in relation.partitioning?.keys ?? [] { needs.formUnion(key.bound.namedObjects) }
       if let view = relation.view {
         needs.formUnion(view.dependencies)
         for type in view.names.types.values { note(type) }

@@ -40,9 +40,6 @@ extension SystemTables {
       "oid oid, amprocfamily oid, amproclefttype oid, amprocrighttype oid, amprocnum int2,"
         + " amproc regproc"),
     absent(
-      3394, "pg_init_privs",
-      "objoid oid, classoid oid, objsubid int4, privtype char, initprivs _aclitem"),
-    absent(
       12_065, "pg_seclabels",
       "objoid oid, classoid oid, objsubid int4, objtype text, objnamespace oid, objname text,"
         + " provider text, label text"),

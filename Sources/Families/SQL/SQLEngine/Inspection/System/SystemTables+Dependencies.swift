@@ -19,6 +19,14 @@ extension SystemTables {
       reader.objectsOfDatabase.flatMap { dependencyRows(of: $0, reader.catalog) }
         + reader.extensions.filter { reader.mayListMembers(of: $0) }.flatMap(memberRows)
     },
+    // pg_dump writes only the privileges that differ from these.
+    SystemTable(
+      3394, "pg_init_privs",
+      "objoid oid, classoid oid=2615, objsubid int4=0, privtype char=i, initprivs _aclitem"
+    ) { _ in
+      let items: [SQLValue] = [.text("postgres=UC/postgres"), .text("=U/postgres")]
+      return [[CatalogReader.id(Catalog.systemSchema), .array(SQLArray(items, of: .aclitem))]]
+    },
     SystemTable(
       3079, "pg_extension",
       "oid oid, extname name, extowner oid, extnamespace oid, extrelocatable bool, extversion text,"
@@ -86,6 +94,10 @@ extension SystemTables {
       rows.append(row((1259, type.id, 0), (1247, type.id, 0), "i"))
     default: break
     }
+    rows += partitionRows(of: object, catalog)
+    for id in catalog.objectsNamedInDefaults(of: object) {
+      rows.append(row(address(.object(object.id), catalog), address(.object(id), catalog), "n"))
+    }
     for dependency in catalog.dependencies(of: object) {
       var dependent = address(dependency.dependent, catalog)
       var referenced = address(dependency.referenced, catalog)
@@ -101,6 +113,16 @@ extension SystemTables {
       if !isPinned { rows.append(row(dependent, referenced, letter(of: dependency, referenced))) }
     }
     return rows
+  }
+
+  /// A partition's keys and foreign keys depend on those of its table.
+  private static func partitionRows(of object: CatalogObject, _ catalog: Catalog) -> [[SQLValue]] {
+    guard case .relation(let table) = object, table.isPartition else { return [] }
+    return table.constraints.filter { $0.words != "CHECK" }.flatMap { constraint in
+      catalog.parents(of: constraint, in: table).map {
+        row((2606, constraint.id, 0), (2606, $0.id, 0), "P")
+      }
+    }
   }
 
   private static func letter(of dependency: Dependency, _ referenced: Address) -> String {

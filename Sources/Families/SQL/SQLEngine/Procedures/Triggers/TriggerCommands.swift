@@ -28,7 +28,7 @@ struct TriggerCommands {
     session.catalogEditor.put(.relation(relation))
     if relation.isPartitioned, trigger.isForEachRow {
       for child in session.catalog.children(of: relation.id) {
-        try session.partitions.equipPartition(child, from: relation.id)
+        try session.partitions.equipPartition(child, from: relation.id, indexes: [])
       }
     }
     return session.tag("CREATE TRIGGER")
