@@ -113,7 +113,12 @@ extension Binder {
   }
 
   private func bindTableReference(_ reference: TableReference) throws(EngineError) -> FromItem {
-    if reference.sample != nil { throw .unsupported("TABLESAMPLE", at: reference.span) }
+    let item = try bindNamed(reference)
+    guard let sample = reference.sample else { return item }
+    return try sampled(item, by: sample, at: reference.name.span)
+  }
+
+  private func bindNamed(_ reference: TableReference) throws(EngineError) -> FromItem {
     if reference.name.schema == nil,
       let common = commonTables.last(where: { $0.name == reference.name.name.text })
     {

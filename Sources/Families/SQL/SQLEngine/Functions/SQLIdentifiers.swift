@@ -1,11 +1,16 @@
 /// Names as they are written in SQL.
 enum SQLIdentifiers {
   /// In double quotes unless it is lower case and no reserved word.
-  static func quoted(_ name: [UInt8]) -> [UInt8] {
+  /// - Parameter context: its `quote_all_identifiers` adds the quotes to every name.
+  static func quoted(_ name: [UInt8], in context: EvaluationContext? = nil) -> [UInt8] {
     let isPlain =
       name.first.map { (97...122).contains($0) || $0 == 95 } == true
       && name.allSatisfy { (97...122).contains($0) || (48...57).contains($0) || $0 == 95 }
-    if isPlain, !reserved.contains(String(decoding: name, as: UTF8.self)) { return name }
+    if isPlain, context?.catalog.setting("quote_all_identifiers") != "on",
+      !reserved.contains(String(decoding: name, as: UTF8.self))
+    {
+      return name
+    }
     var result: [UInt8] = [34]
     for byte in name {
       if byte == 34 { result.append(byte) }

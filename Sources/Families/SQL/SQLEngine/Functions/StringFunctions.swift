@@ -325,7 +325,9 @@ enum StringFunctions {
       if a[0].isNull { return .text("NULL") }
       return .text(quotedLiteral(try TextForm.printed(a[0], as: types.arguments[0], &context)))
     },
-    function("quote_ident(text) text") { a, _ in .text(SQLIdentifiers.quoted(a[0].bytes)) },
+    function("quote_ident(text) text") { a, context in
+      .text(SQLIdentifiers.quoted(a[0].bytes, in: context))
+    },
     typedFunction("format(text) text", strict: false, .stable) {
       a, types, context throws(EngineError) in
       a[0].isNull ? .null : .text(try TextFormat.format(a, types, &context))

@@ -159,7 +159,7 @@ enum TextFormat {
       }
       let text = try TextForm.printed(value, as: type, &context)
       switch kind {
-      case UInt8(ascii: "I"): return SQLIdentifiers.quoted(text)
+      case UInt8(ascii: "I"): return SQLIdentifiers.quoted(text, in: context)
       case UInt8(ascii: "L"): return StringFunctions.quotedLiteral(text)
       default: return text
       }

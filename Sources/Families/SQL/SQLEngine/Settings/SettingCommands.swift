@@ -227,7 +227,7 @@ extension SettingValue {
 extension SettingValue {
   /// As it is kept: in a list of names each is quoted where it needs that.
   func text(of setting: String) -> String {
-    guard setting == "search_path" else { return text }
+    guard setting == "search_path", self != .number(text) else { return text }
     return text.isEmpty ? "\"\"" : Deparser.quoted(text)
   }
 }

@@ -266,10 +266,10 @@ extension SettingDefinition {
     transform_null_equals|user fixed|bool|off
     #Version and Platform Compatibility / Previous PostgreSQL Versions
     array_nulls|user fixed|bool|on
-    backslash_quote|user fixed|enum safe_encoding,on,off|safe_encoding
+    backslash_quote|user|enum safe_encoding,on|safe_encoding
     escape_string_warning|user|bool|on
     lo_compat_privileges|superuser fixed|bool|off
-    quote_all_identifiers|user fixed|bool|off
+    quote_all_identifiers|user|bool|off
     standard_conforming_strings|user|bool|on
     synchronize_seqscans|user|bool|on
     #Write-Ahead Log / Archiving
@@ -297,6 +297,7 @@ extension SettingDefinition {
     hnsw.ef_search|user hidden|integer 1 1000|40
     hnsw.iterative_scan|user hidden|enum off,relaxed_order,strict_order|strict_order
     ivfflat.probes|user hidden|integer 1 32768|1
+    plpgsql.variable_conflict|superuser hidden|enum error,use_variable,use_column|error
     pg_stat_statements.max|postmaster|integer 100 1073741823|5000
     pg_stat_statements.track|superuser|enum none,top|top
     pg_stat_statements.track_utility|superuser|bool|on

@@ -30,6 +30,8 @@ final class PLpgSQLCompiler {
       switch syntax.conflict {
       case .useColumn?: .useColumn
       case .useVariable?: .useVariable
+      case nil where session.setting("plpgsql.variable_conflict") == "use_column": .useColumn
+      case nil where session.setting("plpgsql.variable_conflict") == "use_variable": .useVariable
       case .error?, nil: .error
       }
     namespace = Namespace(parent: nil, label: routine.name)
