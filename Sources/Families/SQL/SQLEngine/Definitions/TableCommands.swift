@@ -132,7 +132,6 @@ struct TableCommands {
     session.catalogEditor.put(.relation(relation))
     session.types.makeRowType(relation)
     session.rewriter.append(rows, to: relation)
-    if table.isMaterializedView { return session.tag(tagText) }
     return session.tag(table.withData ? "SELECT \(rows.count)" : tagText)
   }
 

@@ -63,7 +63,7 @@ extension SQLManual {
     "CREATE MATERIALIZED VIEW": [
       .init(
         "CREATE MATERIALIZED VIEW sold AS SELECT sku, sum(qty) AS qty FROM orders GROUP BY sku",
-        "CREATE MATERIALIZED VIEW"),
+        "SELECT 2"),
       .init(
         "SELECT * FROM sold ORDER BY sku",
         """
@@ -77,7 +77,7 @@ extension SQLManual {
     "REFRESH MATERIALIZED VIEW": [
       .init(
         "CREATE MATERIALIZED VIEW sold AS SELECT count(*) FROM orders",
-        "CREATE MATERIALIZED VIEW"),
+        "SELECT 1"),
       .init(
         "DELETE FROM orders",
         "DELETE 3"),

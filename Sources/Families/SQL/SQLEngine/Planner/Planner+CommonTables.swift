@@ -27,8 +27,9 @@ extension Planner {
     -> CommonTableDefinitions.Definition
   {
     let step = try table.recursion.map { (recursion) throws(EngineError) in
+      let outer = workTable
       workTable = table.index
-      defer { workTable = nil }
+      defer { workTable = outer }
       return try plan(recursion.step)
     }
     let rows = try table.recursion.flatMap { (recursion) throws(EngineError) in

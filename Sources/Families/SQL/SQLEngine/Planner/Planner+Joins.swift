@@ -7,6 +7,7 @@ extension Planner {
   {
     wantedOrder = nil
     if join.kind == .inner, !join.isLateral {
+      if let lookups = systemLookups(join, conditions) { return try planJoin(lookups, []) }
       return try planInnerJoins(.join(join), conditions)
     }
     if join.isLateral, join.kind == .inner, let items = join.right.singleRowItems {

@@ -44,6 +44,38 @@ extension Planner {
     return SystemKey(relation, attribute: origin.attribute) != nil
   }
 
+  /// Rewrites a join of a recursive query's work table with a subquery over system tables, so that
+  /// the subquery runs for each row of the work table and finds its rows by key. asyncpg follows
+  /// the parts of a type in this way.
+  /// - Returns: nil for any other join.
+  func systemLookups(_ join: JoinNode, _ conditions: [BoundExpression]) -> JoinNode? {
+    guard let workTable, onlyReads else { return nil }
+    let all = conditions + (join.condition?.conjuncts ?? [])
+    for (outer, inner) in [(join.left, join.right), (join.right, join.left)] {
+      guard case .commonTable(workTable, let columns) = outer, case .project = inner,
+        isKeyed(inner, by: all.filter { !$0.columns.isDisjoint(with: columns) && !$0.hasSubquery }),
+        let condition = BoundExpression.conjunction(all)
+      else { continue }
+      return JoinNode(kind: .inner, left: outer, right: .filter(inner, condition), isLateral: true)
+    }
+    return nil
+  }
+
+  /// Whether a condition reaches a system table of the plan as a key.
+  private func isKeyed(_ plan: LogicalPlan, by conditions: [BoundExpression]) -> Bool {
+    switch plan {
+    case .project(let input, let items):
+      return isKeyed(input, by: conditions.map { $0.substituting(items) })
+    case .filter(let input, _): return isKeyed(input, by: conditions)
+    case .join(let join) where join.kind == .inner || join.kind == .left:
+      return isKeyed(join.left, by: conditions)
+    case .scan(let scan):
+      guard let relation = session.catalog.relation(scan.relation) else { return false }
+      return conditions.contains { keyCondition($0, relation, scan.outputs) != nil }
+    default: return false
+    }
+  }
+
   private func keyCondition(
     _ condition: BoundExpression, _ relation: Relation, _ outputs: [TableScan.Output]
   ) -> KeyCondition? {
@@ -64,6 +96,8 @@ extension Planner {
       return match(left, right) ?? match(right, left)
     case .quantified(let test) where !test.isAll && test.call.name == "=":
       return match(test.left, test.array)
+    case .and(let parts):
+      return parts.lazy.compactMap { self.keyCondition($0, relation, outputs) }.first
     case .or(let parts):
       let found = parts.compactMap { keyCondition($0, relation, outputs) }
       guard found.count == parts.count, let key = found.first?.key,
