@@ -19,6 +19,7 @@ extension RelationBuilder {
       copy.isNotNull = column.isNotNull
       if clause.includes.contains(.comments) { copy.comment = column.comment }
       if clause.includes.contains(.storage) { copy.storage = column.storage }
+      if clause.includes.contains(.compression) { copy.compression = column.compression }
       places[index] = relation.columns.count
       try append(copy, at: clause.table.span)
     }

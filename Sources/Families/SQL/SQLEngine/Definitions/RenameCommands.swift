@@ -190,7 +190,14 @@ struct RenameCommands {
         "function \(session.routineCommands.signature(of: routine)) already exists in schema "
           + "\"\(session.catalog.schemaName(routine.schema))\"")
     }
-    session.catalogEditor.put(.routine(routine))
+    putFollowed(.routine(routine))
+  }
+
+  /// Stores a function or a schema under its new name, which aggregates have to follow.
+  private func putFollowed(_ object: CatalogObject) {
+    let before = session.catalog
+    session.catalogEditor.put(object)
+    AggregateCommands(session: session).followRenames(since: before)
   }
 
   private func renameField(_ field: Identifier, of name: QualifiedName, to new: String)
@@ -277,7 +284,7 @@ struct RenameCommands {
         detail: "The prefix \"pg_\" is reserved for system schemas.")
     }
     schema.name = new
-    session.catalogEditor.put(.schema(schema))
+    putFollowed(.schema(schema))
   }
 
   // SET SCHEMA.

@@ -43,6 +43,10 @@ struct TableCommands {
       session.catalogEditor.put(.relation(relation))
     }
     session.types.makeRowType(relation)
+    for case .like(let clause) in statement.elements where clause.includes.contains(.statistics) {
+      try session.statisticsObjects.copy(
+        from: try session.names.relation(named: clause.table), to: relation)
+    }
     if let parent = parents.first, relation.isPartition {
       try session.partitions.checkDefault(of: parent, except: relation.id)
       try session.partitions.equipPartition(relation.id, from: parent.id)

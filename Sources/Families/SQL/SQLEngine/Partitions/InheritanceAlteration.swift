@@ -109,7 +109,10 @@ struct InheritanceAlteration {
   func alterChildren(of relation: Relation, _ actions: [AlterTableAction]) throws(EngineError) {
     let children = session.catalog.children(of: relation.id)
     guard !children.isEmpty, let parent = session.catalog.relation(relation.id) else { return }
-    let inherited = actions.compactMap { $0.forChildren(of: parent, before: relation) }
+    let inherited =
+      actions.compactMap { $0.forChildren(of: parent) }
+      + parent.constraints.filter { new in !relation.constraints.contains { $0.id == new.id } }
+      .compactMap(\.additionForChildren)
     for id in children {
       guard let child = session.catalog.relation(id) else { continue }
       let own = inherited.filter { $0.concerns(child, session.catalog) }
@@ -134,15 +137,14 @@ extension [Relation] {
 
 extension AlterTableAction {
   /// The action as the heirs carry it out; nil if it does not concern them.
-  fileprivate func forChildren(of parent: Relation, before: Relation) -> AlterTableAction? {
+  fileprivate func forChildren(of parent: Relation) -> AlterTableAction? {
     switch self {
-    case .addColumn(let column, _): .addColumn(column, ifNotExists: true)
+    case .addColumn(let column, _): .addColumn(column.forChildren(of: parent), ifNotExists: true)
     case .dropColumn(let name, _, let behavior):
       .dropColumn(name, ifExists: true, behavior)
     case .alterType, .setDefault, .dropDefault, .setNotNull, .dropNotNull, .dropExpression,
       .setTriggers, .setStatistics, .setStorage:
       self
-    case .addConstraint(let constraint): constraint.forChildren(of: parent, before: before)
     case .dropConstraint(let name, _, let behavior):
       .dropConstraint(name, ifExists: true, behavior)
     case .validateConstraint: self
@@ -167,17 +169,37 @@ extension AlterTableAction {
   }
 }
 
-extension TableConstraint {
-  /// A check under the name that it got; keys and references go down another way.
-  fileprivate func forChildren(of parent: Relation, before: Relation) -> AlterTableAction? {
-    guard case .check(_, let isNoInherit) = kind, !isNoInherit else { return nil }
-    var copy = self
-    if copy.name == nil {
-      let added = parent.constraints.first { constraint in
-        !before.constraints.contains { $0.id == constraint.id }
-      }
-      copy.name = added.map { Identifier($0.name) }
+extension Constraint {
+  /// Adds a check under the same name. Keys and references go to partitions only, by another path.
+  fileprivate var additionForChildren: AlterTableAction? {
+    guard case .check(let syntax, _) = kind, !isNoInherit else { return nil }
+    return .addConstraint(
+      TableConstraint(check: syntax, named: Identifier(name), isNotValid: !isValidated))
+  }
+}
+
+extension ColumnDefinition {
+  /// A new column without its checks, keys and references. A serial column shares the sequence of
+  /// the parent's.
+  fileprivate func forChildren(of parent: Relation) -> ColumnDefinition {
+    guard let added = parent.attribute(named: name.text).map({ parent.columns[$0] }) else {
+      return self
     }
-    return .addConstraint(copy)
+    var copy = self
+    copy.constraints.removeAll { constraint in
+      switch constraint.kind {
+      case .check, .unique, .primaryKey, .references: true
+      default: false
+      }
+    }
+    if added.isNotNull { copy.constraints.append(ColumnConstraint(.notNull)) }
+    if added.identity == nil, let sequence = added.defaultValue?.sequence,
+      let call = try? SQLParser.parseExpression("pg_catalog.nextval('\(sequence)'::regclass)"),
+      let integer = BuiltinTypes.byID[added.type.id]
+    {
+      copy.type = TypeName(QualifiedName(Identifier(integer.name)))
+      copy.constraints.append(ColumnConstraint(.defaultValue(call)))
+    }
+    return copy
   }
 }

@@ -61,6 +61,35 @@ struct AggregateCommands {
     return session.tag("CREATE AGGREGATE")
   }
 
+  /// Updates the names of the functions in all aggregates after a function or schema was renamed or
+  /// moved.
+  func followRenames(since before: Catalog) {
+    for case .routine(var routine) in session.catalog.sorted {
+      guard case .aggregate(var aggregate) = routine.body else { continue }
+      func name(_ id: ObjectID, in catalog: Catalog) -> QualifiedName? {
+        catalog.routine(id).map {
+          QualifiedName(schema: Identifier(catalog.schemaName($0.schema)), Identifier($0.name))
+        }
+      }
+      var isChanged = false
+      func followed(_ old: QualifiedName) -> QualifiedName {
+        let key = NameTable.key(old)
+        let now = routine.named.sorted().filter { name($0, in: before).map(NameTable.key) == key }
+          .compactMap { name($0, in: session.catalog) }
+        guard let new = now.first, !now.contains(where: { NameTable.key($0) == key }) else {
+          return old
+        }
+        isChanged = true
+        return new
+      }
+      aggregate.transition = followed(aggregate.transition)
+      aggregate.final = aggregate.final.map(followed)
+      aggregate.helpers = aggregate.helpers.mapValues(followed)
+      routine.body = .aggregate(aggregate)
+      if isChanged { session.catalogEditor.put(.routine(routine)) }
+    }
+  }
+
   private func addOptimizations(_ options: [String: OptionValue], to aggregate: inout UserAggregate)
     throws(EngineError)
   {

@@ -133,12 +133,28 @@ struct StatisticsObjectCommands {
       .joined(separator: ", ")
   }
 
+  /// LIKE … INCLUDING STATISTICS.
+  func copy(from source: Relation, to table: Relation) throws(EngineError) {
+    for entry in session.catalog.entries(of: .statistics)
+    where self.table(of: entry)?.id == source.id {
+      let text = "CREATE STATISTICS\(clauses(of: entry, on: table))"
+      if case .createStatistics(let statement)? = try SQLParser.parse(text).first?.statement {
+        let notices = session.notices
+        _ = try create(statement)
+        session.notices = notices
+      }
+    }
+  }
+
   func definition(of entry: CatalogEntry) -> String {
+    "CREATE STATISTICS " + session.printer.qualifiedName(.entry(entry))
+      + (table(of: entry).map { clauses(of: entry, on: $0) } ?? "")
+  }
+
+  private func clauses(of entry: CatalogEntry, on table: Relation) -> String {
     let kinds = entry[all: "kinds"]
     let list =
       [0, Self.kinds.count].contains(kinds.count) ? "" : " (\(kinds.joined(separator: ", ")))"
-    let source = table(of: entry).map { session.describer.shownName(.relation($0)) } ?? ""
-    return "CREATE STATISTICS \(session.printer.qualifiedName(.entry(entry)))\(list) ON "
-      + "\(keysText(of: entry)) FROM \(source)"
+    return "\(list) ON \(keysText(of: entry)) FROM \(session.describer.shownName(.relation(table)))"
   }
 }

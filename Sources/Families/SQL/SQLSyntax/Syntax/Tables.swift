@@ -202,3 +202,16 @@ public struct CreateIndexStatement: Equatable, Sendable {
   public var tablespace: Identifier?
   public var filter: Expression?
 }
+
+extension ColumnConstraint {
+  /// A constraint that the engine adds itself.
+  public init(_ kind: Kind) { self.init(kind: kind, span: .none) }
+}
+
+extension TableConstraint {
+  /// A check that the engine adds itself.
+  public init(check: Expression, named name: Identifier, isNotValid: Bool) {
+    self.init(
+      name: name, kind: .check(check, noInherit: false), isNotValid: isNotValid, span: .none)
+  }
+}
