@@ -70,14 +70,9 @@ extension Planner {
     _ side: JoinSide, _ on: [BoundExpression], _ outer: Set<ColumnID>, loops: Double,
     isHalf: Bool
   ) throws(EngineError) -> PlanNode? {
-    guard var source = side.source, source.plan.isTable,
-      on.contains(where: { condition in
-        guard let (_, inner) = condition.equalitySides(outer, side.columns),
-          case .column(let id, _) = inner.withoutRelabeling
-        else { return false }
-        return source.plan.isIndexed(id, session.catalog)
-      })
-    else { return nil }
+    guard var source = side.source, mayLookUp(source.plan, side.columns, on, outer) else {
+      return nil
+    }
     let usable = on.filter { !$0.isVolatile && !$0.hasSubquery }
     guard usable.count == on.count else { return nil }
     source.conditions += usable
@@ -94,6 +89,22 @@ extension Planner {
     }
     guard node.namesOuter(outer) else { return nil }
     return node
+  }
+
+  private func mayLookUp(
+    _ plan: LogicalPlan, _ columns: Set<ColumnID>, _ on: [BoundExpression], _ outer: Set<ColumnID>
+  ) -> Bool {
+    // The keys of system tables also serve OR and ANY.
+    if plan.isSystemView {
+      return on.contains { $0.columns.contains { plan.isIndexed($0, session.catalog) } }
+    }
+    return plan.isTable
+      && on.contains { condition in
+        guard let (_, inner) = condition.equalitySides(outer, columns),
+          case .column(let id, _) = inner.withoutRelabeling
+        else { return false }
+        return plan.isIndexed(id, session.catalog)
+      }
   }
 }
 

@@ -227,7 +227,7 @@ extension Planner {
   {
     let source = parts.sources[number]
     let own = parts.tables[number]
-    guard source.plan.isTable,
+    guard source.plan.isTable || source.plan.isSystemView,
       let (_, inner) = condition.equalitySides(parts.all.subtracting(own), own),
       case .column(let id, _) = inner.withoutRelabeling,
       source.plan.isIndexed(id, session.catalog), let origin = origins[id],

@@ -217,6 +217,9 @@ extension LogicalPlan {
       else { return false }
       return input.isIndexed(source, catalog)
     case .filter(let input, _): return input.isIndexed(id, catalog)
+    case .join(let join):
+      return join.left.isIndexed(id, catalog)
+        || join.kind == .inner && join.right.isIndexed(id, catalog)
     default: return false
     }
   }

@@ -81,6 +81,8 @@ extension Planner {
   ) -> KeyCondition? {
     func match(_ column: BoundExpression, _ value: BoundExpression?) -> KeyCondition? {
       guard case .column(let id, _) = column.withoutKeyCasts, let value, !value.isVolatile,
+        // A user's collation may take different names as equal.
+        [column, value].allSatisfy({ $0.type.collation?.id ?? 0 < Catalog.firstUserID }),
         let output = outputs.first(where: { $0.id == id }),
         let key = SystemKey(relation, attribute: output.attribute)
       else { return nil }
@@ -92,12 +94,17 @@ extension Planner {
     switch condition {
     case .call(let call) where call.isOperator && call.arguments.count == 2:
       let (left, right) = (call.arguments[0], call.arguments[1])
-      guard call.name == "=" else { return match(left, onlyMatch(of: right, by: call.name)) }
+      guard call.name == "=" else {
+        return match(left, onlyMatch(of: right.withoutKeyCasts, by: call.name))
+      }
       return match(left, right) ?? match(right, left)
     case .quantified(let test) where !test.isAll && test.call.name == "=":
       return match(test.left, test.array)
     case .and(let parts):
-      return parts.lazy.compactMap { self.keyCondition($0, relation, outputs) }.first
+      // The values are computed without the other parts, which might have guarded them.
+      return parts.compactMap { keyCondition($0, relation, outputs) }.first {
+        !$0.values.contains(where: \.mayFail)
+      }
     case .or(let parts):
       let found = parts.compactMap { keyCondition($0, relation, outputs) }
       guard found.count == parts.count, let key = found.first?.key,
@@ -129,6 +136,23 @@ extension Planner {
       return nil
     }
     return .constant(.text(name), SQLType(.text))
+  }
+}
+
+extension LogicalPlan {
+  /// Whether the plan only filters, joins and projects system tables. A join may then run it once
+  /// for each outer row with a key, like a single table, instead of computing it for all objects.
+  var isSystemView: Bool {
+    switch self {
+    case .scan(let scan): SystemTables.table(scan.relation) != nil
+    case .filter(let input, let condition): input.isSystemView && !condition.isVolatile
+    case .project(let input, let items):
+      input.isSystemView && !items.contains(where: \.expression.isVolatile)
+    case .join(let join):
+      [.inner, .left].contains(join.kind) && !join.isLateral && join.left.isSystemView
+        && join.right.isSystemView && join.condition?.isVolatile != true
+    default: false
+    }
   }
 }
 

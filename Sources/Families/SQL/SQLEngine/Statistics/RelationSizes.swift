@@ -17,6 +17,7 @@ struct RelationSizes {
   /// The size of a table, sequence or index itself; nil if the number names none.
   func size(of id: ObjectID) -> Int? {
     if let index = session.catalog.index(id) { return pageCount(of: index) * Self.pageSizeBytes }
+    if session.access.userType(TypeID(id))?.relation == nil, isComposite(id) { return 0 }
     return session.catalog.relation(id).map { pageCount(of: $0) * Self.pageSizeBytes }
   }
 
@@ -26,6 +27,10 @@ struct RelationSizes {
   }
 
   func totalSize(of id: ObjectID) -> Int? { size(of: id).map { $0 + (indexesSize(of: id) ?? 0) } }
+
+  private func isComposite(_ id: ObjectID) -> Bool {
+    session.access.userType(TypeID(id))?.info.isComposite == true
+  }
 
   private func pageCount(of relation: Relation) -> Int {
     if relation.kind == .sequence { return 1 }

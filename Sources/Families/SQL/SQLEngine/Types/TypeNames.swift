@@ -2,7 +2,7 @@
 enum TypeNames {
   static func display(_ type: SQLType, _ catalog: any CatalogAccess) -> String {
     guard let info = catalog.typeInfo(type.id) else { return type.id == .none ? "-" : "???" }
-    if case .array(let element) = info.kind {
+    if case .array(let element) = info.kind, !type.id.isVector {
       return display(SQLType(element, modifier: type.modifier), catalog) + "[]"
     }
     guard type.modifier >= 0 else {

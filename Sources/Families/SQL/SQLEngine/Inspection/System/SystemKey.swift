@@ -46,7 +46,7 @@ struct SystemKey: Sendable {
   private static let ownColumns: Set<String> = [
     "oid", "adrelid", "attrelid", "conrelid", "contypid", "enumtypid", "ev_class", "indexrelid",
     "indrelid", "inhrelid", "objid", "objoid", "partrelid", "relid", "seqrelid", "tgrelid",
-    "reltype", "typrelid", "rngtypid",
+    "reltype", "typrelid", "rngtypid", "rngmultitypid",
     "conname", "constraint_name", "event_object_table", "indexname", "indexrelname", "matviewname",
     "proname", "relname", "routine_name", "sequence_name", "sequencename", "table_name",
     "tablename", "tgname", "trigger_name", "typname", "view_name", "viewname",
@@ -100,6 +100,9 @@ struct SystemKey: Sendable {
     var main = id
     if case .type(let type)? = catalog.objects[main], case .array(let element) = type.info.kind {
       main = element.rawValue
+    }
+    if case .type(let type)? = catalog.objects[main], case .multirange(let range) = type.info.kind {
+      return [id, main, type.info.arrayID.rawValue, range.rawValue]
     }
     switch catalog.objects[main] {
     case .index(let index): main = index.relation
