@@ -5,16 +5,16 @@ import EngineAPI
 /// **Source:** K. Thompson, "Regular Expression Search Algorithm", 1968.
 struct AutomatonMatcher {
   let text: [UInt32]
-  /// For back references, which compare texts.
-  let ignoresCase: Bool
+  /// For back references and word boundaries.
+  let options: RegularExpression.Options
   var stepCount = 0
   /// States still to be added, kept to save allocations.
   private var open: [Int32] = []
   private let budget: StatementBudget?
 
-  init(text: [UInt32], ignoresCase: Bool, budget: StatementBudget?) {
+  init(text: [UInt32], options: RegularExpression.Options, budget: StatementBudget?) {
     self.text = text
-    self.ignoresCase = ignoresCase
+    self.options = options
     self.budget = budget
   }
 
@@ -236,7 +236,7 @@ struct AutomatonMatcher {
 
   private func isWord(_ place: Int) -> Bool {
     guard text.indices.contains(place) else { return false }
-    return Self.wordSet.contains(text[place])
+    return (options.isUnicode ? .wordCharacters : Self.wordSet).contains(text[place])
   }
 
   private static let wordSet = ScalarSet([48...57, 65...90, 97...122, 95...95])

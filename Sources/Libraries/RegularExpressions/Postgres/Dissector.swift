@@ -147,6 +147,8 @@ extension AutomatonMatcher {
   }
 
   private func fold(_ scalar: UInt32) -> UInt32 {
-    ignoresCase && (65...90).contains(scalar) ? scalar + 32 : scalar
+    guard options.ignoresCase else { return scalar }
+    if options.isUnicode { return ScalarSet.otherCases(of: scalar).first ?? scalar }
+    return (65...90).contains(scalar) ? scalar + 32 : scalar
   }
 }

@@ -31,6 +31,8 @@ public struct RegularExpression: Sendable {
 
     public var flavor = Flavor.advanced
     public var ignoresCase = false
+    /// Classes, words and case include the characters outside ASCII.
+    var isUnicode = false
     /// `.` does not match a newline, nor does `[^…]`.
     public var dotExcludesNewline = false
     /// `^` and `$` match around newlines too.
@@ -46,7 +48,7 @@ public struct RegularExpression: Sendable {
   static let stepCountMax = 200_000_000
 
   let root: RegularExpressionNode
-  private let ignoresCase: Bool
+  private let options: Options
   public let groupCount: Int
   let forward: AutomatonProgram
   /// Finds all automata that dissection needs; nil if there are no groups.
@@ -58,7 +60,7 @@ public struct RegularExpression: Sendable {
       Array(String(decoding: pattern, as: UTF8.self).unicodeScalars), options)
     root = try parser.parse()
     groupCount = parser.groupCount
-    ignoresCase = parser.options.ignoresCase
+    self.options = parser.options
     var groups: [Int: RegularExpressionNode] = [:]
     root.collectGroups(into: &groups)
     forward = try AutomatonProgram(root, groups: groups)
@@ -71,7 +73,7 @@ public struct RegularExpression: Sendable {
 
   private func matcher(_ text: [Unicode.Scalar], _ budget: StatementBudget?)
     -> AutomatonMatcher
-  { AutomatonMatcher(text: text.map(\.value), ignoresCase: ignoresCase, budget: budget) }
+  { AutomatonMatcher(text: text.map(\.value), options: options, budget: budget) }
 
   /// Whether the text has a match.
   public func matches(_ text: [Unicode.Scalar], budget: StatementBudget? = nil)

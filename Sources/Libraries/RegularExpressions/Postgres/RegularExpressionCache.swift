@@ -12,12 +12,17 @@ public struct RegularExpressionCache {
   /// The keys, the oldest first.
   private var order: [Key] = []
 
+  /// Whether the locale of the next expressions knows the characters outside ASCII.
+  public var isUnicode = false
+
   public init() {}
 
   /// A pattern's expression, made anew if it isn't among the last ones.
   public mutating func expression(_ pattern: [UInt8], _ options: RegularExpression.Options)
     throws(RegularExpressionFault) -> RegularExpression
   {
+    var options = options
+    options.isUnicode = isUnicode
     let key = Key(pattern: pattern, options: options)
     if let found = expressions[key] { return found }
     let made = try RegularExpression(pattern, options)

@@ -29,7 +29,7 @@ extension RegularExpressionParser {
       ranges.append(low...high)
     }
     var set = ScalarSet(ranges)
-    if options.ignoresCase { set = set.ignoringCase }
+    if options.ignoresCase { set = set.ignoringCase(isUnicode: options.isUnicode) }
     if !isNegated { return set }
     set = set.inverted
     return options.dotExcludesNewline ? set.removing(ScalarSet.newline) : set
@@ -73,7 +73,7 @@ extension RegularExpressionParser {
     guard offset < pattern.count else { throw Self.unbalancedBrackets }
     offset += 2
     if kind == ":" {
-      guard let members = ScalarSet.classes[name] else {
+      guard let members = ScalarSet.named(name, isUnicode: options.isUnicode) else {
         throw .invalid("invalid character class")
       }
       ranges += members.ranges
@@ -119,11 +119,15 @@ extension RegularExpressionParser {
     else { return .set(set(of: scalar)) }
     if let condition = Self.conditions[scalar] { return .condition(condition) }
     if let value = Self.controls[scalar] { return .set(ScalarSet(value)) }
-    if let name = Self.shorthands[scalar], let members = ScalarSet.classes[name] {
+    if let name = Self.shorthands[scalar],
+      let members = ScalarSet.named(name, isUnicode: options.isUnicode)
+    {
       return .set(members)
     }
     let lower = Unicode.Scalar(UInt8(truncatingIfNeeded: scalar.value | 32))
-    if scalar.value < 91, let name = Self.shorthands[lower], let members = ScalarSet.classes[name] {
+    if scalar.value < 91, let name = Self.shorthands[lower],
+      let members = ScalarSet.named(name, isUnicode: options.isUnicode)
+    {
       let set = members.inverted
       return .set(options.dotExcludesNewline ? set.removing(ScalarSet.newline) : set)
     }

@@ -59,7 +59,7 @@ struct RegularExpressionParser {
   /// A character as it stands for itself.
   func set(of scalar: Unicode.Scalar) -> ScalarSet {
     let set = ScalarSet(scalar.value)
-    return options.ignoresCase ? set.ignoringCase : set
+    return options.ignoresCase ? set.ignoringCase(isUnicode: options.isUnicode) : set
   }
 
   /// `***=`, `***:` and `(?xyz)` at the beginning.

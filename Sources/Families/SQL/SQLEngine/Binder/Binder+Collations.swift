@@ -33,6 +33,27 @@ extension Binder {
     return .cast(value, to: value.type.collated(collation), isExplicit: false)
   }
 
+  /// The type of an entry in a function's column definition list.
+  func type(of column: FunctionColumn) throws(EngineError) -> SQLType {
+    let value = BoundExpression.constant(.null, try type(named: column.type))
+    return try collate(value, column.collation).type.asColumn
+  }
+
+  /// The rows of a recursive query are compared under the collation of its non-recursive term.
+  func checkCollation(ofRecursive name: String, _ number: Int, _ base: SQLType, _ step: SQLType)
+    throws(EngineError)
+  {
+    let overall = derived(base, from: try commonCollation([base, step]))
+    let ids = [base, overall].map(session.collations.id(of:))
+    guard ids[0] != ids[1] else { return }
+    let names = ids.map(session.collations.plainName)
+    throw .sql(
+      "42P21",
+      "recursive query \"\(name)\" column \(number) has collation \"\(names[0])\" in "
+        + "non-recursive term but collation \"\(names[1])\" overall",
+      hint: "Use the COLLATE clause to set the collation of the non-recursive term.")
+  }
+
   /// The collation of an operation on values of some types; nil for the default.
   func commonCollation(_ types: some Sequence<SQLType>) throws(EngineError) -> Collation? {
     var result: Collation?
@@ -134,6 +155,24 @@ extension RelationBuilder {
   }
 }
 
+extension Expression {
+  var withoutCollation: Expression {
+    if case .collate(let operand, _) = kind { operand.withoutCollation } else { self }
+  }
+}
+
+extension IndexElement {
+  /// The same key, with `(a COLLATE b)` written as `a COLLATE b`.
+  var hoistingCollation: IndexElement {
+    var element = self
+    while case .collate(let operand, let name) = element.expression.kind {
+      element.expression = operand
+      element.collation = element.collation ?? name
+    }
+    return element
+  }
+}
+
 extension BoundExpression {
   /// The collation of a COLLATE clause that applies to the whole expression.
   var outerCollation: Collation? {
@@ -141,6 +180,11 @@ extension BoundExpression {
       type.collation?.derivation == .explicit
     else { return nil }
     return type.collation
+  }
+
+  var withoutCollation: BoundExpression {
+    guard outerCollation != nil, case .cast(let operand, _, _) = self else { return self }
+    return operand.withoutCollation
   }
 }
 

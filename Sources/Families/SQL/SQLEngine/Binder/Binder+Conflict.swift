@@ -100,7 +100,9 @@ extension Binder {
     let builder = RelationBuilder(session: session, relation: relation)
     var columns: Set<Int> = []
     var expressions: [BoundExpression] = []
-    for element in elements {
+    var collated: [BoundExpression] = []
+    for element in elements.map(\.hoistingCollation) {
+      if element.collation != nil { collated.append(try builder.bindKey(element)) }
       if element.direction != .unspecified || element.nulls != .unspecified {
         throw .sql(
           "42P10",
@@ -128,7 +130,8 @@ extension Binder {
       guard let index = session.catalog.index(id), index.isUnique,
         Set(index.keys.compactMap(\.attribute)) == columns
       else { return false }
-      let others = index.keys.filter { $0.attribute == nil }.map(\.bound)
+      guard collated.allSatisfy(index.hasKey) else { return false }
+      let others = index.keys.filter { $0.attribute == nil }.map(\.bound.withoutCollation)
       guard others.allSatisfy({ key in expressions.contains { $0.matches(key) } }),
         expressions.allSatisfy({ key in others.contains { $0.matches(key) } })
       else { return false }

@@ -249,11 +249,11 @@ extension Binder {
   private func bindInList(_ operand: Expression, _ list: [Expression], isNegated: Bool)
     throws(EngineError) -> BoundExpression
   {
+    // A COLLATE clause on one constant applies to the whole list.
     let isSimple =
-      list.count > 2
-      && list.allSatisfy {
-        if case .literal = $0.kind { return true } else { return false }
-      }
+      list.allSatisfy { (element: Expression) in
+        if case .literal = element.withoutCollation.kind { true } else { false }
+      } && (list.count > 2 || list.contains { $0 != $0.withoutCollation })
     if isSimple {
       let left = try bind(operand)
       let elements = try bindAll(list)
@@ -261,7 +261,7 @@ extension Binder {
         let arrayID = typeInfo(type)?.arrayID, arrayID != .none
       {
         let array = BoundExpression.array(
-          Array(unified.dropFirst()), SQLType(arrayID), isNested: false)
+          Array(unified.dropFirst()), SQLType(arrayID).collated(type.collation), isNested: false)
         let result = try quantified(
           left, OperatorName(isNegated ? "<>" : "=", span: operand.span), array,
           isAll: isNegated, element: type)

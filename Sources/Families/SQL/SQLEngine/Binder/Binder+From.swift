@@ -305,7 +305,7 @@ extension Binder {
     var fields: [TypeInfo.Field] = []
     for definition in definitions {
       fields.append(
-        TypeInfo.Field(name: definition.name.text, type: try type(named: definition.type)))
+        TypeInfo.Field(name: definition.name.text, type: try type(of: definition)))
     }
     call.types.fields = fields
     return .call(call)
@@ -319,7 +319,7 @@ extension Binder {
       for definition in definitions {
         columns.append(
           PlanColumn(
-            id: newColumn(), name: definition.name.text, type: try type(named: definition.type))
+            id: newColumn(), name: definition.name.text, type: try type(of: definition))
         )
       }
       return (columns, true)

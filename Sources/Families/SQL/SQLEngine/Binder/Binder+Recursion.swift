@@ -62,6 +62,7 @@ extension Binder {
             + "non-recursive term but type \(typeName(SQLType(common))) overall", at: span,
           hint: "Cast the output of the non-recursive term to the correct type.")
       }
+      try checkCollation(ofRecursive: name, number + 1, a.type, b.type)
       if !sameModifier, a.type.modifier != SQLType.noModifier {
         throw .sql(
           "42804",

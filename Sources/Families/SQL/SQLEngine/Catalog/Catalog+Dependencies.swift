@@ -63,7 +63,10 @@ extension Catalog {
 
   /// The extension that a type comes with, if it is no type of PostgreSQL's own.
   private func extensionObject(of type: TypeID, in schema: ObjectID) -> ObjectID? {
-    guard let owner = ExtensionLibrary.owner(of: type) else { return nil }
+    ExtensionLibrary.owner(of: type).flatMap { extensionObject(named: $0, in: schema) }
+  }
+
+  private func extensionObject(named owner: String, in schema: ObjectID) -> ObjectID? {
     var database: ObjectID = 0
     if case .schema(let schema)? = objects[schema] { database = schema.database }
     return find(.extension, owner, in: database)?.id
@@ -210,6 +213,11 @@ extension Catalog {
     if let parent = index.parent {
       result.append(
         Dependency(dependent: .object(index.id), referenced: .object(parent), kind: .automatic))
+    }
+    for owner in index.providers {
+      guard let id = extensionObject(named: owner, in: index.schema) else { continue }
+      result.append(
+        Dependency(dependent: .object(index.id), referenced: .object(id), kind: .normal))
     }
     guard !index.isConstraint else { return }
     var columns = Set(index.included)

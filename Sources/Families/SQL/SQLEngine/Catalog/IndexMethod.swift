@@ -74,3 +74,13 @@ struct IndexMethod: Sendable {
     throw .sql("0A000", "access method \"\(name)\" does not support \(feature.rawValue)")
   }
 }
+
+extension IndexDefinition {
+  /// The extensions that provide its method or an operator class that it names.
+  var providers: [String] {
+    let classes = keys.compactMap(\.operatorClass).compactMap { name in
+      OperatorClass.all.first { $0.name == name && $0.method == method }
+    }
+    return Set(([IndexMethod.of(self).owner] + classes.map(\.owner)).compactMap { $0 }).sorted()
+  }
+}

@@ -1,4 +1,5 @@
 import EngineAPI
+import RegularExpressions
 
 /// The built-in functions and operators whose result depends on the collation of their arguments.
 extension BoundCall {
@@ -13,9 +14,11 @@ extension BoundCall {
     "regular expressions": [
       "~", "!~", "~*", "!~*", "regexp_match", "regexp_matches", "regexp_replace", "regexp_like",
       "regexp_count", "regexp_instr", "regexp_substr", "regexp_split_to_array",
+      "regexp_split_to_table", "substring",
     ],
     "substring searches": [
       "^@", "starts_with", "strpos", "position", "replace", "split_part", "string_to_array",
+      "string_to_table",
     ],
   ]
 
@@ -24,24 +27,27 @@ extension BoundCall {
 
   var isComparison: Bool { isOperator && Self.comparisons[name] != nil }
 
+  /// The operator that a call applies, also if it names the operator's function; else its name.
+  private var operation: String { OperatorFunctions.textOperators[name] ?? name }
+
   /// Replaces the body with one for the collation in the argument types, if that matters.
   mutating func applyCollation() {
     guard let type = types.arguments.first(where: { $0.collation != nil }),
-      let collation = type.collation, type.id != .citext, !returnsSet
+      let collation = type.collation
     else { return }
     if case .routine = body { return }
-    let replacement: ScalarBody?
-    if isOperator, let test = Self.comparisons[name] {
-      replacement = comparison(type, collation, test)
+    let replacement: Body?
+    if let test = Self.comparisons[operation] {
+      replacement = comparison(type, collation, test).map(Body.scalar)
     } else if ["lower", "upper", "initcap"].contains(name) {
-      replacement = caseConversion(collation)
+      replacement = caseConversion(collation).map(Body.scalar)
     } else if type.isText {
       replacement = search(collation)
     } else {
-      replacement = arraySearch(type, collation)
+      replacement = arraySearch(type, collation).map(Body.scalar)
     }
     guard let replacement else { return }
-    body = .scalar(replacement)
+    body = replacement
     vectorBody = nil
   }
 
@@ -49,7 +55,7 @@ extension BoundCall {
     _ type: SQLType, _ collation: Collation, _ test: @escaping @Sendable (Int) -> Bool
   ) -> ScalarBody? {
     if collation.isConflict { return Self.indeterminate("string comparison") }
-    let order = name == "=" || name == "<>" ? type.comparedAs.forEquality : type.comparedAs
+    let order = ["=", "<>"].contains(operation) ? type.comparedAs.forEquality : type.comparedAs
     guard order.isCollated else { return nil }
     return { values, _ in .bool(test(ValueOrder.compare(values[0], values[1], as: order))) }
   }
@@ -67,24 +73,56 @@ extension BoundCall {
     }
   }
 
-  private func search(_ collation: Collation) -> ScalarBody? {
-    guard let kind = Self.searches.first(where: { $0.value.contains(name) })?.key else {
-      return nil
-    }
+  private func search(_ collation: Collation) -> Body? {
+    guard let kind = Self.searches.first(where: { $0.value.contains(operation) })?.key,
+      name != "substring" || types.arguments.allSatisfy(\.isText)
+    else { return nil }
     if collation.isConflict, kind != "LIKE" {
-      return Self.indeterminate(
-        ["ILIKE": kind, "regular expressions": "regular expression"][kind] ?? "string comparison")
+      let purposes = ["ILIKE": kind, "regular expressions": "regular expression"]
+      return failing(.indeterminateCollation(for: purposes[kind] ?? "string comparison"))
     }
     guard collation.rules.isDeterministic else {
-      return { _, _ throws(EngineError) in
-        throw .sql("0A000", "nondeterministic collations are not supported for \(kind)")
-      }
+      return failing(.sql("0A000", "nondeterministic collations are not supported for \(kind)"))
     }
-    guard kind == "ILIKE", collation.rules.contains(.unicodeCase) else { return nil }
+    guard collation.rules.contains(.unicodeCase) else { return nil }
+    if kind == "regular expressions" { return withUnicodeClasses }
+    guard kind == "ILIKE" else { return nil }
     let mapping = CaseMapping(rules: collation.rules)
-    return { [isNegated = name == "!~~*"] values, context throws(EngineError) in
+    return .scalar { [isNegated = operation == "!~~*"] values, context throws(EngineError) in
       let (text, pattern) = (mapping.lower(values[0].bytes), mapping.lower(values[1].bytes))
       return .bool(try LikePattern.matches(text, pattern, budget: context.budget) != isNegated)
+    }
+  }
+
+  /// PostgreSQL reports these errors when it evaluates the call, not when it binds it.
+  private func failing(_ error: EngineError) -> Body {
+    returnsSet
+      ? .set { _, _, _ throws(EngineError) in throw error }
+      : .scalar { _, _ throws(EngineError) in throw error }
+  }
+
+  /// The body, with regular expressions that know the letters outside ASCII.
+  private var withUnicodeClasses: Body {
+    if case .set(let run) = body {
+      return .set { values, types, context throws(EngineError) in
+        context.regularExpressions.isUnicode = true
+        defer { context.regularExpressions.isUnicode = false }
+        return try run(values, types, &context)
+      }
+    }
+    return .scalar { [run = scalarBody] values, context throws(EngineError) in
+      context.regularExpressions.isUnicode = true
+      defer { context.regularExpressions.isUnicode = false }
+      return try run(values, &context)
+    }
+  }
+
+  private var scalarBody: ScalarBody {
+    switch body {
+    case .scalar(let run), .asking(let run): run
+    case .typed(let run):
+      { [types] values, context throws(EngineError) in try run(values, types, &context) }
+    case .set, .routine: { _, _ throws(EngineError) in throw .internalError("no scalar body") }
     }
   }
 
@@ -101,12 +139,8 @@ extension BoundCall {
       default: return value
       }
     }
-    return { [body, types] values, context throws(EngineError) in
-      switch body {
-      case .scalar(let run), .asking(let run): try run(values.map(keyed), &context)
-      case .typed(let run): try run(values.map(keyed), types, &context)
-      case .set, .routine: .null
-      }
+    return { [run = scalarBody] values, context throws(EngineError) in
+      try run(values.map(keyed), &context)
     }
   }
 

@@ -6,8 +6,8 @@ import EngineAPI
 /// the executor never looks up a collation in the catalog.
 ///
 /// **Source:** PostgreSQL 15, manual, "Collation Support".
-struct Collation: Equatable, Sendable {
-  enum Derivation: Equatable, Sendable {
+struct Collation: Hashable, Sendable {
+  enum Derivation: Hashable, Sendable {
     /// From a column or a domain.
     case implicit
     /// From a COLLATE clause in the expression.
@@ -53,8 +53,8 @@ extension SQLType {
 
   /// The ID to pass to ``ValueOrder``, ``KeyEncoding`` and ``KeyTable`` for values of this type.
   var comparedAs: TypeID {
-    guard let rules = collation?.rules, rules.isLinguistic, id != .citext else { return id }
-    return TypeID(comparingBy: rules, isPadded: id == .bpchar)
+    guard let rules = collation?.rules, rules.isLinguistic else { return id }
+    return TypeID(id, comparingBy: rules)
   }
 
   /// Whether an index on this type can evaluate a comparison of operands of the other type.
@@ -72,8 +72,9 @@ extension TypeID {
   private static let collatedBit: UInt32 = 1 << 31
   private static let paddedBit: UInt32 = 1 << 24
 
-  fileprivate init(comparingBy rules: CollationRules, isPadded: Bool) {
-    self.init(Self.collatedBit | (isPadded ? Self.paddedBit : 0) | rules.rawValue)
+  fileprivate init(_ type: TypeID, comparingBy rules: CollationRules) {
+    let rules = type == .citext ? rules.subtracting(.nondeterministic).union(.folded) : rules
+    self.init(Self.collatedBit | (type == .bpchar ? Self.paddedBit : 0) | rules.rawValue)
   }
 
   var isCollated: Bool { rawValue >> 25 == Self.collatedBit >> 25 }
@@ -84,20 +85,20 @@ extension TypeID {
   /// The cheapest ID with the same equality. A deterministic collation equates only equal bytes.
   var forEquality: TypeID {
     guard isCollated, rules.isDeterministic else { return self }
-    return rawValue & Self.paddedBit != 0 ? .bpchar : .text
+    return rules.contains(.folded) ? .citext : rawValue & Self.paddedBit != 0 ? .bpchar : .text
   }
 
   func sortKey(of text: [UInt8]) -> [UInt8] {
     if self == .vector { return StoredVector(stored: text).sortKey }
     guard isCollated else { return CaseInsensitiveText.folded(text) }
+    let text = rules.contains(.folded) ? CaseInsensitiveText.folded(text) : text
     let isPadded = rawValue & Self.paddedBit != 0
     return CollationKey.make(isPadded ? ValueOrder.withoutPadding(text) : text, rules)
   }
 
   /// The ID for comparing the elements of an array that is compared under this one.
   func ofElements(_ element: TypeID) -> TypeID {
-    isCollated && element != .citext
-      ? TypeID(comparingBy: rules, isPadded: element == .bpchar) : element
+    isCollated ? TypeID(element, comparingBy: rules) : element
   }
 
   private var rules: CollationRules {
@@ -105,7 +106,35 @@ extension TypeID {
   }
 }
 
+extension CallTypes {
+  /// The collation that a call has derived from its arguments; nil for the default.
+  var collation: Collation? { arguments.first { $0.collation != nil }?.collation?.ofColumn }
+
+  /// The ID for comparing the elements of an argument.
+  func order(of array: SQLArray) -> TypeID {
+    SQLType(array.elementType).collated(collation).comparedAs
+  }
+}
+
+extension Relation {
+  /// Whether values that an index key equates are always in the same partition.
+  func isPartitioned(likeKey key: IndexDefinition.Key) -> Bool {
+    partitioning?.keys.contains { part in
+      part.attribute == key.attribute
+        && part.bound.type.hasCollation(of: key.bound.type, forEquality: true)
+    } == true
+  }
+}
+
 extension IndexDefinition {
+  /// Whether one of its keys is an expression under that expression's collation.
+  func hasKey(_ expression: BoundExpression) -> Bool {
+    keys.contains { key in
+      key.bound.withoutCollation.matches(expression.withoutCollation)
+        && key.bound.type.collation?.ofColumn == expression.type.collation?.ofColumn
+    }
+  }
+
   /// Whether each key equates the same strings as its column does.
   func hasEquality(of relation: Relation) -> Bool {
     keys.allSatisfy { key in

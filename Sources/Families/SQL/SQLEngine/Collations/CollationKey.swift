@@ -5,7 +5,8 @@ import EngineAPI
 ///     "Café" ─► c a f e │ 0 │ · · · · acute │ 0 │ upper · · · · │ 0 │ the text's own bytes
 ///               primary       secondary           tertiary            if deterministic
 ///
-/// Keys are never stored, because indexes are rebuilt at startup.
+/// Keys are never stored, because indexes are rebuilt at startup. They do decide which partition
+/// holds a row, so the weights must not change between releases.
 ///
 /// **Source:** Unicode Technical Standard 10, section 7.
 enum CollationKey {

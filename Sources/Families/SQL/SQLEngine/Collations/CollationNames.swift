@@ -59,6 +59,8 @@ struct CollationNames {
     "Loupe has the ICU rules of some languages, such as \"en-x-icu\", and no libc locales except "
     + "C. The table pg_collation lists them."
 
+  func isVisible(_ id: ObjectID) -> Bool? { definition(id).map { find($0.name)?.id == id } }
+
   /// The name without quotes or schema, as messages have it.
   func plainName(_ id: ObjectID) -> String { definition(id)?.name ?? String(id) }
 
@@ -112,6 +114,12 @@ struct CollationNames {
     return type.collated(isImplied ? nil : collation)
   }
 
+  /// The type of a routine's parameter or variable, which takes the collation of the call.
+  func inRoutine(_ type: SQLType, calledWith collation: Collation?) -> SQLType {
+    guard let collation else { return type.collated(type.collation ?? inherent(in: type)) }
+    return isCollatable(type) ? type.collated(collation) : type
+  }
+
   /// The type of a column of a view, or of a table that is created from a query.
   func stored(_ column: PlanColumn, of word: String = "column") throws(EngineError) -> SQLType {
     guard column.type.collation?.isConflict == true else { return column.type.asColumn }
@@ -134,6 +142,10 @@ struct CollationNames {
 
 extension SQLSession {
   var collations: CollationNames { CollationNames(session: self) }
+}
+
+extension TypeID {
+  static let regcollation = TypeID(4191)
 }
 
 extension SQLType {

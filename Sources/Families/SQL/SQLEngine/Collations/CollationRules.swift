@@ -1,9 +1,9 @@
 /// How a collation compares text. The raw value is stored in the log with each collated type.
 ///
-///     bits 0–7  index into `Tailoring.all`     bits 8–10  strength     bits 11–19  flags
+///     bits 0–7  index into `Tailoring.all`     bits 8–10  strength     bits 11–20  flags
 ///
 /// **Source:** Unicode Technical Standard 35, part 5, "Setting Options".
-struct CollationRules: OptionSet, Sendable {
+struct CollationRules: OptionSet, Hashable, Sendable {
   var rawValue: UInt32
 
   /// Compares bytes, as the `C` collation does.
@@ -23,6 +23,8 @@ struct CollationRules: OptionSet, Sendable {
   static let caseLevel = CollationRules(rawValue: 1 << 17)
   static let upperFirst = CollationRules(rawValue: 1 << 18)
   static let lowerFirst = CollationRules(rawValue: 1 << 19)
+  /// For citext: the text is converted to lowercase first.
+  static let folded = CollationRules(rawValue: 1 << 20)
 
   static let root = CollationRules(tailoring: 0)
 
@@ -60,6 +62,7 @@ extension CollationRules {
     let sides = locale.lowercased().split(separator: "@", omittingEmptySubsequences: false)
     guard sides.count <= 2 else { return nil }
     let tags = sides[0].prefix { $0 != "." }.split { $0 == "-" || $0 == "_" }.map(String.init)
+      .prefix { $0 != "x" }
     let name = tags.prefix { $0 != "u" }
     var settings: [(key: String, value: String)] = []
     for tag in tags.dropFirst(name.count + 1) {

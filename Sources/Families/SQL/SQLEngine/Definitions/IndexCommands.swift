@@ -56,6 +56,11 @@ struct IndexCommands {
     index.method = method.name
     index.options = try StorageOptions.setting(statement.options, known: method.options)
     try VectorIndexRules.check(index)
+    if index.isUnique, relation.isPartitioned {
+      let columns = index.keys.filter { relation.isPartitioned(likeKey: $0) }.compactMap(
+        \.attribute)
+      try builder.checkPartitionKey(columns, isPrimary: false)
+    }
     for element in statement.include {
       index.included.append(try includedAttribute(element, of: relation))
     }
@@ -94,7 +99,7 @@ struct IndexCommands {
   ) throws(EngineError) -> [IndexDefinition.Key] {
     let relation = builder.relation
     var keys: [IndexDefinition.Key] = []
-    for element in statement.elements {
+    for element in statement.elements.map(\.hoistingCollation) {
       var attribute: Int?
       if case .column(let reference) = element.expression.kind, reference.table == nil {
         guard let index = relation.attribute(named: reference.column.text) else {

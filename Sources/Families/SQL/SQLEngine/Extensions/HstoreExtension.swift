@@ -26,6 +26,19 @@ enum HstoreExtension {
     if case .text(let bytes) = value { bytes } else { nil }
   }
 
+  /// From an array in which keys and values alternate.
+  static func value(ofPairs array: SQLArray) throws(EngineError) -> SQLValue {
+    let parts = array.elements
+    guard parts.count % 2 == 0 else {
+      throw .sql("2202E", "array must have even number of elements")
+    }
+    return value(
+      HstoreText(
+        stride(from: 0, to: parts.count, by: 2).compactMap { index in
+          bytes(parts[index]).map { HstoreText.Pair(key: $0, value: bytes(parts[index + 1])) }
+        }))
+  }
+
   private static let making: [FunctionDefinition] = [
     function("hstore(text, text) hstore", strict: false) { a, _ in
       guard let key = bytes(a[0]) else { return .null }
@@ -41,15 +54,7 @@ enum HstoreExtension {
           }))
     },
     function("hstore(text[]) hstore") { a, _ throws(EngineError) in
-      let parts = a[0].array.elements
-      guard parts.count % 2 == 0 else {
-        throw .sql("2202E", "array must have even number of elements")
-      }
-      return value(
-        HstoreText(
-          stride(from: 0, to: parts.count, by: 2).compactMap { index in
-            bytes(parts[index]).map { HstoreText.Pair(key: $0, value: bytes(parts[index + 1])) }
-          }))
+      try value(ofPairs: a[0].array)
     },
     function("hstore(record) hstore") { a, context throws(EngineError) in
       var pairs: [HstoreText.Pair] = []

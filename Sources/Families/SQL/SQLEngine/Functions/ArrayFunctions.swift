@@ -98,9 +98,9 @@ enum ArrayFunctions {
       if a[0].isNull { return a[1] }
       return a[1].isNull ? a[0] : .array(try concatenate(a[0].array, a[1].array))
     },
-    function(
+    typedFunction(
       "array_remove(anycompatiblearray, anycompatible) anycompatiblearray", strict: false
-    ) { a, _ throws(EngineError) in
+    ) { a, types, _ throws(EngineError) in
       if a[0].isNull { return .null }
       let array = a[0].array
       if array.dimensions.count > 1 {
@@ -110,18 +110,19 @@ enum ArrayFunctions {
       return .array(
         SQLArray(
           array.elements.filter {
-            ValueOrder.compareNullable($0, a[1], as: array.elementType) != 0
+            ValueOrder.compareNullable($0, a[1], as: types.order(of: array)) != 0
           },
           of: array.elementType))
     },
-    function(
+    typedFunction(
       "array_replace(anycompatiblearray, anycompatible, anycompatible) anycompatiblearray",
       strict: false
-    ) { a, _ in
+    ) { a, types, _ in
       if a[0].isNull { return .null }
       var array = a[0].array
+      let order = types.order(of: array)
       for index in array.elements.indices
-      where ValueOrder.compareNullable(array.elements[index], a[1], as: array.elementType) == 0 {
+      where ValueOrder.compareNullable(array.elements[index], a[1], as: order) == 0 {
         array.elements[index] = a[2]
       }
       return .array(array)

@@ -158,6 +158,8 @@ enum CastTable {
     "tstzrange>tstzmultirange:e", "daterange>datemultirange:e", "int8range>int8multirange:e",
     "int4>money:a", "int8>money:a", "numeric>money:a", "money>numeric:a", "xid8>xid:e",
     "regnamespace>int8:a,int4:a,oid:i", "regrole>int8:a,int4:a,oid:i",
+    "regcollation>int8:a,int4:a,oid:i", "int2>regcollation:i", "int4>regcollation:i",
+    "int8>regcollation:i", "oid>regcollation:i", "_text>hstore:e",
     "citext>text:i,varchar:i,bpchar:a", "text>citext:a", "varchar>citext:a", "bpchar>citext:a",
     "bool>citext:a", "inet>citext:a",
     "hstore>json:a,jsonb:a", "cidr>inet:i,text:a", "inet>cidr:a,text:a", "text>xml:e", "xml>text:a",

@@ -17,10 +17,11 @@ enum Casts {
       .text(try string(value, from: source, to: target.id, &context))
     case .date, .time, .timetz, .timestamp, .timestamptz, .interval:
       try TemporalCasts.convert(value, from: source.id, to: target.id, &context)
-    case .oid, .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
+    case .oid, .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole, .regcollation:
       try registry(value, target, &context)
     case .vector: try StoredVector(value.array).value
     case _ where source.id == .vector: StoredVector(stored: value.bytes).array
+    case .hstore where source.id == .textArray: try HstoreExtension.value(ofPairs: value.array)
     case .jsonb where source.id == .hstore: .jsonb(try HstoreExtension.json(value))
     case .json where source.id == .hstore: .text(JSONText.printed(try HstoreExtension.json(value)))
     case .xml, .regconfig, .macaddr8: try TextForm.parse(value.bytes, as: target, &context)

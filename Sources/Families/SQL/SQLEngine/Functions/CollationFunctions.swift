@@ -1,9 +1,14 @@
-/// Functions that earlier releases called for COLLATE. Stored constraints, defaults and index
-/// expressions may still name them.
+/// Functions about collations. Earlier releases called those named `… root` for COLLATE, and stored
+/// constraints, defaults and index expressions may still name them.
 enum CollationFunctions {
   private static let mapping = CaseMapping(rules: .root)
 
   static let functions: [FunctionDefinition] = [
+    function("pg_collation_is_visible(oid) bool", .stable) { a, context in
+      let collations = (context.catalog as? SessionAccess)?.session.collations
+      return collations?.isVisible(ObjectID(truncatingIfNeeded: a[0].integer)).map(SQLValue.bool)
+        ?? .null
+    },
     function("collate root(text) text") { a, _ in a[0] },
     function("order root(text) bytea") { a, _ in .text(CollationKey.make(a[0].bytes, .root)) },
     function("lower root(text) text") { a, _ in .text(mapping.lower(a[0].bytes)) },

@@ -235,7 +235,7 @@ enum MathFunctions {
       }
       return .int(
         array.elements.count {
-          ValueOrder.compare($0, a[0], as: array.elementType) <= 0
+          ValueOrder.compare($0, a[0], as: types.order(of: array)) <= 0
         })
     },
   ]

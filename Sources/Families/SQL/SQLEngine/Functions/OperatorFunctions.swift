@@ -53,15 +53,21 @@ enum OperatorFunctions {
       ].compactMap { $0 }
   }
 
+  private static let patterns = [
+    ("textlike", "~~"), ("textnlike", "!~~"), ("texticlike", "~~*"), ("texticnlike", "!~~*"),
+    ("textregexeq", "~"), ("textregexne", "!~"), ("texticregexeq", "~*"), ("texticregexne", "!~*"),
+  ]
+
+  /// The operators that depend on a collation, by the names of their functions.
+  static let textOperators: [String: String] = Dictionary(
+    uniqueKeysWithValues: patterns
+      + orders.flatMap { symbol, suffix in
+        ["text", "text_", "bpchar", "name"].map { ($0 + suffix, symbol) }
+      })
+
   private static var texts: [FunctionDefinition] {
-    [
-      function("textcat", "||", .text, .text), function("byteacat", "||", .bytea, .bytea),
-      function("textlike", "~~", .text, .text), function("textnlike", "!~~", .text, .text),
-      function("texticlike", "~~*", .text, .text), function("texticnlike", "!~~*", .text, .text),
-      function("textregexeq", "~", .text, .text), function("textregexne", "!~", .text, .text),
-      function("texticregexeq", "~*", .text, .text),
-      function("texticregexne", "!~*", .text, .text),
-    ].compactMap { $0 }
+    [function("textcat", "||", .text, .text), function("byteacat", "||", .bytea, .bytea)]
+      .compactMap { $0 } + patterns.compactMap { function($0, $1, .text, .text) }
   }
 
   /// The steps of min() and max().
@@ -73,8 +79,9 @@ enum OperatorFunctions {
     ]
     return types.flatMap { prefix, type in
       [("smaller", -1), ("larger", 1)].map { suffix, wanted in
-        definition("\(prefix)\(suffix)", [type, type], type, .immutable) { values, _, _ in
-          let order = ValueOrder.compare(values[0], values[1], as: type)
+        definition("\(prefix)\(suffix)", [type, type], type, .immutable) { values, call, _ in
+          let comparedAs = SQLType(type).collated(call.collation).comparedAs
+          let order = ValueOrder.compare(values[0], values[1], as: comparedAs)
           return order * wanted > 0 ? values[0] : values[1]
         }
       }

@@ -116,12 +116,13 @@ enum StatisticalAggregates {
       values, p, _ throws(EngineError) in
       p.isNull ? .null : try each(p, .interval) { continuous(values, $0) }
     },
-    orderedSet("mode(anyelement) anyelement") { values, _, _ throws(EngineError) in
+    orderedSet("mode(anyelement) anyelement") { values, _, types throws(EngineError) in
+      let order = types.arguments.last?.comparedAs ?? .none
       var best: SQLValue = .null
       var bestCount = 0
       var runStart = 0
       for index in values.indices {
-        let isSame = ValueOrder.compare(values[index], values[runStart], as: .none) == 0
+        let isSame = ValueOrder.compare(values[index], values[runStart], as: order) == 0
         if !isSame { runStart = index }
         if index - runStart + 1 > bestCount {
           bestCount = index - runStart + 1

@@ -8,7 +8,7 @@ enum ToolFunctions {
 
   /// Whether a thing is found without its schema: there are the system's only.
   private static let visible = [
-    "collation", "operator", "opclass", "opfamily", "conversion", "ts_parser", "ts_template",
+    "operator", "opclass", "opfamily", "conversion", "ts_parser", "ts_template",
   ].map { kind in function("pg_\(kind)_is_visible(oid) bool", .stable) { _, _ in .bool(true) } }
 
   private static let facts: [FunctionDefinition] = [

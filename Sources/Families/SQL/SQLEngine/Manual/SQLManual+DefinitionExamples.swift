@@ -146,6 +146,19 @@ extension SQLManual {
         (1 row)
         """),
     ],
+    "CREATE COLLATION": [
+      .init(
+        "CREATE COLLATION ci (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
+        "CREATE COLLATION"),
+      .init(
+        "SELECT 'Ann' = 'ANN' COLLATE ci AS same",
+        """
+         same
+        ------
+         t
+        (1 row)
+        """),
+    ],
     "CREATE DOMAIN": [
       .init(
         "CREATE DOMAIN percent AS int CHECK (VALUE BETWEEN 0 AND 100)",

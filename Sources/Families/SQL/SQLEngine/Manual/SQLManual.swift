@@ -128,6 +128,10 @@ enum SQLManual {
       "CREATE DOMAIN", "definitions", "name AS type [DEFAULT …] [NOT NULL] [CHECK (VALUE …)]",
       "Creates a domain, which is a type with constraints."),
     page(
+      "CREATE COLLATION", "definitions",
+      "name (provider = icu, locale = '…' [, deterministic = false]) | name FROM other",
+      "Creates a collation, which defines how text is sorted and compared."),
+    page(
       "CREATE FUNCTION", "definitions",
       "name (parameters) RETURNS type LANGUAGE sql | plpgsql AS '…'",
       "Creates a function. CREATE PROCEDURE creates a procedure, which CALL runs."),

@@ -13,7 +13,7 @@ extension Partitioning {
     guard !hasLegacyHash else { return Self.encodedHash(key) }
     var result: UInt64 = 0
     for (value, part) in zip(key, keys) where !value.isNull {
-      let own = Self.hash(value, of: part.bound.type.id)
+      let own = Self.hash(value, of: part.bound.type.comparedAs.forEquality)
       result ^= own &+ 0x49A0_F4DD_15E5_A8E3 &+ (result << 54) &+ (result >> 7)
     }
     return result
@@ -40,7 +40,7 @@ extension Partitioning {
       bytes = Array(text.reversed().drop { $0 == UInt8(ascii: " ") }.reversed())
     case .text(let text) where type == .citext:
       bytes = Array(String(decoding: text, as: UTF8.self).lowercased().utf8)
-    case .text(let text): bytes = text
+    case .text(let text): bytes = type.isCollated ? type.sortKey(of: text) : text
     case .uuid(let uuid): bytes = [uuid.high, uuid.low].flatMap { littleEndian($0.byteSwapped) }
     default: return encodedHash([value])
     }

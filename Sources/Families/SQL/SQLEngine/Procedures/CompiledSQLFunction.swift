@@ -40,6 +40,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     for index in actual.indices where actual[index].id.isPolymorphic {
       if index < types.arguments.count { actual[index] = types.arguments[index] }
     }
+    actual = actual.map { session.collations.inRoutine($0, calledWith: types.collation) }
     let scope = ParameterScope(
       routine: routine.name, names: inputs.map(\.name), types: actual)
     let result = routine.result.id.isPolymorphic ? types.result : routine.result

@@ -40,6 +40,7 @@ final class RoutineRunner {
   private struct Key: Hashable {
     var id: ObjectID
     var types: [SQLType]
+    var collation: Collation?
     /// Whose privileges its statements were planned with; nil for a superuser's.
     var user: ObjectID?
   }
@@ -181,6 +182,7 @@ final class RoutineRunner {
     }
     let key = Key(
       id: routine.id, types: routine.isPolymorphic ? types.arguments + [types.result] : [],
+      collation: types.collation,
       user: session.security.ruleOwner
         ?? (session.roles.isSuperuser ? nil : session.roles.current.id))
     if let found = compiled[key] { return found }

@@ -22,6 +22,15 @@ enum RegistryNames {
         throw .sql("42704", "type \"\(name)\" does not exist")
       }
       return Int64(id.rawValue)
+    case .regcollation:
+      let parts = NameResolver.names(inList: name, separatedBy: ".")
+      let collations = (context.catalog as? SessionAccess)?.session.collations
+      guard let found = collations?.find(parts.last ?? "", schema: parts.dropLast().last) else {
+        throw .sql(
+          "42704",
+          "collation \"\(parts.joined(separator: "."))\" for encoding \"UTF8\" does not exist")
+      }
+      return Int64(found.id)
     case .regnamespace, .regrole:
       let isRole = type == .regrole
       guard
@@ -74,6 +83,9 @@ enum RegistryNames {
         }
       case .regnamespace:
         context.catalog.schemaName(UInt32(truncatingIfNeeded: number))
+      case .regcollation:
+        (context.catalog as? SessionAccess)?.session.collations
+          .qualifiedName(UInt32(truncatingIfNeeded: number))
       case .regrole:
         (context.catalog as? SessionAccess)?.session.roles.role(UInt32(truncatingIfNeeded: number))?
           .name

@@ -90,7 +90,7 @@ enum TextForm {
     switch type.id {
     case .date, .time, .timetz, .timestamp, .timestamptz, .interval:
       try DateTimeText.parse(text, as: type, &context)
-    case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
+    case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole, .regcollation:
       .int(try RegistryNames.parse(text, as: type.id, &context))
     case .vector: try StoredVector.fit(StoredVector(parsing: text).stored, modifier: type.modifier)
     default: try parseWritten(text, type.id, &context)
@@ -207,7 +207,7 @@ enum TextForm {
     case .money: return try Money.printed(number, context)
     case .date, .time, .timestamp, .timestamptz:
       return DateTimeText.printed(number, as: id, context.settings)
-    case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole:
+    case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole, .regcollation:
       return RegistryNames.printed(number, as: id, &context)
     default: break
     }

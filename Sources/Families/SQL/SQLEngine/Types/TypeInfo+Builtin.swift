@@ -84,6 +84,7 @@ enum BuiltinTypes {
     type(4072, "jsonpath", "jsonpath", .user, length: -1, array: 4073),
     type(4089, "regnamespace", "regnamespace", .numeric, length: 4, array: 4090),
     type(4096, "regrole", "regrole", .numeric, length: 4, array: 4097),
+    type(4191, "regcollation", "regcollation", .numeric, length: 4, array: 4192),
     type(5069, "xid8", "xid8", .user, length: 8, array: 271),
   ]
 

@@ -53,6 +53,7 @@ public struct PLpgSQLDeclaration: Equatable, Sendable {
   /// `name CONSTANT type NOT NULL := value`.
   public struct Variable: Equatable, Sendable {
     public var type: VariableType
+    public var collation: QualifiedName?
     public var isConstant = false
     public var isNotNull = false
     public var initial: PLpgSQLExpression?

@@ -97,8 +97,9 @@ extension PLpgSQLParser {
     var variable = PLpgSQLDeclaration.Variable(type: type)
     variable.isConstant = isConstant
     if takeWord("collate") {
-      _ = try self.name()
-      while takeMark(.dot) { _ = try self.name() }
+      let first = try self.name()
+      variable.collation =
+        takeMark(.dot) ? QualifiedName(schema: first, try self.name()) : QualifiedName(first)
     }
     if takeWord("not") {
       try expectWord("null")

@@ -140,6 +140,7 @@ struct References {
     for id in target.indexes {
       guard let index = session.catalog.index(id), index.predicate == nil,
         let attributes = index.attributes, attributes.count == key.targetColumns.count,
+        index.hasEquality(of: target),
         let tree = session.database.indexes[index.storage]
       else { continue }
       let places = attributes.compactMap { key.targetColumns.firstIndex(of: $0) }
@@ -229,9 +230,15 @@ struct References {
     _ constraint: Constraint, _ key: ForeignKey, _ childID: ObjectID, _ old: [SQLValue],
     _ new: [SQLValue]?, _ action: ForeignKey.Action, _ queue: inout [DeferredCheck]
   ) throws(EngineError) {
-    guard let child = session.catalog.relation(childID),
+    guard var child = session.catalog.relation(childID),
       let target = session.catalog.relation(key.target)
     else { return }
+    // A row refers to every spelling of the key that the referenced column equates with its own.
+    for (own, other) in zip(constraint.columns, key.targetColumns) {
+      if let collation = target.columns[other].type.collation, !collation.rules.isDeterministic {
+        child.columns[own].type.collation = collation
+      }
+    }
     let visibility = try visibility(keepingView: false)
     if action == .noAction {
       for (member, columns) in members(target, key.targetColumns)

@@ -20,7 +20,8 @@ extension RowWriter {
     for reference in plan.references {
       let old = reference.columns.map { before[$0] }
       let new = after.map { row in reference.columns.map { row[$0] } }
-      let types = reference.columns.map { relation.columns[$0].type.comparedAs }
+      // A new spelling is a change, even if the collation equates it with the old one.
+      let types = reference.columns.map { relation.columns[$0].type.id }
       let order = KeyOrder(terms: types.map { KeyOrder.Term(type: $0) })
       if let new, order.comparePrefix(old, new) == 0 { continue }
       if old.contains(where: \.isNull) { continue }

@@ -232,6 +232,7 @@ enum IdentifierFunctions {
     let types: [(String, TypeID)] = [
       ("regclass", .regclass), ("regtype", .regtype), ("regproc", .regproc),
       ("regprocedure", .regprocedure), ("regnamespace", .regnamespace), ("regrole", .regrole),
+      ("regcollation", .regcollation),
     ]
     return types.map { name, type in
       function("to_\(name)(text) \(name)", .stable) { a, context in

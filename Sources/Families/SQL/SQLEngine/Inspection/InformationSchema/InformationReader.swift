@@ -115,8 +115,11 @@ final class InformationReader {
 
   /// The values of `collation_*`, which are null for the default collation.
   func collation(of type: SQLType) -> [SQLValue] {
-    session.access.baseType(of: type).id == .name
-      ? name("C", in: Catalog.systemSchema) : Self.noName
+    let id = session.collations.id(of: type)
+    guard id != Collation.defaultID, let found = session.collations.definition(id) else {
+      return Self.noName
+    }
+    return name(found.name, in: found.schema)
   }
 
   /// The rows of a table in pg_catalog, with some of its columns.

@@ -76,7 +76,7 @@ extension PLpgSQLCompiler {
       let index = try declare(cursor, name)
       return PLpgSQLBlockStep.Initial(variable: index, value: nil)
     case .variable(let variable):
-      let type = try type(variable.type)
+      let type = try session.collations.declared(try type(variable.type), variable.collation)
       // The value is computed before the name is there: it may be hidden by it.
       let initial = code(variable.initial)
       if variable.isNotNull, initial == nil {

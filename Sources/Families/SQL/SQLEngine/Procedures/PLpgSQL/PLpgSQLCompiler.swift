@@ -14,6 +14,8 @@ final class PLpgSQLCompiler {
   private(set) var triggerVariables: [String: Int] = [:]
   private(set) var result: SQLType
   let conflict: VariableConflict
+  /// The collation of the call.
+  let collation: Collation?
   var namespace: Namespace
   /// Labels of loops and blocks around, innermost last; every loop and block has a number.
   var labels: [(name: String?, number: Int, isLoop: Bool)] = []
@@ -25,6 +27,7 @@ final class PLpgSQLCompiler {
     self.session = session
     self.routine = routine
     self.syntax = syntax
+    collation = types.collation
     result = routine.result.id.isPolymorphic ? types.result : routine.result
     conflict =
       switch syntax.conflict {
@@ -71,6 +74,7 @@ final class PLpgSQLCompiler {
       if type.id.isPolymorphic {
         type = actualType(of: parameter, at: inputIndex, types)
       }
+      type = session.collations.inRoutine(type, calledWith: collation)
       let variable = add(
         PLpgSQLVariable(name: parameter.name, type: type, isComposite: isComposite(type)))
       if parameter.isInput {
@@ -201,7 +205,7 @@ final class PLpgSQLCompiler {
         "0A000",
         "variable has pseudo-type \(session.access.displayName(of: type))")
     }
-    return type
+    return session.collations.inRoutine(type, calledWith: collation)
   }
 
   private func type(like path: [Identifier]) throws(EngineError) -> SQLType {
