@@ -80,8 +80,8 @@ struct BinaryReader {
     case .xid8: return FullTransactionID.value(try integer())
     case .internalChar: return .text(try take(1).filter { $0 != 0 })
     case .hstore: return .text(try hstore().text)
-    case .tsvector: return .text(try textVector().text)
-    case .tsquery: return .text(try textQuery().text)
+    case .tsvector: return .text(try decoded(textVector().text, context))
+    case .tsquery: return .text(try decoded(textQuery().text, context))
     case .snapshot, .txidSnapshot: return .text(try snapshot().text)
     case .float4: return .double(Double(Float(bitPattern: try integer())))
     case .float8: return .double(try double())
@@ -171,7 +171,12 @@ struct BinaryReader {
   /// The remaining bytes as a text in UTF-8.
   private mutating func text(_ context: EvaluationContext) throws(EngineError) -> [UInt8] {
     let bytes = rest()
-    return try context.binaryEncoding?.decoded(bytes.span) ?? bytes
+    return try decoded(bytes, context)
+  }
+
+  private func decoded(_ text: [UInt8], _ context: EvaluationContext) throws(EngineError) -> [UInt8]
+  {
+    try context.binaryEncoding?.decoded(text.span) ?? text
   }
 
   private mutating func numeric() throws(EngineError) -> Numeric {
