@@ -125,6 +125,8 @@ struct OperatorClass: Sendable {
     Group(method: "gin", owner: "intarray", classes: "gin__int!_int4>int4"),
     Group(method: "gist", owner: "intarray", classes: "gist__int:_int4 gist__intbig!_int4"),
     Group(method: "btree", owner: "ltree", classes: "ltree"),
+    Group(method: "btree", owner: "isn", classes: "issn issn13 upc"),
+    Group(method: "hash", owner: "isn", classes: "issn issn13 upc"),
     Group(method: "gist", owner: "ltree", classes: "gist_ltree:ltree gist__ltree:_ltree"),
     Group(method: "btree", owner: "vector", classes: "vector"),
     Group(

@@ -75,7 +75,8 @@ enum ExtensionLibrary {
       UUIDExtension.bundle, CryptographyExtension.bundle, TrigramExtension.bundle,
       CaseInsensitiveText.bundle, FuzzyExtension.bundle, UnaccentExtension.bundle,
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
-      TableFunctions.bundle, LargeObjectExtension.bundle, VectorExtension.bundle,
+      TableFunctions.bundle, LargeObjectExtension.bundle, StandardNumber.bundle,
+      VectorExtension.bundle,
       StatementStatisticsExtension.bundle, DistanceExtension.bundle,
     ] + withoutFunctions
 

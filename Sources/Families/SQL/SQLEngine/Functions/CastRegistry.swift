@@ -157,6 +157,7 @@ enum CastTable {
     "int4range>int4multirange:e", "numrange>nummultirange:e", "tsrange>tsmultirange:e",
     "tstzrange>tstzmultirange:e", "daterange>datemultirange:e", "int8range>int8multirange:e",
     "int4>money:a", "int8>money:a", "numeric>money:a", "money>numeric:a", "xid8>xid:e",
+    "issn>issn13:a", "issn13>issn:a",
     "regnamespace>int8:a,int4:a,oid:i", "regrole>int8:a,int4:a,oid:i",
     "regcollation>int8:a,int4:a,oid:i", "int2>regcollation:i", "int4>regcollation:i",
     "int8>regcollation:i", "oid>regcollation:i", "_text>hstore:e",

@@ -13,8 +13,10 @@ enum ComparisonOperators {
     var table: [OperatorDefinition] = []
     for type in types { table += six(type, type, BuiltinTypes.byName[type] ?? .text) }
     // Their columns are not compared as the bytes that they are.
-    for type in ["citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery", "vector"]
-    {
+    for type in [
+      "citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery", "vector", "issn",
+      "issn13", "upc",
+    ] {
       table += six(type, type, BuiltinTypes.byName[type] ?? .text).map { definition in
         var definition = definition
         definition.vectorBody = nil

@@ -122,8 +122,9 @@ enum SQLManual {
       "CREATE SCHEMA", "definitions", "[IF NOT EXISTS] name",
       "Creates a schema, which is a namespace for tables and other objects."),
     page(
-      "CREATE TYPE", "definitions", "name AS ENUM ('a', …) | AS (field type, …)",
-      "Creates an enum or a composite type."),
+      "CREATE TYPE", "definitions",
+      "name AS ENUM ('a', …) | AS (field type, …) | AS RANGE (subtype = type, …)",
+      "Creates an enum, a composite type or a range type."),
     page(
       "CREATE DOMAIN", "definitions", "name AS type [DEFAULT …] [NOT NULL] [CHECK (VALUE …)]",
       "Creates a domain, which is a type with constraints."),

@@ -10,6 +10,7 @@ struct SearchConfigurationName {
 
   /// - Throws: 42704.
   init(_ name: String, _ catalog: any CatalogAccess) throws(EngineError) {
+    let name = UInt32(name).flatMap { id in Self.all(catalog).first { $0.id == id }?.name } ?? name
     let parts = NameResolver.names(inList: name.split(separator: ".").joined(separator: ","))
     let isSystem = parts.count < 2 || parts[0] == "pg_catalog"
     if isSystem, let last = parts.last, SearchConfiguration.names.contains(last) {
@@ -21,6 +22,24 @@ struct SearchConfigurationName {
       throw .sql("42704", "text search configuration \"\(name)\" does not exist")
     }
     self = found
+  }
+
+  /// The configurations by their rows in pg_ts_config.
+  private static func all(_ catalog: any CatalogAccess) -> [(id: ObjectID, name: String)] {
+    let builtins = SearchConfiguration.names.enumerated().map {
+      (id: ObjectID(SystemTables.firstConfiguration + $0), name: $1)
+    }
+    guard let session = (catalog as? SessionAccess)?.session else { return builtins }
+    return builtins
+      + session.names.entries(of: .searchConfiguration).map {
+        ($0.id, session.printer.qualifiedName(.entry($0)))
+      }
+  }
+
+  /// The object ID of the configuration that a value names.
+  static func id(of value: [UInt8], _ catalog: any CatalogAccess) throws(EngineError) -> ObjectID {
+    let wanted = try Self(String(decoding: value, as: UTF8.self), catalog).text
+    return all(catalog).first { (try? Self($0.name, catalog))?.text == wanted }?.id ?? 0
   }
 
   init(text: String, language: String, removesAccents: Bool) {

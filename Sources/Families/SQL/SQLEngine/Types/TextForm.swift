@@ -103,6 +103,7 @@ enum TextForm {
   ) throws(EngineError) -> SQLValue? {
     switch type {
     case .citext: .text(text)
+    case .issn, .issn13, .upc: .text(try StandardNumber.parse(text, as: type))
     case .lquery: .text(try LabelQuery(parsing: text).text)
     case .ltxtquery: .text(try LabelTextQuery(parsing: text).text)
     case .ltree: .text(try LabelTreeExtension.parse(text))
@@ -151,6 +152,8 @@ enum TextForm {
         return ScalarText.printBytea(text, isEscape: context.settings.byteaOutputIsEscape)
       case .internalChar: return InternalCharacter.printed(text)
       case .xml: return XMLText.printed(text)
+      case .issn, .issn13, .upc:
+        return StandardNumber.printed(text, as: try baseType(type.id, &context))
       case .regconfig:
         let commands = (context.catalog as? SessionAccess)?.session.textSearch
         return commands.map { Array($0.shownName(ofConfiguration: value.string).utf8) } ?? text

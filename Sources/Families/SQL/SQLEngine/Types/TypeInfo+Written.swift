@@ -32,6 +32,9 @@ extension BuiltinTypes {
       type(14009, "ltxtquery", "ltxtquery", .user, length: -1, array: 14010),
       type(14011, "vector", "vector", .user, length: -1, array: 14012),
       type(14041, "lo", "lo", .numeric, length: 4, array: 14042, kind: .domain(base: .oid)),
+      type(14043, "issn", "issn", .user, length: 8, array: 14044),
+      type(14045, "issn13", "issn13", .user, length: 8, array: 14046),
+      type(14047, "upc", "upc", .user, length: 8, array: 14048),
     ]
 
   /// The key types of GiST operator classes. As in PostgreSQL, SQL cannot make a value of them.

@@ -41,6 +41,9 @@ enum BinaryForm {
     case .numeric(let number): append(number, to: &bytes)
     case .text(let text):
       let base = try TextForm.baseType(type.id, &context)
+      if base == .regconfig {
+        return bytes.append(bigEndian: try SearchConfigurationName.id(of: text, context.catalog))
+      }
       let encoding = base.isRawBytes ? nil : context.binaryEncoding
       try append(try encoding?.encoded(text) ?? text, as: base, to: &bytes)
     case .interval(let span):
@@ -148,6 +151,8 @@ enum BinaryForm {
     case .snapshot, .txidSnapshot: append(try SnapshotText(parsing: text), to: &bytes)
     case .internalChar: bytes.append(text.first ?? 0)
     case .xml: bytes += XMLText.printed(text)
+    case .issn, .issn13, .upc:
+      throw .sql("42883", "no binary output function available for types of the isn extension")
     default: bytes += text
     }
   }
