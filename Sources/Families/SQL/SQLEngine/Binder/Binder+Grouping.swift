@@ -216,7 +216,7 @@ final class GroupingRewrite {
         let relation = binder.session.catalog.relation(relationID)
       else { continue }
       let live = relation.liveColumns.map(\.index)
-      for constraint in relation.constraints {
+      for constraint in relation.declaredConstraints {
         guard case .primaryKey(let index) = constraint.kind, !constraint.isDeferrable else {
           continue
         }
@@ -227,7 +227,7 @@ final class GroupingRewrite {
           return grouped.contains(keyID)
         }
         // Without the key the query would make no sense.
-        if isGrouped { binder.note(index) }
+        if isGrouped, index >= Catalog.firstUserID { binder.note(index) }
         return isGrouped
       }
     }

@@ -60,7 +60,10 @@ struct Catalog {
 
     subscript(id: ObjectID) -> CatalogObject? {
       if let found = held[id] { return found }
-      guard id < Catalog.firstUserID, SystemTables.table(id) != nil else { return nil }
+      guard id < Catalog.firstUserID else { return nil }
+      guard SystemTables.table(id) != nil else {
+        return SystemIndex.find(id).map { .index($0.definition) }
+      }
       return SystemTables.definitions[id].map { .relation($0) }
     }
   }
@@ -255,7 +258,7 @@ struct Catalog {
   }
 
   func index(_ id: ObjectID) -> IndexDefinition? {
-    if case .index(let index)? = tables.objects[id] { index } else { nil }
+    if case .index(let index)? = objects[id] { index } else { nil }
   }
 
   func schemaName(_ id: ObjectID) -> String {

@@ -71,6 +71,8 @@ extension Relation {
 extension Catalog {
   /// The relation that holds a constraint or a trigger.
   func holder(ofPart part: ObjectID) -> Relation? {
-    objects(with: .part(part)).first.flatMap { relation($0) }
+    (objects(with: .part(part)).first ?? SystemIndex.find(part)?.definition.relation).flatMap {
+      relation($0)
+    }
   }
 }

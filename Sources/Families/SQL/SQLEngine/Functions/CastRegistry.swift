@@ -162,7 +162,7 @@ enum CastTable {
     "regcollation>int8:a,int4:a,oid:i", "int2>regcollation:i", "int4>regcollation:i",
     "int8>regcollation:i", "oid>regcollation:i", "_text>hstore:e",
     "citext>text:i,varchar:i,bpchar:a", "text>citext:a", "varchar>citext:a", "bpchar>citext:a",
-    "bool>citext:a", "inet>citext:a",
+    "pg_node_tree>text:i", "bool>citext:a", "inet>citext:a",
     "hstore>json:a,jsonb:a", "cidr>inet:i,text:a", "inet>cidr:a,text:a", "text>xml:e", "xml>text:a",
     "_int4>vector:a", "_float4>vector:a", "_float8>vector:a", "_numeric>vector:a",
     "vector>_float4:i",

@@ -7,7 +7,7 @@ import EngineAPI
 /// those with an argument of type `internal`.
 enum TypeFunctions {
   static func overloads(of name: String) -> [FunctionDefinition] {
-    let suffixes = ["in", "out", "recv", "send", "_typanalyze", "_handler"]
+    let suffixes = ["in", "out", "recv", "send", "_typanalyze", "handler"]
     guard suffixes.contains(where: name.hasSuffix) else { return [] }
     return byName[name].map { [$0] } ?? []
   }
@@ -16,7 +16,14 @@ enum TypeFunctions {
 
   private static let byName: [String: FunctionDefinition] = {
     let types = BuiltinTypes.byID.keys.filter { $0 < .firstBundled }.sorted()
-    let handler = internalOnly("plpgsql_call_handler() language_handler")
+    let handlers =
+      [
+        "plpgsql_call_handler() language_handler",
+        "heap_tableam_handler(internal) table_am_handler",
+      ]
+      + IndexMethod.all.filter { $0.owner == nil }.map {
+        "\($0.handler)(internal) index_am_handler"
+      }
     let generic = [
       ("array_", "anyarray"), ("enum_", "anyenum"), ("range_", "anyrange"),
       ("multirange_", "anymultirange"), ("domain_", "any"),
@@ -26,7 +33,7 @@ enum TypeFunctions {
       return conversions.map { conversion(prefix + $0.rawValue, $0, type, extra: ", oid, int4") }
     }
     return Dictionary(
-      (generic + functions(of: types) + [handler]).map { ($0.name, $0) }
+      (generic + functions(of: types) + handlers.map(internalOnly)).map { ($0.name, $0) }
     ) { first, _ in first }
   }()
 
@@ -97,4 +104,9 @@ enum TypeFunctions {
       throw .sql("0A000", "function \(signature.prefix { $0 != "(" }) cannot be called from SQL")
     }
   }
+}
+
+extension IndexMethod {
+  /// pg_am.amhandler.
+  var handler: String { (["btree": "bt", "spgist": "spg"][name] ?? name) + "handler" }
 }

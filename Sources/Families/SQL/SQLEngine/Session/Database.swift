@@ -28,6 +28,9 @@ final class Database {
   var vacuumQueue: [ObjectID] = []
   /// Grows with every change: what `\undo` counts.
   var changeCount = 0
+  /// Transactions that have ended since the engine was opened, by database.
+  var commitCounts: [ObjectID: Int] = [:]
+  var rollbackCounts: [ObjectID: Int] = [:]
 
   /// - Parameter lastVersion: of the catalog that is given up for this one.
   init(environment: Environment, lastVersion: Int = 0) {

@@ -122,7 +122,7 @@ extension SessionAccess {
 
   private func constraintText(_ id: UInt32, _ style: Deparser.Style) -> SQLValue {
     if let relation = session.catalog.holder(ofPart: id) {
-      if let constraint = relation.constraints.first(where: { $0.id == id }) {
+      if let constraint = relation.declaredConstraints.first(where: { $0.id == id }) {
         return .text(
           session.printer.constraintDefinition(of: constraint, in: relation, style: style))
       }

@@ -115,6 +115,7 @@ extension SQLSession {
     catalogEditor.publishDefinitions(of: transaction)
     if transaction.hasWritten { database.changeCount += 1 }
     database.transactions.end(transaction.liveIDs, as: .committed)
+    database.commitCounts[databaseID, default: 0] += 1
     if settings.hasLocal { settings.endTransaction() }
     if let tracked = transaction.serializable { database.serializable.commit(tracked) }
     if !transaction.notifications.isEmpty { notifications.deliver(of: transaction, from: process) }
@@ -128,6 +129,7 @@ extension SQLSession {
     settings.rollBack(to: settingsAtBegin)
     engine.log(end: transaction.liveIDs, of: transaction)
     database.transactions.end(transaction.liveIDs, as: .aborted)
+    database.rollbackCounts[databaseID, default: 0] += 1
     cursors.removeAll { $0.transaction == transaction.id }
     if let tracked = transaction.serializable { database.serializable.rollBack(tracked) }
     finish(transaction)

@@ -96,6 +96,8 @@ enum BuiltinTypes {
     type(2277, "anyarray", "anyarray", .pseudo, length: -1, array: 0, kind: .pseudo),
     type(2278, "void", "void", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2279, "trigger", "trigger", .pseudo, length: 4, array: 0, kind: .pseudo),
+    type(269, "table_am_handler", "table_am_handler", .pseudo, length: 4, array: 0, kind: .pseudo),
+    type(325, "index_am_handler", "index_am_handler", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2280, "language_handler", "language_handler", .pseudo, length: 4, array: 0, kind: .pseudo),
     type(2281, "internal", "internal", .pseudo, length: 8, array: 0, kind: .pseudo),
     type(2283, "anyelement", "anyelement", .pseudo, length: 4, array: 0, kind: .pseudo),

@@ -4,6 +4,7 @@
 extension BuiltinTypes {
   static let written: [TypeInfo] = [
     type(142, "xml", "xml", .user, length: -1, array: 143),
+    type(194, "pg_node_tree", "pg_node_tree", .internalUse, length: -1, array: 0),
     type(600, "point", "point", .geometric, length: 16, array: 1017),
     type(601, "lseg", "lseg", .geometric, length: 32, array: 1018),
     type(602, "path", "path", .geometric, length: -1, array: 1019),

@@ -85,6 +85,8 @@ struct SystemKey: Sendable {
       let type = BuiltinTypes.byName[name].map { [$0.rawValue] } ?? []
       let functions = namesFunction ? SystemTables.builtinFunctionIDs[name] ?? [] : []
       return catalog.objects(with: .name(name)) + tables + type + functions
+        + (name.hasPrefix("pg_")
+          ? SystemIndex.all.map(\.definition).filter { $0.name == name }.map(\.id) : [])
     // Zero stands for "none" in the rows of any object, but is no object's own number.
     case .id(0): return attribute == 0 && kind == .own ? [] : nil
     case .id(let id):
@@ -113,5 +115,6 @@ struct SystemKey: Sendable {
     }
     let types = catalog.rowType(of: main).map { [$0.id, $0.info.arrayID.rawValue] } ?? []
     return [id, main] + (catalog.relation(main)?.indexes ?? []) + types
+      + SystemIndex.of(main).map(\.definition.id)
   }
 }

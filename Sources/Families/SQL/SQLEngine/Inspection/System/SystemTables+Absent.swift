@@ -4,7 +4,8 @@ extension SystemTables {
   static let absentTables: [SystemTable] = [
     absent(
       6100, "pg_subscription",
-      "oid oid, subdbid oid, subname name, subowner oid, subenabled bool, subbinary bool,"
+      "oid oid, subdbid oid, subskiplsn pg_lsn, subname name, subowner oid, subenabled bool,"
+        + " subbinary bool,"
         + " substream bool, subtwophasestate char, subdisableonerr bool, subconninfo text,"
         + " subslotname name, subsynccommit text, subpublications _text"),
     absent(
@@ -21,10 +22,6 @@ extension SystemTables {
       3466, "pg_event_trigger",
       "oid oid, evtname name, evtevent name, evtowner oid, evtfoid oid, evtenabled char,"
         + " evttags _text"),
-    absent(
-      1214, "pg_shdepend",
-      "dbid oid, classid oid, objid oid, objsubid int4, refclassid oid, refobjid oid,"
-        + " deptype char"),
     absent(
       3596, "pg_seclabel", "objoid oid, classoid oid, objsubid int4, provider text, label text"),
     absent(
@@ -45,8 +42,10 @@ extension SystemTables {
         + " provider text, label text"),
     absent(
       12_062, "pg_stat_ssl",
-      "pid int4, ssl bool, version text, cipher text, bits int4, client_dn text"),
-    absent(12_063, "pg_stat_gssapi", "pid int4, gss_authenticated bool, principal text"),
+      "pid int4, ssl bool, version text, cipher text, bits int4, client_dn text,"
+        + " client_serial numeric, issuer_dn text"),
+    absent(
+      12_063, "pg_stat_gssapi", "pid int4, gss_authenticated bool, principal text, encrypted bool"),
     absent(
       12_064, "pg_user_mappings",
       "umid oid, srvid oid, srvname name, umuser oid, usename name, umoptions _text"),

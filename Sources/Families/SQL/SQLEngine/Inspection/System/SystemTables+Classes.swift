@@ -13,7 +13,7 @@ extension SystemTables {
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
         + " relforcerowsecurity bool, relispopulated bool, relreplident char,"
         + " relispartition bool, relrewrite oid=0, relfrozenxid xid=0, relminmxid xid=0,"
-        + " relacl _aclitem, reloptions _text, relpartbound text"
+        + " relacl _aclitem, reloptions _text, relpartbound pg_node_tree"
     ) { reader in
       let indexes = reader.indexes.map { classRow(reader, $0) }
       let composites = reader.composites.map { type, fields in
@@ -59,9 +59,10 @@ extension SystemTables {
         + " indisclustered bool, indisvalid bool, indcheckxmin bool=f, indisready bool,"
         + " indislive bool,"
         + " indisreplident bool, indkey int2vector, indcollation oidvector, indclass oidvector,"
-        + " indoption int2vector, indexprs text, indpred text"
+        + " indoption int2vector, indexprs pg_node_tree, indpred pg_node_tree"
     ) { reader in reader.indexes.map { indexRow(reader, $0) } },
-    SystemTable(2604, "pg_attrdef", "oid oid, adrelid oid, adnum int2, adbin text") { reader in
+    SystemTable(2604, "pg_attrdef", "oid oid, adrelid oid, adnum int2, adbin pg_node_tree") {
+      reader in
       reader.relations.flatMap { relation in
         relation.liveColumns.compactMap { index, column -> [SQLValue]? in
           guard column.hasDefault else { return nil }
@@ -80,7 +81,7 @@ extension SystemTables {
         + " confrelid oid, confupdtype char, confdeltype char, confmatchtype char, conislocal bool,"
         + " coninhcount int4, connoinherit bool, conkey _int2, confkey _int2,"
         + " conpfeqop _oid=null, conppeqop _oid=null, conffeqop _oid=null,"
-        + " confdelsetcols _int2, conexclop _oid=null, conbin text"
+        + " confdelsetcols _int2, conexclop _oid=null, conbin pg_node_tree"
     ) { reader in
       let ofDomains = reader.domainChecks.map { type, place, check -> [SQLValue] in
         [
@@ -93,7 +94,7 @@ extension SystemTables {
         ]
       }
       return reader.relations.flatMap { relation in
-        relation.constraints.map { constraintRow(reader, relation, $0) }
+        relation.declaredConstraints.map { constraintRow(reader, relation, $0) }
       } + ofDomains
     },
   ]
@@ -104,7 +105,7 @@ extension SystemTables {
       reader, id: relation.id, name: relation.name, schema: relation.schema, type: type,
       kind: relation.kindLetter, heap: relation.heap, attributes: relation.columns.count,
       options: relation.options + (relation.view?.checkOption.map { ["check_option=\($0)"] } ?? []))
-    row[11] = .bool(!relation.indexes.isEmpty)
+    row[11] = .bool(!relation.indexes.isEmpty || !SystemIndex.of(relation.id).isEmpty)
     row[13] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
     row[16] = .int(
       relation.constraints.filter { if case .check = $0.kind { true } else { false } }.count)
@@ -183,6 +184,8 @@ extension SystemTables {
   ) -> [SQLValue] {
     let info = reader.session.access.typeInfo(column.type.id)
     let layout = info.map(reader.layout)
+    let isOfCatalog = !SystemIndex.of(relation).isEmpty
+    let collation = reader.session.collations.id(of: column.type)
     let storage: String =
       switch column.storage {
       case .plain: "p"
@@ -204,18 +207,26 @@ extension SystemTables {
       .int(info?.isArray == true ? 1 : 0), .int(Int64(column.type.modifier)),
       .bool(layout?.isPassedByValue == true), .text(layout?.alignment ?? "i"), .text(storage),
       .text(String((column.compression ?? "").prefix(1))),
-      .bool(column.isNotNull), .bool(column.hasDefault),
+      .bool(column.isNotNull || isOfCatalog && isRequired(column, layout)),
+      .bool(column.hasDefault),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
       .bool(column.isDropped), .bool(parentCount == 0 || column.isAlsoLocal), .int(parentCount),
-      CatalogReader.id(reader.session.collations.id(of: column.type)),
+      CatalogReader.id(
+        isOfCatalog && (collation != 0 || info?.name == "pg_node_tree") ? Collation.cID : collation),
       reader.accessList(relation, column: index),
       column.options.isEmpty ? .null : CatalogReader.names(column.options),
     ]
   }
 
+  /// In PostgreSQL's catalogs, nearly all columns of fixed size are NOT NULL.
+  private static func isRequired(_ column: RelationColumn, _ layout: TypeLayout?) -> Bool {
+    let optional = ["tgoldtable", "tgnewtable", "rolvaliduntil", "srsublsn", "subslotname"]
+    return (layout?.length ?? 0) > 0 && !optional.contains(column.name)
+  }
+
   private static func indexRow(_ reader: CatalogReader, _ index: IndexDefinition) -> [SQLValue] {
     let relation = reader.catalog.relation(index.relation)
-    let constraint = relation?.constraints.first { $0.index == index.id }
+    let constraint = relation?.declaredConstraints.first { $0.index == index.id }
     var isPrimary = false
     if case .primaryKey? = constraint?.kind { isPrimary = true }
     let written = index.writtenPlaces.map { index.keys[$0] }

@@ -10,7 +10,7 @@ extension SystemTables {
     typrelid oid, typsubscript regproc, typelem oid, typarray oid, typinput regproc, \
     typoutput regproc, typreceive regproc, typsend regproc, typmodin regproc, typmodout regproc, \
     typanalyze regproc, typalign char, typstorage char, typnotnull bool, typbasetype oid, \
-    typtypmod int4, typndims int4, typcollation oid, typdefaultbin text, typdefault text, \
+    typtypmod int4, typndims int4, typcollation oid, typdefaultbin pg_node_tree, typdefault text, \
     typacl _aclitem
     """
   ) { reader in

@@ -23,10 +23,12 @@ extension SystemTables {
         ]
       }
     },
-    SystemTable(2601, "pg_am", "oid oid, amname name, amhandler regproc=0, amtype char") { reader in
-      [[.int(2), .text("heap"), .text("t")]]
+    SystemTable(2601, "pg_am", "oid oid, amname name, amhandler regproc, amtype char") { reader in
+      [[.int(2), .text("heap"), builtinFunction(named: "heap_tableam_handler"), .text("t")]]
         + IndexMethod.all.filter { reader.session.extensions.schema(ofMembersOf: $0.owner) != nil }
-        .map { [CatalogReader.id($0.id), .text($0.name), .text("i")] }
+        .map {
+          [CatalogReader.id($0.id), .text($0.name), builtinFunction(named: $0.handler), .text("i")]
+        }
     },
     SystemTable(
       2616, "pg_opclass",

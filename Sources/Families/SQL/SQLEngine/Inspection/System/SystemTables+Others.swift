@@ -18,12 +18,13 @@ extension SystemTables {
     ) { reader in roles(reader, password: reader.session.login.shownPassword(of:)) },
     SystemTable(
       12_001, "pg_roles", isView: true,
-      "oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
-        + " rolcanlogin bool, rolreplication bool, rolbypassrls bool, rolconnlimit int4,"
-        + " rolpassword text, rolvaliduntil timestamptz, rolconfig _text"
+      "rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool, rolcreatedb bool,"
+        + " rolcanlogin bool, rolreplication bool, rolconnlimit int4, rolpassword text,"
+        + " rolvaliduntil timestamptz, rolbypassrls bool, rolconfig _text, oid oid"
     ) { reader in
       zip(roles(reader) { _ in .text("********") }, reader.session.roles.all).map { row, role in
-        row + [reader.catalog.storedSettings(.init(role: role.id))?.configuration ?? .null]
+        let settings = reader.catalog.storedSettings(.init(role: role.id))?.configuration ?? .null
+        return joinedRow(Array(row[1...7]), Array(row[9...]), [row[8], settings, row[0]])
       }
     },
     SystemTable(1261, "pg_auth_members", "roleid oid, member oid, grantor oid, admin_option bool") {

@@ -19,7 +19,7 @@ extension SystemTables {
     },
     SystemTable(
       6106, "pg_publication_rel",
-      "oid oid, prpubid oid, prrelid oid, prqual text, prattrs int2vector"
+      "oid oid, prpubid oid, prrelid oid, prqual pg_node_tree, prattrs int2vector"
     ) { reader in
       members(.publishedTable, reader).map { member, head in
         let columns = member.listedColumns.map { $0 + 1 }
@@ -42,7 +42,7 @@ extension SystemTables {
     SystemTable(
       3381, "pg_statistic_ext",
       "oid oid, stxrelid oid, stxname name, stxnamespace oid, stxowner oid, stxstattarget int4,"
-        + " stxkeys int2vector, stxkind _char, stxexprs text"
+        + " stxkeys int2vector, stxkind _char, stxexprs pg_node_tree"
     ) { reader in reader.session.names.entries(of: .statistics).map { statisticsRow($0, reader) } },
   ]
 

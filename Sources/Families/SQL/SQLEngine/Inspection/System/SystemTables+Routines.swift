@@ -10,8 +10,8 @@ extension SystemTables {
         + " prosecdef bool, proleakproof bool, proisstrict bool, proretset bool, provolatile char,"
         + " proparallel char, pronargs int2, pronargdefaults int2, prorettype oid,"
         + " proargtypes oidvector, proallargtypes _oid, proargmodes _char, proargnames _text,"
-        + " proargdefaults text, protrftypes _oid=null, prosrc text, probin text=null,"
-        + " prosqlbody text, proconfig _text, proacl _aclitem"
+        + " proargdefaults pg_node_tree, protrftypes _oid=null, prosrc text, probin text=null,"
+        + " prosqlbody pg_node_tree, proconfig _text, proacl _aclitem"
     ) { reader in
       let ofExtensions = reader.extensions.flatMap { found in
         ExtensionFunction.all.filter { $0.owner == found.name }.map {

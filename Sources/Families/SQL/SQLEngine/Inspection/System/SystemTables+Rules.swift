@@ -8,7 +8,7 @@ extension SystemTables {
       "oid oid, tgrelid oid, tgparentid oid, tgname name, tgfoid oid, tgtype int2, tgenabled char,"
         + " tgisinternal bool, tgconstrrelid oid, tgconstrindid oid, tgconstraint oid,"
         + " tgdeferrable bool, tginitdeferred bool, tgnargs int2, tgattr int2vector, tgargs bytea,"
-        + " tgqual text, tgoldtable name, tgnewtable name"
+        + " tgqual pg_node_tree, tgoldtable name, tgnewtable name"
     ) { reader in
       reader.relations.flatMap { relation in
         relation.triggers.filter { $0.rule == nil }.map { triggerRow($0, relation) }
@@ -17,7 +17,7 @@ extension SystemTables {
     SystemTable(
       2618, "pg_rewrite",
       "oid oid, rulename name, ev_class oid, ev_type char, ev_enabled char, is_instead bool,"
-        + " ev_qual text=null, ev_action text=null"
+        + " ev_qual pg_node_tree=null, ev_action pg_node_tree=null"
     ) { reader in
       reader.relations.flatMap { relation -> [[SQLValue]] in
         let isView = relation.kind == .view || relation.kind == .materializedView
@@ -70,12 +70,12 @@ extension SystemTables {
       3350, "pg_partitioned_table",
       "partrelid oid, partstrat char, partnatts int2, partdefid oid, partattrs int2vector,"
         + " partclass oidvector, partcollation oidvector,"
-        + " partexprs text"
+        + " partexprs pg_node_tree"
     ) { reader in reader.relations.compactMap { partitioningRow(reader, $0) } },
     SystemTable(
       3256, "pg_policy",
       "oid oid, polname name, polrelid oid, polcmd char, polpermissive bool, polroles _oid,"
-        + " polqual text, polwithcheck text"
+        + " polqual pg_node_tree, polwithcheck pg_node_tree"
     ) { reader in
       reader.session.names.entries(of: .policy).map(Policy.init).map { policy in
         [
@@ -128,7 +128,7 @@ extension SystemTables {
           .text(found.name), .text(found.version), isThere ? .text(found.version) : .null,
           .text(found.comment),
         ]
-      }
+      } + [[.text("plpgsql"), .text("1.0"), .text("1.0"), .text("PL/pgSQL procedural language")]]
     },
   ]
 

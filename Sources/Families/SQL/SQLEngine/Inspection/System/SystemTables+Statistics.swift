@@ -136,7 +136,7 @@ extension CatalogReader {
   /// Tables of users that have rows of their own.
   var tables: [(Relation, Heap)] {
     relations.compactMap { relation in
-      guard relation.kind == .table, !SystemTables.isSystem(relation),
+      guard [.table, .materializedView].contains(relation.kind), !SystemTables.isSystem(relation),
         let heap = session.database.heaps[relation.heap]
       else { return nil }
       return (relation, heap)

@@ -76,7 +76,7 @@ enum SystemTables {
     + listViews
     + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables
     + absentTables
-    + emptyTables + serverTables
+    + emptyTables + serverTables + sharedTables
 
   private static let byID: [ObjectID: SystemTable] =
     Dictionary(uniqueKeysWithValues: all.map { ($0.id, $0) })
@@ -140,9 +140,10 @@ struct CatalogReader {
   }
 
   var indexes: [IndexDefinition] {
-    objects.compactMap {
-      if case .index(let index) = $0, isHere(index.schema) { index } else { nil }
-    }
+    (scope == nil ? SystemIndex.all.map(\.definition) : [])
+      + objects.compactMap {
+        if case .index(let index) = $0, isHere(index.schema) { index } else { nil }
+      }
   }
 
   var types: [UserType] {

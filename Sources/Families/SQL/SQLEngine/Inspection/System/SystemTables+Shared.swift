@@ -1,0 +1,76 @@
+/// What spans the databases of a server: the objects of each role, and each database's statistics.
+extension SystemTables {
+  static let sharedTables: [SystemTable] = [
+    SystemTable(
+      1214, "pg_shdepend",
+      """
+      dbid oid, classid oid, objid oid, objsubid int4, refclassid oid=1260, refobjid oid, \
+      deptype char
+      """
+    ) { reader in
+      // Not the reader's scope: a role does not know its objects.
+      reader.catalog.databases.flatMap { database in
+        roleDependencies(of: .entry(database.entry), in: 0, reader)
+          + reader.catalog.contents(ofDatabase: database.id).flatMap {
+            roleDependencies(of: $0, in: database.oid, reader)
+          }
+      }
+    },
+    SystemTable(
+      12_343, "pg_stat_database", isView: true,
+      """
+      datid oid, datname name, numbackends int4, xact_commit int8, xact_rollback int8, \
+      blks_read int8=0, blks_hit int8, tup_returned int8, tup_fetched int8, tup_inserted int8, \
+      tup_updated int8, tup_deleted int8, conflicts int8=null, temp_files int8=0, temp_bytes int8=0, \
+      deadlocks int8=null, checksum_failures int8=null, checksum_last_failure timestamptz=null, \
+      blk_read_time float8=null, blk_write_time float8=null, session_time float8=null, \
+      active_time float8=null, idle_in_transaction_time float8=null, sessions int8=null, \
+      sessions_abandoned int8=null, sessions_fatal int8=null, sessions_killed int8=null, \
+      stats_reset timestamptz=null
+      """
+    ) { reader in reader.catalog.databases.map { statistics(of: $0, reader.session) } },
+  ]
+
+  /// The bootstrap superuser cannot be dropped, so nothing depends on it.
+  private static func roleDependencies(
+    of object: CatalogObject, in database: ObjectID, _ reader: CatalogReader
+  ) -> [[SQLValue]] {
+    func row(_ role: ObjectID, _ kind: String, column: Int? = nil) -> [SQLValue] {
+      [database, catalogID(of: object), object.id].map(CatalogReader.id)
+        + [.int(column.map { $0 + 1 } ?? 0), CatalogReader.id(role), .text(kind)]
+    }
+    let pinned = [Role.superuserID, Role.publicID]
+    if case .entry(let entry) = object, entry.kind == .policy {
+      return Policy(entry).roles.filter { !pinned.contains($0) }.map { row($0, "r") }
+    }
+    guard let rules = reader.session.privileges.accessRules(of: object.id) else { return [] }
+    var seen: Set<[Int]> = []
+    let granted = (rules.grants ?? []).flatMap { grant in
+      [grant.grantee, grant.grantor].filter {
+        $0 != rules.owner && !pinned.contains($0)
+          && seen.insert([Int($0), grant.column ?? -1]).inserted
+      }.map { row($0, "a", column: grant.column) }
+    }
+    return (pinned.contains(rules.owner) ? [] : [row(rules.owner, "o")]) + granted
+  }
+
+  /// The counts of rows are sums over the tables and indexes that exist now.
+  private static func statistics(of database: DatabaseDefinition, _ session: SQLSession)
+    -> [SQLValue]
+  {
+    let storages = session.catalog.contents(ofDatabase: database.id).compactMap(\.storageID)
+    let indexes = storages.compactMap { session.database.indexes[$0]?.usage }
+    let all = storages.compactMap { session.database.heaps[$0]?.usage } + indexes
+    func total(_ counts: [UsageCounts], _ count: (UsageCounts) -> Int) -> Int {
+      counts.reduce(0) { $0 + count($1) }
+    }
+    let counts = [
+      session.engine.connectedSessions.count { $0.databaseID == database.id },
+      session.database.commitCounts[database.id] ?? 0,
+      session.database.rollbackCounts[database.id] ?? 0, total(all, \.pageCount),
+      total(all, \.rowCount), total(indexes, \.rowCount), total(all, \.insertCount),
+      total(all, \.updateCount), total(all, \.deleteCount),
+    ]
+    return [CatalogReader.id(database.oid), .text(database.name)] + counts.map { .int($0) }
+  }
+}
