@@ -239,7 +239,8 @@ extension Statement {
   /// Whether it is planned: a query or a change of rows.
   var isPlanned: Bool {
     switch self {
-    case .query, .insert, .update, .delete, .merge: true
+    case .update(let update): CatalogUpdate(update) == nil
+    case .query, .insert, .delete, .merge: true
     default: false
     }
   }

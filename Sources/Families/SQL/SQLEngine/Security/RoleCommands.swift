@@ -211,27 +211,39 @@ struct RoleCommands {
 
   private func refuseOwner(_ role: Role) throws(EngineError) {
     var lines: [String] = []
-    for rules in session.catalog.entries(of: .access).map(AccessRules.init) {
+    var countsElsewhere: [ObjectID: Int] = [:]
+    func add(_ line: String, for entry: CatalogEntry) {
+      guard case .database(let id) = session.catalog.scope(of: .entry(entry)),
+        id != session.databaseID
+      else { return lines.append(line) }
+      countsElsewhere[id, default: 0] += 1
+    }
+    for entry in session.catalog.entries(of: .access) {
+      let rules = AccessRules(entry)
       guard rules.object == 0 || session.catalog.objects[rules.object] != nil else { continue }
       let thing =
         session.catalog.objects[rules.object].map { session.describer.describe($0) }
         ?? "database \(Catalog.defaultDatabaseName)"
-      if rules.owner == role.id { lines.append("owner of \(thing)") }
-      if rules.grants?.contains(where: { $0.grantee == role.id }) == true, rules.owner != role.id {
-        lines.append("privileges for \(thing)")
+      if rules.owner == role.id {
+        add("owner of \(thing)", for: entry)
+      } else if rules.grants?.contains(where: { $0.grantee == role.id }) == true {
+        add("privileges for \(thing)", for: entry)
       }
     }
-    for policy in session.catalog.entries(of: .policy).map(Policy.init)
-    where policy.roles.contains(role.id) {
-      lines.append("target of policy \(policy.name)")
+    for entry in session.catalog.entries(of: .policy) where Policy(entry).roles.contains(role.id) {
+      add("target of policy \(Policy(entry).name)", for: entry)
     }
     for entry in session.catalog.entries(of: .defaultPrivileges)
     where DefaultPrivileges(entry).names(role.id) {
-      lines.append("default privileges")
+      add("default privileges", for: entry)
     }
     for id in session.largeObjects.objects(ownedBy: role.id) {
       let line = "owner of large object \(id)"
       if session.largeObjects.existingEntry(of: id) == nil { lines.append(line) }
+    }
+    for database in session.catalog.databases {
+      guard let count = countsElsewhere[database.id] else { continue }
+      lines.append("\(count) object\(count == 1 ? "" : "s") in database \(database.name)")
     }
     guard !lines.isEmpty else { return }
     throw .sql(

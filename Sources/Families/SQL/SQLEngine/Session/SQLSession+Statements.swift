@@ -12,7 +12,7 @@ extension SQLSession {
     case .query(let query) where query.intoClause != nil:
       return try tables.selectInto(query, values)
     case .update(let update):
-      guard let special = DatabaseUpdate(update) else { return try performPlan(statement, values) }
+      guard let special = CatalogUpdate(update) else { return try performPlan(statement, values) }
       return try special.run(values, self)
     case .query, .insert, .delete, .merge: return try performPlan(statement, values)
     case .call(let call): return try routineCommands.callProcedure(call, values)

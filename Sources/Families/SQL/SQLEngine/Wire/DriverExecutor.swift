@@ -49,7 +49,7 @@ struct DriverExecutor {
 
   /// The columns that a statement gives; nil if it gives no rows.
   private func outputs(of statement: Statement, _ binder: Binder) throws(EngineError) -> [Column]? {
-    if case .update(let update) = statement, let query = DatabaseUpdate(update)?.query {
+    if case .update(let update) = statement, let query = CatalogUpdate(update)?.query {
       _ = try binder.bindQuery(query, parent: nil)
       return nil
     }

@@ -109,7 +109,11 @@ extension SQLSession {
   ) throws(EngineError) -> [String] {
     let isOwnName = database == user && catalog.find(.entry(.database), database, in: 0) == nil
     let role = try login.loginRole(named: user)
-    _ = try databases.connect(to: isOwnName ? Catalog.defaultDatabaseName : database, as: role.name)
+    // CREATE DATABASE has truncated a long name in the same way.
+    var name =
+      isOwnName ? Catalog.defaultDatabaseName : String(database.prefix(Catalog.nameByteCountMax))
+    while name.utf8.count > Catalog.nameByteCountMax { name.unicodeScalars.removeLast() }
+    _ = try databases.connect(to: name, as: role.name)
     try login.requireConnectPrivilege(of: role)
     settings.put(SettingNames.client, "on", isLocal: false)
     return try StoredSettingCommands(session: self).applyInitialSettings(of: given)

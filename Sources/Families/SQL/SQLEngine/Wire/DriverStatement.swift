@@ -76,7 +76,7 @@ extension Statement {
   var hasKeptPlan: Bool {
     switch self {
     case .query(let query): query.intoClause == nil
-    case .update(let update): DatabaseUpdate(update) == nil
+    case .update(let update): CatalogUpdate(update) == nil
     case .insert, .delete, .merge: true
     default: false
     }

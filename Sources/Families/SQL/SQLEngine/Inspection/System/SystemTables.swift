@@ -200,7 +200,8 @@ struct CatalogReader {
     guard id >= Catalog.publicSchema, case .schema(let schema)? = catalog.objects[id] else {
       return true
     }
-    return schema.database == database && !schema.isHidden || Catalog.isTemporary(id)
+    if Catalog.isTemporary(id) { return session.names.isHere(id) }
+    return schema.database == database && !schema.isHidden
   }
 
   /// The rows of a table in pg_catalog, with some of its columns.
