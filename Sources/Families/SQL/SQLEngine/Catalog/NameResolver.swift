@@ -75,6 +75,7 @@ struct NameResolver {
   /// A schema by its name; `pg_temp` is the session's own.
   func schema(named name: String) -> ObjectID? {
     if name == "pg_temp" { return session.temporarySchema }
+    if name == LargeObjectStore.schemaName, !session.security.seesHiddenSchema { return nil }
     let database = session.databaseID
     guard database != 0 else { return session.catalog.schema(named: name) }
     if let own = session.catalog.schema(named: name, in: database) { return own }

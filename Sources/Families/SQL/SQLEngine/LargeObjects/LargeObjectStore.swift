@@ -200,6 +200,8 @@ struct LargeObjectStore {
   private func run(
     _ text: String, _ types: [SQLType], _ values: [SQLValue], in snapshot: Visibility? = nil
   ) throws(EngineError) -> [[SQLValue]] {
+    session.security.seesHiddenSchema = true
+    defer { session.security.seesHiddenSchema = false }
     guard let plan = try plan(text, types) else { return [] }
     return try session.nested(snapshot) { (visibility) throws(EngineError) in
       let cursor = try plan.open(values, session, visibility)
@@ -220,7 +222,7 @@ struct LargeObjectStore {
     else { return nil }
     let before = (session.settings, session.security)
     defer { (session.settings, session.security) = before }
-    session.security = SecurityContext(definers: [Role.superuserID])
+    session.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
     // The plan is kept while the tables grow, so it must not depend on their being small.
     for name in ["enable_seqscan", "enable_bitmapscan", "enable_sort"] {
       session.settings.put(name, "off", isLocal: false)
@@ -235,7 +237,7 @@ struct LargeObjectStore {
     defer { creator.letGo() }
     creator.settings = session.settings
     creator.stack = session.stack
-    creator.security.definers = [Role.superuserID]
+    creator.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
     try creator.begin(isExplicit: false)
     guard let transaction = creator.transaction else { return }
     transaction.isReadOnly = false

@@ -207,6 +207,7 @@ struct AccessControl {
     }
     switch object {
     case .relation, .schema: return accessItems(own + granted)
+    case .entry(let entry) where entry.kind == .largeObject: return accessItems(own + granted)
     default:
       // The privileges that PUBLIC starts with precede the owner's.
       let initial = granted.prefix { $0.grantee == Role.publicID }

@@ -6,4 +6,6 @@ struct SecurityContext {
   var ruleOwner: ObjectID?
   /// Statements are bound only to validate a definition, so privileges are not checked yet.
   var onlyDefines = false
+  /// The statement is one of ``LargeObjectStore``, whose schema no other statement may name.
+  var seesHiddenSchema = false
 }
