@@ -199,9 +199,11 @@ extension Binder {
     var result = try decideUnknown(query)
     var terms: [SortTerm] = []
     if !syntax.orderBy.isEmpty {
+      // The printed definition of a view calls a VALUES list by this name.
+      let alias = if case .values = syntax.body { "*VALUES*" } else { "" }
       let source = Source(
         SourceTable(
-          alias: "",
+          alias: alias,
           columns: result.columns.map {
             SourceColumn(name: $0.name, expression: .column($0.id, $0.type))
           }))

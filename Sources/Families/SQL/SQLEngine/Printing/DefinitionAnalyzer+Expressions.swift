@@ -91,12 +91,16 @@ extension DefinitionAnalyzer {
   }
 
   func table(named name: QualifiedName) throws(EngineError) -> PrintScope.Table {
-    for level in scope.chain {
-      let found = level.names.tables.filter { $0.name == name.name.text }
-      guard let first = found.first else { continue }
-      level.referenceCount += 1
-      guard found.count > 1, let id = try? relation(named: name).id else { return first }
-      return found.first { $0.relation == id } ?? first
+    let id = name.schema == nil ? nil : try? relation(named: name).id
+    for needsSchema in id == nil ? [false] : [true, false] {
+      for level in scope.chain {
+        let found = level.names.tables.first {
+          $0.name == name.name.text && (!needsSchema || $0.relation == id)
+        }
+        guard let found else { continue }
+        level.referenceCount += 1
+        return found
+      }
     }
     // The table of a constraint or index can have been renamed since.
     if let only = scope.names.tables.first, only.entry.isImplied { return only }
@@ -113,7 +117,7 @@ extension DefinitionAnalyzer {
   /// The columns that `*`, `t.*` or `(x).*` stands for; nil for another expression.
   func expansion(of expression: Expression) throws(EngineError) -> [PrintScope.Column]? {
     switch expression.kind {
-    case .star(nil): return scope.names.columns
+    case .star(nil): return scope.names.columns.filter { !$0.isAddedLater }
     case .star(let name?): return try table(named: name).columns
     case .fields(let base):
       let value = try analyze(base)

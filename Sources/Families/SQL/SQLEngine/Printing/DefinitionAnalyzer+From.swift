@@ -82,9 +82,12 @@ extension DefinitionAnalyzer {
       let name = place < aliases.count ? aliases[place] : column.name
       columns.append(PrintScope.Column(name, entry, index, live[index].column.type))
     }
+    let later = live.indices.filter { index in !kept.contains { $0.attribute == live[index].index }
+    }
     scope.entries.append(entry)
     return PrintScope.Table(
       name: alias?.name?.text ?? written, entry: entry, columns: columns,
+      addedLater: later.map { PrintScope.Column("", entry, $0, live[$0].column.type) },
       rowType: session.names.rowType(of: relation), relation: alias == nil ? relation.id : nil)
   }
 
@@ -198,7 +201,8 @@ extension DefinitionAnalyzer {
       condition = " ON \(enclosed(bare(value)))"
     case .using(let list, _): merged = list.map(\.text)
     case .natural:
-      merged = left.names.columns.map(\.name).filter(right.names.columns.map(\.name).contains)
+      merged = left.names.columns.filter { !$0.isAddedLater }.map(\.name)
+        .filter(right.names.columns.map(\.name).contains)
     }
     let entry = try addJoin(syntax, merging: merged, in: &names, from: start)
     if !merged.isEmpty {
@@ -234,13 +238,13 @@ extension DefinitionAnalyzer {
     guard pairs.allSatisfy({ $0.count == 2 }) else { throw .internalError("an ambiguous USING") }
     let others = names.columns.filter { !merged.contains($0.name) }
     let inputs = syntax.alias == nil ? pairs : pairs + others.map { [$0] }
-    let written = inputs.map { $0[0].name }
-    let aliases = syntax.alias?.columns.map(\.text) ?? []
-    let entry = FromEntry(
-      syntax.alias?.name?.text ?? "", columns: aliases + written.dropFirst(aliases.count))
-    if aliases.isEmpty { entry.ownColumns = written }
+    var written = inputs.map { $0[0].name }
+    let aliased = zip(written.indices.filter { !written[$0].isEmpty }, syntax.alias?.columns ?? [])
+    for (index, alias) in aliased { written[index] = alias.text }
+    let entry = FromEntry(syntax.alias?.name?.text ?? "", columns: written)
     entry.join = FromEntry.Join(
-      inputs: inputs.map { $0.compactMap(\.origin) }, members: Array(scope.entries[start...]))
+      inputs: inputs.map { $0.compactMap(\.origin) }, members: Array(scope.entries[start...]),
+      aliased: aliased.map(\.0), addedLater: written.indices.filter { written[$0].isEmpty })
     scope.entries.append(entry)
     var columns: [PrintScope.Column] = []
     for (index, input) in inputs.enumerated() {
@@ -259,7 +263,9 @@ extension DefinitionAnalyzer {
       columns.append(column)
     }
     if let alias = syntax.alias?.name?.text {
-      names = PrintScope.Names(PrintScope.Table(name: alias, entry: entry, columns: columns))
+      let table = PrintScope.Table(
+        name: alias, entry: entry, columns: columns.filter { !$0.isAddedLater })
+      names = PrintScope.Names(tables: [table], columns: columns)
       return entry
     }
     names.columns = columns + others

@@ -92,21 +92,28 @@ extension DefinitionAnalyzer {
   private func groupBy(_ clause: GroupByClause, _ outputs: [PrintScope.Column]) throws(EngineError)
     -> Layout
   {
-    var plain: [TypedExpression] = []
-    var parts: [Layout] = []
-    var hasSets = false
-    for element in clause.elements {
-      guard case .expression(let syntax) = element else {
-        hasSets = true
-        parts.append(try groupingSet(element, outputs))
-        continue
-      }
-      let values = try groupValues(syntax, outputs)
-      plain += values
-      parts += values.map(key)
-    }
     let keyword = Layout.clause(" GROUP BY " + (clause.isDistinct ? "DISTINCT " : ""), plus: 1)
-    return "\(keyword)\(list: hasSets ? parts : distinctKeys(plain))"
+    // A single grouping set is printed as an ordinary GROUP BY.
+    let isSingle = clause.elements.map(Self.flattened).allSatisfy { sets in
+      if case .expression? = sets.first { sets.count == 1 } else { sets == [.empty] }
+    }
+    var values: [TypedExpression] = []
+    var parts: [Layout] = []
+    for element in isSingle ? clause.elements.flatMap(Self.flattened) : clause.elements {
+      if case .expression(let syntax) = element {
+        let own = try groupValues(syntax, outputs)
+        values += own
+        parts += own.map(key)
+      } else if element != .empty {
+        parts.append(try groupingSet(element, outputs))
+      }
+    }
+    if isSingle, !values.isEmpty { parts = distinctKeys(values) }
+    return "\(keyword)\(list: parts.isEmpty ? ["()"] : parts)"
+  }
+
+  private static func flattened(_ element: GroupingElement) -> [GroupingElement] {
+    if case .sets(let parts) = element { parts.flatMap(flattened) } else { [element] }
   }
 
   private func groupingSet(_ element: GroupingElement, _ outputs: [PrintScope.Column])
@@ -116,16 +123,13 @@ extension DefinitionAnalyzer {
       let keys = distinctKeys(try groupValues(syntax, outputs))
       return keys.count == 1 ? keys[0] : "(\(list: keys))"
     }
-    func flattened(_ element: GroupingElement) -> [GroupingElement] {
-      if case .sets(let parts) = element { parts.flatMap(flattened) } else { [element] }
-    }
     switch element {
     case .empty: return "()"
     case .expression(let syntax): return "(\(list: distinctKeys(try groupValues(syntax, outputs))))"
     case .rollup(let parts): return "ROLLUP(\(list: try parts.map(unit)))"
     case .cube(let parts): return "CUBE(\(list: try parts.map(unit)))"
     case .sets:
-      let parts = try flattened(element).map { (part) throws(EngineError) in
+      let parts = try Self.flattened(element).map { (part) throws(EngineError) in
         try groupingSet(part, outputs)
       }
       return "GROUPING SETS (\(list: parts))"

@@ -20,6 +20,9 @@ final class FromEntry {
     var inputs: [[Column]]
     /// Every entry inside of the join.
     var members: [FromEntry]
+    /// The columns that have aliases, and those that were added to a table later.
+    var aliased: [Int] = []
+    var addedLater: [Int] = []
     /// Whether a column of USING is printed without a table, so that no other may have its name.
     var hasBareColumn = false
   }
@@ -61,8 +64,6 @@ final class FromEntry {
       ownColumns = names
       preferredColumns =
         Array(preferredColumns.prefix(source.aliasCount)) + names.dropFirst(source.aliasCount)
-    } else if join != nil, ownColumns != nil {
-      ownColumns = preferredColumns
     }
     (printedName, printedColumns) = (preferredName, preferredColumns)
     (fixedNames, avoidedNames) = ([:], [])
@@ -114,16 +115,17 @@ final class FromEntry {
   }
 
   private func nameColumns(avoiding global: Set<String>) {
-    if let inputs = join?.inputs, let written = ownColumns {
-      let current = inputs.map { $0[0].entry.printedColumns[$0[0].index] }
-      for index in written.indices where printedColumns[index] == written[index] {
+    if let join {
+      let current = join.inputs.map { $0[0].name }
+      for index in current.indices where !join.aliased.contains(index) {
         printedColumns[index] = current[index]
       }
-      ownColumns = current
+      ownColumns = join.aliased.isEmpty ? current : nil
     }
     var used = avoidedNames.union(global).union(fixedNames.values)
-    printedColumns = printedColumns.enumerated().map { index, name in
-      fixedNames[index] ?? Self.unique(name, among: &used)
+    let later = join?.addedLater ?? []
+    for index in printedColumns.indices.filter({ !later.contains($0) }) + later {
+      printedColumns[index] = fixedNames[index] ?? Self.unique(printedColumns[index], among: &used)
     }
   }
 

@@ -8,12 +8,17 @@ final class PrintScope {
     var value: TypedExpression
     /// Where it comes from, if it is a column of FROM.
     var origin: FromEntry.Column?
+
+    /// A column that was added after the definition was written has no name there. It still takes
+    /// a position in the column aliases of a join.
+    var isAddedLater: Bool { name.isEmpty }
   }
 
   struct Table {
     var name: String
     var entry: FromEntry
     var columns: [Column]
+    var addedLater: [Column] = []
     var rowType = SQLType.record
     /// Set if it has no alias, so that a schema can qualify its name.
     var relation: ObjectID?
@@ -52,7 +57,9 @@ final class PrintScope {
 }
 
 extension PrintScope.Names {
-  init(_ table: PrintScope.Table) { self.init(tables: [table], columns: table.columns) }
+  init(_ table: PrintScope.Table) {
+    self.init(tables: [table], columns: table.columns + table.addedLater)
+  }
 }
 
 extension PrintScope.Column {
