@@ -153,6 +153,14 @@ extension RelationBuilder {
     }
     return bound
   }
+
+  /// A stored key in the form in which its expression is bound now, without its own COLLATE clause.
+  func comparable(_ key: IndexDefinition.Key) -> BoundExpression {
+    guard CollationFunctions.areLegacy(in: key.bound), let syntax = key.syntax,
+      let bound = try? bindOwn(syntax, .index)
+    else { return key.bound.withoutCollation }
+    return bound.withoutCollation
+  }
 }
 
 extension Expression {

@@ -131,7 +131,7 @@ extension Binder {
         Set(index.keys.compactMap(\.attribute)) == columns
       else { return false }
       guard collated.allSatisfy(index.hasKey) else { return false }
-      let others = index.keys.filter { $0.attribute == nil }.map(\.bound.withoutCollation)
+      let others = index.keys.filter { $0.attribute == nil }.map(builder.comparable)
       guard others.allSatisfy({ key in expressions.contains { $0.matches(key) } }),
         expressions.allSatisfy({ key in others.contains { $0.matches(key) } })
       else { return false }

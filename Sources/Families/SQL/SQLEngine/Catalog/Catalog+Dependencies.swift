@@ -86,7 +86,8 @@ extension Catalog {
             dependent: .column(id, index), referenced: .object(column.type.id.rawValue),
             kind: .normal))
       }
-      addCollation(of: column.type, .column(id, index), &result)
+      addCollation(
+        of: column.type, relation.view == nil ? .column(id, index) : .object(id), &result)
       if let owner = extensionObject(of: column.type.id, in: relation.schema) {
         result.append(
           Dependency(dependent: .column(id, index), referenced: .object(owner), kind: .normal))

@@ -3,6 +3,12 @@
 enum CollationFunctions {
   private static let mapping = CaseMapping(rules: .root)
 
+  /// Whether an expression was bound by a release that used the functions named `… root`.
+  static func areLegacy(in expression: BoundExpression) -> Bool {
+    if case .call(let call) = expression, call.name.hasSuffix(" root") { return true }
+    return expression.children.contains(where: areLegacy)
+  }
+
   static let functions: [FunctionDefinition] = [
     function("pg_collation_is_visible(oid) bool", .stable) { a, context in
       let collations = (context.catalog as? SessionAccess)?.session.collations
