@@ -38,6 +38,7 @@ import Testing
     ("HELP", "\\help cql"), ("SELECT 1", nil), ("COPY t FROM STDIN", nil),
     ("source 'a  b.cql' ;", "\\run 'a  b.cql'"), ("copy t to stdout", nil),
     ("COPY t TO STDOUT WITH HEADER = TRUE;", nil),
+    ("CAPTURE 'a.txt'", "\\o 'a.txt'"), ("capture Off;", "\\o"),
   ])
   func `commands of cqlsh are lines of the workbench`(statement: String, line: String?) throws {
     let session = try Harness().session()
