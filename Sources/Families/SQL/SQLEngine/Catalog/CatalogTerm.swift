@@ -69,6 +69,11 @@ extension Relation {
 }
 
 extension Catalog {
+  /// The sequences that belong to the columns of a table, oldest first.
+  func sequences(ownedBy table: ObjectID) -> [Relation] {
+    objects(with: .reference(table)).compactMap(relation).filter { $0.owner?.relation == table }
+  }
+
   /// The relation that holds a constraint or a trigger.
   func holder(ofPart part: ObjectID) -> Relation? {
     (objects(with: .part(part)).first ?? SystemIndex.find(part)?.definition.relation).flatMap {

@@ -358,7 +358,7 @@ struct RenameCommands {
       index.schema = schema
       session.catalogEditor.put(.index(index))
     }
-    for other in session.catalog.relations where other.owner?.relation == relation.id {
+    for other in session.catalog.sequences(ownedBy: relation.id) {
       session.catalogEditor.change(other.id) { $0.schema = schema }
     }
   }

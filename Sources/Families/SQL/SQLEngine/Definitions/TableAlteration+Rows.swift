@@ -127,7 +127,8 @@ extension TableAlteration {
 
   /// Looks every row's key up in the table that it refers to.
   private func proveReferences() throws(EngineError) {
-    for relation in session.catalog.relations {
+    let holders = Set(unproven.flatMap { session.catalog.objects(with: .part($0)) })
+    for relation in holders.sorted().compactMap(session.catalog.relation) {
       for constraint in relation.constraints where unproven.contains(constraint.id) {
         guard case .foreignKey(let key) = constraint.kind else { continue }
         try proveReference(constraint, key, of: relation)

@@ -25,6 +25,7 @@ struct TemporaryTables {
 
   /// Drops everything temporary of the session: DISCARD TEMP, and its end.
   func dropAll() throws(EngineError) {
+    guard session.catalog.objects[session.temporarySchema] != nil else { return }
     let parts = session.catalog.sorted.filter { object in
       guard object.schemaID == session.temporarySchema else { return false }
       if case .type(let type) = object {

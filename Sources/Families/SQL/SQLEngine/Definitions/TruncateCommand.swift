@@ -35,7 +35,7 @@ struct TruncateCommand {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
       session.catalogEditor.put(.relation(relation))
       if statement.restartsIdentity {
-        for other in session.catalog.relations where other.owner?.relation == relation.id {
+        for other in session.catalog.sequences(ownedBy: relation.id) {
           guard let start = other.sequence?.start else { continue }
           session.sequenceCommands.restart(
             sequence: other.id, SequenceState(last: start, isCalled: false))
@@ -53,12 +53,9 @@ struct TruncateCommand {
   {
     var index = 0
     while index < targets.count {
-      for other in session.catalog.relations where !targets.contains(where: { $0.id == other.id }) {
-        let refers = other.constraints.contains { constraint in
-          if case .foreignKey(let key) = constraint.kind { return key.target == targets[index].id }
-          return false
-        }
-        guard refers else { continue }
+      for id in session.catalog.referrers(of: targets[index].id) {
+        guard !targets.contains(where: { $0.id == id }), let other = session.catalog.relation(id)
+        else { continue }
         guard statement.behavior == .cascade else {
           throw .sql(
             "0A000", "cannot truncate a table referenced in a foreign key constraint",

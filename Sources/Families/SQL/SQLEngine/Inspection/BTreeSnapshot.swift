@@ -127,10 +127,11 @@ extension SQLEngine {
   /// The index that a view's argument names.
   func index(named name: String) throws(EngineError) -> IndexDefinition {
     let parts = name.split(separator: ".").map(String.init)
-    for object in database.catalog.sorted {
-      guard case .index(let index) = object, index.name == parts.last ?? "" else { continue }
-      if parts.count < 2 || database.catalog.schemaName(index.schema) == parts[0] { return index }
+    let named = database.catalog.objects(with: .name(parts.last ?? ""))
+    let indexes = named.compactMap(database.catalog.index).filter {
+      parts.count < 2 || database.catalog.schemaName($0.schema) == parts[0]
     }
+    if let found = indexes.first(where: { isAtPrompt($0.id) }) ?? indexes.first { return found }
     throw EngineError(
       "view", .reference, "there is no index '\(name)'",
       hint: NearestName.hint(name, among: indexNames))

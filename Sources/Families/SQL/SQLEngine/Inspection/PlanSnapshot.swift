@@ -261,7 +261,7 @@ struct Misestimate: Equatable, Sendable {
 
   private static func cause(_ node: PlanTree, _ session: SQLSession) -> String {
     if node.name.hasSuffix("Scan"), let relation = node.relation,
-      let table = session.catalog.relations.first(where: { $0.name == relation && $0.heap != 0 })
+      let table = session.names.relations.first(where: { $0.name == relation && $0.heap != 0 })
     {
       guard let known = session.database.statistics.known(table.heap) else {
         return "the table has no statistics; run ANALYZE"

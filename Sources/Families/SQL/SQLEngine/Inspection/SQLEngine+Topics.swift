@@ -108,6 +108,12 @@ extension SQLEngine {
       .compactMap(database.catalog.index).first { database.indexes[$0.storage] != nil }
   }
 
+  /// Whether a session at the prompt is connected to the database of an object. Views prefer such
+  /// an object, because the copies of a template repeat its names.
+  func isAtPrompt(_ id: ObjectID) -> Bool {
+    sessions.contains { !$0.isDriver && $0.names.isHere(id) }
+  }
+
   /// The table that a view's argument names.
   func table(named name: String) throws(EngineError) -> Relation {
     let parts = name.split(separator: ".").map { part in part.filter { $0 != "\"" } }
@@ -116,7 +122,7 @@ extension SQLEngine {
         && relation.name == (parts.last ?? "")
         && (parts.count < 2 || database.catalog.schemaName(relation.schema) == parts[0])
     }
-    if let found = tables.first { return found }
+    if let found = tables.first(where: { isAtPrompt($0.id) }) ?? tables.first { return found }
     let names = database.catalog.relations.filter { $0.kind == .table }.map(\.name)
     throw EngineError(
       "view", .reference, "there is no table '\(name)'",

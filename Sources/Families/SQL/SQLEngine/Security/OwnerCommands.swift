@@ -34,7 +34,7 @@ struct OwnerCommands {
       rules.grants?.removeAll { $0.grantee == owner }
     }
     // What draws a table's numbers goes with it.
-    for other in session.catalog.relations where other.owner?.relation == object {
+    for other in session.catalog.sequences(ownedBy: object) {
       setOwner(of: other.id, to: owner)
     }
   }

@@ -84,7 +84,7 @@ struct Refusal: Equatable, Sendable {
 
   private static func notNull(column: String, of table: String, _ session: SQLSession) -> Refusal {
     let words = "column \(column) is NOT NULL, but the statement would set it to NULL"
-    guard let relation = session.catalog.relations.first(where: { $0.name == table }),
+    guard let relation = session.names.relations.first(where: { $0.name == table }),
       let attribute = relation.attribute(named: column), relation.parents.isEmpty
     else { return Refusal(words, .unknown) }
     let alter = "ALTER TABLE \(name(of: relation, session))"
@@ -106,7 +106,7 @@ struct Refusal: Equatable, Sendable {
   private static func constraint(
     _ error: EngineError, _ names: [String], _ key: String, _ session: SQLSession
   ) -> Refusal? {
-    for relation in session.catalog.relations
+    for relation in session.names.relations
     where error.code == "23505" || error.code == "23P01" || names.contains(relation.name) {
       for constraint in relation.constraints where names.contains(constraint.name) {
         let drop =
@@ -130,7 +130,8 @@ struct Refusal: Equatable, Sendable {
 
   private static func index(named name: String, _ session: SQLSession) -> IndexDefinition? {
     session.catalog.sorted.lazy.compactMap { object -> IndexDefinition? in
-      if case .index(let index) = object, index.name == name { index } else { nil }
+      guard case .index(let index) = object, index.name == name else { return nil }
+      return session.names.isHere(object) ? index : nil
     }.first
   }
 
