@@ -14,8 +14,6 @@ enum ToolFunctions {
   private static let facts: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
-    function("inet_client_addr() inet", .stable) { _, _ in .null },
-    function("inet_client_port() int4", .stable) { _, _ in .null },
     function("inet_server_addr() inet", .stable) { _, _ in .null },
     function("acldefault(char, oid) aclitem[]", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)

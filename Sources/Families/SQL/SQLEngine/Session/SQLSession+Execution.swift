@@ -187,6 +187,7 @@ extension SQLSession {
     run.memory.restore(to: self)
     run.journal.rewind()
     run.clock.rewind()
+    run.observations.rewind()
     run.wait = nil
     run.awaitedRow = nil
     run.waitsInGuardedBlock = false

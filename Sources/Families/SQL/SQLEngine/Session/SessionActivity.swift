@@ -39,6 +39,16 @@ struct SessionActivity {
     return String(text)
   }
 
+  /// The parts of ``clientAddress``, with the host as an `inet`.
+  var client: (host: SQLValue, port: Int)? {
+    guard let colon = clientAddress.lastIndex(of: ":"),
+      let port = Int(clientAddress[clientAddress.index(after: colon)...])
+    else { return nil }
+    var context = EvaluationContext()
+    let text = Array(clientAddress[..<colon].filter { $0 != "[" && $0 != "]" }.utf8)
+    return (try? TextForm.parse(text, as: SQLType(.inet), &context)).map { ($0, port) }
+  }
+
   func append(to bytes: inout [UInt8]) {
     bytes.append(number: startMicroseconds)
     bytes.append(number: stateChangeMicroseconds)

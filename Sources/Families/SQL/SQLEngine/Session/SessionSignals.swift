@@ -129,4 +129,7 @@ extension EngineError {
 
   static let terminated = EngineError.sql(
     "57P01", "terminating connection due to administrator command")
+
+  /// PL/pgSQL can raise the same code as an ordinary error.
+  var isTermination: Bool { code == Self.terminated.code && message == Self.terminated.message }
 }

@@ -16,6 +16,7 @@ final class StatementRun {
   private(set) var source: String?
   let journal: StatementJournal
   var clock = ClockReadings()
+  var observations = SessionObservations()
   /// When each `pg_sleep` ends. Unlike the journal, this outlives a rollback of definitions.
   var sleepEnds: [Int64] = []
   var nextSleep = 0

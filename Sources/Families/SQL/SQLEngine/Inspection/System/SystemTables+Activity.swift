@@ -73,6 +73,12 @@ extension SystemTables {
     }
   }
 
+  private static func ownerName(of relation: Relation, _ reader: CatalogReader) -> SQLValue {
+    let session = reader.session
+    return CatalogReader.optional(
+      session.roles.role(session.privileges.owner(of: relation.id))?.name)
+  }
+
   /// Views that list things by name.
   static let listViews: [SystemTable] = [
     SystemTable(
@@ -84,7 +90,7 @@ extension SystemTables {
         let session = reader.session
         return [
           reader.schemaName(relation.schema), .text(relation.name),
-          .text(session.roles.role(session.privileges.owner(of: relation.id))?.name ?? ""), .null,
+          ownerName(of: relation, reader), .null,
           .bool(!relation.indexes.isEmpty), .bool(relation.triggers.contains { $0.rule != nil }),
           .bool(relation.triggers.contains { $0.rule == nil }),
           .bool(session.privileges.accessRules(of: relation.id)?.hasRowSecurity == true),
@@ -97,7 +103,7 @@ extension SystemTables {
     ) { reader in
       reader.relations.filter { $0.kind == .view }.map { relation in
         [
-          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
+          reader.schemaName(relation.schema), .text(relation.name), ownerName(of: relation, reader),
           CatalogReader.optional(reader.session.printer.viewDefinition(of: relation)),
         ]
       }
@@ -109,7 +115,7 @@ extension SystemTables {
     ) { reader in
       reader.relations.filter { $0.kind == .materializedView }.map { relation in
         [
-          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
+          reader.schemaName(relation.schema), .text(relation.name), ownerName(of: relation, reader),
           .null, .bool(!relation.indexes.isEmpty), .bool(relation.isPopulated),
           CatalogReader.optional(reader.session.printer.viewDefinition(of: relation)),
         ]
@@ -138,7 +144,7 @@ extension SystemTables {
         guard let sequence = relation.sequence else { return nil }
         let state = reader.session.database.sequences[relation.heap]
         return [
-          reader.schemaName(relation.schema), .text(relation.name), .text(Role.superuserName),
+          reader.schemaName(relation.schema), .text(relation.name), ownerName(of: relation, reader),
           CatalogReader.id(sequence.type.id.rawValue), .int(sequence.start),
           .int(sequence.minimum), .int(sequence.maximum), .int(sequence.increment),
           .bool(sequence.cycles), .int(sequence.cache),

@@ -35,7 +35,9 @@ extension SystemTables {
         + " state_change timestamptz, wait_event_type text, wait_event text, state text,"
         + " backend_xid xid, backend_xmin xid, query_id int8=null, query text, backend_type text"
     ) { reader in
-      reader.session.engine.connectedSessions.map { activity(of: $0, seenBy: reader.session) }
+      reader.session.observe(.activity) {
+        reader.session.engine.connectedSessions.map { activity(of: $0, seenBy: reader.session) }
+      }
     },
   ]
 
@@ -83,20 +85,10 @@ extension SystemTables {
       .int(activity.stateChangeMicroseconds), CatalogReader.optional(event?.type),
       CatalogReader.optional(event?.name), .text(isActive ? "active" : idleState ?? "idle"),
     ]
-    return identity + client(at: activity.clientAddress) + progress + horizon
+    // A session without a socket appears as a local connection.
+    let client = activity.client.map { [$0.host, .int($0.port)] } ?? [.null, .int(-1)]
+    return identity + client + progress + horizon
       + [.text(activity.query), .text("client backend")]
-  }
-
-  /// `client_addr` and `client_port`. A session without a socket appears as a local connection.
-  private static func client(at address: String) -> [SQLValue] {
-    var context = EvaluationContext()
-    guard let colon = address.lastIndex(of: ":"),
-      let port = Int(address[address.index(after: colon)...]),
-      let host = try? TextForm.parse(
-        Array(address[..<colon].filter { $0 != "[" && $0 != "]" }.utf8), as: SQLType(.inet),
-        &context)
-    else { return [.null, .int(-1)] }
-    return [host, .int(port)]
   }
 }
 

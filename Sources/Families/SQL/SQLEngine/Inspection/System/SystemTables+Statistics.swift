@@ -11,7 +11,9 @@ extension SystemTables {
           + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
           + " pid int4, mode text, granted bool, fastpath bool, waitstart timestamptz"
       ) { reader in
-        reader.session.engine.holders.flatMap { SystemLocks($0).rows }
+        reader.session.observe(.locks) {
+          reader.session.engine.holders.flatMap { SystemLocks($0).rows }
+        }
       },
       SystemTable(
         12_019, "pg_prepared_xacts", isView: true,

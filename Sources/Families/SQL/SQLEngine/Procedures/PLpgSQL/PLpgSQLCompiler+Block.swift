@@ -235,6 +235,6 @@ extension String {
 }
 
 extension EngineError {
-  /// Whether EXCEPTION may handle it at all: a wait is no failure.
-  var isCatchable: Bool { !isWait }
+  /// Whether EXCEPTION may handle it at all: a wait is no failure, and a termination is final.
+  var isCatchable: Bool { !isWait && !isTermination }
 }
