@@ -40,7 +40,14 @@ struct RoutineCommands {
     let isDefinition = session.security.onlyDefines
     session.security.onlyDefines = true
     defer { session.security.onlyDefines = isDefinition }
-    do throws(EngineError) { return try session.routines.compile(routine, types) } catch {
+    do throws(EngineError) {
+      guard !routine.settings.isEmpty, !routine.source.isEmpty else {
+        return try session.routines.compile(routine, types)
+      }
+      return try session.settingCommands.applying(routine.settings) { () throws(EngineError) in
+        try session.routines.compile(routine, types)
+      }
+    } catch {
       guard routine.language == .sql, !routine.source.isEmpty else { throw error.withoutPlace }
       if error.span == nil { session.routines.note("SQL function \"\(routine.name)\"") }
       throw error.inInternalQuery(routine.source)
