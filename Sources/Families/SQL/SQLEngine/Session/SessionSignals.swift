@@ -116,10 +116,8 @@ extension SQLEngine {
     // Only a damaged catalog can make this fail, and no client is left to report it to.
     try? session.releaseResources()
     session.activity.termination = reason
-    guard waitCount > 0 else { return }
-    let error = session.signals.reportTermination()
     for _ in 0..<waitCount {
-      events.append(FinishedWait(session: session.name, result: .failure(error)))
+      events.append(FinishedWait(session: session.name, result: .failure(.terminated)))
     }
   }
 }
