@@ -58,6 +58,12 @@ import Testing
       + "WHERE c.relname ~ '^(t)$'",
     "pg_attribute WHERE attrelid = (SELECT oid FROM pg_class WHERE relname LIKE 't')",
     "pg_depend JOIN pg_class s ON s.oid = objid WHERE refobjid = 't'::regclass",
+    "pg_class WHERE relname OPERATOR(pg_catalog.~) '^(t)$' COLLATE pg_catalog.default",
+    "pg_class c, pg_index i LEFT JOIN pg_constraint ON conrelid = indrelid "
+      + "WHERE c.oid = 't'::regclass AND c.oid = indrelid",
+    "(SELECT t.oid, (SELECT count(*) FROM pg_class WHERE reltype = t.oid) FROM pg_type t "
+      + "LEFT JOIN pg_range ON rngmultitypid = t.oid) x, pg_type y WHERE y.typname = '_t' "
+      + "AND (y.typlen < 0 AND x.oid = y.typelem OR x.oid = y.typbasetype)",
     "information_schema.columns WHERE table_schema = 'public' AND table_name = 't'",
   ])
   func `a query about one table reads no system table in full`(query: String) throws {

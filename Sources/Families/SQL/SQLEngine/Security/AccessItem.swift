@@ -1,8 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// A value of the type `aclitem`, such as `ann=r*w/bob`: the privileges that one role has granted to
-/// another. It is stored as its text.
+/// A value of the type `aclitem`, such as `ann=r*w/bob`: the privileges that one role has granted
+/// to another. It is stored as its text.
 ///
 /// **Source:** PostgreSQL 15, manual, "Privileges".
 struct AccessItem {

@@ -24,7 +24,8 @@ extension SessionAccess {
     case .isVisible(let id):
       return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
     case .searchObjectIsVisible(let id):
-      return .bool(catalog.objects[id].map(session.describer.isVisible) ?? true)
+      return .bool(
+        id < Catalog.firstUserID || catalog.objects[id].map(session.describer.isVisible) ?? true)
     case .statisticsDefinition(let id, let keysOnly):
       guard case .entry(let entry)? = catalog.objects[id], entry.kind == .statistics else {
         return .null

@@ -84,7 +84,9 @@ struct TypeLayout {
     let hasBinaryForm =
       info.category != .pseudo || info.length < 0 && !info.name.hasSuffix("range")
       || info.id == .void
-    guard hasBinaryForm && info.id != .aclitem || conversion == .input || conversion == .output
+    let isTextOnly =
+      info.id == .aclitem || BuiltinTypes.indexKeyTypes(prefix: "").contains(info.id)
+    guard hasBinaryForm && !isTextOnly || conversion == .input || conversion == .output
     else { return nil }
     return functionPrefix + conversion.rawValue
   }

@@ -3,8 +3,8 @@
 /// Each view shows only the objects that the current role owns or has some privilege on; see
 /// ``InformationReader``.
 ///
-/// **Source:** PostgreSQL 15, manual, "The Information Schema". Differs: columns have the base types
-/// of PostgreSQL's domains (`name` for `sql_identifier`), which is also what a driver sees there.
+/// **Source:** PostgreSQL 15, manual, "The Information Schema". **Differs:** columns have the base
+/// types of PostgreSQL's domains (`name` for `sql_identifier`), as a driver sees them there, too.
 enum InformationSchema {
   static let views: [SystemTable] =
     relationViews + constraintViews + typeViews + routineViews + privilegeViews + usageViews

@@ -1,7 +1,7 @@
 /// An index that PostgreSQL declares on a system catalog.
 ///
 /// System tables are computed, so these indexes store nothing and the planner uses ``SystemKey``
-/// instead. They state the catalogs' keys: tools read them, and GROUP BY relies on the primary keys.
+/// instead. Tools read them, and GROUP BY relies on the primary keys.
 ///
 /// **Source:** PostgreSQL 15, the contents of pg_index.
 struct SystemIndex: Sendable {

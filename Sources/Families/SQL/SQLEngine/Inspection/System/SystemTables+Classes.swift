@@ -186,6 +186,7 @@ extension SystemTables {
     let layout = info.map(reader.layout)
     let isOfCatalog = !SystemIndex.of(relation).isEmpty
     let collation = reader.session.collations.id(of: column.type)
+    let isCollatable = collation != 0 || info?.name == "pg_node_tree"
     let storage: String =
       switch column.storage {
       case .plain: "p"
@@ -211,8 +212,7 @@ extension SystemTables {
       .bool(column.hasDefault),
       .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
       .bool(column.isDropped), .bool(parentCount == 0 || column.isAlsoLocal), .int(parentCount),
-      CatalogReader.id(
-        isOfCatalog && (collation != 0 || info?.name == "pg_node_tree") ? Collation.cID : collation),
+      CatalogReader.id(isOfCatalog && isCollatable ? Collation.cID : collation),
       reader.accessList(relation, column: index),
       column.options.isEmpty ? .null : CatalogReader.names(column.options),
     ]

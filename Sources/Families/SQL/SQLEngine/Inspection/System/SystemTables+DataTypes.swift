@@ -86,9 +86,10 @@ extension CatalogReader {
     }
   }
 
-  /// Of rows that are numbered from 1, those in scope.
-  func inScope<Row>(_ rows: [Row]) -> [Row] {
-    scope?.sorted().map { Int($0) - 1 }.filter(rows.indices.contains).map { rows[$0] } ?? rows
+  /// Of rows with consecutive numbers, those in scope.
+  func inScope<Row>(_ rows: [Row], numberedFrom first: ObjectID) -> [Row] {
+    scope?.sorted().map { Int($0) - Int(first) }.filter(rows.indices.contains).map { rows[$0] }
+      ?? rows
   }
 
   func schema(of type: TypeID) -> ObjectID {

@@ -18,7 +18,7 @@ extension SystemTables {
           libraryRow($0.id, $0.definition, in: found.schema)
         }
       }
-      return reader.inScope(builtinRoutines) + ofExtensions
+      return reader.inScope(builtinRoutines, numberedFrom: firstBuiltinFunctionID) + ofExtensions
         + reader.routines.map { routineRow($0, reader) }
     },
     SystemTable(

@@ -21,7 +21,8 @@ extension SystemTables {
       """
       datid oid, datname name, numbackends int4, xact_commit int8, xact_rollback int8, \
       blks_read int8=0, blks_hit int8, tup_returned int8, tup_fetched int8, tup_inserted int8, \
-      tup_updated int8, tup_deleted int8, conflicts int8=null, temp_files int8=0, temp_bytes int8=0, \
+      tup_updated int8, tup_deleted int8, conflicts int8=null, temp_files int8=0, \
+      temp_bytes int8=0, \
       deadlocks int8=null, checksum_failures int8=null, checksum_last_failure timestamptz=null, \
       blk_read_time float8=null, blk_write_time float8=null, session_time float8=null, \
       active_time float8=null, idle_in_transaction_time float8=null, sessions int8=null, \
