@@ -179,7 +179,7 @@ struct NameResolver {
     if let column = name.columnOfTable { return try columnType(name, column) }
     let serial = TypeName.serials
     let text = serial[name.serialWord] ?? name.name.name.text
-    if let schema = name.name.schema, self.schema(named: schema.text) == nil {
+    if kept == nil, let schema = name.name.schema, self.schema(named: schema.text) == nil {
       throw .undefinedSchema(schema.text, at: schema.span)
     }
     if kept == nil { try session.privileges.requireUsage(of: name.name.schema) }

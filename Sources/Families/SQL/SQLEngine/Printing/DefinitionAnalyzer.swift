@@ -152,9 +152,7 @@ final class DefinitionAnalyzer {
     let known =
       keptNames.types[NameTable.key(name.name)] ?? references.type(named: name.name)
       ?? BuiltinTypes.byName[name.name.name.text] ?? find(.type, name.name).map { TypeID($0.id) }
-    var unqualified = name
-    if known != nil { unqualified.name.schema = nil }
-    return try session.names.resolve(unqualified, kept: known)
+    return try session.names.resolve(name, kept: known)
   }
 
   func fields(of expression: TypedExpression) -> [TypeInfo.Field]? {
