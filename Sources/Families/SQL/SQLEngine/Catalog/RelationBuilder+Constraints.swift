@@ -116,9 +116,14 @@ extension RelationBuilder {
       throw refuse("index \"\(name.text)\" contains expressions")
     }
     if index.predicate != nil { throw refuse("\"\(name.text)\" is a partial index") }
-    if index.keys.contains(where: { $0.isDescending || $0.nullsFirst }) {
+    let unusual = zip(index.keys, attributes).map { key, attribute in
+      key.isDescending || key.nullsFirst
+        || !session.collations.clause(of: key.bound.type, implied: relation.columns[attribute].type)
+          .isEmpty
+    }
+    if let key = unusual.firstIndex(of: true) {
       throw refuse(
-        "index \"\(name.text)\" column number 1 does not have default sorting behavior")
+        "index \"\(name.text)\" column number \(key + 1) does not have default sorting behavior")
     }
     var key = PendingKey(
       name: constraintName ?? name.text, columns: attributes, isPrimary: isPrimary,

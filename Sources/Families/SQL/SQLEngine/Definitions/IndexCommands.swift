@@ -205,7 +205,8 @@ extension IndexDefinition {
     let keyTexts = keys.map { key in
       key.attribute.map { relation.columns[$0].name } ?? key.syntax.map { Deparser.text($0) } ?? ""
     }
-    return [
+    let collations = keys.map { String($0.bound.type.collation?.id ?? Collation.defaultID) }
+    return collations + [
       method, "\(isUnique) \(isNullsDistinct)", predicate.map { Deparser.text($0.syntax) } ?? "",
     ]
       + keyTexts + keys.map { $0.operatorClass ?? "" } + included.map { relation.columns[$0].name }
