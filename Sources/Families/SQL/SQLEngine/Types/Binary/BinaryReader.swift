@@ -252,6 +252,12 @@ struct BinaryReader {
     return .text(NetworkAddress(address: bytes, bitCount: Int(head[1])).stored)
   }
 
+  /// Only built-in types have the same number in every database, so data that was copied from
+  /// another one may name any other type.
+  private static func accepts(_ given: TypeID, for expected: TypeID) -> Bool {
+    given == expected || max(given, expected) >= .firstBundled
+  }
+
   private mutating func array(of element: TypeID, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLArray
   {
@@ -261,7 +267,7 @@ struct BinaryReader {
     }
     guard try integer(UInt32.self) <= 1 else { throw .sql("22P03", "invalid array flags") }
     let type = TypeID(try integer(UInt32.self))
-    guard type == element else {
+    guard Self.accepts(type, for: element) else {
       throw .sql(
         "42804",
         "binary data has array element type \(type.rawValue) instead of expected "
@@ -297,7 +303,7 @@ struct BinaryReader {
     var values: [SQLValue] = []
     for field in fields {
       let type = TypeID(try integer(UInt32.self))
-      guard type == field.type.id else {
+      guard Self.accepts(type, for: field.type.id) else {
         throw .sql(
           "42804",
           "binary data has type \(type.rawValue) instead of expected \(field.type.id.rawValue) "
