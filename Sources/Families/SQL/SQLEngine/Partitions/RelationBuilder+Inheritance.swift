@@ -69,10 +69,12 @@ extension RelationBuilder {
       session.printer.constraintDefinition(of: check, in: relation)
     }
     guard let place = relation.constraints.firstIndex(where: { $0.name == name }),
-      text(relation.constraints[place]).hasPrefix(text(new)),
       !relation.constraints[place].isAlsoLocal,
       !session.catalog.parents(of: relation.constraints[place], in: relation).isEmpty
     else { return false }
+    // The printer reads the columns from the catalog.
+    session.catalogEditor.put(.relation(relation))
+    guard text(relation.constraints[place]).hasPrefix(text(new)) else { return false }
     relation.constraints[place].isAlsoLocal = !relation.isPartition
     session.notices.append("merging constraint \"\(name)\" with inherited definition")
     return true

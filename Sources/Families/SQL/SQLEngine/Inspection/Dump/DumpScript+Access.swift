@@ -13,7 +13,9 @@ extension DumpScript {
     case .routine(let routine):
       place = (routine.kind == .procedure ? "PROCEDURE " : "FUNCTION ") + signature(of: routine)
       isOpen = true
-    case .schema(let schema): place = "SCHEMA " + Deparser.quoted(schema.name)
+    case .schema(let schema):
+      place = "SCHEMA " + Deparser.quoted(schema.name)
+      isOpen = schema.name == "public"
     case .type(let type):
       place = (type.info.isDomain ? "DOMAIN " : "TYPE ") + session.printer.qualifiedName(object)
       isOpen = true

@@ -34,6 +34,9 @@ extension DumpScript {
       }
       if column.isNotNull { actions.append("SET NOT NULL") }
     }
+    if column.isAlsoLocal, !table.parents.isEmpty, column.defaultValue == nil {
+      actions.append("DROP DEFAULT")
+    }
     if let target = column.statisticsTarget { actions.append("SET STATISTICS \(target)") }
     if let storage = column.storage { actions.append("SET STORAGE " + storage.rawValue) }
     if let method = column.compression { actions.append("SET COMPRESSION " + method) }
@@ -53,6 +56,15 @@ extension DumpScript {
       case .nothing, .index: index.map { "USING INDEX " + Deparser.quoted($0.name) } ?? "NOTHING"
       }
     if let identity { add("ALTER TABLE ONLY \(name(table)) REPLICA IDENTITY \(identity)") }
+    for index in table.indexes.compactMap(session.catalog.index) where index.parent == nil {
+      let start = "ALTER INDEX " + session.printer.qualifiedName(.index(index))
+      if index.isConstraint, index.exclusion.isEmpty, !index.options.isEmpty {
+        add("\(start) SET (\(StorageOptions.text(index.options)))")
+      }
+      for (number, target) in index.statisticsTargets.sorted(by: { $0.key < $1.key }) {
+        add("\(start) ALTER COLUMN \(number) SET STATISTICS \(target)")
+      }
+    }
     let verbs: [Trigger.State: String] = [
       .disabled: "DISABLE", .replica: "ENABLE REPLICA", .always: "ENABLE ALWAYS",
     ]
@@ -98,6 +110,8 @@ extension DumpScript {
     case .entry(let entry): comment(entry.comment, on: title(of: entry))
     case .index(let index):
       comment(index.comment, on: "INDEX " + session.printer.qualifiedName(object))
+    case .extension(let found) where found.comment != ExtensionLibrary.named(found.name)?.comment:
+      comment(found.comment, on: "EXTENSION " + Deparser.quoted(found.name))
     case .schema, .extension: break
     }
   }

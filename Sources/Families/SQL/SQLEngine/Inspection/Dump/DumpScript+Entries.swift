@@ -70,7 +70,7 @@ extension DumpScript {
   }
 
   func text(of cast: UserCast) -> String {
-    let types = [cast.source, cast.target].map { session.access.displayName(of: SQLType($0)) }
+    let types = [cast.source, cast.target].map { typeName(SQLType($0)) }
     let method =
       switch cast.method {
       case .function(let id):

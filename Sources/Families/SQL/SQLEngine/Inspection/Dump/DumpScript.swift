@@ -11,6 +11,8 @@ struct DumpScript {
   private(set) var parts: [DumpSource.Part] = []
   private var schemas: [SchemaDefinition] = []
   private var lastSchema: ObjectID?
+  /// The keys that were added before the rows, by their indexes.
+  private var addedKeys: Set<ObjectID> = []
 
   init(_ session: SQLSession) throws(EngineError) {
     self.session = session
@@ -77,6 +79,9 @@ struct DumpScript {
 
   mutating func add(_ statement: String) { parts.append(.text(statement + ";\n")) }
 
+  /// With its schema and its modifier.
+  func typeName(_ type: SQLType) -> String { TypeNames.exact(type, session.access) }
+
   func name(_ relation: Relation) -> String { session.printer.qualifiedName(.relation(relation)) }
 
   // Before all.
@@ -120,6 +125,7 @@ struct DumpScript {
       add(
         "CREATE EXTENSION IF NOT EXISTS \(Deparser.quoted(found.name)) WITH SCHEMA "
           + Deparser.quoted(catalog.schemaName(found.schema)))
+      comment(on: object)
     }
   }
 
@@ -140,6 +146,8 @@ struct DumpScript {
     case .type(let type): define(type)
     case .routine(let routine): add(session.printer.functionDefinition(of: routine).trimmingLineEnd)
     case .relation(let relation):
+      // A view that groups by a primary key needs that key.
+      for index in (relation.view?.dependencies ?? []).compactMap(catalog.index) { addKey(index) }
       switch relation.kind {
       case .table: define(relation)
       case .sequence: defineSequence(relation)
@@ -187,12 +195,12 @@ struct DumpScript {
       add("CREATE TYPE \(name) AS ENUM (\(labels.joined(separator: ","))\n)")
     case .composite(let fields):
       let columns = fields.map {
-        "\n    \(Deparser.quoted($0.name)) \(session.access.displayName(of: $0.type))"
+        "\n    \(Deparser.quoted($0.name)) \(typeName($0.type))"
           + session.collations.clause(of: $0.type)
       }
       add("CREATE TYPE \(name) AS (\(columns.joined(separator: ","))\n)")
     case .domain(let base):
-      var text = "CREATE DOMAIN \(name) AS \(session.access.displayName(of: base))"
+      var text = "CREATE DOMAIN \(name) AS \(typeName(base))"
       text += session.collations.clause(of: base)
       if type.domain?.isNotNull == true { text += " NOT NULL" }
       if let value = session.printer.defaultText(of: type) { text += " DEFAULT " + value }
@@ -221,7 +229,7 @@ struct DumpScript {
 
   private mutating func defineSequence(_ relation: Relation) {
     guard let sequence = relation.sequence, !isOfIdentity(relation) else { return }
-    let type = session.access.displayName(of: sequence.type)
+    let type = typeName(sequence.type)
     add(
       "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")SEQUENCE \(name(relation)) AS \(type) \(options(sequence))"
     )
@@ -255,7 +263,7 @@ struct DumpScript {
 
   private func column(_ column: RelationColumn, of relation: Relation) -> String {
     var text =
-      "\(Deparser.quoted(column.name)) \(session.access.displayName(ofColumn: column.type))"
+      "\(Deparser.quoted(column.name)) \(typeName(column.type))"
       + session.collations.clause(of: column.type)
     if let identity = column.identity {
       text += " GENERATED \(identity == .always ? "ALWAYS" : "BY DEFAULT") AS IDENTITY"
@@ -287,14 +295,8 @@ struct DumpScript {
   /// Keys, indexes, triggers and rules.
   private mutating func finish(_ relation: Relation) {
     enter(relation.schema)
-    for constraint in relation.constraints {
-      guard let index = constraint.index.flatMap({ catalog.index($0) }), index.parent == nil else {
-        continue
-      }
-      add(
-        "ALTER TABLE \(relation.isPartitioned ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
-          + "\(Deparser.quoted(constraint.name)) "
-          + session.printer.constraintDefinition(of: constraint, in: relation))
+    for index in relation.constraints.compactMap({ $0.index.flatMap(catalog.index) }) {
+      addKey(index)
     }
     for index in relation.indexes.compactMap({ catalog.index($0) })
     where index.parent == nil && !index.isConstraint {
@@ -312,6 +314,16 @@ struct DumpScript {
     addSettings(of: relation)
   }
 
+  private mutating func addKey(_ index: IndexDefinition) {
+    guard index.parent == nil, let relation = catalog.relation(index.relation),
+      let constraint = catalog.constraint(ofIndex: index.id), addedKeys.insert(index.id).inserted
+    else { return }
+    add(
+      "ALTER TABLE \(relation.isPartitioned ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
+        + "\(Deparser.quoted(constraint.name)) "
+        + session.printer.constraintDefinition(of: constraint, in: relation))
+  }
+
   private mutating func references(of relation: Relation) {
     for constraint in relation.constraints
     where constraint.words == "FOREIGN KEY" || isDeferred(constraint) {
@@ -325,15 +337,10 @@ struct DumpScript {
 
   func signature(of routine: Routine) -> String {
     let types = routine.parameters.filter(\.isInput).map {
-      session.access.displayName(of: $0.type)
+      typeName($0.type)
     }
     return "\(session.printer.qualifiedName(.routine(routine)))(\(types.joined(separator: ", ")))"
   }
-}
-
-extension CatalogAccess {
-  /// A column's type with its modifier; one without a length that format_type would invent.
-  fileprivate func displayName(ofColumn type: SQLType) -> String { TypeNames.display(type, self) }
 }
 
 extension String {
