@@ -50,7 +50,6 @@ extension DefinitionPrinter {
     case .partitionKeys:
       let keys = relation.partitioning?.keys.filter { $0.attribute == nil } ?? []
       return list(keys.map { expression($0.syntax, $0.bound, in: relation, style).text })
-    case .partitionBound: return partitionBound(of: relation)
     case .triggerCondition:
       return relation.triggers.first { $0.id == part }
         .flatMap { conditionText(of: $0, in: relation, style: style) }

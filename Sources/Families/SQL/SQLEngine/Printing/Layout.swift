@@ -1,7 +1,8 @@
 /// The text of a definition before its lines are indented and its tables are named.
 ///
-/// Both depend on what surrounds the text, and names depend on the catalog and the search path, so ``LayoutRenderer`` decides them at the end. A layout
-/// is written as a string literal that interpolates strings and other layouts.
+/// Both depend on what surrounds the text, and names also depend on the catalog and the search
+/// path, so ``LayoutRenderer`` decides them at the end. A layout is written as a string literal
+/// that interpolates strings and other layouts.
 struct Layout {
   enum Piece {
     case text(String)

@@ -15,7 +15,6 @@ struct StoredExpression {
     case indexKeys = "INDEXKEYS"
     case indexPredicate = "INDEXPREDICATE"
     case partitionKeys = "PARTITIONKEYS"
-    case partitionBound = "PARTITIONBOUND"
     case policyFilter = "POLICYFILTER"
     case policyCheck = "POLICYCHECK"
     /// Of a relation, and the ID of the trigger.

@@ -123,7 +123,7 @@ extension SystemTables {
     row[22] = .bool(relation.isPopulated)
     row[24] = .bool(relation.isPartition)
     row[25] = reader.accessList(relation.id)
-    row[27] = StoredExpression.value(.partitionBound, of: relation.id, if: relation.isPartition)
+    row[27] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
     return row
   }
 
