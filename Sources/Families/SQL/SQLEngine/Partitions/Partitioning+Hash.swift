@@ -3,7 +3,7 @@ import Core
 /// The hash of PARTITION BY HASH. It has to equal PostgreSQL's, because a dump loads each row
 /// directly into the partition that held it.
 ///
-/// **Source:** PostgreSQL 15, `compute_partition_hash_value` and the types' extended hash functions.
+/// **Source:** PostgreSQL 15, `compute_partition_hash_value` and the extended hash functions.
 /// **Differs:** keys of type `interval`, `timetz`, `jsonb` and `inet`, and arrays, ranges and
 /// records hash differently.
 extension Partitioning {

@@ -59,6 +59,11 @@ struct DumpScript {
     for relation in relations where relation.kind == .materializedView && relation.isPopulated {
       add("REFRESH MATERIALIZED VIEW \(session.printer.qualifiedName(.relation(relation)))")
     }
+    finish(objects)
+  }
+
+  /// Everything that follows the rows and indexes.
+  private mutating func finish(_ objects: [CatalogObject]) {
     for case .type(let type) in objects { addUnvalidatedChecks(of: type) }
     for statement in statisticsObjects + session.publications.all.flatMap(statements) {
       add(statement)
@@ -231,7 +236,8 @@ struct DumpScript {
     guard let sequence = relation.sequence, !isOfIdentity(relation) else { return }
     let type = typeName(sequence.type)
     add(
-      "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")SEQUENCE \(name(relation)) AS \(type) \(options(sequence))"
+      "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")SEQUENCE \(name(relation)) "
+        + "AS \(type) \(options(sequence))"
     )
   }
 
@@ -329,7 +335,8 @@ struct DumpScript {
     where constraint.words == "FOREIGN KEY" || isDeferred(constraint) {
       guard catalog.parents(of: constraint, in: relation).isEmpty else { continue }
       add(
-        "ALTER TABLE \(relation.isPartitioned || constraint.words == "CHECK" ? "" : "ONLY ")\(name(relation))\n    ADD CONSTRAINT "
+        "ALTER TABLE \(relation.isPartitioned || constraint.words == "CHECK" ? "" : "ONLY ")"
+          + "\(name(relation))\n    ADD CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) "
           + session.printer.constraintDefinition(of: constraint, in: relation))
     }
