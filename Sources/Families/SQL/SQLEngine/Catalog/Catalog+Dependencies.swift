@@ -108,6 +108,12 @@ extension Catalog {
       result.append(
         Dependency(dependent: part, referenced: .object(trigger.routine), kind: .normal))
     }
+    addStructuralDependencies(of: relation, to: &result)
+  }
+
+  /// Those of its partition key, its parents, its query and the column that owns it.
+  private func addStructuralDependencies(of relation: Relation, to result: inout [Dependency]) {
+    let id = relation.id
     for key in relation.partitioning?.keys ?? [] { addObjects(in: key.bound, .object(id), &result) }
     for parent in relation.parents {
       // A partition goes with its table; who only inherits stands in the way.

@@ -21,33 +21,20 @@ extension SessionAccess {
     case .comment(let id, let place): return comment(id, place)
     case .largeObjectComment(let id):
       return CatalogReader.optional(session.largeObjects.existingEntry(of: Int64(id))?.comment)
-    case .isVisible(let id):
-      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
+    case .isVisible(let id): return visibility(id, isBuiltin: false, owner: nil)
     case .searchObjectIsVisible(let id):
       return .bool(
         id < Catalog.firstUserID || catalog.objects[id].map(session.describer.isVisible) ?? true)
-    case .statisticsDefinition(let id, let keysOnly):
-      guard case .entry(let entry)? = catalog.objects[id], entry.kind == .statistics else {
-        return .null
-      }
-      let objects = session.statisticsObjects
-      return .text(keysOnly ? objects.keysText(of: entry) : objects.definition(of: entry))
+    case .statisticsDefinition(let id, let keysOnly): return statisticsText(id, keysOnly: keysOnly)
     case .isPublishable(let id):
       return catalog.relation(id).map { .bool($0.isPublishable) } ?? .null
     case .typeIsVisible(let id):
-      if BuiltinTypes.byID[TypeID(id)] != nil {
-        let owner = ExtensionLibrary.owner(of: TypeID(id))
-        return .bool(session.extensions.areMembersVisible(of: owner))
-      }
-      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
+      let isBuiltin = BuiltinTypes.byID[TypeID(id)] != nil
+      return visibility(id, isBuiltin: isBuiltin, owner: ExtensionLibrary.owner(of: TypeID(id)))
     case .functionIsVisible(let id):
-      if SystemTables.builtinFunction(id) != nil { return .bool(true) }
-      if let member = ExtensionFunction.find(id) {
-        return .bool(session.extensions.areMembersVisible(of: member.owner))
-      }
-      return catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
-    case .roleName(let id):
-      return .text(session.roles.role(id)?.name ?? "unknown (OID=\(id))")
+      let isBuiltin = SystemTables.builtinFunction(id) != nil
+      return visibility(id, isBuiltin: isBuiltin, owner: ExtensionFunction.find(id)?.owner)
+    case .roleName(let id): return .text(session.roles.role(id)?.name ?? "unknown (OID=\(id))")
     case .schema(let name):
       return session.names.schema(named: Self.folded(name)).map { CatalogReader.id($0) } ?? .null
     case .role(let name):
@@ -63,21 +50,37 @@ extension SessionAccess {
       return CatalogReader.optional(routineName(id, withTypes: withTypes))
     case .privilege(let question):
       return try PrivilegeInquiry(session: session).answer(question, &context)
-    case .triggerDefinition(let id, let style):
-      return triggerText(id, isRule: false, style)
+    case .triggerDefinition(let id, let style): return triggerText(id, isRule: false, style)
     case .ruleDefinition(let id, let style): return triggerText(id, isRule: true, style)
-    case .partitionAncestors(let id):
-      var line = [id]
-      while let last = catalog.relation(line[line.count - 1]), last.isPartition,
-        let parent = last.parents.first
-      { line.append(parent) }
-      return .array(SQLArray(line.map { CatalogReader.id($0) }, of: .regclass))
+    case .partitionAncestors(let id): return partitionAncestors(id)
     case .databaseSize:
       return .int(session.database.heaps.values.reduce(0) { $0 + $1.pages.count * 8192 })
     case .partitionKey(let id):
       return CatalogReader.optional(
         catalog.relation(id).flatMap { session.printer.partitionKey(of: $0) })
     }
+  }
+
+  /// - Parameter owner: the extension that provides the object, if any.
+  private func visibility(_ id: UInt32, isBuiltin: Bool, owner: String?) -> SQLValue {
+    if isBuiltin || owner != nil { return .bool(session.extensions.areMembersVisible(of: owner)) }
+    return session.catalog.objects[id].map { .bool(session.describer.isVisible($0)) } ?? .null
+  }
+
+  private func statisticsText(_ id: UInt32, keysOnly: Bool) -> SQLValue {
+    guard case .entry(let entry)? = session.catalog.objects[id], entry.kind == .statistics else {
+      return .null
+    }
+    let objects = session.statisticsObjects
+    return .text(keysOnly ? objects.keysText(of: entry) : objects.definition(of: entry))
+  }
+
+  private func partitionAncestors(_ id: UInt32) -> SQLValue {
+    var line = [id]
+    while let last = session.catalog.relation(line[line.count - 1]), last.isPartition,
+      let parent = last.parents.first
+    { line.append(parent) }
+    return .array(SQLArray(line.map { CatalogReader.id($0) }, of: .regclass))
   }
 
   func schemaName(_ id: UInt32) -> String? {
