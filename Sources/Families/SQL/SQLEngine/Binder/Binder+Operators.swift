@@ -53,9 +53,6 @@ extension Binder {
   func argument(_ expression: BoundExpression, _ type: TypeID) throws(EngineError)
     -> BoundExpression
   {
-    if type == .any, infersParameters, case .parameter(let number, .unknown) = expression {
-      throw .sql("42P18", "could not determine data type of parameter $\(number)")
-    }
     if type == expression.type.id || type == .any { return expression }
     if type == .unknown { return expression }
     if type.isPolymorphic, expression.type.id == .unknown {
