@@ -47,7 +47,9 @@ extension EngineHost {
     if !recipe.savedState.isEmpty { try conversation.session.restore(recipe.savedState) }
   }
 
-  private func replay(_ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?) throws(EngineError) {
+  private func replay(
+    _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?
+  ) throws(EngineError) {
     let names = journal.sessionNames
     let name = event.session < names.count ? names[event.session] : HostedSession.mainName
     // Housekeeping lets time act first, as a statement does.
@@ -79,7 +81,8 @@ extension EngineHost {
 
   /// Replays a statement. A failure is part of the recorded history and is ignored.
   private func replayStatement(
-    _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?, in conversation: HostedSession
+    _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?,
+    in conversation: HostedSession
   ) throws(EngineError) {
     do throws(EngineError) {
       try engine.advance()

@@ -65,7 +65,8 @@ public final class StatementClock: TimeSource {
 
   public func readElapsedMilliseconds() -> Int64? {
     guard let offsetMilliseconds, let stopwatch else { return elapsed.replay() }
-    return elapsed.record(max(0, stopwatch.nowMilliseconds &+ offsetMilliseconds &- nowMilliseconds))
+    let passed = stopwatch.nowMilliseconds &+ offsetMilliseconds &- nowMilliseconds
+    return elapsed.record(max(0, passed))
   }
 
   /// Measures elapsed time until ``endStatement()``.

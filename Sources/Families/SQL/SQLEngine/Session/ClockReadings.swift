@@ -44,7 +44,7 @@ extension SQLEngine {
   }
 
   /// A new value for `clock_timestamp()`. The clock counts milliseconds, so each reading adds a
-  /// microsecond: values increase, and a loop that waits for a time ends even under a virtual clock.
+  /// microsecond: a loop that waits for a time then ends even under a virtual clock.
   /// - Parameter isUnique: never repeats a value, even if it has to run ahead of the real time.
   func readClock(isUnique: Bool) -> Int64 {
     let time = environment.time

@@ -55,7 +55,8 @@ struct LegacyStrings {
     if rest.starts(with: "--".utf8) { return offset(after: [0x0A], from: start) }
     if rest.starts(with: "/*".utf8) { return endOfComment(at: start) }
     if text[start] == Self.dollar {
-      let end = start + 1 + rest.dropFirst().prefix { Self.isWordByte($0) && $0 != Self.dollar }.count
+      let tag = rest.dropFirst().prefix { Self.isWordByte($0) && $0 != Self.dollar }
+      let end = start + 1 + tag.count
       guard end < text.count, text[end] == Self.dollar else { return end }
       return offset(after: text[start...end], from: end + 1)
     }

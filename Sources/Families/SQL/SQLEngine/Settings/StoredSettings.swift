@@ -8,11 +8,14 @@ struct StoredSettings {
     var role: ObjectID?
 
     /// The name of the catalog entry.
-    var name: String { [database, role].map { $0.map { String($0) } ?? "all" }.joined(separator: " ") }
+    var name: String {
+      [database, role].map { $0.map { String($0) } ?? "all" }.joined(separator: " ")
+    }
 
     /// pg_settings.source.
     var source: String {
-      role == nil ? (database == nil ? "global" : "database") : database == nil ? "user" : "database user"
+      if database == nil { return role == nil ? "global" : "user" }
+      return role == nil ? "database" : "database user"
     }
   }
 
