@@ -3,8 +3,8 @@ import SQLSyntax
 
 /// Validates the options of CREATE DATABASE and ALTER DATABASE, and applies them to a definition.
 ///
-/// **Differs:** text is always stored as UTF-8 and sorts by code point by default. Setup scripts and
-/// dumps routinely name another locale or encoding, so that produces a warning instead of an error.
+/// **Differs:** text is always stored as UTF-8 and sorts by code point by default. Setup scripts
+/// and dumps routinely name another locale or encoding, so that produces a warning, not an error.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE DATABASE" and "ALTER DATABASE".
 struct DatabaseOptions {

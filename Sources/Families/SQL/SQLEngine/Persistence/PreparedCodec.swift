@@ -58,7 +58,9 @@ extension PreparedTransaction.State {
     }
   }
 
-  private static func target(_ reader: inout RecordReader, in database: ObjectID) throws(RecordFault) -> LockTarget {
+  private static func target(_ reader: inout RecordReader, in database: ObjectID)
+    throws(RecordFault) -> LockTarget
+  {
     switch try reader.byte() {
     case 0: return .relation(try reader.number())
     case 1: return .advisory(try reader.signed(), database: database)

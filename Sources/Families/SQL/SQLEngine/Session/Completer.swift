@@ -39,7 +39,8 @@ struct Completer {
     case .function:
       guard context.qualifier.isEmpty, !context.prefix.isEmpty else { return [] }
       let own = session.catalog.sorted.compactMap { object -> String? in
-        if case .routine(let routine) = object, session.names.isHere(object) { routine.name } else { nil }
+        guard case .routine(let routine) = object, session.names.isHere(object) else { return nil }
+        return routine.name
       }
       // What operators call has names with blanks.
       let builtIn = FunctionRegistry.names.filter { !$0.contains(" ") }
@@ -48,7 +49,9 @@ struct Completer {
       }
     case .type:
       let own = session.catalog.sorted.compactMap { object -> String? in
-        guard case .type(let type) = object, !type.info.isArray, session.names.isHere(object) else { return nil }
+        guard case .type(let type) = object, !type.info.isArray, session.names.isHere(object) else {
+          return nil
+        }
         return Deparser.quoted(type.name)
       }
       return (own + Self.commonTypes).map { CompletionList.Candidate($0, summary: "type") }
