@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import SQLEngine
@@ -25,7 +26,7 @@ import Testing
     "COMMENT ON INDEX person_name_key IS 'names'", "ALTER TABLE child RENAME TO heir", "ANALYZE",
   ]
 
-  @Test func `the scope of a key's value yields all rows with that value`() throws {
+  @Test(.long) func `the scope of a key's value yields all rows with that value`() throws {
     let harness = try Harness()
     for statement in Self.schema { _ = try harness.session().execute(statement) }
     let session = try #require(harness.session() as? SQLSession)
