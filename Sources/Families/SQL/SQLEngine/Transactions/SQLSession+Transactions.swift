@@ -131,6 +131,7 @@ extension SQLSession {
       throw noSavepoint(name)
     }
     transaction.isReadOnly = transaction.savepoints[index].isReadOnly
+    transaction.keepConstraintModes(since: transaction.savepoints[index].undo)
     transaction.savepoints.removeSubrange(index...)
     transaction.writerID = transaction.savepoints.last?.id ?? transaction.id
     return .tag("RELEASE", notices: [])

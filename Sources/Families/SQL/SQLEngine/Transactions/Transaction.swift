@@ -58,11 +58,6 @@ final class Transaction {
     var undo: SQLSession.Undo
     /// The access mode when it was set. RELEASE restores this too.
     var isReadOnly: Bool
-    /// The modes before the first SET CONSTRAINTS directly under it. As in PostgreSQL, RELEASE
-    /// discards them, so rolling back to an outer savepoint then keeps the new modes.
-    var constraintModes: (byID: [ObjectID: Bool], allDeferred: Bool?)?
-    /// The deferred checks before the first SET CONSTRAINTS after it, which may have run them.
-    var deferredChecks: [DeferredCheck]?
   }
 
   let id: TransactionID
@@ -146,6 +141,14 @@ final class Transaction {
       earlierDeferrals.removeSubrange(undo.deferralCount...)
     }
     deferredChecks.removeLast(max(0, deferredChecks.count - undo.deferredCount))
+  }
+
+  /// As in PostgreSQL, the modes set under a released savepoint survive a rollback to an outer one.
+  func keepConstraintModes(since undo: SQLSession.Undo) {
+    for index in earlierDeferrals.indices.dropFirst(undo.deferralCount) {
+      earlierDeferrals[index].modes = constraintModes
+      earlierDeferrals[index].all = allConstraintsDeferred
+    }
   }
 
   /// Whether a constraint is checked at the end.
