@@ -13,6 +13,7 @@ import Core
 /// Hierarchical Navigable Small World graphs". **Differs:** a vector's layer comes from the hash of
 /// its number, so the same vectors always give the same graph.
 public struct HNSWIndex {
+  /// A vector's number in the set, and its closeness to the target.
   public typealias Found = (number: Int, closeness: Float)
 
   /// Up to this many vectors, comparing all of them takes no longer than following links.

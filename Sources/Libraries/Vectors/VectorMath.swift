@@ -1,5 +1,6 @@
 /// Sums over two vectors in single precision, eight components at a time.
 public enum VectorMath {
+  /// The inner product.
   public static func dot(_ a: ArraySlice<Float>, _ b: [Float]) -> Float {
     sum(a, b) {
       $0 * $1
@@ -8,6 +9,7 @@ public enum VectorMath {
     }
   }
 
+  /// The square of the Euclidean distance.
   public static func squaredDistance(_ a: ArraySlice<Float>, _ b: [Float]) -> Float {
     sum(a, b) {
       let difference = $0 - $1
@@ -17,6 +19,7 @@ public enum VectorMath {
     }
   }
 
+  /// The sum of the absolute differences.
   public static func taxicabDistance(_ a: ArraySlice<Float>, _ b: [Float]) -> Float {
     sum(a, b) {
       pointwiseMax($0 - $1, $1 - $0)

@@ -1,5 +1,6 @@
 /// Vectors stored one after another and numbered from 0, with the metric that compares them.
 public struct VectorSet {
+  /// The measure of how near two vectors are.
   public enum Metric: Sendable {
     case euclidean, cosine, innerProduct, taxicab
   }

@@ -1,7 +1,7 @@
 import SQLSyntax
 
-/// A type that a user made: enum, domain, composite or range; also the row type of a table and the array
-/// type of each.
+/// A type that a user made: enum, domain, composite or range; also the row type of a table
+/// and the array type of each.
 struct UserType {
   /// Its number as an object of the catalog is that of the type.
   var id: ObjectID { info.id.rawValue }

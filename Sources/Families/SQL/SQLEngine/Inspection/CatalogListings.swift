@@ -126,15 +126,7 @@ struct CatalogListings {
       return "SELECT rolname AS \"Role name\", CASE WHEN rolsuper THEN 'Superuser, Create role, "
         + "Create DB, Replication, Bypass RLS' ELSE '' END AS \"Attributes\", '{}' AS "
         + "\"Member of\" FROM pg_roles ORDER BY 1"
-    case "dO":
-      return """
-        SELECT n.nspname AS "Schema", c.collname AS "Name", c.collcollate AS "Collate",
-          c.collctype AS "Ctype", c.colliculocale AS "ICU Locale", CASE c.collprovider
-          WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc' ELSE 'icu' END AS "Provider",
-          CASE WHEN c.collisdeterministic THEN 'yes' ELSE 'no' END AS "Deterministic?"
-        FROM pg_collation c JOIN pg_namespace n ON n.oid = c.collnamespace WHERE true
-        """ + condition(pattern, name: "c.collname", schema: "n.nspname", visible: "true")
-          + " ORDER BY 1, 2"
+    case "dO": return collationsQuery(pattern)
     case "dx":
       return "SELECT e.extname AS \"Name\", e.extversion AS \"Version\", n.nspname AS \"Schema\", "
         + "obj_description(e.oid) AS \"Description\" FROM pg_extension e JOIN pg_namespace n "
@@ -153,6 +145,17 @@ struct CatalogListings {
         + "\"Ctype\" FROM pg_database ORDER BY 1"
     default: return nil
     }
+  }
+
+  private func collationsQuery(_ pattern: String?) -> String {
+    return """
+      SELECT n.nspname AS "Schema", c.collname AS "Name", c.collcollate AS "Collate",
+        c.collctype AS "Ctype", c.colliculocale AS "ICU Locale", CASE c.collprovider
+        WHEN 'd' THEN 'default' WHEN 'c' THEN 'libc' ELSE 'icu' END AS "Provider",
+        CASE WHEN c.collisdeterministic THEN 'yes' ELSE 'no' END AS "Deterministic?"
+      FROM pg_collation c JOIN pg_namespace n ON n.oid = c.collnamespace WHERE true
+      """ + condition(pattern, name: "c.collname", schema: "n.nspname", visible: "true")
+        + " ORDER BY 1, 2"
   }
 
   private static let kindWords =

@@ -99,7 +99,11 @@ extension SQLEngine {
         part.state.append(to: &bytes)
       }
     }
-    let heaps = places.compactMap { database.heaps[$0] }
+    try write(places.compactMap { database.heaps[$0] }, &writer)
+    return try writer.finish()
+  }
+
+  private func write(_ heaps: [Heap], _ writer: inout CheckpointRecordWriter) throws(StorageError) {
     for heap in heaps {
       try writer.add(.heap) { bytes in
         bytes.append(number: heap.id)
@@ -117,7 +121,6 @@ extension SQLEngine {
       }
     }
     for heap in heaps { try write(heap, &writer) }
-    return try writer.finish()
   }
 
   private static func append(_ transaction: Transaction, to bytes: inout [UInt8]) {

@@ -181,7 +181,8 @@ final class SessionCursors {
     else { return }
     throw .sql(
       "55006",
-      "cannot \(command) \"\(table.name)\" because it is being used by active queries in this session"
+      "cannot \(command) \"\(table.name)\" because it is being used by active queries in this "
+        + "session"
     )
   }
 

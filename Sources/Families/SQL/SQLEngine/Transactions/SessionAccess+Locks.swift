@@ -19,7 +19,8 @@ extension SessionAccess {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let entry = try session.once { () throws(EngineError) in
       session.database.locks.release(
-        lock.target(in: session.databaseID), mode, owner: session.number, isOfSession: true) ? .done : .refused
+        lock.target(in: session.databaseID), mode, owner: session.number, isOfSession: true
+      ) ? .done : .refused
     }
     return entry == .done
   }

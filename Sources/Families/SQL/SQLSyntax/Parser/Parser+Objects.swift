@@ -240,7 +240,9 @@ extension Parser {
     var drop = start
     drop.objects = [try droppedObject(.database)]
     guard take(.with) || atMark(.leftParenthesis) else { return drop }
-    _ = try parenthesised { (parser: inout Parser) throws(EngineError) in try parser.expect(.force) }
+    _ = try parenthesised { (parser: inout Parser) throws(EngineError) in
+      try parser.expect(.force)
+    }
     drop.isForced = true
     return drop
   }

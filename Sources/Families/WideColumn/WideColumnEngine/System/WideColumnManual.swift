@@ -181,7 +181,7 @@ enum WideColumnManual {
       "SOURCE", group: "shell", syntax: "'file'", summary: "Runs the statements in a file."),
     ManualPage(
       "CAPTURE", group: "shell", syntax: "'file' | OFF",
-      summary: "Sends results to a file instead of the screen. Unlike cqlsh, it replaces the file."),
+      summary: "Sends results to a file. Unlike cqlsh, it replaces the file's contents."),
     ManualPage(
       "EXPAND", group: "shell", syntax: "ON | OFF",
       summary: "Shows each column of a row on its own line."),

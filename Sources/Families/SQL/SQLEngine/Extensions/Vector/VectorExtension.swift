@@ -3,8 +3,8 @@ import Vectors
 
 /// pgvector: the type `vector`, with its distances, arithmetic and aggregates.
 ///
-/// **Source:** pgvector 0.8, README, "Reference". **Differs:** there is no `halfvec` or `sparsevec`,
-/// and `bit` values have distances but no index.
+/// **Source:** pgvector 0.8, README, "Reference". **Differs:** there is no `halfvec` or
+/// `sparsevec`, and `bit` values have distances but no index.
 enum VectorExtension {
   static let bundle = BundledExtension(
     name: "vector", version: "0.8.1",
