@@ -40,7 +40,13 @@ extension SQLRequest {
       .align(with: try SQLShardMaintenance(session).sequences())
     try cluster.settle(home)
     try gathering.engine.close()
-    _ = try run(statements, isWrite: true)
+    do throws(EngineError) { _ = try run(statements, isWrite: true) } catch {
+      // A shard counts only the lines that it received, so its line number would be wrong.
+      var error = error
+      let lines = error.context?.split(separator: "\n").filter { !$0.hasPrefix("COPY ") } ?? []
+      error.context = lines.isEmpty ? nil : lines.joined(separator: "\n")
+      throw error
+    }
     return outcome
   }
 }
