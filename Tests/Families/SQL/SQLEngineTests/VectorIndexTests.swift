@@ -14,6 +14,8 @@ import Testing
         + "FROM generate_series(1, 10100) n",
       "CREATE INDEX ON item USING hnsw (v vector_l2_ops) WITH (m = 6, ef_construction = 16)",
     ] { _ = harness.run(line) }
+    let unfiltered = "EXPLAIN SELECT id FROM item ORDER BY v <-> '[0,0,0]' LIMIT 5"
+    #expect(harness.run(unfiltered).contains("Index Scan"))
     var foundCount = 0
     for round in 1...5 {
       let query =
@@ -21,8 +23,11 @@ import Testing
       _ = harness.run("SET enable_indexscan = off")
       let exact = harness.rows(query)
       _ = harness.run("RESET enable_indexscan")
+      // The planner expects the filter to leave few rows, and would rather sort them.
+      _ = harness.run("SET enable_seqscan = off")
       #expect(harness.run("EXPLAIN \(query)").contains("Index Scan"))
       let found = harness.rows(query)
+      _ = harness.run("RESET enable_seqscan")
       #expect(found.count == 60)
       #expect(found.filter(exact.contains) == exact.filter(found.contains))
       foundCount += found.count(where: exact.contains)
