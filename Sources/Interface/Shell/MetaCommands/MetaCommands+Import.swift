@@ -101,6 +101,9 @@ private struct ImportRun {
     let place =
       "The rows are from lines \(lines.lowerBound) to \(lines.upperBound) of \(source.path)."
     error.detail = error.detail.map { "\($0)\($0.hasSuffix(".") ? "" : ".") \(place)" } ?? place
+    // A line number in the context counts from the start of the batch, not of the file.
+    let context = error.context?.split(separator: "\n").filter { !$0.hasPrefix("COPY ") } ?? []
+    error.context = context.isEmpty ? nil : context.joined(separator: "\n")
     return error
   }
 
