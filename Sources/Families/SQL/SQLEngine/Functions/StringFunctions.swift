@@ -247,7 +247,12 @@ enum StringFunctions {
       var result: [UInt8] = []
       result.reserveCapacity(part.count * count)
       if part.count == 1 { return .text(Array(repeating: part[0], count: count)) }
-      for _ in 0..<(part.isEmpty ? 0 : count) { result.append(contentsOf: part) }
+      // Copying long blocks is so quick that it needs no check for an interrupt.
+      var block = part
+      while !part.isEmpty, result.count < part.count * count {
+        result += block.prefix(part.count * count - result.count)
+        if block.count < 1 << 16 { block += block }
+      }
       return .text(result)
     },
     typedFunction("concat(variadic any) text", strict: false, .stable) {
