@@ -118,6 +118,9 @@ final class FieldPath {
   let text: String
   let names: [FieldName]
 
+  /// The fields of a DBRef, and the field that `showRecordId` adds.
+  private static let reservedNames: [Substring] = ["$ref", "$id", "$db", "$recordId"]
+
   /// - Throws: for a path that no document can have.
   init(_ text: String) throws(EngineError) {
     self.text = text
@@ -126,7 +129,7 @@ final class FieldPath {
     if text.hasSuffix(".") { throw .server(40353, "FieldPath must not end with a '.'.") }
     for part in parts {
       if part.isEmpty { throw .server(15998, "FieldPath field names may not be empty strings.") }
-      if part.hasPrefix("$") {
+      if part.hasPrefix("$"), !Self.reservedNames.contains(part) {
         throw .server(
           16410,
           "FieldPath field names may not start with '$'. Consider using $getField or"
