@@ -11,12 +11,13 @@ public struct DateFields: Equatable, Sendable {
   public init() {}
 
   /// Fills in the missing fields with their first values.
-  /// - Parameter roundsUp: use their last values instead, so that `2024-02` is the end of February.
+  /// - Parameter roundsUp: use the last values for the time of day, so that `2024-02` is the end of
+  ///   February 1.
   public func resolved(roundsUp: Bool = false) -> LocalDateTime {
     var time = LocalDateTime()
     time.year = year
-    time.month = month ?? (roundsUp ? 12 : 1)
-    time.day = day ?? (roundsUp ? Calendar.dayCount(year: year, month: time.month) : 1)
+    time.month = month ?? 1
+    time.day = day ?? 1
     time.hour = hour ?? (roundsUp ? 23 : 0)
     time.minute = minute ?? (roundsUp ? 59 : 0)
     time.second = second ?? (roundsUp ? 59 : 0)

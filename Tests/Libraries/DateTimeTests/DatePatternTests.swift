@@ -66,8 +66,8 @@ import Testing
     #expect(parse(text, source, isLenient: true) == expected)
   }
 
-  @Test func `rounding up gives the last instant of a period`() {
+  @Test func `rounding up fills in only the time of day`() {
     let time = DatePattern("yyyy-MM")?.parse("2024-02", roundsUp: true) { _ in nil }?.time
-    #expect(time == LocalDateTime(1_709_251_199, nanosecond: 999_999_999))
+    #expect(time == LocalDateTime(1_706_831_999, nanosecond: 999_999_999))
   }
 }
