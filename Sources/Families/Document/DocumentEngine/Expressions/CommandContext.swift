@@ -26,6 +26,8 @@ final class CommandContext {
   var bypassesValidation = false
   /// False for work that must not stop halfway, such as making index keys.
   var isInterruptible = true
+  /// True inside ``parsingStoredDefinition(_:)``.
+  private(set) var parsesStoredDefinition = false
   /// Counted by ``spend(bytes:)`` since the last poll.
   private var spentBytes = 0
   /// Functions that were compiled, by their sources.
@@ -67,6 +69,17 @@ final class CommandContext {
     if stack.isExhausted {
       throw .server(.overflow, "the operation is nested too deeply")
     }
+  }
+
+  /// Parses a stored view, validator or partial filter, in which an earlier release may have
+  /// accepted options that are now refused.
+  func parsingStoredDefinition<Result>(_ body: () throws(EngineError) -> Result)
+    throws(EngineError) -> Result
+  {
+    let outer = parsesStoredDefinition
+    parsesStoredDefinition = true
+    defer { parsesStoredDefinition = outer }
+    return try body()
   }
 
   func function(_ source: String) throws(EngineError) -> ScriptFunction {

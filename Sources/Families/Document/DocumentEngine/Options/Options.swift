@@ -1,0 +1,118 @@
+import EngineAPI
+
+/// Reads a document of named options, and refuses every field that was not read.
+///
+///     let size = try Options.read(value, of: "$sample") { (options) throws(EngineError) in
+///       try options.requiredInteger("size")
+///     }
+///
+/// Invariants:
+/// 1. Each field is consumed by a read, or ``read(_:of:errors:isStored:_:)`` throws.
+/// 2. A value of the wrong type is an error, never the default.
+///
+/// Unknown fields are found only when the closure returns, so it must parse and change nothing.
+/// MongoDB reports an unknown field before a missing one. A missing required field therefore reads
+/// as an empty value, and its error is thrown when the closure ends.
+package final class Options {
+  /// The name that errors give to this document, such as `find` or `update.updates`.
+  package let owner: String
+  let errors: Errors
+  let isStored: Bool
+  private let source: BSONDocument
+  /// One bit per field position. No owner has 64 options, so a longer document is always refused.
+  private var consumed: UInt64 = 0
+  private var takesRemainder = false
+  /// For the spelling hint and for telling a duplicate from an unknown field.
+  private var knownNames: [String] = []
+  private var missingError: EngineError?
+
+  private init(_ source: BSONDocument, owner: String, errors: Errors, isStored: Bool) {
+    self.source = source
+    self.owner = owner
+    self.errors = errors
+    self.isStored = isStored
+  }
+
+  /// - Parameter isStored: an earlier release may have stored this document. Unknown fields and
+  ///   values of the wrong type then count as absent, so that the stored object stays usable.
+  package static func read<Result>(
+    _ document: BSONDocument, of owner: String, errors: Errors = .standard, isStored: Bool = false,
+    _ body: (Options) throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    let options = Options(document, owner: owner, errors: errors, isStored: isStored)
+    let result: Result
+    do throws(EngineError) { result = try body(options) } catch {
+      throw options.missingError ?? error
+    }
+    if !isStored, !options.takesRemainder { try options.refuseUnread() }
+    if let error = options.missingError { throw error }
+    return result
+  }
+
+  /// Reads a value that must be a document.
+  package static func read<Result>(
+    value: BSONValue, of owner: String, errors: Errors = .standard, isStored: Bool = false,
+    _ body: (Options) throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    guard let document = value.document else { throw errors.notObject(owner, value.type) }
+    return try read(document, of: owner, errors: errors, isStored: isStored, body)
+  }
+
+  /// Consumes a field of any type, null included.
+  package func value(_ name: String) -> BSONValue? { withField(name) { $0.value } }
+
+  /// Consumes a field and passes it to `body` without decoding it.
+  package func withField<Result>(_ name: String, _ body: (BSONView) -> Result) -> Result? {
+    if knownNames.isEmpty { knownNames.reserveCapacity(16) }
+    knownNames.append(name)
+    var name = name
+    return name.withUTF8 { wanted in
+      source.withView { view in
+        var position = 0
+        var elements = view.elements
+        while let element = elements.next() {
+          let found = UnsafeRawBufferPointer(start: element.nameStart, count: element.nameCount)
+          if found.count == wanted.count, found.elementsEqual(wanted) {
+            consumed |= 1 << position
+            return body(element.view)
+          }
+          position += 1
+        }
+        return nil
+      }
+    }
+  }
+
+  /// Whether a field is present. This does not consume it.
+  package func has(_ name: String) -> Bool { source.withView { $0.field(name) != nil } }
+
+  /// Consumes the fields that were not read yet: for a document whose other fields are data, or
+  /// one that is passed on to another reader.
+  package func remainder() -> BSONDocument {
+    takesRemainder = true
+    return BSONDocument(source.filter { !knownNames.contains($0.name) })
+  }
+
+  /// Records that a required field is absent, and returns `placeholder`.
+  func missing<Value>(_ name: String, _ code: Code?, placeholder: Value) -> Value {
+    if missingError == nil { missingError = errors.missing(owner, name, code) }
+    return placeholder
+  }
+
+  private func refuseUnread() throws(EngineError) {
+    let unread = source.withView { view -> String? in
+      var position = 0
+      var elements = view.elements
+      while let element = elements.next() {
+        if consumed >> position & 1 == 0 { return element.name }
+        position += 1
+      }
+      return nil
+    }
+    guard let unread else { return }
+    if knownNames.contains(unread) {
+      throw .server(40413, "BSON field '\(owner).\(unread)' is a duplicate field")
+    }
+    throw errors.unknown(owner, unread, hint: NearestName.hint(unread, among: knownNames))
+  }
+}
