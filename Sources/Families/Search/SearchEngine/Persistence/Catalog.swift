@@ -49,7 +49,8 @@ final class Catalog {
     throws(SearchFault)
   {
     switch change {
-    case .index(let name, let description): try apply(name, description)
+    case .index(let name, let description):
+      try Options.readingStored { () throws(SearchFault) in try apply(name, description) }
     case .deleted(let name):
       indices[name] = nil
       opening?.endRun(of: name)

@@ -7,6 +7,8 @@ final class Call {
   let request: RESTRequest
   /// What the names in the route's path stand for.
   let arguments: [String: String]
+  /// The URL parameters. Each endpoint reads those that it honors.
+  let url: Options
   let context: SearchContext
   private(set) var changes: [SearchChange] = []
 
@@ -14,6 +16,7 @@ final class Call {
     self.engine = engine
     self.request = request
     self.arguments = arguments
+    url = Options(url: request.parameters, path: request.path)
     context = SearchContext(
       engine.catalog, time: engine.environment.time, budget: engine.environment.budget)
   }
