@@ -10,8 +10,10 @@ import PackageDescription
 /// The list of families, in the order in which ports are listed. Scripts/run reads these lines.
 let families = [
   Family(
-    "sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"], uses: ["CPrefetch", "Vectors"]),
-  Family("doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["JavaScript"]),
+    "sql", "SQL", ["SQLSyntax", "SQLEngine", "PostgresWire"],
+    uses: ["CPrefetch", "Collations", "Vectors"]),
+  Family(
+    "doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["Collations", "JavaScript"]),
   Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
   Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"]),
   Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
@@ -153,6 +155,7 @@ let everyFamily = families.map(\.export)
 let libraries: [Target] = [
   module("Base/Core", uses: ["CChecksum"]),
   module("Base/EngineAPI", uses: ["Core"]),
+  module("Libraries/Collations", uses: ["Core", "UnicodeText"]),
   module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
   module("Libraries/DataFormats", uses: ["Core"]),

@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 import RegularExpressions
 

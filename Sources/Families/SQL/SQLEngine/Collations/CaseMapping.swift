@@ -1,3 +1,5 @@
+import Collations
+
 /// `lower`, `upper` and `initcap` under a collation that knows the case of all Unicode letters.
 ///
 /// ICU uses the full mappings (ß becomes SS), while libc maps one character to one character.

@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 
 /// The collation of a column or an expression, and how it was derived.

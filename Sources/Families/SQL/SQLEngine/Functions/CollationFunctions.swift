@@ -1,3 +1,5 @@
+import Collations
+
 /// Functions about collations. Earlier releases called those named `… root` for COLLATE, and stored
 /// constraints, defaults and index expressions may still name them.
 enum CollationFunctions {

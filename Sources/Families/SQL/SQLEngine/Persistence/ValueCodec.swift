@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 
 /// How a value looks in the log and in checkpoints: a tag and what belongs to it.

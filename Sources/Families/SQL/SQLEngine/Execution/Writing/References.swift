@@ -1,3 +1,4 @@
+import Collations
 import EngineAPI
 
 /// A reference between tables that has to be looked at.

@@ -7,18 +7,18 @@ import UnicodeText
 ///
 /// **Source:** the rule syntax of Unicode Technical Standard 35, part 5. The orders were checked
 /// against PostgreSQL 15 with ICU 72.
-struct Tailoring: Sendable {
-  let languages: [String]
+public struct Tailoring: Sendable {
+  public let languages: [String]
   /// The value of the locale's `co` key.
-  let variant: String
+  public let variant: String
   /// The script that sorts before Latin.
   let nativeScript: CollationElement.Group?
   /// The elements of letters and letter sequences, in lowercase and normalization form D.
   private var mappings: [[Unicode.Scalar]: [CollationElement]] = [:]
   private var starters: Set<Unicode.Scalar> = []
 
-  /// The log stores indices into this list, so add new entries at its end.
-  static let all = [
+  /// sql's log stores indices into this list, so add new entries at its end.
+  public static let all = [
     Tailoring("und root en de fr it pt nl id ms ga lb sw zu ca", ""),
     Tailoring("de", "&ae<<ä&oe<<ö&ue<<ü", variant: "phonebk"),
     Tailoring("sv", "&d<<đ<<ð&th<<<þ&y<<ü<<ű&ƅ<å<ä<<æ<<ę<ö<<ø<<ő<<œ<<ô"),
@@ -45,7 +45,7 @@ struct Tailoring: Sendable {
   }
 
   /// Whether I is the capital of ı, and İ that of i.
-  var hasDotlessI: Bool { languages == ["tr"] }
+  public var hasDotlessI: Bool { languages == ["tr"] }
 
   private init(
     _ languages: String, _ rules: String, variant: String = "standard",

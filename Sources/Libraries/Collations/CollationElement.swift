@@ -157,7 +157,7 @@ struct CollationElement: Sendable {
 
 extension Unicode.Scalar {
   /// The simple lowercase mapping.
-  var lowercased: Unicode.Scalar {
+  public var lowercased: Unicode.Scalar {
     guard isASCII else { return properties.lowercaseMapping.unicodeScalars.first ?? self }
     return (65...90).contains(value) ? Unicode.Scalar(UInt8(value) + 32) : self
   }

@@ -1,40 +1,44 @@
-/// How a collation compares text. The raw value is stored in the log with each collated type.
+/// How a collation compares text. The raw value is stored in sql's log with each collated type.
 ///
 ///     bits 0–7  index into `Tailoring.all`     bits 8–10  strength     bits 11–20  flags
 ///
 /// **Source:** Unicode Technical Standard 35, part 5, "Setting Options".
-struct CollationRules: OptionSet, Hashable, Sendable {
-  var rawValue: UInt32
+public struct CollationRules: OptionSet, Hashable, Sendable {
+  public var rawValue: UInt32
+
+  public init(rawValue: UInt32) { self.rawValue = rawValue }
 
   /// Compares bytes, as the `C` collation does.
-  static let bytes = CollationRules([])
+  public static let bytes = CollationRules([])
   /// Uses the Unicode Collation Algorithm.
-  static let linguistic = CollationRules(rawValue: 1 << 11)
+  public static let linguistic = CollationRules(rawValue: 1 << 11)
   /// `upper`, `lower` and ILIKE also convert letters outside ASCII.
-  static let unicodeCase = CollationRules(rawValue: 1 << 12)
-  static let nondeterministic = CollationRules(rawValue: 1 << 13)
+  public static let unicodeCase = CollationRules(rawValue: 1 << 12)
+  public static let nondeterministic = CollationRules(rawValue: 1 << 13)
   /// Sequences of digits are compared as numbers.
-  static let numeric = CollationRules(rawValue: 1 << 14)
+  public static let numeric = CollationRules(rawValue: 1 << 14)
   /// Spaces and punctuation count only at the fourth level.
-  static let shifted = CollationRules(rawValue: 1 << 15)
+  public static let shifted = CollationRules(rawValue: 1 << 15)
   /// Accents are compared from right to left.
-  static let backwards = CollationRules(rawValue: 1 << 16)
+  public static let backwards = CollationRules(rawValue: 1 << 16)
   /// Case counts even if accents do not.
-  static let caseLevel = CollationRules(rawValue: 1 << 17)
-  static let upperFirst = CollationRules(rawValue: 1 << 18)
-  static let lowerFirst = CollationRules(rawValue: 1 << 19)
+  public static let caseLevel = CollationRules(rawValue: 1 << 17)
+  public static let upperFirst = CollationRules(rawValue: 1 << 18)
+  public static let lowerFirst = CollationRules(rawValue: 1 << 19)
   /// For citext: the text is converted to lowercase first.
-  static let folded = CollationRules(rawValue: 1 << 20)
+  public static let folded = CollationRules(rawValue: 1 << 20)
 
-  static let root = CollationRules(tailoring: 0)
+  public static let root = CollationRules(tailoring: 0)
 
-  var isLinguistic: Bool { contains(.linguistic) }
-  var isDeterministic: Bool { !contains(.nondeterministic) }
+  public var isLinguistic: Bool { contains(.linguistic) }
+  public var isDeterministic: Bool { !contains(.nondeterministic) }
 
-  var tailoring: Tailoring { Tailoring.all[min(Int(rawValue & 0xFF), Tailoring.all.count - 1)] }
+  public var tailoring: Tailoring {
+    Tailoring.all[min(Int(rawValue & 0xFF), Tailoring.all.count - 1)]
+  }
 
   /// 1: base letters; 2: accents; 3: case; 4: shifted punctuation; 5: code points.
-  var strength: Int {
+  public var strength: Int {
     get { Int(rawValue >> 8 & 7) }
     set { rawValue = rawValue & ~(7 << 8) | UInt32(newValue) << 8 }
   }
@@ -58,7 +62,7 @@ extension CollationRules {
   }
 
   /// - Returns: nil if Loupe does not have the rules of the language or of a setting.
-  init?(locale: String) {
+  public init?(locale: String) {
     let sides = locale.lowercased().split(separator: "@", omittingEmptySubsequences: false)
     guard sides.count <= 2 else { return nil }
     let tags = sides[0].prefix { $0 != "." }.split { $0 == "-" || $0 == "_" }.map(String.init)

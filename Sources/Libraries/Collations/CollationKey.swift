@@ -1,18 +1,18 @@
-import EngineAPI
+import Core
 
 /// Sort keys: byte strings that compare as their texts do under a collation.
 ///
 ///     "Café" ─► c a f e │ 0 │ · · · · acute │ 0 │ upper · · · · │ 0 │ the text's own bytes
 ///               primary       secondary           tertiary            if deterministic
 ///
-/// Keys are never stored, because indexes are rebuilt at startup. They do decide which partition
-/// holds a row, so the weights must not change between releases.
+/// Keys are never stored, because indexes are rebuilt at startup. They do decide which of sql's
+/// partitions holds a row, so the weights must not change between releases.
 ///
 /// **Source:** Unicode Technical Standard 10, section 7.
-enum CollationKey {
+public enum CollationKey {
   private typealias Group = CollationElement.Group
 
-  static func make(_ text: [UInt8], _ rules: CollationRules) -> [UInt8] {
+  public static func make(_ text: [UInt8], _ rules: CollationRules) -> [UInt8] {
     let tailoring = rules.tailoring
     let scalars = Tailoring.decomposed(String(decoding: text, as: UTF8.self))
     var elements = tailoring.elements(of: scalars)
