@@ -248,7 +248,7 @@ extension QueryCompiler {
       let value = try elements.evaluate(frame)
       if value.isNull { return true }
       // Anything else is a list of one.
-      let values = if case .list(let values) = value { values } else { [value] }
+      let values = if case .list(let values) = value.unpacked { values } else { [value] }
       for value in values {
         try frame.context.step()
         frame.slots[slot] = value

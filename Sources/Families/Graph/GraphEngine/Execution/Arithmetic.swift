@@ -57,14 +57,7 @@ enum Arithmetic {
   private static func checkSize(_ a: GraphValue, _ b: GraphValue, _ context: QueryContext)
     throws(EngineError)
   {
-    func sizeBytes(_ value: GraphValue) -> Int {
-      switch value {
-      case .text(let text): text.count
-      case .list(let values): values.count * MemoryLayout<GraphValue>.stride
-      default: 0
-      }
-    }
-    let sum = sizeBytes(a) + sizeBytes(b)
+    let sum = a.ownSizeBytes + b.ownSizeBytes
     if sum > 256 { try context.claim(sum) }
   }
 
@@ -72,6 +65,7 @@ enum Arithmetic {
   private static func sum(_ a: GraphValue, _ b: GraphValue) throws(EngineError) -> GraphValue {
     switch (a, b) {
     case (.null, _), (_, .null): return .null
+    case (.bytes, _), (_, .bytes): return try sum(a.unpacked, b.unpacked)
     case (.list(let a), .list(let b)): return .list(a + b)
     case (.list(let a), _): return .list(a + [b])
     case (_, .list(let b)): return .list([a] + b)

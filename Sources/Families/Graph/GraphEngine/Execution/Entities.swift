@@ -42,6 +42,7 @@ enum Entities {
     case (.list(let values), .integer(let place)):
       let offset = place < 0 ? Int64(values.count) + place : place
       return values.indices.contains(Int(clamping: offset)) ? values[Int(offset)] : .null
+    case (.bytes, _): return try element(of: owner.unpacked, at: index, frame)
     case (.list, _): throw .type("Cannot access a list with \(index.typeNameWithArticle)")
     case (.map, .text(let name)), (.node, .text(let name)), (.relationship, .text(let name)):
       let name = String(decoding: name, as: UTF8.self)

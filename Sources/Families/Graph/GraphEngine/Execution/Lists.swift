@@ -6,7 +6,7 @@ enum Lists {
 
   /// - Returns: nil for null.
   static func values(of value: GraphValue) throws(EngineError) -> [GraphValue]? {
-    switch value {
+    switch value.unpacked {
     case .null: return nil
     case .list(let values): return values
     default: throw .type("Expected List<Any> but was \(value.typeName)")

@@ -109,6 +109,8 @@ extension GraphValue {
     switch self {
     case .text(let text): text.count
     case .list(let values): values.count * Self.strideBytes
+    // Most operations unpack it.
+    case .bytes(let bytes): bytes.count * Self.strideBytes
     case .map(let map): map.entries.count * MemoryLayout<GraphMap.Entry>.stride
     case .path(let path): path.numbers.count * Self.strideBytes
     default: 0

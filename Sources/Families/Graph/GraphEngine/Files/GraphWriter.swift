@@ -187,6 +187,10 @@ struct GraphWriter {
       return "\(temporal.typeName.lowercased())(\(ValueText.text(of: value)))"
     case .float(let number) where !number.isFinite:
       return number.isNaN ? "0.0 / 0.0" : number < 0 ? "-1.0 / 0.0" : "1.0 / 0.0"
+    case .bytes(let bytes):
+      // Cypher has no literal for a byte array.
+      let escapes = bytes.map { ($0 < 16 ? "\\u000" : "\\u00") + String($0, radix: 16) }
+      return "apoc.text.bytes('\(escapes.joined())', 'ISO-8859-1')"
     case .list(let values): return "[" + values.map(literal).joined(separator: ", ") + "]"
     default: return ValueText.text(of: value)
     }

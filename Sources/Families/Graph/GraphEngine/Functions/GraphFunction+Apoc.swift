@@ -161,6 +161,19 @@ extension GraphFunction {
           parts.filter { !$0.isNull }.map(ValueText.plain)
             .joined(separator: ValueText.plain(arguments[1])))
       },
+      .many("apoc.text.bytes", 1...2, .list) { (arguments, _) throws(EngineError) in
+        guard case .text(let text) = arguments[0] else {
+          if arguments[0].isNull { return .null }
+          throw .type("apoc.text.bytes() takes a String, not \(arguments[0].typeNameWithArticle)")
+        }
+        switch arguments.count > 1 ? ValueText.plain(arguments[1]).uppercased() : "UTF-8" {
+        case "UTF-8": return .bytes(text)
+        case "ISO-8859-1":
+          return .bytes(
+            Texts.characters(text).map { UInt8(exactly: $0.value) ?? UInt8(ascii: "?") })
+        case let name: throw .unsupported("the character set \(name)")
+        }
+      },
       .one("apoc.text.capitalize", [.text], .text) { (value, _) throws(EngineError) in
         let text = ValueText.plain(value)
         return .text(text.prefix(1).uppercased() + text.dropFirst())
@@ -235,6 +248,7 @@ extension GraphFunction {
     case .boolean(let value): return .bool(value)
     case .integer(let value): return .number(String(value))
     case .float(let value): return value.isFinite ? .number(ValueText.plain(.float(value))) : .null
+    case .bytes: return try json(of: value.unpacked, frame)
     case .list(let values):
       var items: [JSON] = []
       for value in values { items.append(try json(of: value, frame)) }

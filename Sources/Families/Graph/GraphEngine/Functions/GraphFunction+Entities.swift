@@ -72,6 +72,7 @@ extension GraphFunction {
     .one("size", [.list, .relationships, .text], .integer) { (value, _) throws(EngineError) in
       switch value {
       case .list(let values): return .integer(Int64(values.count))
+      case .bytes(let bytes): return .integer(Int64(bytes.count))
       case .text(let text): return .integer(Int64(Texts.count(text)))
       default: throw wrong("size", value)
       }
@@ -80,6 +81,7 @@ extension GraphFunction {
       (value, _) throws(EngineError) in
       switch value {
       case .list(let values): return .boolean(values.isEmpty)
+      case .bytes(let bytes): return .boolean(bytes.isEmpty)
       case .text(let text): return .boolean(text.isEmpty)
       case .map(let map): return .boolean(map.entries.isEmpty)
       default: throw wrong("isEmpty", value)

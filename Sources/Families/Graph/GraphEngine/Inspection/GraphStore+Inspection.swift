@@ -45,7 +45,7 @@ extension GraphStore {
   private static func shortText(of stored: StoredValue, lengthMax: Int) -> String? {
     switch stored.value {
     case .text(let bytes): Excerpt.line(of: bytes[...], lengthMax: lengthMax)
-    case .list: nil
+    case .list, .bytes: nil
     case let value: ValueText.plain(value)
     }
   }

@@ -14,6 +14,7 @@ extension GraphValue {
     case (.float(let a), .integer(let b)): return isEqual(b, a)
     case (.text(let a), .text(let b)): return a == b
     case (.list(let a), .list(let b)): return equals(a, b)
+    case (.bytes, _), (_, .bytes): return equals(a.unpacked, b.unpacked)
     case (.map(let a), .map(let b)): return equals(a, b)
     case (.node(let a), .node(let b)): return a == b
     case (.relationship(let a), .relationship(let b)): return a == b
@@ -82,6 +83,7 @@ extension GraphValue {
         if relation != .equal { return relation }
       }
       return order(a.count, b.count)
+    case (.bytes, _), (_, .bytes): return relation(a.unpacked, b.unpacked)
     case (.temporal(let a), .temporal(let b)): return Temporal.relation(a, b)
     default: return nil
     }
@@ -113,7 +115,7 @@ extension GraphValue {
     case .map: 0
     case .node: 1
     case .relationship: 2
-    case .list: 3
+    case .list, .bytes: 3
     case .path: 4
     case .point: 5
     case .temporal(let value): 6 + value.rank
@@ -142,6 +144,7 @@ extension GraphValue {
     case (.path(let a), .path(let b)):
       return a == b ? 0 : a.numbers.lexicographicallyPrecedes(b.numbers) ? -1 : 1
     case (.list(let a), .list(let b)): return compare(a, b)
+    case (.bytes, _), (_, .bytes): return compare(a.unpacked, b.unpacked)
     case (.map(let a), .map(let b)): return compare(a, b)
     case (.point(let a), .point(let b)): return a == b ? 0 : Point.precedes(a, b) ? -1 : 1
     case (.temporal(let a), .temporal(let b)) where a.rank == b.rank:

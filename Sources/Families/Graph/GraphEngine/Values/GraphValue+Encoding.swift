@@ -35,6 +35,7 @@ extension GraphValue {
       bytes.append(Tag.list.rawValue)
       for value in values { value.appendKey(to: &bytes) }
       bytes.append(Tag.end.rawValue)
+    case .bytes: unpacked.appendKey(to: &bytes)
     case .map(let map):
       bytes.append(Tag.map.rawValue)
       for entry in map.entries.sorted(by: { $0.name < $1.name }) {
@@ -71,7 +72,7 @@ extension GraphValue {
   // The disk. Only what a property may hold gets there.
 
   fileprivate enum StoredKind: UInt8 {
-    case null, no, yes, integer, float, text, list, temporal, point
+    case null, no, yes, integer, float, text, list, temporal, point, bytes
   }
 
   func appendStored(to bytes: inout [UInt8]) {
@@ -87,6 +88,9 @@ extension GraphValue {
     case .text(let text):
       kind(.text)
       bytes.append(sized: text)
+    case .bytes(let content):
+      kind(.bytes)
+      bytes.append(sized: content)
     case .list(let values):
       kind(.list)
       bytes.append(count: values.count)
@@ -115,6 +119,7 @@ extension GraphValue {
     case .integer: self = .integer(try reader.signed())
     case .float: self = .float(Double(bitPattern: try reader.fixed64()))
     case .text: self = .text(try reader.array())
+    case .bytes: self = .bytes(try reader.array())
     case .list:
       self = .list(
         try reader.list { (reader) throws(RecordFault) in try GraphValue(readingStored: &reader) })

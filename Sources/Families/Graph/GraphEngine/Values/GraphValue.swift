@@ -10,6 +10,8 @@ enum GraphValue: Sendable {
   /// UTF-8.
   case text([UInt8])
   case list([GraphValue])
+  /// A byte array from a driver. Expressions treat it as a list of integers; see ``unpacked``.
+  case bytes([UInt8])
   case map(GraphMap)
   case node(NodeID)
   case relationship(RelationshipID)
@@ -21,6 +23,11 @@ enum GraphValue: Sendable {
 
   var isNull: Bool { if case .null = self { true } else { false } }
 
+  /// The list of integers that a byte array stands for; any other value is returned unchanged.
+  var unpacked: GraphValue {
+    if case .bytes(let bytes) = self { .list(bytes.map { .integer(Int64($0)) }) } else { self }
+  }
+
   /// What Neo4j calls the type in its messages.
   var typeName: String {
     switch self {
@@ -29,7 +36,7 @@ enum GraphValue: Sendable {
     case .integer: "Integer"
     case .float: "Float"
     case .text: "String"
-    case .list: "List"
+    case .list, .bytes: "List"
     case .map: "Map"
     case .node: "Node"
     case .relationship: "Relationship"

@@ -63,6 +63,7 @@ struct ValueWriter {
         write(value)
       }
       add("]")
+    case .bytes: write(value.unpacked)
     case .map(let map): write(map)
     case .node(let id): write(id)
     case .relationship(let id): write(id)

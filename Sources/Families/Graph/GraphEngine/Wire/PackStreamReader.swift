@@ -3,8 +3,6 @@ import EngineAPI
 
 /// Decodes PackStream, the value encoding of the Bolt protocol. The input is untrusted.
 ///
-/// Cypher has no byte array type here, so a byte array becomes a list of integers.
-///
 /// **Source:** Neo4j documentation, "Bolt protocol": PackStream, Structure semantics.
 package struct PackStreamReader {
   private let bytes: [UInt8]
@@ -107,8 +105,7 @@ package struct PackStreamReader {
     case 0xC9: return .integer(Int64(try number(Int16.self)))
     case 0xCA: return .integer(Int64(try number(Int32.self)))
     case 0xCB: return .integer(try number(Int64.self))
-    case 0xCC...0xCE:
-      return .list(try take(try size(marker, from: 0xCC)).map { .integer(Int64($0)) })
+    case 0xCC...0xCE: return .bytes(Array(try take(try size(marker, from: 0xCC))))
     case 0xD0...0xD2: return .text(Array(try take(try size(marker, from: 0xD0))))
     case 0xD4...0xD6: return try list(try size(marker, from: 0xD4), depth)
     case 0xD8...0xDA: return try map(try size(marker, from: 0xD8), depth)

@@ -76,6 +76,9 @@ package struct PackStreamWriter {
     case .text(let text):
       head(text.count, tiny: 0x80, first: 0xD0)
       bytes.append(contentsOf: text)
+    case .bytes(let content):
+      head(content.count, tiny: nil, first: 0xCC)
+      bytes.append(contentsOf: content)
     case .list(let values):
       beginList(values.count)
       for value in values { write(value) }

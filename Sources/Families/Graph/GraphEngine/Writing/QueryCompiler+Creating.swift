@@ -181,7 +181,7 @@ extension QueryCompiler {
   /// What a property may be: a plain value, or a list of plain values of one kind.
   static func storable(_ value: GraphValue) throws(EngineError) -> GraphValue {
     switch value {
-    case .boolean, .integer, .float, .text, .temporal, .point, .null: return value
+    case .boolean, .integer, .float, .text, .temporal, .point, .bytes, .null: return value
     case .list(let values):
       for element in values {
         switch element {
