@@ -20,7 +20,7 @@ extension Expression.Kind {
     case .function(_, let arguments, _): return arguments
     case .choice(let choice):
       return [choice.subject, choice.otherwise].compactMap { $0 }
-        + choice.branches.flatMap { [$0.condition, $0.result] }
+        + choice.branches.flatMap { $0.conditions + [$0.result] }
     case .comprehension(let list):
       return [list.list] + [list.condition, list.result].compactMap { $0 }
     case .quantified(_, _, let list, let condition): return [list] + [condition].compactMap { $0 }
@@ -57,6 +57,9 @@ extension Expression {
       return reduction.result.freeVariables
         .subtracting([reduction.variable, reduction.accumulator])
         .union(reduction.initial.freeVariables).union(reduction.list.freeVariables)
+    case .choice(let choice) where choice.subject != nil:
+      return parts.reduce(into: Set()) { $0.formUnion($1.freeVariables) }
+        .subtracting([Choice.subjectName])
     case .pattern(let pattern): return pattern.mentionedVariables
     case .patternComprehension(let comprehension):
       // Names that the pattern brings in are no harm: nobody outside has them.
@@ -109,7 +112,7 @@ extension Expression {
         Choice(
           subject: choice.subject.map(inside),
           branches: choice.branches.map {
-            .init(condition: inside($0.condition), result: inside($0.result))
+            .init(conditions: $0.conditions.map(inside), result: inside($0.result))
           }, otherwise: choice.otherwise.map(inside)))
     default: kind = replacingInLoop(replace)
     }

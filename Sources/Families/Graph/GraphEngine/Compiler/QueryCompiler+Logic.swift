@@ -28,11 +28,11 @@ extension QueryCompiler {
     case .isType(let operand, let type, let isNegated):
       acceptsPatterns = false
       let evaluate = try compile(operand, in: scope).evaluate
-      guard let test = TypeTest(type) else {
-        throw .syntax("Invalid type name '\(type)'", at: expression.place)
-      }
+      let readsElements = type.members.contains { $0.element != nil }
       return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-        .boolean(test.holds(try evaluate(frame)) != isNegated)
+        let value = try evaluate(frame)
+        if readsElements { try frame.context.measure(value) }
+        return .boolean(type.holds(value) != isNegated)
       }
     case .comparison(let first, let others): return try comparison(first, others, in: scope)
     default: preconditionFailure("the caller has looked at the kind")
@@ -113,46 +113,5 @@ extension QueryCompiler {
       true
     default: false
     }
-  }
-}
-
-/// `x IS :: INTEGER`
-struct TypeTest: Sendable {
-  private let isNullable: Bool
-  private let names: [String]
-
-  private static let types: [String: [String]] = [
-    "BOOLEAN": ["Boolean"], "BOOL": ["Boolean"], "INTEGER": ["Integer"], "INT": ["Integer"],
-    "FLOAT": ["Float"], "STRING": ["String"], "VARCHAR": ["String"], "LIST": ["List"],
-    "MAP": ["Map"], "NODE": ["Node"], "VERTEX": ["Node"], "RELATIONSHIP": ["Relationship"],
-    "EDGE": ["Relationship"], "PATH": ["Path"], "POINT": ["Point"], "DATE": ["Date"],
-    "DURATION": ["Duration"], "LOCAL TIME": ["LocalTime"], "ZONED TIME": ["Time"],
-    "LOCAL DATETIME": ["LocalDateTime"], "ZONED DATETIME": ["DateTime"],
-    "TIME WITHOUT TIMEZONE": ["LocalTime"], "TIME WITH TIMEZONE": ["Time"], "NULL": ["Null"],
-    "NOTHING": [],
-    "PROPERTY VALUE": [
-      "Boolean", "Integer", "Float", "String", "Point", "Date", "Duration", "LocalTime", "Time",
-      "LocalDateTime", "DateTime", "List",
-    ],
-    "ANY": [
-      "Boolean", "Integer", "Float", "String", "List", "Map", "Node", "Relationship", "Path",
-      "Point", "Date", "Duration", "LocalTime", "Time", "LocalDateTime", "DateTime",
-    ],
-  ]
-
-  /// - Returns: nil if there is no such type.
-  init?(_ name: String) {
-    var words = name.split(separator: " ").map(String.init)
-    isNullable = !(words.suffix(2) == ["NOT", "NULL"])
-    if !isNullable { words.removeLast(2) }
-    if words.count > 1, words.last == "VALUE", words != ["PROPERTY", "VALUE"] {
-      words.removeLast()
-    }
-    guard let names = Self.types[words.joined(separator: " ")] else { return nil }
-    self.names = names
-  }
-
-  func holds(_ value: GraphValue) -> Bool {
-    value.isNull ? isNullable : names.contains(value.typeName)
   }
 }

@@ -3,14 +3,17 @@ import EngineAPI
 /// CASE, and what runs once for each element of a list.
 extension QueryCompiler {
   func choice(_ choice: Choice, in scope: Scope) throws(EngineError) -> CompiledExpression {
+    var tested = scope
     let subject = try choice.subject.map { (value) throws(EngineError) in
-      try compile(value, in: scope).evaluate
+      let (compiled, slot) = (try compile(value, in: scope), makeSlot())
+      tested.add(Choice.subjectName, slot: slot, type: compiled.type)
+      return (slot: slot, evaluate: compiled.evaluate)
     }
     let branches = try choice.branches.map { (branch) throws(EngineError) in
-      acceptsPatterns = choice.subject == nil
-      let condition = try compile(branch.condition, in: scope).evaluate
-      acceptsPatterns = false
-      return (condition: condition, result: try compile(branch.result, in: scope))
+      let tests = try branch.conditions.map { (condition) throws(EngineError) in
+        try filter(condition, in: tested)
+      }
+      return (tests: tests, result: try compile(branch.result, in: scope))
     }
     let otherwise = try choice.otherwise.map { (value) throws(EngineError) in
       try compile(value, in: scope)
@@ -18,15 +21,9 @@ extension QueryCompiler {
     let types = (branches.map(\.result.type) + [otherwise?.type ?? .null]).filter { $0 != .null }
     let type = types.allSatisfy { $0 == types.first } ? types.first ?? .null : .any
     return CompiledExpression(type) { (frame) throws(EngineError) in
-      let value = try subject?(frame)
+      if let subject { frame.slots[subject.slot] = try subject.evaluate(frame) }
       for branch in branches {
-        let condition = try branch.condition(frame)
-        if let value { try frame.context.admitComparison(value, condition) }
-        let isChosen =
-          if let value {
-            GraphValue.equals(value, condition) == true || value.isNull && condition.isNull
-          } else if case .boolean(true) = condition { true } else { false }
-        if isChosen { return try branch.result.evaluate(frame) }
+        for test in branch.tests where try test(frame) { return try branch.result.evaluate(frame) }
       }
       return try otherwise?.evaluate(frame) ?? .null
     }
@@ -40,19 +37,27 @@ extension QueryCompiler {
     return (inner, slot)
   }
 
+  /// The list of a loop. As in Neo4j, a value that turns out not to be a list is a list of one.
   private func elements(_ list: Expression, in scope: Scope) throws(EngineError)
-    -> (type: ValueType, evaluate: Evaluator)
+    -> (type: ValueType, evaluate: (Frame) throws(EngineError) -> [GraphValue]?)
   {
     let compiled = try compile(list, in: scope)
+    let evaluate = { (frame: Frame) throws(EngineError) -> [GraphValue]? in
+      switch try compiled.evaluate(frame) {
+      case .null: nil
+      case .list(let values): values
+      case let value: [value]
+      }
+    }
     guard compiled.type.mayBe(.list) else {
       throw mismatch("List<Any>", compiled.type, at: list.place)
     }
     if case .list(let values) = list.kind, let first = values.first?.literalType,
       values.allSatisfy({ $0.literalType == first })
     {
-      return (first, compiled.evaluate)
+      return (first, evaluate)
     }
-    return (compiled.type == .relationships ? .relationship : .any, compiled.evaluate)
+    return (compiled.type == .relationships ? .relationship : .any, evaluate)
   }
 
   func comprehension(_ list: Comprehension, in scope: Scope) throws(EngineError)
@@ -67,7 +72,7 @@ extension QueryCompiler {
       try compile(part, in: inner).evaluate
     }
     return CompiledExpression(.list) { (frame) throws(EngineError) in
-      guard let values = try Lists.values(of: try elements(frame)) else { return .null }
+      guard let values = try elements(frame) else { return .null }
       var results: [GraphValue] = []
       for value in values {
         try frame.context.step()
@@ -92,7 +97,7 @@ extension QueryCompiler {
       throw mismatch("Boolean", test.type, at: condition?.place ?? list.place)
     }
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-      guard let values = try Lists.values(of: try elements(frame)) else { return .null }
+      guard let values = try elements(frame) else { return .null }
       var (trueCount, unknownCount) = (0, 0)
       for value in values {
         try frame.context.step()
@@ -128,7 +133,7 @@ extension QueryCompiler {
     // Each step may wrap the value as often as its expression is deep.
     let interval = max(1, 256 / reduction.result.depth)
     return CompiledExpression(.any) { (frame) throws(EngineError) in
-      guard let values = try Lists.values(of: try elements(frame)) else { return .null }
+      guard let values = try elements(frame) else { return .null }
       frame.slots[total] = try initial.evaluate(frame)
       for (index, value) in values.enumerated() {
         try frame.context.step()

@@ -130,8 +130,11 @@ extension GraphFunction {
     .many("coalesce", 1...1000, .any) { (arguments, _) throws(EngineError) in
       arguments.first { !$0.isNull } ?? .null
     },
-    .one("valueType", [], .text) { (value, _) throws(EngineError) in
-      .text(value.typeName.uppercased() + " NOT NULL")
+    .many("nullIf", 2...2, .any) { (arguments, _) throws(EngineError) in
+      GraphValue.equals(arguments[0], arguments[1]) == true ? .null : arguments[0]
+    },
+    .many("valueType", 1...1, .text) { (arguments, _) throws(EngineError) in
+      .text(CypherType(of: arguments[0]).name)
     },
   ]
 }

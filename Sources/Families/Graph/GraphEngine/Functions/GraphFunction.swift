@@ -61,7 +61,7 @@ struct GraphFunction: Sendable {
   }
 
   var argumentUse: ArgumentUse {
-    if ["size", "isEmpty", "head", "last", "coalesce", "length", "valueType"].contains(name) {
+    if ["size", "isEmpty", "head", "last", "coalesce", "length"].contains(name) {
       return .nothing
     }
     return ["tail", "reverse", "keys", "properties"].contains(name) ? .surface : .everything

@@ -85,12 +85,9 @@ extension CypherParser {
   private mutating func comprehensionParts() throws(EngineError) -> (
     Expression, Expression?, Expression?
   ) {
-    let wasEnding = barEndsExpression
-    barEndsExpression = true
-    defer { barEndsExpression = wasEnding }
-    let list = try expression()
-    let condition = take("WHERE") ? try expression() : nil
-    let result = takeSymbol("|") ? try expression() : nil
+    let list = try beforeBar()
+    let condition = take("WHERE") ? try beforeBar() : nil
+    let result = takeSymbol("|") ? try inBrackets() : nil
     try expectSymbol("]")
     return (list, condition, result)
   }
@@ -104,12 +101,9 @@ extension CypherParser {
       index = start
       return nil
     }
-    let wasEnding = barEndsExpression
-    barEndsExpression = true
-    defer { barEndsExpression = wasEnding }
-    let condition = take("WHERE") ? try expression() : nil
+    let condition = take("WHERE") ? try beforeBar() : nil
     try expectSymbol("|")
-    let result = try expression()
+    let result = try inBrackets()
     try expectSymbol("]")
     return .patternComprehension(
       PatternComprehension(pattern: pattern, condition: condition, result: result))
@@ -123,7 +117,7 @@ extension CypherParser {
       if take("FALSE") { return .boolean(false) }
       if take("NULL") { return .null }
     }
-    if isAt("CASE"), !isAtSymbol("(", ahead: 1), !isAtSymbol(".", ahead: 1) { return try choice() }
+    if isAt("CASE"), !isAtSymbol(".", ahead: 1) { return try choice() }
     if isAtSymbol("{", ahead: 1), let subquery = try subquery() { return subquery }
     if isAtSymbol("(", ahead: 1), let special = try specialCall() { return special }
     if let name = functionName() { return try call(name) }
@@ -137,19 +131,24 @@ extension CypherParser {
     ]
     guard let (_, use) = uses.first(where: { isAt($0.0) }) else { return nil }
     index += 2
-    let start = index
-    var query: Query
-    if isAtSymbol("(") || token.kind != .symbol && isAtSymbol("=", ahead: 1) {
-      // A pattern alone is a MATCH.
-      let patterns = try patterns()
-      var match = Match(isOptional: false, patterns: patterns, place: place(from: start))
-      if take("WHERE") { match.condition = try expression() }
-      query = Query(parts: [.init(clauses: [.match(match)], place: place(from: start))])
-    } else {
-      query = try self.query()
+    let query = try reading(barEnds: false) { (parser) throws(EngineError) in
+      try parser.queryOrPatterns()
     }
     try expectSymbol("}")
     return .subquery(use, query)
+  }
+
+  /// Patterns without a clause are a MATCH.
+  private mutating func queryOrPatterns() throws(EngineError) -> Query {
+    let selectors: [StaticString] = ["SHORTEST", "ANY", "ALL", "SHORTESTPATH", "ALLSHORTESTPATHS"]
+    guard isAtSymbol("(") || isAtSymbol("=", ahead: 1) || selectors.contains(where: isAt) else {
+      return try query()
+    }
+    let start = index
+    let patterns = try patterns()
+    var match = Match(isOptional: false, patterns: patterns, place: place(from: start))
+    if take("WHERE") { match.condition = try expression() }
+    return Query(parts: [.init(clauses: [.match(match)], place: place(from: start))])
   }
 
   /// Calls that are no functions: they name a variable, or take a pattern.
@@ -164,11 +163,15 @@ extension CypherParser {
       let variable = try expectName()
       index += 1
       let list = try inBrackets()
-      let condition = take("WHERE") ? try inBrackets() : nil
+      guard take("WHERE") else {
+        throw .syntax("\(quantifier.rawValue)(...) requires a WHERE predicate", at: token.place)
+      }
+      let condition = try inBrackets()
       try expectSymbol(")")
       return .quantified(quantifier, variable: variable, in: list, where: condition)
     }
     if isAt("REDUCE") { return try reduction() }
+    if isAt("TRIM") { return try trim() }
     if isAt("COUNT"), isAtSymbol("*", ahead: 2), isAtSymbol(")", ahead: 3) {
       index += 4
       return .countAll
@@ -185,16 +188,31 @@ extension CypherParser {
     try expectSymbol(",")
     let variable = try expectName()
     try expect("IN")
-    let wasEnding = barEndsExpression
-    barEndsExpression = true
-    defer { barEndsExpression = wasEnding }
-    let list = try expression()
+    let list = try beforeBar()
     try expectSymbol("|")
-    let result = try expression()
+    let result = try inBrackets()
     try expectSymbol(")")
     return .reduce(
       Reduction(
         accumulator: accumulator, initial: initial, variable: variable, list: list, result: result))
+  }
+
+  /// `trim(text)`, and `trim(LEADING 'x' FROM text)`, which is `ltrim(text, 'x')`.
+  private mutating func trim() throws(EngineError) -> Expression.Kind {
+    index += 2
+    let sides: [(StaticString, String)] = [
+      ("BOTH", "btrim"), ("LEADING", "ltrim"), ("TRAILING", "rtrim"),
+    ]
+    let isVariable = isAtSymbol(")", ahead: 1) || isAtSymbol(".", ahead: 1)
+    let side = isVariable ? nil : sides.first { isAt($0.0) }?.1
+    if side != nil { index += 1 }
+    var arguments = isAt("FROM") && (side != nil || !isVariable) ? [] : [try inBrackets()]
+    if side != nil || isAt("FROM") {
+      try expect("FROM")
+      arguments.insert(try inBrackets(), at: 0)
+    }
+    try expectSymbol(")")
+    return .function(side ?? (arguments.count > 1 ? "btrim" : "trim"), arguments, isDistinct: false)
   }
 
   /// `name(`, `date.truncate(`: the name, if a call begins here. Names are left as they are.
@@ -212,6 +230,8 @@ extension CypherParser {
     while !isAtSymbol("(") { index += 1 }
     index += 1
     let isDistinct = take("DISTINCT")
+    // `count(ALL x)` spells out the default.
+    if !isDistinct, token(ahead: 1).kind != .symbol { _ = take("ALL") }
     var arguments: [Expression] = []
     if !isAtSymbol(")") {
       arguments = try list { (parser) throws(EngineError) in try parser.inBrackets() }
@@ -229,7 +249,7 @@ extension CypherParser {
       // As Neo4j 4 had it: how often the pattern is found.
       let one = Expression(.integer(1), at: first.place)
       let found = PatternComprehension(pattern: path, condition: nil, result: one)
-      arguments = [Expression(.patternComprehension(found), at: first.place)]
+      arguments[0] = Expression(.patternComprehension(found), at: first.place)
     }
     return .function(name, arguments, isDistinct: isDistinct)
   }
@@ -238,13 +258,12 @@ extension CypherParser {
     index += 1
     var choice = Choice(subject: isAt("WHEN") ? nil : try inBrackets(), branches: [])
     while take("WHEN") {
-      // Several values of one branch: `WHEN 1, 2 THEN …`.
-      let conditions = try list { (parser) throws(EngineError) in try parser.inBrackets() }
+      let conditions =
+        choice.subject == nil
+        ? [try inBrackets()]
+        : try list { (parser) throws(EngineError) in try parser.caseCondition() }
       try expect("THEN")
-      let result = try inBrackets()
-      for condition in conditions {
-        choice.branches.append(.init(condition: condition, result: result))
-      }
+      choice.branches.append(.init(conditions: conditions, result: try inBrackets()))
     }
     guard !choice.branches.isEmpty else { throw unexpected("WHEN") }
     if take("ELSE") { choice.otherwise = try inBrackets() }

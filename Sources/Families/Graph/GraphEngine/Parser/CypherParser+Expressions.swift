@@ -63,32 +63,50 @@ extension CypherParser {
   private mutating func predicate() throws(EngineError) -> Expression {
     let start = index
     var left = try sum()
-    while true {
-      let operation: BinaryOperator
-      if take("IN") {
-        operation = .isIn
-      } else if isAt("STARTS", "WITH") {
-        index += 2
-        operation = .startsWith
-      } else if isAt("ENDS", "WITH") {
-        index += 2
-        operation = .endsWith
-      } else if take("CONTAINS") {
-        operation = .contains
-      } else if takeSymbol("=~") {
-        operation = .matches
-      } else if take("IS") {
-        left = try isPredicate(left, from: start)
-        continue
-      } else {
-        return left
-      }
-      left = Expression(.binary(operation, left, try sum()), at: place(from: start))
+    while let longer = try predicate(on: left, from: start) {
+      left = longer
       try checkDepth(of: left)
     }
+    return left
   }
 
-  /// After `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`.
+  /// - Returns: nil if no predicate operator follows the operand.
+  private mutating func predicate(on operand: Expression, from start: Int) throws(EngineError)
+    -> Expression?
+  {
+    let operation: BinaryOperator
+    if take("IN") {
+      operation = .isIn
+    } else if isAt("STARTS", "WITH") {
+      index += 2
+      operation = .startsWith
+    } else if isAt("ENDS", "WITH") {
+      index += 2
+      operation = .endsWith
+    } else if take("CONTAINS") {
+      operation = .contains
+    } else if takeSymbol("=~") {
+      operation = .matches
+    } else if isAtSymbol("::") || take("IS") {
+      return try isPredicate(operand, from: start)
+    } else {
+      return nil
+    }
+    return Expression(.binary(operation, operand, try sum()), at: place(from: start))
+  }
+
+  /// One item after the WHEN of a simple CASE, as a predicate on the subject: `1`, `> 5`, `IS NULL`.
+  mutating func caseCondition() throws(EngineError) -> Expression {
+    let start = index
+    let subject = Expression(.variable(Choice.subjectName), at: token.place)
+    if let test = try predicate(on: subject, from: start) { return test }
+    let operation = Self.comparisons.first { isAtSymbol($0.0) }?.1
+    if operation != nil { index += 1 }
+    let comparison = Comparison(operation: operation ?? .equal, right: try inBrackets())
+    return Expression(.comparison(subject, [comparison]), at: place(from: start))
+  }
+
+  /// After `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`, `Person`.
   private mutating func isPredicate(_ operand: Expression, from start: Int) throws(EngineError)
     -> Expression
   {
@@ -105,15 +123,13 @@ extension CypherParser {
         .function("is normalized", [operand, name], isDistinct: false), at: place(from: start))
       return isNegated ? Expression(.not(test), at: test.place) : test
     }
-    guard takeSymbol("::") || take("TYPED") else { throw unexpected("NULL") }
-    var words = [try expectName().uppercased()]
-    while token.kind == .name, !isAt("AND"), !isAt("OR"), !isAt("XOR"), !isAt("AS"), !isAt("THEN"),
-      !isAt("RETURN"), !isAt("WITH")
-    {
-      words.append(try expectName().uppercased())
+    if takeSymbol("::") || take("TYPED") {
+      let type = try cypherType()
+      return Expression(.isType(operand, type, isNegated: isNegated), at: place(from: start))
     }
-    let type = words.joined(separator: " ")
-    return Expression(.isType(operand, type, isNegated: isNegated), at: place(from: start))
+    // `IS TRUE` would otherwise test for a label of that name.
+    if isNegated || isAt("TRUE") || isAt("FALSE") { throw unexpected("NULL, NORMALIZED or ::") }
+    return Expression(.hasLabels(operand, try labelPredicate()), at: place(from: start))
   }
 
   private mutating func sum() throws(EngineError) -> Expression {
@@ -183,9 +199,17 @@ extension CypherParser {
     }
   }
 
-  /// `n:A&B`. Where a `|` ends the expression, there is no `n:A|B`.
+  /// `n:A&B`. In `[n IN nodes WHERE n:A|B | n.name]`, the last bar ends the condition.
   private mutating func labelPredicate() throws(EngineError) -> LabelExpression {
-    barEndsExpression ? try labelConjunction() : try labelExpression()
+    guard barEndsExpression else { return try labelExpression() }
+    var result = try labelConjunction()
+    for _ in 0..<Self.labelCountMax {
+      var probe = self
+      guard probe.takeSymbol("|"), let other = try? probe.labelConjunction(), probe.isAtSymbol("|")
+      else { return result }
+      (result, index) = (.or(result, other), probe.index)
+    }
+    throw .tooDeep()
   }
 
   private mutating func subscripted(_ owner: Expression) throws(EngineError) -> Expression.Kind {
@@ -206,10 +230,21 @@ extension CypherParser {
 
   /// An expression in brackets of its own: a `|` in it is of labels again.
   mutating func inBrackets() throws(EngineError) -> Expression {
+    try reading(barEnds: false) { (parser) throws(EngineError) in try parser.expression() }
+  }
+
+  /// An expression that a `|` may follow, as in `[x IN list | x]`.
+  mutating func beforeBar() throws(EngineError) -> Expression {
+    try reading(barEnds: true) { (parser) throws(EngineError) in try parser.expression() }
+  }
+
+  mutating func reading<Result>(
+    barEnds: Bool, _ read: (inout CypherParser) throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
     let wasEnding = barEndsExpression
-    barEndsExpression = false
+    barEndsExpression = barEnds
     defer { barEndsExpression = wasEnding }
-    return try expression()
+    return try read(&self)
   }
 
   private mutating func projectedFields() throws(EngineError) -> [ProjectedField] {

@@ -200,7 +200,7 @@ extension CypherParser {
 
   // Labels and types.
 
-  private static let labelCountMax = 1000
+  static let labelCountMax = 1000
 
   /// `A|B`, `A&!B`, `A:B`, `%`
   mutating func labelExpression() throws(EngineError) -> LabelExpression {

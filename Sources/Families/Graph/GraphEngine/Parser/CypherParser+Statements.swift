@@ -213,13 +213,7 @@ extension CypherParser {
       if take("NOT") {
         try expect("NULL")
       } else if takeSymbol("::") || take("TYPED") {
-        var words: [String] = []
-        while token.kind == .name { words.append(try expectName().uppercased()) }
-        let type = words.joined(separator: " ")
-        guard TypeTest(type) != nil else {
-          throw .syntax("Invalid type name '\(type)'", at: token.place)
-        }
-        kind = .hasType(type)
+        kind = .hasType(try cypherType().name)
       } else {
         _ = take("NODE") || take("RELATIONSHIP") || take("REL")
         if take("KEY") {

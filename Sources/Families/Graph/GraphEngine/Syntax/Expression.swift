@@ -21,7 +21,7 @@ struct Expression: Equatable, Sendable {
     /// `1 <= a < 9`: each neighbour is compared.
     case comparison(Expression, [Comparison])
     case isNull(Expression, isNegated: Bool)
-    case isType(Expression, String, isNegated: Bool)
+    case isType(Expression, CypherType, isNegated: Bool)
     case function(String, [Expression], isDistinct: Bool)
     case countAll
     case choice(Choice)
@@ -82,14 +82,18 @@ struct Comparison: Equatable, Sendable {
   var right: Expression
 }
 
-/// `CASE x WHEN 1 THEN … ELSE … END`
+/// `CASE x WHEN 1, > 5 THEN … ELSE … END`
 struct Choice: Equatable, Sendable {
   struct Branch: Equatable, Sendable {
-    var condition: Expression
+    /// The branch is taken if one of these predicates is true.
+    var conditions: [Expression]
     var result: Expression
   }
 
-  /// Nil where each branch has a condition of its own.
+  /// The variable by which conditions refer to the subject: `WHEN 1` is `subject = 1`.
+  static let subjectName = "\u{0}case"
+
+  /// Nil for the generic form, `CASE WHEN …`.
   var subject: Expression?
   var branches: [Branch]
   var otherwise: Expression?

@@ -39,7 +39,7 @@ extension GraphStore {
       throw .constraint("\(who) with label `\(label)` must have the property `\(names)`")
     }
     if case .hasType(let type) = constraint.kind, let value = values[0],
-      TypeTest(type)?.holds(value) == false
+      CypherType(named: type)?.holds(value) == false
     {
       throw .constraint(
         "\(who) with label `\(label)` must have the property `\(names)` of type \(type)")
