@@ -2,15 +2,15 @@
 struct Index {
   let definition: IndexDefinition
   var tree = KeyTree()
-  /// For each field whether a document has several keys for it.
-  var isMultikey: [Bool]
+  /// For each field, bit n is set if some document has had an array after n names of its path.
+  var arrayDepths: [UInt64]
   /// Makes the keys; shared with copies, as it holds nothing but scratch memory.
   let keys: IndexKeys
 
   init(_ definition: IndexDefinition, keys: IndexKeys) {
     self.definition = definition
     self.keys = keys
-    isMultikey = Array(repeating: false, count: definition.fields.count)
+    arrayDepths = Array(repeating: 0, count: definition.fields.count)
   }
 
   var name: String { definition.name }
@@ -18,11 +18,36 @@ struct Index {
   /// No two documents have the same key.
   var isUnique: Bool { definition.isUnique || definition.isID }
 
-  mutating func noteArrays(_ list: KeyList) {
-    guard list.hasArrays else { return }
-    for index in isMultikey.indices where list.arrayFields & (1 << UInt64(min(index, 63))) != 0 {
-      isMultikey[index] = true
+  /// Whether a document may have several keys.
+  var isMultikey: Bool { arrayDepths.contains { $0 != 0 } }
+
+  func isMultikey(_ position: Int) -> Bool { arrayDepths[position] != 0 }
+
+  /// Whether a key gives the whole value of a field.
+  func storesValue(of position: Int) -> Bool {
+    let field = definition.fields[position]
+    return !isMultikey(position) && !field.namesElement && field.kind != .hashed
+  }
+
+  /// The prefixes of a field's path that hold arrays.
+  func arrayPaths(of position: Int) -> [String] {
+    let names = definition.fields[position].names.map(\.text)
+    return names.indices.filter { arrayDepths[position] >> ($0 + 1) & 1 == 1 }.map {
+      names[...$0].joined(separator: ".")
     }
+  }
+
+  /// The depth of the innermost array that the paths of two fields share; nil if there is none.
+  func sharedArrayDepth(_ first: Int, _ second: Int) -> Int? {
+    let depths = arrayDepths[first] | arrayDepths[second]
+    guard depths != 0 else { return nil }
+    let common = zip(definition.fields[first].names, definition.fields[second].names)
+      .prefix { $0.text == $1.text }.count { _ in true }
+    return (0...min(common, 63)).last { depths >> $0 & 1 == 1 }
+  }
+
+  mutating func noteArrays(_ list: KeyList) {
+    for (position, depths) in list.arrayDepths.enumerated() { arrayDepths[position] |= depths }
   }
 
   mutating func insert(_ list: KeyList, record: Int) {
@@ -58,18 +83,23 @@ struct KeyList {
   private var kinds: [UInt8] = []
   /// The keys again, once there are too many to compare a new one with each.
   private var known: Set<[UInt8]> = []
-  /// A bit for each field whose value was taken from an array.
-  var arrayFields: UInt64 = 0
+  /// As ``Index/arrayDepths``, up to the last field whose value came from an array.
+  private(set) var arrayDepths: [UInt64] = []
 
   var count: Int { ends.count }
-  var hasArrays: Bool { arrayFields != 0 }
+  var hasArrays: Bool { !arrayDepths.isEmpty }
+
+  mutating func noteArray(inField position: Int, depth: Int) {
+    while arrayDepths.count <= position { arrayDepths.append(0) }
+    arrayDepths[position] |= 1 << min(depth, 63)
+  }
 
   mutating func clear() {
     bytes.removeAll(keepingCapacity: true)
     ends.removeAll(keepingCapacity: true)
     kinds.removeAll(keepingCapacity: true)
     if !known.isEmpty { known = [] }
-    arrayFields = 0
+    if hasArrays { arrayDepths.removeAll(keepingCapacity: true) }
   }
 
   @inline(__always)
@@ -109,6 +139,9 @@ struct KeyList {
     }
   }
 
-  /// Whether another document has the same keys.
-  func isSame(as other: KeyList) -> Bool { ends == other.ends && bytes == other.bytes }
+  /// Whether another document has the same keys, from the same types and arrays.
+  func isSame(as other: KeyList) -> Bool {
+    ends == other.ends && bytes == other.bytes && kinds == other.kinds
+      && arrayDepths == other.arrayDepths
+  }
 }

@@ -91,6 +91,11 @@ final class IndexDefinition {
   /// Whether all that it needs is the order of values: no text, no place, no wildcard.
   var isPlain: Bool { fields.allSatisfy { $0.kind == .ascending || $0.kind == .descending } }
 
+  /// Whether a key consists of one value, or one hash, for each field.
+  var hasOrderedKeys: Bool {
+    fields.allSatisfy { $0.kind == .ascending || $0.kind == .descending || $0.kind == .hashed }
+  }
+
   var isText: Bool { fields.contains { $0.kind == .text } }
 
   var isID: Bool { name == "_id_" }

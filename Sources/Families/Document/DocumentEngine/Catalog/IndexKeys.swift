@@ -223,7 +223,7 @@ final class IndexKeys {
   private func expand(_ places: [Place], into list: inout KeyList) throws(EngineError) {
     var shared: BSONView?
     for (index, place) in places.enumerated() {
-      guard case .array(let array, _) = place else { continue }
+      guard case .array(let array, let depth) = place else { continue }
       if fields[index].kind == .hashed {
         throw .server(
           16766,
@@ -232,7 +232,7 @@ final class IndexKeys {
       }
       if let shared, shared.start != array.start { throw parallelArrays(places) }
       shared = array
-      list.arrayFields |= 1 << UInt64(min(index, 63))
+      list.noteArray(inField: index, depth: depth)
     }
     guard let shared else {
       encoder.clear()

@@ -6,36 +6,37 @@ import Geo
 /// **Source:** MongoDB 7.0, wildcard_key_generator.cpp: arrays are gone through, and their places
 /// are no part of the path; documents have no keys of their own unless they are empty.
 final class WildcardKeys: SpecialKeys {
-  private let root: [FieldName]
   private let rootPath: String
   private let projection: [(path: String, isIncluded: Bool)]
+  private let collation: Collation?
   private var encoder = KeyEncoder()
 
   init(_ definition: IndexDefinition) {
-    rootPath = definition.fields[0].path
-    root = rootPath.isEmpty ? [] : definition.fields[0].names
+    rootPath = definition.fields.first { $0.kind == .wildcard }?.path ?? ""
+    collation = definition.collation
     projection = (definition.document["wildcardProjection"]?.document ?? [:]).map {
       ($0.name, $0.value.isTrue)
     }
   }
 
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
-    var view = BSONView(.document, document)
-    for name in root {
-      guard view.type == .document, let inner = name.find(in: view.start) else { return }
-      view = inner
-    }
-    add(view, rootPath, &list, isInArray: false)
+    add(BSONView(.document, document), "", &list, isInArray: false)
   }
 
-  /// Whether what lies at a path has keys.
+  private static func path(_ path: String, isWithin root: String) -> Bool {
+    root.isEmpty || path == root || path.hasPrefix(root + ".")
+  }
+
+  /// Whether the values at a path have keys.
   func isWanted(_ path: String) -> Bool {
+    guard rootPath.isEmpty else { return Self.path(path, isWithin: rootPath) }
     guard let first = projection.first(where: { $0.path != "_id" }) else { return path != "_id" }
     let isNamed = projection.contains { path == $0.path || path.hasPrefix($0.path + ".") }
     return first.isIncluded == isNamed
   }
 
   private func add(_ view: BSONView, _ path: String, _ list: inout KeyList, isInArray: Bool) {
+    guard Self.path(path, isWithin: rootPath) || Self.path(rootPath, isWithin: path) else { return }
     switch view.type {
     case .document where !BSONDocument(copying: view.start).isEmpty:
       var elements = view.elements
@@ -45,7 +46,7 @@ final class WildcardKeys: SpecialKeys {
           isInArray: isInArray)
       }
     case .array where !isInArray:
-      list.arrayFields |= 1
+      list.noteArray(inField: 0, depth: 0)
       var elements = view.elements
       var isEmpty = true
       while let element = elements.next() {
@@ -60,7 +61,9 @@ final class WildcardKeys: SpecialKeys {
   private func put(_ view: BSONView, _ path: String, _ list: inout KeyList) {
     guard isWanted(path) else { return }
     encoder.clear()
+    encoder.collation = nil
     encoder.append(.string(path))
+    encoder.collation = collation
     encoder.append(view)
     list.append(new: encoder.bytes, kinds: KeyDecoder.lost)
   }

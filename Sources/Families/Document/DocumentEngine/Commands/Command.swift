@@ -136,7 +136,7 @@ struct CommandTrace {
   var isPlanOnly = false
 
   /// The stages, from the outermost in.
-  var stages: [String] { way.map(Explaining.stageNames) ?? ["INSERT"] }
+  var stages: [String] { way.map(ExplainedPlan.stageNames) ?? ["INSERT"] }
 
   /// The index that was read.
   var scan: IndexScan? { if case .index(let scan)? = way?.path { scan } else { nil } }

@@ -4,21 +4,6 @@ import EngineAPI
 ///
 /// **Source:** MongoDB 7.0 manual, "Explain Results".
 enum Explaining {
-  /// The stages of a plan, from the outermost in.
-  static func stageNames(_ plan: QueryPlan) -> [String] {
-    let access: [String]
-    switch plan.path {
-    case .nothing: access = ["EOF"]
-    case .scan: access = ["COLLSCAN"]
-    case .identity: access = ["IDHACK"]
-    case .index(let scan): access = scan.isCovered ? ["IXSCAN"] : ["FETCH", "IXSCAN"]
-    case .union: access = ["FETCH", "OR", "IXSCAN"]
-    case .text: access = ["TEXT_MATCH", "FETCH", "IXSCAN"]
-    case .near: access = ["GEO_NEAR_2DSPHERE"]
-    }
-    return (plan.needsSort ? ["SORT"] : []) + access
-  }
-
   @Sendable
   static func explain(_ command: Command) throws(EngineError) -> BSONDocument {
     guard let inner = command["explain"]?.document, let name = inner.names.first else {
@@ -40,25 +25,17 @@ enum Explaining {
       let (stream, query) = try Reading.prepareFind(told, namespace)
       let count = runs ? try stream.all().count : 0
       command.trace = told.trace
-      return reply(told, namespace, query, returned: count, runs)
+      let shape = ExplainedPlan.Shape(
+        filter: inner["filter"]?.document ?? [:], sort: inner["sort"]?.document ?? [:],
+        projection: inner["projection"]?.document ?? [:], skip: inner["skip"]?.integer ?? 0,
+        limit: inner["limit"]?.integer ?? 0, returnsKey: inner["returnKey"]?.isTrue ?? false)
+      return reply(told, namespace, query, shape, returned: runs ? count : nil)
     case "aggregate":
       defer { command.trace = told.trace }
       return try aggregate(told, runs: runs)
     case "count", "distinct", "update", "delete", "findAndModify":
-      let namespace = try told.namespace()
-      let statement = (inner["updates"] ?? inner["deletes"])?.array?.first?.document
-      let filter = statement?["q"]?.document ?? inner["query"]?.document ?? [:]
-      if let update = statement?["u"] ?? inner["update"] {
-        _ = try UpdatePlan(
-          update, arrayFilters: statement?["arrayFilters"]?.array ?? [], lets: [:], told.context)
-      }
-      let query = try PreparedQuery(
-        told.catalog.collection(namespace), filter, sort: [:],
-        hint: statement?["hint"] ?? inner["hint"], neededPaths: name == "count" ? [] : nil,
-        told.context, try Query.scope([:], told.context))
-      query.trace(command, filter)
-      let count = runs ? try query.records(limit: .max).count : 0
-      return reply(told, namespace, query, returned: count, runs)
+      defer { command.trace = told.trace }
+      return try selection(told, runs: runs)
     default:
       throw .server(.commandNotSupported, "Explain failed due to unknown command: \(name)")
     }
@@ -75,152 +52,94 @@ enum Explaining {
     let read = isWriting ? Array(stages.dropLast()) : stages
     let (stream, query) = try parser.prepare(read, command)
     let count = runs ? try stream.all().count : 0
-    return reply(command, namespace, query, returned: count, runs)
+    let shape = shape(ofPipeline: read.compactMap(\.document))
+    return reply(command, namespace, query, shape, returned: runs ? count : nil)
   }
 
+  /// The first stages of a pipeline, which become part of the query's plan.
+  private static func shape(ofPipeline pipeline: [BSONDocument]) -> ExplainedPlan.Shape {
+    var (shape, rest) = (ExplainedPlan.Shape(), pipeline[...])
+    func take(_ name: String) -> BSONValue? {
+      rest.first?[name] == nil ? nil : rest.popFirst()?[name]
+    }
+    while let match = take("$match")?.document {
+      for (name, value) in match { shape.filter.append(name, value) }
+    }
+    shape.sort = take("$sort")?.document ?? [:]
+    shape.skip = take("$skip")?.integer ?? 0
+    shape.limit = take("$limit")?.integer ?? 0
+    shape.projection = take("$project")?.document ?? [:]
+    return shape
+  }
+
+  /// Explains how `count`, `distinct` or a write selects its documents. Nothing is written.
+  private static func selection(_ command: Command, runs: Bool) throws(EngineError) -> BSONDocument
+  {
+    let namespace = try command.namespace()
+    let statement = (command["updates"] ?? command["deletes"])?.array?.first?.document
+    let fields = statement ?? command.document
+    var shape = ExplainedPlan.Shape(
+      filter: (fields["q"] ?? fields["query"])?.document ?? [:],
+      sort: fields["sort"]?.document ?? [:])
+    let lets = command["let"]?.document ?? [:]
+    if let update = command.name == "findAndModify" ? fields["update"] : fields["u"] {
+      _ = try UpdatePlan(
+        update, arrayFilters: fields["arrayFilters"]?.array ?? [], lets: lets, command.context)
+    }
+    var (options, neededPaths) = (PlanOptions(), [String]?.none)
+    switch command.name {
+    case "count": (shape.root, neededPaths) = ("COUNT", [])
+    case "distinct":
+      let path = fields["key"]?.text ?? ""
+      (options.distinctPath, neededPaths) = (path, [path])
+      shape.projection = BSONDocument([("_id", 0), (path, 1)])
+    case "update": (shape.root, options.limit) = ("UPDATE", fields["multi"] == true ? .max : 1)
+    case "delete":
+      let isSingle = fields["limit"]?.integer == 1
+      (shape.root, options.limit) = isSingle ? ("DELETE", 1) : ("BATCHED_DELETE", .max)
+    default: (shape.root, options.limit) = (fields["remove"] == true ? "DELETE" : "UPDATE", 1)
+    }
+    if !shape.sort.isEmpty { shape.limit = 1 }
+    let query = try PreparedQuery(
+      command.catalog.collection(namespace), shape.filter, sort: shape.sort, hint: fields["hint"],
+      neededPaths: neededPaths, command.context, try Query.scope(lets, command.context),
+      options: options)
+    query.trace(command, shape.filter)
+    let count =
+      runs ? try query.records(limit: query.plan.needsSort ? .max : options.limit).count : 0
+    let returned = command.name == "findAndModify" ? min(count, 1) : shape.root == nil ? count : 0
+    return reply(command, namespace, query, shape, returned: runs ? returned : nil)
+  }
+
+  /// - Parameter returned: nil if the plan did not run.
   private static func reply(
-    _ command: Command, _ namespace: Namespace, _ query: PreparedQuery?, returned: Int, _ runs: Bool
+    _ command: Command, _ namespace: Namespace, _ query: PreparedQuery?,
+    _ shape: ExplainedPlan.Shape, returned: Int?
   ) -> BSONDocument {
-    var planner: BSONDocument = ["namespace": .string(namespace.text), "indexFilterSet": false]
-    let filter =
-      command["filter"] ?? command["query"]
-      ?? command["pipeline"]?.array?.first?.document?["$match"] ?? [:]
-    planner.append("parsedQuery", filter)
-    let tree = query.map { stages($0, command, filter, nil) } ?? ["stage": "EOF"]
-    planner.append("winningPlan", .document(tree))
-    planner.append(
-      "rejectedPlans",
-      .array(
-        (query?.plan.rejected ?? []).map { scan in
-          query.map { .document(scanStage(scan, $0, nil)) } ?? .null
-        }))
-    var reply: BSONDocument = ["explainVersion": "1", "queryPlanner": .document(planner)]
-    if runs {
+    func tree(_ path: AccessPath?, _ counts: ReadingCounts? = nil) -> BSONValue {
+      let plan = ExplainedPlan(
+        shape: shape, collection: query?.collection, path: path ?? .nothing, counts: counts)
+      return .document(plan.tree)
+    }
+    let planner: BSONValue = [
+      "namespace": .string(namespace.text), "indexFilterSet": false,
+      "parsedQuery": .document(shape.filter), "winningPlan": tree(query?.plan.path),
+      "rejectedPlans": .array((query?.plan.rejected ?? []).map { tree($0) }),
+    ]
+    var reply: BSONDocument = ["explainVersion": "1", "queryPlanner": planner]
+    if let returned {
       let counts = query?.counts ?? ReadingCounts()
-      var execution: BSONDocument = [
-        "executionSuccess": true, "nReturned": .integer(returned), "executionTimeMillis": 0,
-        "totalKeysExamined": .integer(counts.keysExamined),
-        "totalDocsExamined": .integer(counts.documentsExamined),
-      ]
-      let tree = query.map { stages($0, command, filter, counts) } ?? ["stage": "EOF"]
-      execution.append("executionStages", .document(tree))
-      reply.append("executionStats", .document(execution))
+      reply.append(
+        "executionStats",
+        [
+          "executionSuccess": true, "nReturned": .integer(returned), "executionTimeMillis": 0,
+          "totalKeysExamined": .integer(counts.keysExamined),
+          "totalDocsExamined": .integer(counts.documentsExamined),
+          "executionStages": tree(query?.plan.path, counts),
+        ])
     }
     reply.append("command", .document(command.document))
     reply.append("serverInfo", .document(Administration.serverInfo))
     return reply
-  }
-
-  /// The stages of a plan inside each other.
-  private static func stages(
-    _ query: PreparedQuery, _ command: Command, _ filter: BSONValue, _ counts: ReadingCounts?
-  ) -> BSONDocument {
-    var tree = access(query, filter, counts)
-    func wrap(_ name: String, _ fields: [(String, BSONValue)]) {
-      var outer = BSONDocument([("stage", .string(name))] + fields)
-      if let counts { outer.append("nReturned", .integer(counts.returned)) }
-      outer.append("inputStage", .document(tree))
-      tree = outer
-    }
-    if query.plan.needsSort, let pattern = command["sort"] {
-      wrap("SORT", [("sortPattern", pattern), ("memLimit", 104_857_600), ("type", "simple")])
-    }
-    if let skip = command["skip"]?.integer, skip > 0 {
-      wrap("SKIP", [("skipAmount", .integer(skip))])
-    }
-    if let limit = command["limit"]?.integer, limit != 0 {
-      wrap("LIMIT", [("limitAmount", .integer(limit.distance))])
-    }
-    if let projection = command["projection"]?.document, !projection.isEmpty {
-      let isCovered = if case .index(let scan) = query.plan.path { scan.isCovered } else { false }
-      let isSimple = projection.allSatisfy { $0.value.isNumber || $0.value.type == .bool }
-      wrap(
-        isCovered ? "PROJECTION_COVERED" : isSimple ? "PROJECTION_SIMPLE" : "PROJECTION_DEFAULT",
-        [("transformBy", .document(projection))])
-    }
-    return tree
-  }
-
-  private static func access(
-    _ query: PreparedQuery, _ filter: BSONValue, _ counts: ReadingCounts?
-  ) -> BSONDocument {
-    func fetch(_ input: BSONDocument) -> BSONDocument {
-      var stage: BSONDocument = ["stage": "FETCH"]
-      if filter.document?.isEmpty == false { stage.append("filter", filter) }
-      if let counts {
-        stage.append("nReturned", .integer(counts.returned))
-        stage.append("docsExamined", .integer(counts.documentsExamined))
-      }
-      stage.append("inputStage", .document(input))
-      return stage
-    }
-    switch query.plan.path {
-    case .nothing: return ["stage": "EOF"]
-    case .scan(let isForward):
-      var stage: BSONDocument = ["stage": "COLLSCAN"]
-      if filter.document?.isEmpty == false { stage.append("filter", filter) }
-      if let counts {
-        stage.append("nReturned", .integer(counts.returned))
-        stage.append("docsExamined", .integer(counts.documentsExamined))
-      }
-      stage.append("direction", .string(isForward ? "forward" : "backward"))
-      return stage
-    case .identity:
-      var stage: BSONDocument = ["stage": "IDHACK"]
-      if let counts {
-        stage.append("nReturned", .integer(counts.returned))
-        stage.append("keysExamined", .integer(counts.keysExamined))
-        stage.append("docsExamined", .integer(counts.documentsExamined))
-      }
-      return stage
-    case .index(let scan):
-      let stage = scanStage(scan, query, counts)
-      return scan.isCovered ? stage : fetch(stage)
-    case .union(let scans):
-      let inputs = scans.map { BSONValue.document(scanStage($0, query, nil)) }
-      return fetch(["stage": "OR", "inputStages": .array(inputs)])
-    case .text(let text):
-      return ["stage": "TEXT_MATCH", "parsedTextQuery": ["search": .string(text.search)]]
-    case .near(let near, let name):
-      return [
-        "stage": .string(near.isSphere ? "GEO_NEAR_2DSPHERE" : "GEO_NEAR_2D"),
-        "indexName": .string(name),
-      ]
-    }
-  }
-
-  private static func scanStage(
-    _ scan: IndexScan, _ query: PreparedQuery, _ counts: ReadingCounts?
-  ) -> BSONDocument {
-    guard let index = query.collection?.indexes[scan.index] else { return [:] }
-    let definition = index.definition
-    var stage: BSONDocument = ["stage": "IXSCAN"]
-    if let counts {
-      stage.append("nReturned", .integer(counts.returned))
-      stage.append("keysExamined", .integer(counts.keysExamined))
-    }
-    stage.append("keyPattern", .document(definition.key))
-    stage.append("indexName", .string(scan.name))
-    stage.append("isMultiKey", .bool(index.isMultikey.contains(true)))
-    stage.append(
-      "multiKeyPaths",
-      .document(
-        BSONDocument(
-          zip(definition.fields, index.isMultikey).map {
-            ($0.path, $1 ? .array([.string($0.path)]) : .array([]))
-          })))
-    stage.append("isUnique", .bool(definition.isUnique))
-    stage.append("isSparse", .bool(definition.isSparse))
-    stage.append("isPartial", .bool(definition.partialFilter != nil))
-    stage.append("indexVersion", 2)
-    stage.append("direction", .string(scan.isForward ? "forward" : "backward"))
-    stage.append(
-      "indexBounds",
-      .document(
-        BSONDocument(
-          scan.intervals.map { field in
-            (field.path, .array(field.intervals.prefix(100).map { .string($0.text) }))
-          })))
-    return stage
   }
 }

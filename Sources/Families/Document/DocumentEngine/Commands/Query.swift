@@ -40,7 +40,8 @@ struct PreparedQuery {
   init(
     _ collection: Collection?, _ document: BSONDocument, sort: BSONDocument, hint: BSONValue?,
     neededPaths: [String]? = nil, _ context: CommandContext,
-    _ scope: (parser: ExpressionParser, scope: ExpressionScope), details: MatchDetails? = nil
+    _ scope: (parser: ExpressionParser, scope: ExpressionScope), details: MatchDetails? = nil,
+    options: PlanOptions = PlanOptions()
   ) throws(EngineError) {
     self.collection = collection
     self.context = context
@@ -50,7 +51,7 @@ struct PreparedQuery {
     if let collection {
       plan = try Planner(
         collection: collection, context: context, filter: filter, sort: sort, hint: hint,
-        neededPaths: neededPaths
+        neededPaths: neededPaths, options: options
       ).plan()
       if case .text(let query) = plan.path {
         query.matcher = try TextMatcher(query, collection)
@@ -68,16 +69,12 @@ struct PreparedQuery {
   /// Reads the documents that match, in the order of the plan.
   func producer() throws(EngineError) -> any DocumentProducer {
     guard let collection else { return ListProducer([]) }
-    func producer(_ scan: IndexScan) -> any DocumentProducer {
-      IndexProducer(collection, collection.indexes[scan.index], scan, context, test, counts)
-    }
     switch plan.path {
     case .nothing: return ListProducer([])
     case .scan(let isForward):
       return ScanProducer(collection, context, test, counts, isForward: isForward)
-    case .index(let scan): return producer(scan)
+    case .index, .union: return IndexProducer(collection, plan.path.scans, context, test, counts)
     case .identity(let record): return RecordProducer(collection, counted(record))
-    case .union(let scans): return UnionProducer(scans.map(producer))
     case .text(let query):
       return RecordProducer(
         collection, try query.matcher?.search(collection, test, counts) ?? [])

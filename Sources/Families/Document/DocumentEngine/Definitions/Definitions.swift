@@ -56,7 +56,7 @@ struct Definitions {
       {
         var index = try index(changed)
         let old = found.indexes[place]
-        (index.tree, index.isMultikey) = (old.tree, old.isMultikey)
+        (index.tree, index.arrayDepths) = (old.tree, old.arrayDepths)
         if context != nil, index.isUnique, !old.isUnique {
           // Only building it tells whether the keys are unique.
           try found.fill(&index, context)

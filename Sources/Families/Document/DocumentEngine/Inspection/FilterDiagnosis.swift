@@ -102,7 +102,7 @@ struct FilterDiagnosis {
 
   var indexReason: String? {
     let terms = Self.terms(of: trace.filter)
-    if let path = trace.scan?.intervals.first?.path, trace.keysExamined > trace.returned + 1,
+    if let path = trace.scan?.fields.first?.path, trace.keysExamined > trace.returned + 1,
       terms.contains(where: { $0.path == path && Self.isUnanchored($0.operand) })
     {
       return "the index cannot narrow the search, because \(Self.unanchored(path))"
@@ -149,7 +149,6 @@ struct FilterDiagnosis {
       return nil
     }
     if index.isHidden { return "it is hidden" }
-    if Self.isUnanchored(term.operand) { return Self.unanchored(first) }
     if index.partialFilter != nil {
       return "it is a partial index, and the query does not imply its filter"
     }

@@ -36,7 +36,9 @@ struct IndexSnapshot: Snapshot {
     isPlain = definition.isPlain && definition.collation == nil
     isHidden = definition.isHidden
     omitsDocuments = definition.isSparse || definition.partialFilter != nil
-    multikeyPaths = zip(definition.fields, index.isMultikey).filter(\.1).map(\.0.path)
+    multikeyPaths = definition.fields.indices.filter(index.isMultikey).map {
+      definition.fields[$0].path
+    }
     root = Self.node(index.tree.root, definition)
   }
 

@@ -28,16 +28,20 @@ struct PlanSnapshot: Snapshot {
     filter = ExtendedJSONWriter.text(of: trace.filter)
     stages = trace.stages
     index = trace.indexName
-    bounds = (trace.scan?.intervals ?? []).map { field in
-      field.path + ": " + field.intervals.prefix(4).map(\.text).joined(separator: ", ")
+    bounds = (trace.way?.path.scans ?? []).prefix(4).flatMap { scan in
+      scan.explicitRange != nil
+        ? ["from min() to max()"]
+        : scan.fields.map {
+          $0.path + ": " + scan.boundsText(of: $0, countMax: 4).joined(separator: ", ")
+        }
     }
-    rejected = trace.way?.rejected.map(\.name) ?? []
+    rejected = trace.way?.rejected.map { $0.scans.map(\.name).joined(separator: "+") } ?? []
     keysExamined = trace.counts?.keysExamined ?? trace.keysExamined
     documentsExamined = trace.counts?.documentsExamined ?? trace.documentsExamined
     returned = trace.counts?.returned ?? trace.returned
     collectionCount = trace.collectionCount
     isCovered = trace.scan?.isCovered ?? false
-    isSorted = trace.way?.needsSort ?? false
+    isSorted = stages.contains("SORT")
     isPlanOnly = trace.isPlanOnly
   }
 
@@ -113,7 +117,7 @@ struct PlanSnapshot: Snapshot {
     if isCovered, documentsExamined == 0 {
       return Claim("the index covers the query: no documents were read", .observation)
     }
-    if index != nil {
+    if index != nil || keysExamined > 0 {
       let cost = "\(counted(keysExamined, "key")) and \(counted(documentsExamined, "document"))"
       return Claim(
         "the query examined \(cost) to find \(counted(returned, "match", "matches"))",

@@ -50,6 +50,15 @@ final class TextMatcher {
     self.excludedPhrases = excludedPhrases
   }
 
+  /// The query as `explain` shows it.
+  var parsed: BSONValue {
+    func list(_ texts: [String]) -> BSONValue { .array(texts.map { .string($0) }) }
+    return [
+      "terms": list(words.sorted()), "negatedTerms": list(excluded.sorted()),
+      "phrases": list(phrases), "negatedPhrases": list(excludedPhrases),
+    ]
+  }
+
   /// How well a document matches; 0 if it does not.
   func score(_ document: UnsafeRawPointer) -> Double {
     let scores = terms.scores(of: document)

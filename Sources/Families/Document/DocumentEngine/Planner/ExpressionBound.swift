@@ -46,27 +46,6 @@ struct ExpressionBound {
     default: false
     }
   }
-
-  var interval: KeyInterval {
-    let point = KeyInterval(point: value, nil)
-    let all = KeyInterval.all
-    let outside = KeyInterval.End.value(value, isInside: false)
-    switch comparison {
-    case .equal: return point
-    case .greater:
-      return KeyInterval(
-        lower: point.upper, upper: all.upper, lowerEnd: outside, upperEnd: all.upperEnd)
-    case .greaterOrEqual:
-      return KeyInterval(
-        lower: point.lower, upper: all.upper, lowerEnd: point.lowerEnd, upperEnd: all.upperEnd)
-    case .less:
-      return KeyInterval(
-        lower: all.lower, upper: point.lower, lowerEnd: all.lowerEnd, upperEnd: outside)
-    case .lessOrEqual:
-      return KeyInterval(
-        lower: all.lower, upper: point.upper, lowerEnd: all.lowerEnd, upperEnd: point.upperEnd)
-    }
-  }
 }
 
 extension Condition.Comparison {

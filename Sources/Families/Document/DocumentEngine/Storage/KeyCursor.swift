@@ -94,19 +94,3 @@ struct KeyCursor {
     index = -1
   }
 }
-
-extension KeyTree {
-  /// How many entries are in a stretch, counted no further than to a bound.
-  func count(in range: KeyRange, max: Int) -> Int {
-    var cursor = KeyCursor(self, from: range.lower)
-    return range.upper.withUnsafeBytes { upper in
-      let end = KeyEntry(upper, record: 0)
-      var count = 0
-      while count < max, let entry = cursor.entry, entry.isBefore(end) {
-        count += 1
-        cursor.next()
-      }
-      return count
-    }
-  }
-}

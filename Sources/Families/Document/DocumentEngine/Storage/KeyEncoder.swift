@@ -22,7 +22,8 @@ struct KeyEncoder {
   /// Replaces texts by what sorts as their language has it; nil for their own bytes.
   var collation: Collation?
 
-  private static let isInexact: UInt8 = 0xFE
+  /// Follows a double that is less than the number it stands for.
+  static let isInexact: UInt8 = 0xFE
   /// Closes a key whose last part descends.
   static let end: UInt8 = 0x04
 

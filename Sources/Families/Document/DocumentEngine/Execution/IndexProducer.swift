@@ -1,0 +1,182 @@
+import EngineAPI
+
+/// Reads documents through one index scan, or through several in turn for an `$or`. Each document
+/// is produced once.
+final class IndexProducer: DocumentProducer {
+  /// The documents of this many keys are prefetched together.
+  private static let aheadCount = 16
+
+  private let collection: Collection
+  private let context: CommandContext
+  private let test: DocumentTest?
+  private let counts: ReadingCounts
+  /// The scans that have not started, with their indexes as they were when the query was planned.
+  private var waiting: ArraySlice<(scan: IndexScan, index: Index)>
+  private var scan: IndexScan
+  private var index: Index
+  /// One reader, or one for each part of a merge.
+  private var readers: [IndexReader] = []
+  /// For a merge, each reader's current key; nil once the reader is at its end.
+  private var heads: [(entry: KeyEntry, sortKey: [UInt8])?] = []
+  /// The reader whose key a merge produced last. It advances only when another key is needed.
+  private var lastHead: Int?
+  private var keyTest: DocumentTest?
+  /// Keys that were read ahead; nil for one that was outside of the bounds.
+  private var ahead: [KeyEntry?] = []
+  private var takenCount = 0
+  /// The records that were already found; nil if none can be found twice.
+  private var seen: Set<Int>?
+  private var skipCount: Int
+  /// Keeps the prefetching loads from being optimized away.
+  private var firstBytes: UInt8 = 0
+
+  init(
+    _ collection: Collection, _ scans: [IndexScan], _ context: CommandContext,
+    _ test: DocumentTest?, _ counts: ReadingCounts
+  ) {
+    self.collection = collection
+    self.context = context
+    self.test = test
+    self.counts = counts
+    (scan, index) = (scans[0], collection.indexes[scans[0].index])
+    waiting = scans.dropFirst().map { ($0, collection.indexes[$0.index]) }[...]
+    skipCount = scan.skip
+    if scans.count > 1 || index.isMultikey || !index.definition.hasOrderedKeys { seen = [] }
+    open()
+  }
+
+  var examinesLastKey: Bool { readers.last?.examinesLastKey ?? false }
+
+  private func open() {
+    readers = scan.parts.map { IndexReader(index.tree, $0) }
+    keyTest = scan.keyFilter.map { FilterCompiler(context).compile($0) }
+  }
+
+  func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
+    var untilPoll = ScanProducer.pollInterval
+    while !isEnough() {
+      if takenCount == ahead.count, try !readAhead() { return false }
+      let entry = ahead[takenCount]
+      takenCount += 1
+      if scan.order == .none || scan.order == .index { counts.keysExamined += 1 }
+      untilPoll -= 1
+      if untilPoll == 0 {
+        try context.poll()
+        untilPoll = ScanProducer.pollInterval
+      }
+      if let entry, try !take(entry, into: stage) { return false }
+    }
+    return true
+  }
+
+  // MARK: - Keys
+
+  /// - Returns: false if there are no more keys.
+  private func readAhead() throws(EngineError) -> Bool {
+    ahead.removeAll(keepingCapacity: true)
+    takenCount = 0
+    switch scan.order {
+    case .keys: ahead = try sortedKeys()
+    case .merge: if let entry = try mergedKey() { ahead.append(entry) }
+    case .none, .index:
+      readKeys()
+      while ahead.isEmpty, let next = waiting.popFirst() {
+        (scan, index) = next
+        open()
+        readKeys()
+      }
+    }
+    return !ahead.isEmpty
+  }
+
+  private func readKeys() {
+    while ahead.count < Self.aheadCount, let step = readers[0].next() {
+      if case .inside(let entry) = step { ahead.append(entry) } else { ahead.append(nil) }
+    }
+    guard ahead.count > 1, !scan.isCovered, keyTest == nil, skipCount == 0 else { return }
+    for case let entry? in ahead {
+      firstBytes ^= collection.records.document(entry.record)?.load(as: UInt8.self) ?? 0
+    }
+  }
+
+  /// A reader's next key within the bounds, with the bytes that order it.
+  private func nextKey(of reader: Int) throws(EngineError) -> (entry: KeyEntry, sortKey: [UInt8])? {
+    while let step = readers[reader].next() {
+      counts.keysExamined += 1
+      try context.spend(bytes: 100)
+      if case .inside(let entry) = step { return (entry, scan.sortKey(of: entry)) }
+    }
+    return nil
+  }
+
+  private func sortedKeys() throws(EngineError) -> [KeyEntry?] {
+    var keys: [(entry: KeyEntry, sortKey: [UInt8])] = []
+    while let key = try nextKey(of: 0) { keys.append(key) }
+    return keys.sorted { $0.sortKey.lexicographicallyPrecedes($1.sortKey) }.map(\.entry)
+  }
+
+  private func mergedKey() throws(EngineError) -> KeyEntry? {
+    if let lastHead { heads[lastHead] = try nextKey(of: lastHead) }
+    for reader in heads.count..<readers.count { heads.append(try nextKey(of: reader)) }
+    var least: (entry: KeyEntry, sortKey: [UInt8])?
+    for case (let reader, let head?) in heads.enumerated()
+    where least.map({ head.sortKey.lexicographicallyPrecedes($0.sortKey) }) ?? true {
+      (least, lastHead) = (head, reader)
+    }
+    return least?.entry
+  }
+
+  // MARK: - Documents
+
+  /// - Returns: false if no further document is wanted.
+  @inline(__always)
+  private func take(_ entry: KeyEntry, into stage: any Stage) throws(EngineError) -> Bool {
+    // nil if the key cannot give its values; then the document decides.
+    var values: BSONDocument?
+    if keyTest != nil || scan.isCovered && !scan.isCounting {
+      values = try document(of: entry)
+      if let keyTest, let values,
+        try !values.withView({ (view) throws(EngineError) in try keyTest(view.start) })
+      {
+        return true
+      }
+    } else if scan.isCounting {
+      values = BSONDocument()
+    }
+    if seen != nil, seen?.insert(entry.record).inserted == false { return true }
+    counts.keysReturned += 1
+    if skipCount > 0 {
+      skipCount -= 1
+      return true
+    }
+    let metadata = DocumentMetadata(record: entry.record)
+    if scan.isCovered, let values {
+      counts.returned += 1
+      return try values.withView { (view) throws(EngineError) in
+        try stage.take(view.start, metadata)
+      }
+    }
+    guard let document = collection.records.document(entry.record) else { return true }
+    counts.documentsExamined += 1
+    let sizeBytes = BSONView(.document, document).sizeBytes
+    if sizeBytes > 1 << 10 { try context.spend(bytes: sizeBytes) }
+    if let test, try !test(document) { return true }
+    counts.returned += 1
+    return try stage.take(document, metadata)
+  }
+
+  /// A document with the fields whose values a key stores.
+  private func document(of entry: KeyEntry) throws(EngineError) -> BSONDocument? {
+    guard let values = KeyDecoder.values(entry, index.definition) else { return nil }
+    var document = BSONDocument()
+    for (position, field) in index.definition.fields.enumerated()
+    where index.storesValue(of: position) {
+      if field.names.count == 1 {
+        document.append(field.path, values[position])
+      } else {
+        document = try Unwinding.set(field.path, values[position], in: document)
+      }
+    }
+    return document
+  }
+}

@@ -1,0 +1,76 @@
+import EngineAPI
+
+/// Chooses among candidate plans by running them side by side.
+///
+/// The candidate that first reaches its end, or fills a first batch, wins. Work is measured in
+/// keys examined. If none finishes within the limit, the one with the most results wins.
+///
+/// **Source:** MongoDB 7.0, db/exec/multi_plan.cpp and db/query/plan_ranker.h.
+struct PlanTrial {
+  private static let resultCountMax = 101
+  private static let workMax = 10_000
+
+  let planner: Planner
+
+  /// One candidate's progress.
+  private final class Run {
+    let producer: IndexProducer
+    let counts = ReadingCounts()
+    let results = CountingStage()
+    /// It sorts in memory, so it has no results before it has read everything.
+    let isBlocking: Bool
+    let isCovered: Bool
+    /// The work that it needed; nil while it has not finished.
+    var totalWork: Int?
+
+    init(_ path: AccessPath, _ planner: Planner, _ test: DocumentTest?) {
+      var scans = path.scans
+      for position in scans.indices where scans[position].order == .keys {
+        scans[position].order = .none
+      }
+      isBlocking = !planner.sort.isEmpty && scans[0].order == .none
+      isCovered = scans[0].isCovered
+      producer = IndexProducer(planner.collection, scans, planner.context, test, counts)
+    }
+
+    func advance(to workMax: Int, goal: Int) throws(EngineError) {
+      guard totalWork == nil else { return }
+      func isFull() -> Bool { !isBlocking && results.count >= goal }
+      let hasMore = try producer.run(into: results) { isFull() || counts.keysExamined > workMax }
+      if isFull() {
+        totalWork = counts.keysExamined
+      } else if !hasMore {
+        // Finding the end of a single range takes a step that examines no key.
+        totalWork =
+          counts.keysExamined + (producer.examinesLastKey ? 0 : 1)
+          + (isBlocking ? min(results.count, goal) : 0)
+      }
+    }
+
+    /// Smaller is better. Ties go to plans without a fetch or a sort.
+    var rank: (Int, Int, Int) {
+      (
+        totalWork ?? .max, isBlocking && totalWork == nil ? 0 : -results.count,
+        (isCovered ? 0 : 1) + (isBlocking ? 1 : 0)
+      )
+    }
+  }
+
+  func winner(among candidates: [AccessPath]) throws(EngineError) -> Int {
+    guard candidates.count > 1 else { return 0 }
+    let test = FilterCompiler(planner.context).compile(
+      .and(planner.conjuncts.filter(\.hasOnlyPaths)))
+    let runs = candidates.map { Run($0, planner, test) }
+    let options = planner.options
+    let goal = min(options.limit, Self.resultCountMax).saturatingAdd(options.skip)
+    var (limit, best) = (0, Self.workMax)
+    while limit < best {
+      limit = min(2 * limit + 4, best)
+      for run in runs {
+        try run.advance(to: min(limit, best), goal: goal)
+        best = min(best, run.totalWork ?? .max)
+      }
+    }
+    return runs.indices.min { runs[$0].rank < runs[$1].rank } ?? 0
+  }
+}

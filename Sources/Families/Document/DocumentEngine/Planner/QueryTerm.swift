@@ -1,0 +1,57 @@
+import EngineAPI
+
+/// A part of a filter that must hold, and that is about a single path.
+struct QueryTerm {
+  /// An `$elemMatch` on documents. All terms in it are about the same array element.
+  struct Element: Equatable {
+    let id: Int
+    /// The number of names in the array's path.
+    let depth: Int
+  }
+
+  let path: String
+  let filter: Filter
+  /// The position of the filter's conjunct that it comes from.
+  let conjunct: Int
+  let element: Element?
+
+  static func all(in conjuncts: [Filter]) -> [QueryTerm] {
+    var terms: [QueryTerm] = []
+    func add(_ filter: Filter, _ conjunct: Int, prefix: String, _ element: Element?) {
+      guard let name = filter.singlePath else { return }
+      let path = prefix + name
+      // Inside an element, a number is a field's name and not a position in the outer array.
+      if element != nil, name.utf8.first.map(ASCII.isDigit) == true { return }
+      terms.append(QueryTerm(path: path, filter: filter, conjunct: conjunct, element: element))
+      guard case .path(_, .elementMatches(let inner)) = filter else { return }
+      let own = Element(id: terms.count, depth: path.utf8.count { $0 == UInt8(ascii: ".") } + 1)
+      for part in inner.conjuncts { add(part, conjunct, prefix: path + ".", own) }
+    }
+    for (position, filter) in conjuncts.enumerated() { add(filter, position, prefix: "", nil) }
+    return terms
+  }
+}
+
+extension Filter {
+  /// The path of all its conditions; nil if there are several, or other operators.
+  var singlePath: String? {
+    switch self {
+    case .path(let path, _): return path
+    case .not(let part): return part.singlePath
+    case .and(let parts), .or(let parts), .nor(let parts):
+      guard let path = parts.first?.singlePath else { return nil }
+      return parts.dropFirst().allSatisfy { $0.singlePath == path } ? path : nil
+    default: return nil
+    }
+  }
+
+  /// Whether it has only conditions on paths, which run no script and draw no random number.
+  var hasOnlyPaths: Bool {
+    switch self {
+    case .path: true
+    case .not(let part): part.hasOnlyPaths
+    case .and(let parts), .or(let parts), .nor(let parts): parts.allSatisfy(\.hasOnlyPaths)
+    default: false
+    }
+  }
+}
