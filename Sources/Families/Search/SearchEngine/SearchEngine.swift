@@ -58,12 +58,16 @@ final class SearchEngine {
       let text = "no handler found for uri [\(path)] and method [\(request.method)]"
       return Response(status: 400, ["error": .string(text)])
     }
+    var request = request
+    if let source = request.parameters["source"], !request.hasBody {
+      request.body = Array(source.utf8)
+    }
     let call = Call(self, request, arguments)
     if let index = arguments["index"].flatMap({ catalog.indices[$0] }) {
       lastIndexUUID = index.uuid
     }
     var response: Response
-    do throws(SearchFault) { response = try handler(call) } catch {
+    do throws(SearchFault) { response = try call.run(handler) } catch {
       if let engineError = error.engineError {
         try commit(call.changes)
         throw engineError

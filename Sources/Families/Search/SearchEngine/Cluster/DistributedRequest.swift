@@ -125,7 +125,7 @@ package final class DistributedRequest {
     let position = pass.batchPositions[shard] ?? pass.batches.count
     if position == pass.batches.count {
       pass.batchPositions[shard] = position
-      pass.batches.append(ShardBatch(shard: shard, parameters: request.parameters))
+      pass.batches.append(ShardBatch(shard: shard))
     }
     pass.batches[position].writes.append(write)
     return suspension

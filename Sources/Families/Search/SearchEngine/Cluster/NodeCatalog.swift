@@ -77,7 +77,7 @@ package final class NodeCatalog {
 
   /// `index.write.wait_for_active_shards`.
   package func activeShards(of index: String) -> String? {
-    engine.catalog.indices[index]?.settings["index.write.wait_for_active_shards"]?.text
+    engine.catalog.indices[index]?.activeShards
   }
 
   /// Splits the data of a single engine into shards.
@@ -154,7 +154,7 @@ package final class NodeCatalog {
   /// Creates the index or data stream that a write names, in a draft.
   package func createIndex(_ name: String, _ view: ClusterView) -> ClusterFailure? {
     edit(view) { (call) throws(SearchFault) in
-      var options = WriteOptions(RequestParameters())
+      var options = WriteOptions()
       options.operation = "create"
       _ = try DocumentWriter(call).target(name, options)
     }

@@ -24,7 +24,7 @@ extension Router {
 
   /// The routing tables of the indices that the path names, also hidden and closed ones.
   static func routedIndices(_ call: Call) throws(SearchFault) -> [IndexRouting] {
-    var expansion = Call.Expansion(call.parameters, closed: true)
+    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
     expansion.includesHidden = true
     let state = clusterView(call).state
     return try call.indices(call.arguments["index"], expansion).compactMap {

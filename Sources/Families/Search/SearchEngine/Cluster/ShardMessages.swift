@@ -57,7 +57,7 @@ package struct ShardReply {
 struct ShardWrite {
   enum Operation {
     case index([UInt8])
-    case update(JSON)
+    case update(UpdateRequest)
     case delete
   }
 
@@ -78,7 +78,6 @@ package struct ShardBatch {
   typealias Item = Result<(outcome: WriteOutcome, source: JSON?), SearchFault>
 
   package let shard: ShardID
-  let parameters: RequestParameters
   var writes: [ShardWrite] = []
   var results: [Item] = []
 

@@ -93,9 +93,7 @@ package final class ShardStore {
       begun.begin(term: term, at: next)
       try store([describe(begun)])
     }
-    var request = RESTRequest(method: "POST", address: "/", body: [])
-    request.parameters = batch.parameters
-    let call = Call(engine, request, [:])
+    let call = Call(engine, RESTRequest(method: "POST", address: "/", body: []), [:])
     let additions = engine.catalog.withEntries(of: catalog.engine.catalog) { () -> JSON? in
       for write in batch.writes.dropFirst(batch.results.count) {
         do throws(SearchFault) { batch.results.append(.success(try run(write, call))) } catch {
@@ -113,7 +111,7 @@ package final class ShardStore {
   private func run(_ write: ShardWrite, _ call: Call) throws(SearchFault) -> (
     outcome: WriteOutcome, source: JSON?
   ) {
-    let writer = DocumentWriter(call)
+    let writer = try DocumentWriter(call)
     switch write.operation {
     case .delete: return (try writer.delete(write.id, in: id.index, write.options), nil)
     case .update(let body):

@@ -9,6 +9,8 @@ struct ConsoleExtent {
   private var hasBody = false
   /// Inside of `"""`, which may go over lines.
   private var isInLongText = false
+  /// The end of the last comment, which may be on a later line.
+  private var commentEnd = 0
 
   static func find(in text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     text.withUnsafeBufferPointer { bytes in
@@ -19,15 +21,17 @@ struct ConsoleExtent {
 
   private init(_ text: UnsafeBufferPointer<UInt8>) {
     self.text = text
-    place = 0
-    while place < text.count {
-      if text[place] == UInt8(ascii: "#") {
-        place = Self.end(of: text, from: place)
-      } else if ASCII.isSpace(text[place]) {
-        place += 1
-      } else {
-        break
-      }
+    place = ConsoleText.skipBlanks(in: text, from: 0)
+  }
+
+  /// Where a body or a comment begins on the line of a request, after a space.
+  static func bodyStart(in text: UnsafeBufferPointer<UInt8>, line: Range<Int>) -> Int? {
+    let target = text[line].drop { !ASCII.isSpace($0) }.drop(while: ASCII.isSpace).startIndex
+    return line.dropFirst().first { offset in
+      guard ASCII.isSpace(text[offset - 1]) else { return false }
+      // A target such as `/*/_search` is not a comment.
+      return opens(text[offset])
+        || offset > target && ConsoleText.commentEnd(in: text, at: offset) != nil
     }
   }
 
@@ -36,30 +40,33 @@ struct ConsoleExtent {
   }
 
   private mutating func find(isAtEnd: Bool) -> StatementExtent {
-    guard place < text.count else { return .blank }
+    guard place < text.count else { return place > text.count && !isAtEnd ? .incomplete : .blank }
     if text[place...].starts(with: "curl ".utf8) { return curl(isAtEnd) }
     let head = place..<Self.end(of: text, from: place)
     guard head.upperBound < text.count || isAtEnd else { return .incomplete }
     let line = UnsafeBufferPointer(rebasing: text[head])
     let takesLines =
       line.has("_bulk") || line.has("_msearch") || line.has("_import") && !line.has("?file=")
-    // A body may begin on the line of the request, behind a blank.
-    if let start = head.dropFirst().first(where: {
-      Self.opens(text[$0]) && ASCII.isSpace(text[$0 - 1])
-    }) {
-      read(start..<head.upperBound)
-    }
+    if let start = Self.bodyStart(in: text, line: head) { read(start..<head.upperBound) }
     place = min(head.upperBound + 1, text.count)
-    while !(hasBody && depth == 0 && !takesLines), place < text.count {
+    while commentEnd > place || !(hasBody && depth == 0 && !takesLines), place < text.count {
       let next = place..<Self.end(of: text, from: place)
       guard next.upperBound < text.count || isAtEnd else { return .incomplete }
       // A body begins with a brace; what else stands here is the next statement.
       let first = text[next].first { !ASCII.isSpace($0) }
-      if depth == 0, let first, !Self.opens(first) { return .statement(byteCount: place) }
-      if first == nil, depth == 0, hasBody { break }
+      if depth == 0, commentEnd <= place {
+        if first == nil, hasBody { break }
+        if let first, !Self.opens(first) {
+          let after = ConsoleText.skipBlanks(in: text, from: place)
+          guard after < text.count, Self.opens(text[after]) else {
+            return .statement(byteCount: place)
+          }
+        }
+      }
       read(next)
       place = min(next.upperBound + 1, text.count)
     }
+    if commentEnd > place, !isAtEnd { return .incomplete }
     if isAtEnd || depth == 0 && hasBody && (!takesLines || place < text.count) {
       return .statement(byteCount: place)
     }
@@ -73,7 +80,7 @@ struct ConsoleExtent {
   private mutating func read(_ range: Range<Int>) {
     let quote = UInt8(ascii: "\"")
     var isInText = false
-    var index = range.lowerBound
+    var index = max(range.lowerBound, commentEnd)
     while index < range.upperBound {
       if !isInText, text[index] == quote, index + 2 < range.upperBound, text[index + 1] == quote,
         text[index + 2] == quote
@@ -102,7 +109,10 @@ struct ConsoleExtent {
           hasBody = true
         }
       case UInt8(ascii: "}"), UInt8(ascii: "]"): if !isInText { depth = max(0, depth - 1) }
-      default: break
+      default:
+        if !isInText, let end = ConsoleText.commentEnd(in: text, at: index) {
+          (commentEnd, index) = (end, end - 1)
+        }
       }
       index += 1
     }

@@ -19,7 +19,7 @@ extension SearchSession: RemoteExecution {
     -> Outcome
   {
     guard !request.path.contains("_import") else { throw .onlyHere("_import") }
-    var body = Array(TripleQuotes.plain(request.body).drop(while: ASCII.isSpace))
+    var body = Array(ConsoleText.plain(request.body).drop(while: ASCII.isSpace))
     while let last = body.last, ASCII.isSpace(last) { body.removeLast() }
     let isListing = request.path.contains(where: Self.listingPaths.contains)
     if isListing { body.append(0x0A) }

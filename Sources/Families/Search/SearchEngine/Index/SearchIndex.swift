@@ -105,17 +105,18 @@ final class SearchIndex {
 
   /// Whether every document must say when it is of.
   private(set) var isInDataStream = false
-  /// Why nobody may write to it; nil if that is allowed.
-  private(set) var writeBlock: String?
+  private(set) var blocks: [IndexBlock] = []
+  /// `_routing.required` of the mapping.
+  private(set) var requiresRouting = false
+  /// `index.write.wait_for_active_shards`.
+  private(set) var activeShards: String?
 
   /// What every change to a document asks for is looked up once.
   private func noteSettings() {
     isInDataStream = mapping.description["_data_stream_timestamp"]?["enabled"]?.bool ?? false
-    let blocks = [
-      ("read_only", "5/index read-only (api)"), ("write", "8/index write (api)"),
-      ("read_only_allow_delete", "12/index read-only / allow delete (api)"),
-    ]
-    writeBlock = blocks.first { settings["index.blocks." + $0.0]?.bool == true }?.1
+    requiresRouting = mapping.description["_routing"]?["required"]?.bool ?? false
+    activeShards = settings["index.write.wait_for_active_shards"]?.text
+    blocks = IndexBlock.allCases.filter { settings[$0.setting]?.bool == true }
   }
 
   /// Changes settings, fields or other names, all or none.
@@ -263,7 +264,10 @@ final class SearchIndex {
   func refresh(now: Int64, _ budget: StatementBudget? = nil) {
     if let access { return access.refresh(self) }
     dirtySinceMilliseconds = nil
-    deletions = deletions.filter { $0.value.milliseconds > now - 60_000 }
+    if !deletions.isEmpty {
+      let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
+      deletions = deletions.filter { Double(now - $0.value.milliseconds) < kept }
+    }
     guard hasChanges else { return }
     refreshCount += 1
     for place in pendingDeletions.lazy.compactMap(\.place) {

@@ -86,18 +86,20 @@ struct EnrichPolicy {
 }
 
 extension Processor {
-  static let enrichMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
+  static let enrichMakers: [String: Maker] = [
     "enrich": enrich
   ]
 
-  private static func enrich(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func enrich(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let name = try options.requiredText("policy_name")
     let field = try options.requiredText("field")
     let target = try options.requiredText("target_field")
-    _ = options.take("shape_relation")
-    let ignoresMissing = options.flag("ignore_missing")
-    let overrides = options.flag("override", true)
-    let countMax = options.take("max_matches")?.int ?? 1
+    try options.unsupported("shape_relation")
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
+    let overrides = try options.flag("override") ?? true
+    let countMax = try options.int("max_matches") ?? 1
     guard 1...128 ~= countMax else {
       throw options.fault("max_matches", "should be between 1 and 128")
     }

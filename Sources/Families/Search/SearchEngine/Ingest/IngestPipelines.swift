@@ -17,30 +17,57 @@ final class IngestPipelines {
     var onFailure: [Processor]
 
     init(_ json: JSON, _ budget: StatementBudget) throws(SearchFault) {
-      guard case .array(let list)? = json["processors"] else {
+      let owner = Options.Owner.custom("pipeline", type: "parse_exception") {
+        "pipeline doesn't support one or more provided configuration parameters [\($0.name)]"
+      }
+      let lists = try Options.read(json, of: owner) { (options) throws(SearchFault) in
+        // These are stored and shown.
+        try options.hint(.text, "description")
+        try options.hint(.int, "version")
+        try options.hint(.object, "_meta")
+        try options.hint(.flag, "deprecated")
+        return (try options.array("processors"), options.json("on_failure")?.list)
+      }
+      guard let list = lists.0 else {
         throw SearchFault(
           "parse_exception", "[processors] required property is missing",
           details: [.init("property_name", "processors")])
       }
-      let names = ["processors", "on_failure", "description", "version", "_meta", "deprecated"]
-      if let other = json.members.first(where: { !names.contains($0.name) }) {
-        throw SearchFault(
-          "parse_exception",
-          "pipeline doesn't support one or more provided configuration parameters [\(other.name)]")
+      if lists.1?.isEmpty == true {
+        try Options.reject(
+          SearchFault("parse_exception", "pipeline cannot have an empty on_failure option defined"))
       }
       processors = try Processor.read(list, budget)
-      onFailure = try Processor.read(json["on_failure"]?.list ?? [], budget)
+      onFailure = try Processor.read(lists.1 ?? [], budget)
     }
   }
 
   init(_ call: Call) { self.call = call }
 
-  /// The pipelines that documents for an index go through, in order.
-  func names(for index: String, _ options: WriteOptions) throws(SearchFault) -> [String] {
+  /// Whether a document for an index goes through a pipeline.
+  func applies(to index: String, _ options: WriteOptions) -> Bool {
     let settings = settings(of: index)
     let first = options.pipeline ?? settings["index.default_pipeline"]?.text
-    return [first, settings["index.final_pipeline"]?.text].compactMap { $0 }
-      .filter { $0 != "_none" }
+    return [first, settings["index.final_pipeline"]?.text].contains { $0 ?? "_none" != "_none" }
+  }
+
+  /// Runs the request's or the default pipeline, then the final pipeline of the index that the
+  /// document has by then.
+  func run(_ document: inout IngestDocument, _ options: WriteOptions) throws(SearchFault) {
+    var index: String { document.metadata["_index"]?.text ?? "" }
+    let first = options.pipeline ?? settings(of: index)["index.default_pipeline"]?.text
+    if let first, first != "_none" { try run([first], &document) }
+    let target = index
+    guard let last = settings(of: target)["index.final_pipeline"]?.text, last != "_none" else {
+      return
+    }
+    document.isRerouted = false
+    try run([last], &document)
+    guard index == target else {
+      throw SearchFault(
+        "illegal_state_exception", "final pipeline [\(last)] can't change the target index",
+        status: 500)
+    }
   }
 
   /// Those of an index, or those that templates would give it.
@@ -49,7 +76,7 @@ final class IngestPipelines {
       call.catalog.indices[name] ?? call.catalog.dataStream(name).flatMap {
         call.catalog.indices[$0.writeIndex]
       }
-      ?? call.catalog.owners(ofAlias: name).first
+      ?? call.catalog.writeIndex(ofAlias: name)
     if let target { return target.settings }
     var settings = IndexSettings()
     for part in IndexMaker(call).templates(for: name) {
@@ -60,12 +87,14 @@ final class IngestPipelines {
 
   func has(_ name: String) -> Bool { call.catalog.entries[Self.kind]?[name] != nil }
 
-  private func definition(_ name: String) throws(SearchFault) -> Definition {
+  func definition(_ name: String) throws(SearchFault) -> Definition {
     if let definition = known[name] { return definition }
     guard let json = call.catalog.entries[Self.kind]?[name] else {
       throw .illegalArgument("pipeline with id [\(name)] does not exist")
     }
-    let definition = try Definition(json, call.context.budget)
+    let definition = try Options.readingStored { () throws(SearchFault) in
+      try Definition(json, call.context.budget)
+    }
     known[name] = definition
     return definition
   }

@@ -6,13 +6,14 @@ struct Processor {
 
   let type: String
   let tag: String?
+  let description: String?
   let condition: Script?
   let ignoresFailure: Bool
   /// What is done if it fails; nil if that ends the pipeline.
   let onFailure: [Processor]?
   let action: Action
 
-  private typealias Maker = @Sendable (ProcessorOptions) throws(SearchFault) -> Action
+  typealias Maker = @Sendable (Options, StatementBudget) throws(SearchFault) -> Action
 
   private static let makers: [String: Maker] = fieldMakers.merging(textMakers) { first, _ in first }
     .merging(parsingMakers) { first, _ in first }.merging(enrichMakers) { first, _ in first }
@@ -44,73 +45,26 @@ struct Processor {
         "parse_exception", "No processor type exists with name [\(type)]",
         details: [.init("processor_type", .string(type))])
     }
-    let options = ProcessorOptions(type, member.value, budget)
-    tag = options.text("tag")
-    _ = options.take("description")
-    condition = try options.take("if").map { (json) throws(SearchFault) in
-      try Script(json, budget)
+    // A script may be given as a string.
+    let isShort = type == "script" && member.value.stringValue != nil
+    let json = isShort ? ["source": member.value] : member.value
+    let owner = Options.Owner.processor(type, tag: json["tag"]?.text)
+    (tag, description, condition, ignoresFailure, onFailure, action) = try Options.read(
+      json, of: owner
+    ) { (options) throws(SearchFault) in
+      let condition = try options.json("if").map { (json) throws(SearchFault) in
+        try Script(json, budget)
+      }
+      let handlers = try options.json("on_failure").map { (json) throws(SearchFault) in
+        try Self.read(json.list, budget)
+      }
+      if handlers?.isEmpty == true {
+        throw options.fault("on_failure", "processors list cannot be empty")
+      }
+      return (
+        try options.text("tag"), try options.text("description"), condition,
+        try options.flag("ignore_failure") ?? false, handlers, try maker(options, budget)
+      )
     }
-    ignoresFailure = options.flag("ignore_failure")
-    onFailure = try options.take("on_failure").map { (json) throws(SearchFault) in
-      try Self.read(json.list, budget)
-    }
-    if onFailure?.isEmpty == true {
-      throw options.fault("on_failure", "processors list cannot be empty")
-    }
-    action = try maker(options)
-    try options.checkRest()
-  }
-}
-
-/// The options of a processor; each is taken once, and none may be left.
-final class ProcessorOptions {
-  let type: String
-  let budget: StatementBudget
-  private var rest: JSON
-  private let tag: JSON?
-
-  init(_ type: String, _ json: JSON, _ budget: StatementBudget) {
-    self.type = type
-    self.budget = budget
-    rest = json
-    tag = json["tag"]
-  }
-
-  func take(_ name: String) -> JSON? {
-    guard let value = rest[name] else { return nil }
-    rest = rest.without(name)
-    return value
-  }
-
-  func fault(_ name: String, _ reason: String) -> SearchFault {
-    var details = [JSON.Member("property_name", .string(name))]
-    details.append(.init("processor_type", .string(type)))
-    if let tag { details.append(.init("processor_tag", tag)) }
-    return SearchFault("parse_exception", "[\(name)] \(reason)", details: details)
-  }
-
-  func required(_ name: String) throws(SearchFault) -> JSON {
-    guard let value = take(name) else { throw fault(name, "required property is missing") }
-    return value
-  }
-
-  func requiredText(_ name: String) throws(SearchFault) -> String {
-    guard let text = try required(name).text else {
-      throw fault(name, "property isn't a string")
-    }
-    return text
-  }
-
-  func text(_ name: String) -> String? { take(name)?.text }
-
-  func flag(_ name: String, _ standard: Bool = false) -> Bool { take(name)?.bool ?? standard }
-
-  func checkRest() throws(SearchFault) {
-    guard !rest.members.isEmpty else { return }
-    let names = rest.members.map(\.name).joined(separator: ", ")
-    throw SearchFault(
-      "parse_exception",
-      "processor [\(type)] doesn't support one or more provided configuration parameters "
-        + "[\(names)]", details: [.init("processor_type", .string(type))])
   }
 }

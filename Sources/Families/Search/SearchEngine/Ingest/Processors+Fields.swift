@@ -2,19 +2,23 @@ import EngineAPI
 
 /// Processors that move values about.
 extension Processor {
-  static let fieldMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
+  static let fieldMakers: [String: Maker] = [
     "set": set, "append": append, "remove": remove, "rename": rename, "convert": convert,
     "foreach": forEach, "pipeline": pipeline, "drop": drop, "fail": fail, "script": script,
     "sort": sort, "join": join, "dot_expander": expandDots,
   ]
 
-  private static func set(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func set(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let source = options.text("copy_from")
-    let value = source == nil ? try options.required("value") : .null
-    let overrides = options.flag("override", true)
-    let ignoresEmpty = options.flag("ignore_empty_value")
-    _ = options.take("media_type")
+    let source = try options.text("copy_from")
+    guard let value = source == nil ? options.nullable("value") : .some(.null) else {
+      throw options.owner.missing("value")
+    }
+    let overrides = try options.flag("override") ?? true
+    let ignoresEmpty = try options.flag("ignore_empty_value") ?? false
+    _ = try options.choice("media_type", ["application/json", "text/plain"])
     return { (document, _) throws(SearchFault) in
       let path = try document.filled(field)
       if !overrides, let old = try? document.value(at: path), old != .null { return }
@@ -29,11 +33,13 @@ extension Processor {
     }
   }
 
-  private static func append(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func append(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
     let value = try options.required("value")
-    let allowsDuplicates = options.flag("allow_duplicates", true)
-    _ = options.take("media_type")
+    let allowsDuplicates = try options.flag("allow_duplicates") ?? true
+    _ = try options.choice("media_type", ["application/json", "text/plain"])
     return { (document, _) throws(SearchFault) in
       let added = try document.filled(value).list
       try document.change(document.filled(field)) { old in
@@ -43,10 +49,12 @@ extension Processor {
     }
   }
 
-  private static func remove(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let kept = options.take("keep")?.list.compactMap(\.text)
-    let fields = kept == nil ? try options.required("field").list.compactMap(\.text) : []
-    let ignoresMissing = options.flag("ignore_missing")
+  private static func remove(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
+    let kept = try options.texts("keep")
+    let fields = kept == nil ? try options.requiredTexts("field") : []
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchFault) in
       if let kept {
         for member in document.source.members where !kept.contains(member.name) {
@@ -61,12 +69,14 @@ extension Processor {
     }
   }
 
-  private static func rename(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func rename(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let (field, target) = (
       try options.requiredText("field"), try options.requiredText("target_field")
     )
-    let ignoresMissing = options.flag("ignore_missing")
-    let overrides = options.flag("override")
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
+    let overrides = try options.flag("override") ?? false
     return { (document, _) throws(SearchFault) in
       let (path, new) = (try document.filled(field), try document.filled(target))
       guard document.has(path) else {
@@ -82,11 +92,13 @@ extension Processor {
     }
   }
 
-  private static func convert(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func convert(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
     let type = try options.requiredText("type")
-    let target = options.text("target_field") ?? field
-    let ignoresMissing = options.flag("ignore_missing")
+    let target = try options.text("target_field") ?? field
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     guard
       ["integer", "long", "float", "double", "boolean", "string", "ip", "auto"].contains(type)
     else { throw options.fault("type", "type [\(type)] not supported, cannot convert field.") }
@@ -142,13 +154,15 @@ extension Processor {
     }
   }
 
-  private static func forEach(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func forEach(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let inner = try Processor.read([try options.required("processor")], options.budget)
+    let inner = try Processor.read([try options.required("processor")], budget)
     guard inner.count == 1 else {
       throw options.fault("processor", "Must specify exactly one processor type")
     }
-    let ignoresMissing = options.flag("ignore_missing")
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, pipelines) throws(SearchFault) in
       if ignoresMissing, !document.has(field) { return }
       let value = try document.value(at: field)
@@ -167,9 +181,11 @@ extension Processor {
     }
   }
 
-  private static func pipeline(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func pipeline(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let name = try options.requiredText("name")
-    let ignoresMissing = options.flag("ignore_missing_pipeline")
+    let ignoresMissing = try options.flag("ignore_missing_pipeline") ?? false
     return { (document, pipelines) throws(SearchFault) in
       let name = try document.filled(name)
       if ignoresMissing, !pipelines.has(name) { return }
@@ -177,11 +193,13 @@ extension Processor {
     }
   }
 
-  private static func drop(_ options: ProcessorOptions) -> Action {
+  private static func drop(_ options: Options, _ budget: StatementBudget) -> Action {
     { document, _ in document.isDropped = true }
   }
 
-  private static func fail(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func fail(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let message = try options.requiredText("message")
     return { (document, _) throws(SearchFault) in
       throw SearchFault(
@@ -189,13 +207,15 @@ extension Processor {
     }
   }
 
-  private static func script(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func script(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let parts = ["source", "inline", "id", "params", "lang"].compactMap { name in
-      options.take(name).map { JSON.Member(name, $0) }
+      options.json(name).map { JSON.Member(name, $0) }
     }
     let json = JSON.object(parts)
     // What stands in it is read now, what is stored under a name when it runs.
-    let known = json["id"] == nil ? try Script(json, options.budget) : nil
+    let known = json["id"] == nil ? try Script(json, budget) : nil
     return { (document, pipelines) throws(SearchFault) in
       let context = document.context
       let script: Script
@@ -205,12 +225,18 @@ extension Processor {
     }
   }
 
-  private static func sort(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func sort(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let target = options.text("target_field") ?? field
-    let isDescending = options.text("order") == "desc"
+    let target = try options.text("target_field") ?? field
+    let isDescending = try options.choice("order", ["asc", "desc"]) == "desc"
     return { (document, _) throws(SearchFault) in
-      let values = try document.value(at: field).list
+      let value = try document.value(at: field)
+      guard case .array(let values) = value else {
+        throw .illegalArgument(
+          "field [\(field)] of type [\(value.javaType)] cannot be cast to [java.util.List]")
+      }
       let sorted = values.sorted { a, b in
         if let x = a.double, let y = b.double, a.stringValue == nil { return x < y }
         return (a.text ?? "") < (b.text ?? "")
@@ -219,10 +245,12 @@ extension Processor {
     }
   }
 
-  private static func join(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func join(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
     let separator = try options.requiredText("separator")
-    let target = options.text("target_field") ?? field
+    let target = try options.text("target_field") ?? field
     return { (document, _) throws(SearchFault) in
       let value = try document.value(at: field)
       guard case .array(let values) = value else {
@@ -234,9 +262,12 @@ extension Processor {
     }
   }
 
-  private static func expandDots(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func expandDots(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let path = options.text("path").map { $0 + "." } ?? ""
+    let path = try options.text("path").map { $0 + "." } ?? ""
+    let overrides = try options.flag("override") ?? false
     guard field.contains(".") || field == "*" else {
       throw options.fault("field", "field does not contain a dot and is not a wildcard")
     }
@@ -249,7 +280,10 @@ extension Processor {
         } else {
           try document.change(String(path.dropLast())) { $0?.without(member.name) }
         }
-        try document.set(path + member.name, member.value)
+        try document.change(path + member.name) { old in
+          guard let old, !overrides else { return member.value }
+          return .array(old.list + member.value.list)
+        }
       }
     }
   }

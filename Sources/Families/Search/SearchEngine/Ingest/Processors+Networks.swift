@@ -3,7 +3,7 @@ import EngineAPI
 
 /// Processors for addresses, sums and secrets.
 extension Processor {
-  static let networkMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
+  static let networkMakers: [String: Maker] = [
     "network_direction": direction, "community_id": community, "uri_parts": addressParts,
     "fingerprint": fingerprint, "redact": redact, "reroute": reroute,
   ]
@@ -37,12 +37,14 @@ extension Processor {
     return bytes
   }
 
-  private static func direction(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let source = options.text("source_ip") ?? "source.ip"
-    let destination = options.text("destination_ip") ?? "destination.ip"
-    let target = options.text("target_field") ?? "network.direction"
-    let networks = try options.required("internal_networks").list.compactMap(\.text)
-    let ignoresMissing = options.flag("ignore_missing", true)
+  private static func direction(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
+    let source = try options.text("source_ip") ?? "source.ip"
+    let destination = try options.text("destination_ip") ?? "destination.ip"
+    let target = try options.text("target_field") ?? "network.direction"
+    let networks = try options.requiredTexts("internal_networks")
+    let ignoresMissing = try options.flag("ignore_missing") ?? true
     return { (document, _) throws(SearchFault) in
       if ignoresMissing, !document.has(source) || !document.has(destination) { return }
       let sides = (
@@ -63,16 +65,19 @@ extension Processor {
   /// One name for both directions of a connection.
   ///
   /// **Source:** the specification of Community ID, version 1.
-  private static func community(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func community(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let fields = [
-      options.text("source_ip") ?? "source.ip", options.text("destination_ip") ?? "destination.ip",
-      options.text("source_port") ?? "source.port",
-      options.text("destination_port") ?? "destination.port",
-      options.text("transport") ?? "network.transport",
+      try options.text("source_ip") ?? "source.ip",
+      try options.text("destination_ip") ?? "destination.ip",
+      try options.text("source_port") ?? "source.port",
+      try options.text("destination_port") ?? "destination.port",
+      try options.text("transport") ?? "network.transport",
     ]
-    let target = options.text("target_field") ?? "network.community_id"
-    let seed = options.take("seed")?.int ?? 0
-    let ignoresMissing = options.flag("ignore_missing", true)
+    let target = try options.text("target_field") ?? "network.community_id"
+    let seed = try options.int("seed") ?? 0
+    let ignoresMissing = try options.flag("ignore_missing") ?? true
     let protocols = ["tcp": 6, "udp": 17, "sctp": 132]
     return { (document, _) throws(SearchFault) in
       if ignoresMissing, !fields.allSatisfy(document.has) { return }
@@ -103,12 +108,14 @@ extension Processor {
     }
   }
 
-  private static func addressParts(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func addressParts(_ options: Options, _ budget: StatementBudget)
+    throws(SearchFault) -> Action
+  {
     let field = try options.requiredText("field")
-    let target = options.text("target_field") ?? "url"
-    let keepsOriginal = options.flag("keep_original", true)
-    let removes = options.flag("remove_if_successful")
-    let ignoresMissing = options.flag("ignore_missing")
+    let target = try options.text("target_field") ?? "url"
+    let keepsOriginal = try options.flag("keep_original") ?? true
+    let removes = try options.flag("remove_if_successful") ?? false
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     let pattern = try GrokPattern(
       "^(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(?://(?:(?<user_info>[^@/]*)@)?(?<domain>[^:/?#]*)"
         + "(?::(?<port>[0-9]+))?)?(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$")
@@ -133,13 +140,15 @@ extension Processor {
   }
 
   /// The same for documents that have the same in some fields.
-  private static func fingerprint(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let fields = try options.required("fields").list.compactMap(\.text).sorted()
+  private static func fingerprint(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
+    let fields = try options.requiredTexts("fields").sorted()
     guard !fields.isEmpty else { throw options.fault("fields", "must specify at least one field") }
-    let target = options.text("target_field") ?? "fingerprint"
-    let salt = Array((options.text("salt") ?? "").utf8)
-    let method = options.text("method") ?? "SHA-1"
-    let ignoresMissing = options.flag("ignore_missing")
+    let target = try options.text("target_field") ?? "fingerprint"
+    let salt = Array((try options.text("salt") ?? "").utf8)
+    let method = try options.text("method") ?? "SHA-1"
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     guard let digest = ["MD5": Digest.md5, "SHA-1": .sha1, "SHA-256": .sha256][method] else {
       if ["SHA-512", "MurmurHash3"].contains(method) {
         throw .unsupported("the method [\(method)] of [fingerprint]")
@@ -163,16 +172,19 @@ extension Processor {
   }
 
   /// Puts names in the place of what patterns find: `from <IP>`.
-  private static func redact(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func redact(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let own = options.take("pattern_definitions")?.members ?? []
+    let own = try options.object("pattern_definitions")?.members ?? []
     let definitions = Dictionary(own.map { ($0.name, $0.value.text ?? "") }) { first, _ in first }
-    let patterns = try options.required("patterns").list.compactMap(\.text).map {
+    let patterns = try options.requiredTexts("patterns").map {
       (text) throws(SearchFault) in try GrokPattern(text, definitions)
     }
-    let (prefix, suffix) = (options.text("prefix") ?? "<", options.text("suffix") ?? ">")
-    let ignoresMissing = options.flag("ignore_missing", true)
-    _ = (options.take("skip_if_unlicensed"), options.take("trace_redact"))
+    let (prefix, suffix) = (try options.text("prefix") ?? "<", try options.text("suffix") ?? ">")
+    let ignoresMissing = try options.flag("ignore_missing") ?? true
+    try options.hint(.flag, "skip_if_unlicensed")
+    if try options.flag("trace_redact") == true { try options.unsupported("trace_redact") }
     return { (document, pipelines) throws(SearchFault) in
       guard var text = try Self.text(field, document, ignoresMissing) else { return }
       for pattern in patterns {
@@ -183,9 +195,13 @@ extension Processor {
   }
 
   /// Sends a document to another index; what follows in the pipeline is not for it.
-  private static func reroute(_ options: ProcessorOptions) throws(SearchFault) -> Action {
-    let destination = options.text("destination")
-    let parts = ["type", "dataset", "namespace"].map { options.take($0)?.list.compactMap(\.text) }
+  private static func reroute(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
+    let destination = try options.text("destination")
+    let parts = try ["type", "dataset", "namespace"].map { (name) throws(SearchFault) in
+      try options.texts(name)
+    }
     guard destination == nil || parts.allSatisfy({ $0 == nil }) else {
       throw options.fault(
         "destination", "can only be set if type, dataset and namespace are not set")

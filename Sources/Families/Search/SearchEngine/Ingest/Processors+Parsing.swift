@@ -4,7 +4,7 @@ import EngineAPI
 
 /// Processors that take texts apart.
 extension Processor {
-  static let parsingMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
+  static let parsingMakers: [String: Maker] = [
     "date": date, "date_index_name": dateIndexName, "grok": grok, "dissect": dissect,
     "json": json, "kv": keyValues, "csv": columns,
   ]
@@ -29,6 +29,12 @@ extension Processor {
     throw .illegalArgument("unable to parse date [\(text)]")
   }
 
+  /// Names of months and weekdays are English.
+  private static func checkLocale(_ options: Options) throws(SearchFault) {
+    guard let name = try options.text("locale"), !DateFormat.isEnglish(locale: name) else { return }
+    try options.unsupported("locale")
+  }
+
   private static func zone(_ name: String?) throws(SearchFault) -> TimeZone {
     guard let name else { return .utc }
     guard let zone = TimeZone(name) else {
@@ -37,34 +43,40 @@ extension Processor {
     return zone
   }
 
-  private static func date(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func date(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let formats = try options.required("formats").list.compactMap(\.text)
-    let target = options.text("target_field") ?? DataStream.timestamp
-    let zone = try zone(options.text("timezone"))
-    _ = options.take("locale")
-    let output = try DateFormat(options.text("output_format") ?? "yyyy-MM-dd'T'HH:mm:ss.SSSXXX")
+    let formats = try options.requiredTexts("formats")
+    let target = try options.text("target_field") ?? DataStream.timestamp
+    let zoneName = try options.text("timezone")
+    if zoneName?.contains("{{") != true { _ = try zone(zoneName) }
+    try checkLocale(options)
+    let output = try DateFormat(try options.text("output_format") ?? "yyyy-MM-dd'T'HH:mm:ss.SSSXXX")
     return { (document, _) throws(SearchFault) in
       let value = try document.value(at: field)
       guard let text = value.text else {
         throw .illegalArgument("field [\(field)] is null, cannot process it.")
       }
+      let zone = try zone(zoneName == nil ? nil : try document.filled(zoneName ?? ""))
       let moment = try Self.moment(text, formats, zone)
       try document.set(target, .string(output.text(moment, in: zone)))
     }
   }
 
-  private static func dateIndexName(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func dateIndexName(_ options: Options, _ budget: StatementBudget)
+    throws(SearchFault) -> Action
+  {
     let field = try options.requiredText("field")
     let rounding = try options.requiredText("date_rounding")
-    let prefix = options.text("index_name_prefix") ?? ""
+    let prefix = try options.text("index_name_prefix") ?? ""
     let formats =
-      options.take("date_formats")?.list.compactMap(\.text) ?? [
+      try options.texts("date_formats") ?? [
         "yyyy-MM-dd'T'HH:mm:ss.SSSXX", "ISO8601",
       ]
-    let zone = try zone(options.text("timezone"))
-    _ = options.take("locale")
-    let output = try DateFormat(options.text("index_name_format") ?? "yyyy-MM-dd")
+    let zone = try zone(try options.text("timezone"))
+    try checkLocale(options)
+    let output = try DateFormat(try options.text("index_name_format") ?? "yyyy-MM-dd")
     guard let unit = rounding.first.flatMap({ CalendarUnit($0) }) else {
       throw options.fault("date_rounding", "unknown rounding [\(rounding)]")
     }
@@ -78,37 +90,45 @@ extension Processor {
 
   // Patterns.
 
-  private static func grok(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func grok(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let own = options.take("pattern_definitions")?.members ?? []
+    let own = try options.object("pattern_definitions")?.members ?? []
     let definitions = Dictionary(own.map { ($0.name, $0.value.text ?? "") }) { first, _ in first }
-    let patterns = try options.required("patterns").list.compactMap(\.text)
+    let patterns = try options.requiredTexts("patterns")
     guard !patterns.isEmpty else {
       throw options.fault("patterns", "List of patterns must not be empty")
     }
-    let ignoresMissing = options.flag("ignore_missing")
-    _ = (options.take("trace_match"), options.take("ecs_compatibility"))
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
+    let traces = try options.flag("trace_match") ?? false
+    if try options.choice("ecs_compatibility", ["disabled", "v1"]) == "v1" {
+      try options.unsupported("ecs_compatibility")
+    }
     let expressions = try patterns.map { (pattern) throws(SearchFault) in
       try GrokPattern(pattern, definitions)
     }
     return { (document, pipelines) throws(SearchFault) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
-      for expression in expressions {
+      for (number, expression) in expressions.enumerated() {
         guard let found = try expression.match(text, pipelines.call.context.budget) else {
           continue
         }
         for (name, value) in found { try document.set(name, value) }
+        if traces { try document.set("_ingest._grok_match_index", .string("\(number)")) }
         return
       }
       throw .illegalArgument("Provided Grok expressions do not match field value: [\(text)]")
     }
   }
 
-  private static func dissect(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func dissect(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
     let pattern = try DissectPattern(
-      try options.requiredText("pattern"), separator: options.text("append_separator") ?? "")
-    let ignoresMissing = options.flag("ignore_missing")
+      try options.requiredText("pattern"), separator: try options.text("append_separator") ?? "")
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchFault) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       guard let found = pattern.match(text) else {
@@ -122,12 +142,18 @@ extension Processor {
 
   // Other notations.
 
-  private static func json(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func json(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let target = options.text("target_field")
-    let isRoot = options.flag("add_to_root")
-    let merges = options.text("add_to_root_conflict_strategy") == "merge"
-    _ = (options.take("allow_duplicate_keys"), options.take("strict_json_parsing"))
+    let target = try options.text("target_field")
+    let isRoot = try options.flag("add_to_root") ?? false
+    let merges =
+      try options.choice("add_to_root_conflict_strategy", ["replace", "merge"]) == "merge"
+    for (name, standard) in [("allow_duplicate_keys", false), ("strict_json_parsing", true)]
+    where try options.flag(name) ?? standard != standard {
+      try options.unsupported(name)
+    }
     if isRoot, target != nil {
       throw options.fault(
         "target_field", "Cannot set a target field while also setting `add_to_root` to true")
@@ -150,21 +176,25 @@ extension Processor {
     }
   }
 
-  private static func keyValues(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func keyValues(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
     let between = try Pattern(try options.requiredText("field_split"))
     let inside = try Pattern(try options.requiredText("value_split"))
-    let target = options.text("target_field").map { $0 + "." } ?? ""
-    let prefix = options.text("prefix") ?? ""
-    let included = options.take("include_keys")?.list.compactMap(\.text)
-    let excluded = options.take("exclude_keys")?.list.compactMap(\.text) ?? []
-    let (keyMarks, valueMarks) = (options.text("trim_key") ?? "", options.text("trim_value") ?? "")
-    let strips = options.flag("strip_brackets")
-    let ignoresMissing = options.flag("ignore_missing")
+    let target = try options.text("target_field").map { $0 + "." } ?? ""
+    let prefix = try options.text("prefix") ?? ""
+    let included = try options.texts("include_keys")
+    let excluded = try options.texts("exclude_keys") ?? []
+    let (keyMarks, valueMarks) = (
+      try options.text("trim_key") ?? "", try options.text("trim_value") ?? ""
+    )
+    let strips = try options.flag("strip_brackets") ?? false
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchFault) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
-      for part in try between.split(text, options.budget) {
-        let sides = try inside.split(part, options.budget, countMax: 2)
+      for part in try between.split(text, budget) {
+        let sides = try inside.split(part, budget, countMax: 2)
         guard sides.count == 2 else {
           throw .illegalArgument(
             "field [\(field)] does not contain value_split [\(inside.source)]")
@@ -200,16 +230,20 @@ extension Processor {
     return cells
   }
 
-  private static func columns(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func columns(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let targets = try options.required("target_fields").list.compactMap(\.text)
-    let (separator, quote) = (options.text("separator") ?? ",", options.text("quote") ?? "\"")
+    let targets = try options.requiredTexts("target_fields")
+    let (separator, quote) = (
+      try options.text("separator") ?? ",", try options.text("quote") ?? "\""
+    )
     guard let separator = separator.first, let quote = quote.first else {
       throw options.fault("separator", "separator has to be a single character")
     }
-    let trims = options.flag("trim")
-    let ignoresMissing = options.flag("ignore_missing")
-    let empty = options.take("empty_value")
+    let trims = try options.flag("trim") ?? false
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
+    let empty = options.json("empty_value")
     return { (document, _) throws(SearchFault) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       let cells = Self.cells(of: text, separator: separator, quote: quote, trims: trims)

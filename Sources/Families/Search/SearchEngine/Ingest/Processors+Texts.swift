@@ -2,38 +2,38 @@ import EngineAPI
 
 /// Processors that change texts.
 extension Processor {
-  static let textMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
-    "lowercase": { (options) throws(SearchFault) in
+  static let textMakers: [String: Maker] = [
+    "lowercase": { (options, budget) throws(SearchFault) in
       try text(options) { .string($0.lowercased()) }
     },
-    "uppercase": { (options) throws(SearchFault) in
+    "uppercase": { (options, budget) throws(SearchFault) in
       try text(options) { .string($0.uppercased()) }
     },
-    "trim": { (options) throws(SearchFault) in try text(options) { .string($0.trimmed) } },
-    "urldecode": { (options) throws(SearchFault) in
+    "trim": { (options, budget) throws(SearchFault) in try text(options) { .string($0.trimmed) } },
+    "urldecode": { (options, budget) throws(SearchFault) in
       try text(options) { text in
         .string(PercentText.decoded(text.components(separatedBy: "+").joined(separator: " ")))
       }
     },
-    "html_strip": { (options) throws(SearchFault) in
+    "html_strip": { (options, budget) throws(SearchFault) in
       let filter = try CharacterFilters.make("html_strip", type: "html_strip", .object([]))
       return try text(options) { (text) throws(SearchFault) in
-        let meter = AnalysisMeter(options.budget)
+        let meter = AnalysisMeter(budget)
         let result = filter.apply(FilteredText(Array(text.utf8)), meter)
         try meter.check()
         return .string(String(decoding: result.bytes, as: UTF8.self))
       }
-    }, "bytes": { (options) throws(SearchFault) in try text(options, size) },
+    }, "bytes": { (options, budget) throws(SearchFault) in try text(options, size) },
     "gsub": replace, "split": split,
   ]
 
   /// One that looks at a text alone, or at each of a list.
   private static func text(
-    _ options: ProcessorOptions, _ change: @escaping (String) throws(SearchFault) -> JSON
+    _ options: Options, _ change: @escaping (String) throws(SearchFault) -> JSON
   ) throws(SearchFault) -> Action {
     let field = try options.requiredText("field")
-    let target = options.text("target_field") ?? field
-    let ignoresMissing = options.flag("ignore_missing")
+    let target = try options.text("target_field") ?? field
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     return { (document, _) throws(SearchFault) in
       guard let texts = try Self.texts(field, document, ignoresMissing) else { return }
       let changed = try texts.values.map { (text) throws(SearchFault) in try change(text) }
@@ -84,11 +84,13 @@ extension Processor {
     return .int(Int64(clampedTo: number * Double(1 << shift)))
   }
 
-  private static func replace(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func replace(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let pattern = try Pattern(try options.requiredText("pattern"))
     let replacement = try options.requiredText("replacement")
     return try text(options) { (text) throws(SearchFault) in
-      let meter = AnalysisMeter(options.budget)
+      let meter = AnalysisMeter(budget)
       let result = CharacterFilters.replace(
         pattern, replacement, in: FilteredText(Array(text.utf8)),
         sizeBytesMax: IngestDocument.sizeBytesMax, meter)
@@ -98,11 +100,13 @@ extension Processor {
     }
   }
 
-  private static func split(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func split(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let separator = try Pattern(try options.requiredText("separator"))
-    let keepsTrailing = options.flag("preserve_trailing")
+    let keepsTrailing = try options.flag("preserve_trailing") ?? false
     return try text(options) { (text) throws(SearchFault) in
-      var parts = try separator.split(text, options.budget)
+      var parts = try separator.split(text, budget)
       if !keepsTrailing { while !text.isEmpty, parts.last == "" { parts.removeLast() } }
       return .array(parts.map { .string($0) })
     }

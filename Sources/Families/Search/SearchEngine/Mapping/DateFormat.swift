@@ -129,3 +129,10 @@ struct DateFormat: Equatable, Sendable {
   private static let isoMillis = DatePattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX")
   private static let isoNanos = DatePattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSSXXX")
 }
+
+extension DateFormat {
+  /// Whether a locale has the only names of months and weekdays that formats know.
+  static func isEnglish(locale: String) -> Bool {
+    ["", "en", "english", "root"].contains(locale.lowercased().prefix { $0.isLetter })
+  }
+}

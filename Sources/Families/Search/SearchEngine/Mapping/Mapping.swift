@@ -180,6 +180,18 @@ struct Mapping {
   }
 
   var hasSource: Bool { description["_source"]?["enabled"]?.bool ?? true }
+
+  /// A document's source under the mapping's `_source` options; nil if it is disabled. The whole
+  /// source is always stored, because recovery indexes it again.
+  func visibleSource(of document: StoredDocument) -> JSON? {
+    guard hasSource, let source = try? JSON(parsing: document.source) else { return nil }
+    return visiblePart(of: source)
+  }
+
+  func visiblePart(of source: JSON) -> JSON {
+    guard let options = description["_source"] else { return source }
+    return SourceFilter(options.without("enabled")).apply(to: source)
+  }
 }
 
 extension Glob {

@@ -97,6 +97,11 @@ extension Options {
     return value
   }
 
+  func requiredTexts(_ name: String) throws(SearchFault) -> [String] {
+    guard let texts = try texts(name) else { throw owner.missing(name) }
+    return texts
+  }
+
   func requiredText(_ name: String) throws(SearchFault) -> String {
     guard let text = try text(name) else { throw owner.missing(name) }
     return text

@@ -7,10 +7,17 @@ import EngineAPI
 struct BulkLines {
   struct Action {
     var name: String
+    var index: String
     var id: String?
-    var options: JSON
-    /// Where the document is; empty for deletions.
-    var source: Range<Int> = 0..<0
+    var options: WriteOptions
+    var content = Content.deletion
+  }
+
+  enum Content {
+    /// The offsets of the source.
+    case document(Range<Int>)
+    indirect case update(UpdateRequest)
+    case deletion
   }
 
   private let text: [UInt8]
@@ -32,8 +39,8 @@ struct BulkLines {
     return true
   }
 
-  /// `{"index": {"_id": "1"}}`, which most lines are, read without a tree.
-  private func usualAction(_ line: Range<Int>) -> Action? {
+  /// The ID of `{"index": {"_id": "1"}}`, which most lines are, read without a tree.
+  private func usualID(_ line: Range<Int>) -> String? {
     text.withUnsafeBufferPointer { text in
       var place = line.lowerBound
       func skip(_ sign: Unicode.Scalar) -> Bool {
@@ -59,53 +66,80 @@ struct BulkLines {
         skip("{"), let key = word(), text[key].elementsEqual("_id".utf8), skip(":"),
         let id = word(), skip("}"), skip("}"), place == line.upperBound
       else { return nil }
-      return Action(
-        name: "index", id: String(decoding: text[id], as: UTF8.self), options: .object([]))
+      return String(decoding: text[id], as: UTF8.self)
     }
   }
 
-  /// All that is to be done. The whole is looked through before anything is.
-  mutating func actions() throws(SearchFault) -> [Action] {
+  /// Reads and checks all actions, so that a malformed request has no effect.
+  /// - Parameters:
+  ///   - standard: an index action with the options of the URL.
+  ///   - source: the URL's `_source` filter for updates.
+  mutating func actions(_ standard: Action, source: JSON?) throws(SearchFault) -> [Action] {
     var actions: [Action] = []
     // Lines that are not blank.
     var number = 0
     while let line = next() {
       if isBlank(line) { continue }
       number += 1
-      if var action = usualAction(line), let source = next(), !isBlank(source) {
-        action.source = source
-        number += 1
-        actions.append(action)
-        continue
-      }
-      guard let json = try? JSON(parsing: Array(text[line])), json.isObject else {
-        throw .illegalArgument(
-          "Malformed action/metadata line [\(number)], expected START_OBJECT or END_OBJECT but "
-            + "found [VALUE_STRING]")
-      }
-      guard let member = json.members.first else {
-        throw .illegalArgument(
-          "Malformed action/metadata line [\(number)], expected FIELD_NAME but found [END_OBJECT]")
-      }
-      guard ["index", "create", "update", "delete"].contains(member.name) else {
-        throw .illegalArgument(
-          "Malformed action/metadata line [\(number)], expected field [create], [delete], [index] "
-            + "or [update] but found [\(member.name)]")
-      }
-      var action = Action(
-        name: member.name, id: member.value["_id"]?.text, options: member.value)
-      if member.name != "delete" {
-        guard let source = next(), !isBlank(source) else {
+      var (action, filter) = (standard, source)
+      action.id = usualID(line)
+      if action.id == nil { try read(line, number, into: &action, &filter) }
+      if action.name != "delete" {
+        guard let range = next() else {
           throw .validation(
             "no source for line [\(number)]; the bulk request must be terminated by "
               + "a newline [\\n]")
         }
-        action.source = source
         number += 1
+        action.content = .document(range)
+        if action.name == "update" {
+          let body = try Self.parsed(Array(text[range]), line: number)
+          action.content = .update(try UpdateRequest(body, &action.options, source: filter))
+        }
       }
+      guard !action.index.isEmpty else { throw .validation("index is missing") }
+      if action.id?.isEmpty != false, action.name == "update" || action.name == "delete" {
+        throw .validation("id is missing")
+      }
+      try action.options.validate(id: action.id)
       actions.append(action)
     }
     return actions
+  }
+
+  private func read(
+    _ line: Range<Int>, _ number: Int, into action: inout Action, _ source: inout JSON?
+  ) throws(SearchFault) {
+    func malformed(_ expected: String, _ found: String) -> SearchFault {
+      .illegalArgument(
+        "Malformed action/metadata line [\(number)], expected \(expected) but found [\(found)]")
+    }
+    let json = (try? ConsoleText.parse(Array(text[line])).json) ?? ""
+    guard json.isObject else { throw malformed("START_OBJECT or END_OBJECT", json.tokenName) }
+    guard let member = json.members.first else { throw malformed("FIELD_NAME", "END_OBJECT") }
+    guard ["index", "create", "update", "delete"].contains(member.name) else {
+      throw malformed("field [create], [delete], [index] or [update]", member.name)
+    }
+    guard member.value.isObject else {
+      throw malformed("START_OBJECT or END_OBJECT", member.value.tokenName)
+    }
+    guard json.members.count == 1 else { throw malformed("END_OBJECT", "FIELD_NAME") }
+    action.name = member.name
+    if member.name != "update" { action.options.operation = member.name }
+    let owner = Options.Owner.custom(member.name, type: "illegal_argument_exception") {
+      "Action/metadata line [\(number)] contains an unknown parameter [\($0.name)]"
+    }
+    try Options.read(member.value, of: owner) { (options) throws(SearchFault) in
+      action.index = try options.text("_index") ?? action.index
+      action.id = try options.text("_id")
+      try options.hint(.text, "_type")
+      if member.name == "index" { try action.options.readOperation(options) }
+      try action.options.readDestination(options)
+      try action.options.readConditions(options)
+      try UpdateRequest.acceptRetries(options, action.options)
+      source = options.json("_source") ?? source
+    }
+    if action.options.operation == "create" { action.name = "create" }
   }
 
   /// What a line of a file, or two of them, bring.
@@ -164,7 +198,7 @@ struct BulkLines {
   }
 
   private static func parsed(_ text: [UInt8], line: Int) throws(SearchFault) -> JSON {
-    do throws(JSON.SyntaxError) { return try JSON(parsing: text) } catch {
+    do throws(JSON.SyntaxError) { return try ConsoleText.parse(text).json } catch {
       throw .parsing("line \(line) is not valid JSON: \(error.message)")
     }
   }

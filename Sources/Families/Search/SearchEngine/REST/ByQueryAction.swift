@@ -73,7 +73,7 @@ struct ByQueryAction {
         }
       }
     }
-    _ = try Router.refresh(call, touched)
+    try RefreshPolicy(call.url).apply(to: touched, call)
     let answer = answer(counts, sliceCount)
     if !call.parameters.flag("wait_for_completion", true) {
       let number = call.engine.nextTask
@@ -152,7 +152,7 @@ struct ByQueryAction {
     _ script: Script?, _ index: SearchIndex, _ document: StoredDocument, _ counts: inout Counts,
     _ touched: inout Set<String>
   ) throws(SearchFault) {
-    let writer = DocumentWriter(call)
+    let writer = try DocumentWriter(call)
     var write = Write(
       source: (try? JSON(parsing: document.source)) ?? .object([]), index: index.name,
       id: document.id,
@@ -190,7 +190,7 @@ struct ByQueryAction {
     /// Nil for a generated one.
     var id: String?
     var operation: String
-    var options = WriteOptions(RequestParameters())
+    var options = WriteOptions()
   }
 
   /// A script sees the metadata of the document that was read. Only a copy may change them.
@@ -243,7 +243,7 @@ struct ByQueryAction {
     default: break
     }
     if let type = json["version_type"]?.text, type != "internal" {
-      options.versionType = type
+      options.versionType = .init(rawValue: type) ?? .external
       options.version = document.version
     }
   }

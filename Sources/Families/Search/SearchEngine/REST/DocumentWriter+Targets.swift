@@ -3,11 +3,35 @@ import RegularExpressions
 
 /// Which index a change goes to.
 extension DocumentWriter {
-  /// The index to write to: made if there is none, unless that is forbidden.
-  func target(_ name: String, _ options: WriteOptions) throws(SearchFault) -> SearchIndex {
-    if let (name, value) = options.malformed {
-      throw .illegalArgument("Failed to parse long parameter [\(name)] with value [\(value)]")
+  /// The index to write to, after its checks.
+  /// - Parameter options: receives the routing of an alias.
+  func target(_ name: String, _ options: inout WriteOptions, id: String?) throws(SearchFault)
+    -> SearchIndex
+  {
+    let index = try target(name, options)
+    if index.name != name {
+      options.routing = try index.routing(options.routing, through: name)
     }
+    try index.checkRouting(options.routing, id: id)
+    if call.distributed == nil, index.shard == nil { try checkCopies(of: index, options) }
+    return index
+  }
+
+  /// A single node has only primaries, so waiting for more copies would time out.
+  private func checkCopies(of index: SearchIndex, _ options: WriteOptions) throws(SearchFault) {
+    guard let text = options.activeShards ?? index.activeShards else { return }
+    let wanted = Int(text) ?? index.replicaCount + 1
+    guard wanted > 1 else { return }
+    throw SearchFault(
+      "unavailable_shards_exception",
+      "[\(index.name)][0] Not enough active copies to meet shard count of [\(text.uppercased())] "
+        + "(have 1, needed \(wanted)). Timeout: [\(options.timeout)], request: [BulkShardRequest "
+        + "[[\(index.name)][0]]]", status: 503)
+  }
+
+  /// The index that a name stands for. It is created if there is none, unless that is forbidden.
+  func target(_ given: String, _ options: WriteOptions) throws(SearchFault) -> SearchIndex {
+    let name = try DateMathName.resolved(given, now: call.now)
     if !options.requiresAlias, let index = call.catalog.indices[name] { return try checked(index) }
     let owners = call.catalog.owners(ofAlias: name)
     if options.requiresAlias, owners.isEmpty {
@@ -25,6 +49,8 @@ extension DocumentWriter {
           + "designated as a write index")
     }
     var stream = call.catalog.dataStream(name)
+    // Only an external version is worth keeping after the deletion of a missing document.
+    if stream == nil, options.operation == "delete", options.version == nil { throw .noIndex(name) }
     if stream == nil, let request = call.distributed { throw request.requireIndex(name) }
     if call.catalog.indices.values.first?.shard != nil {
       throw .unsupported("an update that moves a document to another index in a cluster")
@@ -39,7 +65,7 @@ extension DocumentWriter {
       return try checked(index)
     }
     try checkAutomatic(name)
-    try IndexMaker(call).make(name, .object([]))
+    try IndexMaker(call).make(given, .object([]))
     guard let index = call.catalog.indices[name] else { throw .noIndex(name) }
     return index
   }
@@ -47,11 +73,7 @@ extension DocumentWriter {
   /// - Throws: if nobody may write to it.
   private func checked(_ index: SearchIndex) throws(SearchFault) -> SearchIndex {
     guard !index.isClosed else { throw .closed(index.name) }
-    if let text = index.writeBlock {
-      throw SearchFault(
-        "cluster_block_exception", "index [\(index.name)] blocked by: [FORBIDDEN/\(text)];",
-        status: 403, index: index.name)
-    }
+    try index.checkBlocks(for: .write)
     return index
   }
 
@@ -98,6 +120,36 @@ extension Catalog {
   func writeIndex(ofAlias name: String) -> SearchIndex? {
     let owners = owners(ofAlias: name)
     return owners.first { $0.aliases[name]?["is_write_index"]?.bool == true }
-      ?? (owners.count == 1 ? owners[0] : nil)
+      ?? (owners.count == 1 && owners[0].aliases[name]?["is_write_index"] == nil ? owners[0] : nil)
+  }
+}
+
+extension SearchIndex {
+  /// The routing of a request for one document, or the `index_routing` of the alias that it names.
+  func routing(_ given: String?, through alias: String) throws(SearchFault) -> String? {
+    guard let own = aliases[alias]?["index_routing"]?.text else { return given }
+    guard given ?? own == own else {
+      throw .illegalArgument(
+        "Alias [\(alias)] has index routing associated with it [\(own)], and was provided with "
+          + "routing value [\(given ?? "")], rejecting operation")
+    }
+    return own
+  }
+
+  func checkRouting(_ routing: String?, id: String?) throws(SearchFault) {
+    guard requiresRouting, routing == nil else { return }
+    throw SearchFault(
+      "routing_missing_exception", "routing is required for [\(name)]/[_doc]/[\(id ?? "null")]",
+      index: name)
+  }
+
+  /// A document, if it is on the shard that a routing value leads to.
+  func routedDocument(_ id: String, routing: String?) -> StoredDocument? {
+    documents[id].flatMap { isOnShard($0, of: routing) ? $0 : nil }
+  }
+
+  func isOnShard(_ document: StoredDocument, of routing: String?) -> Bool {
+    routing == document.routing
+      || shardNumber(of: routing ?? document.id) == shardNumber(of: document.routing ?? document.id)
   }
 }

@@ -3,8 +3,15 @@ import EngineAPI
 /// Changes documents, one by one.
 struct DocumentWriter {
   let call: Call
+  /// Keeps the pipelines that it has read, for the other documents of the request.
+  private let pipelines: IngestPipelines
 
-  init(_ call: Call) { self.call = call }
+  /// Refuses the request if it has options that were not read.
+  init(_ call: Call) throws(SearchFault) {
+    try call.finishReading()
+    self.call = call
+    pipelines = IngestPipelines(call)
+  }
 
   // Versions.
 
@@ -36,27 +43,15 @@ struct DocumentWriter {
       }
       return last + 1
     }
-    guard given >= 0 || options.versionType == "internal" else {
-      throw .validation(
-        "illegal version value [\(given)] for version type [\(options.versionType.uppercased())]")
+    if options.versionType == .externalOrEqual, given < last {
+      throw .conflict(
+        id, "current version [\(last)] is higher than the one provided [\(given)]",
+        index: index.name)
     }
-    switch options.versionType {
-    case "external", "external_gt":
-      guard given > last || last == 0 else {
-        throw .conflict(
-          id, "current version [\(last)] is higher or equal to the one provided [\(given)]",
-          index: index.name)
-      }
-    case "external_gte":
-      guard given >= last else {
-        throw .conflict(
-          id, "current version [\(last)] is higher than the one provided [\(given)]",
-          index: index.name)
-      }
-    default:
-      throw .validation(
-        "internal versioning can not be used for optimistic concurrency control. Please use "
-          + "`if_seq_no` and `if_primary_term` instead")
+    if options.versionType != .externalOrEqual, given <= last, current != nil || last > 0 {
+      throw .conflict(
+        id, "current version [\(last)] is higher or equal to the one provided [\(given)]",
+        index: index.name)
     }
     return given
   }
@@ -67,13 +62,13 @@ struct DocumentWriter {
   func put(_ source: [UInt8], id: String?, in name: String, _ options: WriteOptions)
     throws(SearchFault) -> WriteOutcome
   {
-    let json: JSON
-    do throws(JSON.SyntaxError) { json = try JSON(parsing: source) } catch {
+    let parsed: (json: JSON, bytes: [UInt8])
+    do throws(JSON.SyntaxError) { parsed = try ConsoleText.parse(source) } catch {
       throw SearchFault(
         "mapper_parsing_exception", "failed to parse",
         cause: SearchFault("json_parse_exception", error.message))
     }
-    return try put(json, source, id: id, in: name, options)
+    return try put(parsed.json, parsed.bytes, id: id, in: name, options)
   }
 
   func put(
@@ -90,14 +85,8 @@ struct DocumentWriter {
   private func ingest(
     _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
-    if let id {
-      guard !id.isEmpty else {
-        throw .illegalArgument("if _id is specified it must not be empty")
-      }
-      guard id.utf8.count <= 512 else {
-        throw .validation(
-          "id [\(id)] is too long, must be no longer than 512 bytes but was: \(id.utf8.count)")
-      }
+    guard id?.isEmpty != true else {
+      throw .illegalArgument("if _id is specified it must not be empty")
     }
     guard json.isObject else {
       throw SearchFault(
@@ -109,9 +98,8 @@ struct DocumentWriter {
     }
     // Most have never heard of pipelines.
     if options.pipeline != nil || call.catalog.entries[IngestPipelines.kind]?.isEmpty == false {
-      let pipelines = try IngestPipelines(call).names(for: name, options)
-      if !pipelines.isEmpty {
-        return try put(json, id: id, in: name, options, through: pipelines)
+      if pipelines.applies(to: name, options) {
+        return try put(json, id: id, in: name, throughPipelines: options)
       }
     }
     return try write(json, source, id: id, in: name, options)
@@ -119,29 +107,33 @@ struct DocumentWriter {
 
   /// Keeps what pipelines make of a document.
   private func put(
-    _ json: JSON, id: String?, in name: String, _ options: WriteOptions, through pipelines: [String]
+    _ json: JSON, id: String?, in name: String, throughPipelines options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
     var document = IngestDocument(
       json, index: name, id: id, routing: options.routing, version: options.version,
       now: call.now)
-    try IngestPipelines(call).run(pipelines, &document)
+    try pipelines.run(&document, options)
     guard !document.isDropped else {
       return WriteOutcome(
         index: name, id: id ?? makeID(in: nil), version: -3, sequenceNumber: -2, result: "noop")
     }
     var options = options
-    options.routing = document.metadata["_routing"]?.text
+    let metadata = document.metadata
+    options.routing = metadata["_routing"]?.text
+    options.version = metadata["_version"]?.int.map { Int64($0) }
+    if let type = metadata["_version_type"]?.text { options.versionType = try .init(name: type) }
+    try options.validate(id: metadata["_id"]?.text)
     return try write(
-      document.source, nil, id: document.metadata["_id"]?.text,
-      in: document.metadata["_index"]?.text ?? name, options)
+      document.source, nil, id: metadata["_id"]?.text, in: metadata["_index"]?.text ?? name, options
+    )
   }
 
   func write(
     _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
   ) throws(SearchFault) -> WriteOutcome {
-    let index = try target(name, options)
+    var options = options
+    let index = try target(name, &options, id: id)
     if let request = call.distributed {
-      var options = options
       // A generated ID is new, so a retry after a failover may overwrite its first attempt.
       if id == nil { options.operation = "index" }
       let operation = ShardWrite.Operation.index(source ?? json.bytes)
@@ -210,13 +202,22 @@ struct DocumentWriter {
   func delete(_ id: String, in name: String, _ options: WriteOptions) throws(SearchFault)
     -> WriteOutcome
   {
+    var options = options
+    options.operation = "delete"
     if let request = call.distributed {
       return try request.result { () throws(SearchFault) in
-        throw request.enqueue(ShardWrite(.delete, id, options), in: try target(name, options))
+        let index = try target(name, &options, id: id)
+        throw request.enqueue(ShardWrite(.delete, id, options), in: index)
       }.outcome
     }
-    let index = try target(name, options)
+    let index = try target(name, &options, id: id)
     let current = index.documents[id]
+    if current != nil, index.routedDocument(id, routing: options.routing) == nil {
+      // The document is on another shard, and stays.
+      return WriteOutcome(
+        index: index.name, id: id, version: 1, sequenceNumber: index.nextSequenceNumber,
+        result: "not_found")
+    }
     let version = try version(id, current, index, options)
     let sequenceNumber = index.nextSequenceNumber
     try call.change(

@@ -20,12 +20,8 @@ package struct RESTRequest: Request {
   ///   - text: a request or a line of curl.
   ///   - files: those that curl sends, by their names.
   init(_ text: [UInt8], _ files: [AttachedFiles.File] = []) throws(SearchFault) {
-    var start = 0
-    while start < text.count, ASCII.isSpace(text[start]) { start += 1 }
-    // Comments of the console.
-    while start < text.count, text[start] == UInt8(ascii: "#") {
-      while start < text.count, text[start] != 0x0A { start += 1 }
-      while start < text.count, ASCII.isSpace(text[start]) { start += 1 }
+    let start = text.withUnsafeBufferPointer {
+      min(ConsoleText.skipBlanks(in: $0, from: 0), $0.count)
     }
     if text[start...].starts(with: "curl ".utf8) {
       self = try CurlCommand.request(text[start...], files)
@@ -33,10 +29,7 @@ package struct RESTRequest: Request {
     }
     var end = start
     while end < text.count, text[end] != 0x0A { end += 1 }
-    // A body may begin on the same line, behind a blank.
-    let inline = text[start..<end].indices.dropFirst().first {
-      "{[".utf8.contains(text[$0]) && ASCII.isSpace(text[$0 - 1])
-    }
+    let inline = text.withUnsafeBufferPointer { ConsoleExtent.bodyStart(in: $0, line: start..<end) }
     let head = start..<(inline ?? end)
     let line = String(decoding: text[head], as: UTF8.self).trimmed
     let blank = line.firstIndex(where: \.isWhitespace) ?? line.endIndex
@@ -44,7 +37,7 @@ package struct RESTRequest: Request {
     guard Self.methods.contains(method) else {
       throw SearchFault("usage", Self.unknownMethod, status: 400)
     }
-    body = Array(text[head.upperBound...])
+    body = ConsoleText.plain(Array(text[head.upperBound...]))
     (path, parameters) = Self.parts(of: line[blank...].trimmed)
   }
 
@@ -105,35 +98,11 @@ package struct RESTRequest: Request {
   /// - Returns: nil if there is none.
   func json() throws(SearchFault) -> JSON? {
     guard hasBody else { return nil }
-    do throws(JSON.SyntaxError) { return try JSON(parsing: TripleQuotes.plain(body)) } catch {
+    do throws(JSON.SyntaxError) { return try ConsoleText.parse(body).json } catch {
       throw SearchFault(
         "parse_exception",
         "request body is not valid JSON: \(error.message) at byte \(error.offset)",
         cause: SearchFault("json_parse_exception", error.message))
     }
-  }
-}
-
-/// Texts of several lines, as the console lets people write them: `"""…"""`.
-enum TripleQuotes {
-  static func plain(_ text: [UInt8]) -> [UInt8] {
-    guard text.has("\"\"\"") else { return text }
-    let mark = Array("\"\"\"".utf8)
-    var result: [UInt8] = []
-    var place = 0
-    while place < text.count {
-      if text[place...].starts(with: mark), !(result.last == UInt8(ascii: "\\")) {
-        var end = place + 3
-        while end < text.count, !text[end...].starts(with: mark) { end += 1 }
-        JSON.write(
-          String(decoding: text[min(place + 3, text.count)..<min(end, text.count)], as: UTF8.self),
-          to: &result)
-        place = end + 3
-      } else {
-        result.append(text[place])
-        place += 1
-      }
-    }
-    return result
   }
 }

@@ -11,7 +11,7 @@ extension Router {
   ]
 
   private static func get(_ call: Call) throws(SearchFault) -> Response {
-    var expansion = Call.Expansion(call.parameters, closed: true)
+    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
     if call.parameters["expand_wildcards"] == nil { expansion.includesHidden = true }
     let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
       .sorted { $0.name < $1.name }
@@ -81,7 +81,7 @@ extension Router {
 
   private static func put(_ call: Call) throws(SearchFault) -> Response {
     let body = try call.body()
-    for resolved in try call.indices(call.arguments["index"], Call.Expansion(call.parameters)) {
+    for resolved in try call.indices(call.arguments["index"], try Call.Expansion(call.url)) {
       try add(call.arguments["name"] ?? "", body, to: resolved.index, call)
     }
     return Response(status: 200, done)
@@ -89,7 +89,7 @@ extension Router {
 
   private static func delete(_ call: Call) throws(SearchFault) -> Response {
     let names = call.arguments["name"] ?? ""
-    let indices = try call.indices(call.arguments["index"], Call.Expansion(call.parameters))
+    let indices = try call.indices(call.arguments["index"], try Call.Expansion(call.url))
     guard try remove(names, from: indices.map(\.index), call) else { throw missing(names) }
     return Response(status: 200, done)
   }
@@ -142,7 +142,7 @@ extension Router {
         throw .illegalArgument("One of [index] or [indices] is required")
       }
       return try call.indices(
-        names.joined(separator: ","), Call.Expansion(RequestParameters(), closed: true)
+        names.joined(separator: ","), Call.Expansion(closed: true)
       ).map(\.index)
     }
     // Their names may be wanted for others.

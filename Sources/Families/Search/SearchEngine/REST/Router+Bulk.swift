@@ -10,12 +10,15 @@ extension Router {
   private struct BulkAnswer {
     /// Nobody builds items that `filter_path` leaves out.
     let isShown: Bool
+    let refresh: RefreshPolicy
     var items: [UInt8] = []
     var hasErrors = false
     var touched: Set<String> = []
     private var last = ""
 
-    init(isShown: Bool) { self.isShown = isShown }
+    init(isShown: Bool, _ refresh: RefreshPolicy) {
+      (self.isShown, self.refresh) = (isShown, refresh)
+    }
 
     mutating func add(_ action: String, _ item: JSON) {
       guard isShown else { return }
@@ -44,6 +47,7 @@ extension Router {
       items += ",\"_type\":\"_doc\",\"_id\":".utf8
       JSON.write(outcome.id, to: &items)
       items += ",\"_version\":\(outcome.version),\"result\":\"\(outcome.result)\"".utf8
+      if refresh == .immediate { items += ",\"forced_refresh\":true".utf8 }
       items += ",\"_shards\":{\"total\":\(shards),\"successful\":1,\"failed\":0}".utf8
       items += ",\"_seq_no\":\(outcome.sequenceNumber),\"_primary_term\":1".utf8
       items += ",\"status\":\(outcome.status)}}".utf8
@@ -53,27 +57,31 @@ extension Router {
   /// Many changes at once.
   private static func bulk(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
-    let text = call.request.body
+    let text = call.content()
+    var standard = BulkLines.Action(
+      name: "index", index: call.arguments["index"] ?? "", options: try WriteOptions(url: call.url))
+    try standard.options.readDestination(call.url)
+    try call.url.hint(.text, "type")
+    let refresh = try RefreshPolicy(call.url)
     var lines = BulkLines(text)
-    let actions = try lines.actions()
+    let actions = try lines.actions(standard, source: try call.url.sourceFilter())
     guard !actions.isEmpty else { throw .validation("no requests added") }
-    var answer = BulkAnswer(isShown: call.isShown("items"))
-    let writer = DocumentWriter(call)
-    let standard = WriteOptions(call.parameters)
+    var answer = BulkAnswer(isShown: call.isShown("items"), refresh)
+    let writer = try DocumentWriter(call)
     var shards: [String: Int] = [:]
     for (number, action) in actions.enumerated() {
       if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
       do throws(SearchFault) {
-        let (outcome, source) = try run(action, text, writer, standard)
+        let (outcome, source) = try run(action, text, writer)
         if answer.isShown, shards[outcome.index] == nil {
           shards[outcome.index] = (call.catalog.indices[outcome.index]?.replicaCount ?? 0) + 1
         }
-        guard source != nil || outcome.sequenceNumber < 0 || call.distributed != nil else {
+        guard source != nil || outcome.result == "noop" || call.distributed != nil else {
           answer.add(action.name, outcome, shards: shards[outcome.index] ?? 1)
           continue
         }
         answer.touched.insert(outcome.index)
-        var item = written(outcome, call, refreshed: false)
+        var item = written(outcome, call, refresh)
         if let source { item.set("get", source) }
         item.set("status", .int(outcome.status))
         answer.add(action.name, item)
@@ -83,14 +91,14 @@ extension Router {
         answer.add(
           action.name,
           [
-            "_index": .string(action.options["_index"]?.text ?? call.arguments["index"] ?? ""),
+            "_index": .string(action.index),
             "_type": "_doc", "_id": action.id.map { .string($0) } ?? .null,
             "status": .int(error.status),
             "error": error.description,
           ])
       }
     }
-    _ = try refresh(call, answer.touched)
+    refresh.apply(to: answer.touched, call)
     let took = call.milliseconds(since: beginning).serialized()
     var body = Array("{\"took\":\(took),\"errors\":\(answer.hasErrors),\"items\":[".utf8)
     body += answer.items
@@ -98,25 +106,15 @@ extension Router {
     return Response(status: 200, body: body)
   }
 
-  private static func run(
-    _ action: BulkLines.Action, _ text: [UInt8], _ writer: DocumentWriter, _ standard: WriteOptions
-  ) throws(SearchFault) -> (WriteOutcome, source: JSON?) {
-    let name = action.options["_index"]?.text ?? writer.call.arguments["index"] ?? ""
-    let id = action.id
-    var options = standard
-    options.read(action.options)
-    options.operation =
-      action.name == "create" ? "create" : action.options["op_type"]?.text ?? "index"
-    guard !name.isEmpty else { throw .validation("index is missing") }
-    switch action.name {
-    case "delete": return (try writer.delete(id ?? "", in: name, options), nil)
-    case "update":
-      var body = (try? JSON(parsing: Array(text[action.source]))) ?? .object([])
-      if body["_source"] == nil, let filter = action.options["_source"] {
-        body.set("_source", filter)
-      }
-      return try writer.update(body, id: id ?? "", in: name, options)
-    default: return (try writer.put(Array(text[action.source]), id: id, in: name, options), nil)
+  private static func run(_ action: BulkLines.Action, _ text: [UInt8], _ writer: DocumentWriter)
+    throws(SearchFault) -> (WriteOutcome, source: JSON?)
+  {
+    let (id, name, options) = (action.id, action.index, action.options)
+    switch action.content {
+    case .deletion: return (try writer.delete(id ?? "", in: name, options), nil)
+    case .update(let update): return try writer.update(update, id: id ?? "", in: name, options)
+    case .document(let range):
+      return (try writer.put(Array(text[range]), id: id, in: name, options), nil)
     }
   }
 }

@@ -40,7 +40,7 @@ extension Router {
   }
 
   private static func catIndices(_ call: Call) throws(SearchFault) -> Response {
-    var expansion = Call.Expansion(call.parameters, closed: true)
+    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
     if call.parameters["expand_wildcards"] == nil { expansion.includesOpen = true }
     let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
     let rows = indices.map { index -> [String] in

@@ -33,7 +33,7 @@ extension Router {
   }
 
   private static func health(_ call: Call) throws(SearchFault) -> Response {
-    var expansion = Call.Expansion(call.parameters, closed: true)
+    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
     expansion.includesHidden = true
     let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
     func members(_ indices: [SearchIndex]) -> [JSON.Member] {

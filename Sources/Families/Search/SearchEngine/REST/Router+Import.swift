@@ -6,13 +6,16 @@ extension Router {
     let name = call.arguments["index"] ?? ""
     let items: [BulkLines.Item]
     do throws(SearchFault) {
-      var lines = BulkLines(call.request.body)
+      var lines = BulkLines(call.content())
       items = try lines.items()
     } catch { throw importFault(error, error.reason) }
     let descriptions = call.catalog.indices.mapValues(\.description)
     let isStream = call.catalog.dataStream(name) != nil
-    let writer = DocumentWriter(call)
-    var options = WriteOptions(call.parameters)
+    var options = try WriteOptions(url: call.url)
+    try options.readDestination(call.url)
+    // The session has read the file, and an import always refreshes.
+    try call.url.hint(.text, "file", "refresh")
+    let writer = try DocumentWriter(call)
     options.operation = isStream ? "create" : "index"
     var outcomes: [WriteOutcome] = []
     do throws(SearchFault) {
@@ -22,7 +25,7 @@ extension Router {
           switch item {
           case .document(let id, let source): try writer.put(source, id: id, in: name, options)
           case .deletion(let id): try writer.delete(id, in: name, options)
-          case .update(let id, let body): try writer.update(body, id: id, in: name, options).0
+          case .update(let id, let body): try update(id, with: body, in: name, writer, options)
           }
         outcomes.append(outcome)
       }
@@ -37,6 +40,15 @@ extension Router {
       call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
     }
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
+  }
+
+  private static func update(
+    _ id: String, with body: JSON, in name: String, _ writer: DocumentWriter,
+    _ options: WriteOptions
+  ) throws(SearchFault) -> WriteOutcome {
+    var options = options
+    let update = try UpdateRequest(body, &options)
+    return try writer.update(update, id: id, in: name, options).0
   }
 
   /// Restores the documents and mappings that writes changed, and deletes indices they created.

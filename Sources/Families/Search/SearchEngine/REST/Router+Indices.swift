@@ -34,7 +34,7 @@ extension Router {
 
   /// Indices with settings and fields; those that are closed, too.
   static func meant(_ call: Call) throws(SearchFault) -> [SearchIndex] {
-    try call.indices(call.arguments["index"], Call.Expansion(call.parameters)).map(\.index)
+    try call.indices(call.arguments["index"], try Call.Expansion(call.url)).map(\.index)
   }
 
   private static func flag(_ call: Call) -> Bool { call.parameters.flag("flat_settings") }
@@ -102,7 +102,7 @@ extension Router {
   }
 
   private static func switchIndices(_ call: Call, isClosed: Bool) throws(SearchFault) -> Response {
-    var expansion = Call.Expansion(call.parameters, closed: true)
+    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
     expansion.includesOpen = true
     for resolved in try call.indices(call.arguments["index"], expansion) {
       let index = resolved.index
@@ -138,7 +138,7 @@ extension Router {
       "index.number_of_shards", "index.uuid", "index.creation_date", "index.provided_name",
     ]
     for resolved in try call.indices(
-      call.arguments["index"], Call.Expansion(call.parameters, closed: true))
+      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       let index = resolved.index
       for name in settings.values.keys.sorted() {
@@ -184,7 +184,7 @@ extension Router {
       throw .validation("mapping source is missing")
     }
     for resolved in try call.indices(
-      call.arguments["index"], Call.Expansion(call.parameters, closed: true))
+      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       var mapping = resolved.index.mapping
       try mapping.merge(body, limit: resolved.index.settings.fieldCountMax)

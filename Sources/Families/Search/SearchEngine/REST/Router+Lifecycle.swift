@@ -91,7 +91,8 @@ extension Router {
 
   private static func explainLifecycle(_ call: Call) throws(SearchFault) -> Response {
     var members: [JSON.Member] = []
-    for resolved in try call.indices(call.arguments["index"], .init(call.parameters, closed: true))
+    for resolved in try call.indices(
+      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       let index = resolved.index
       let own = explanation(of: index, call)
@@ -150,7 +151,8 @@ extension Router {
   }
 
   private static func leavePolicy(_ call: Call) throws(SearchFault) -> Response {
-    for resolved in try call.indices(call.arguments["index"], .init(call.parameters, closed: true))
+    for resolved in try call.indices(
+      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       var settings = resolved.index.settings
       for name in settings.values.keys where name.hasPrefix("index.lifecycle.") {
@@ -163,7 +165,8 @@ extension Router {
   }
 
   private static func retryLifecycle(_ call: Call) throws(SearchFault) -> Response {
-    for resolved in try call.indices(call.arguments["index"], .init(call.parameters, closed: true))
+    for resolved in try call.indices(
+      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       let name = resolved.index.name
       guard call.engine.lifecycleFailures[name] != nil else {

@@ -1,53 +1,161 @@
 import EngineAPI
 
-/// What a request says of a change to a document.
+/// The options of a write to one document.
 struct WriteOptions {
+  enum VersionType: String {
+    case `internal`, external, externalOrEqual = "external_gte"
+
+    init(name: String) throws(SearchFault) {
+      let name = name.lowercased()
+      guard let type = Self(rawValue: name == "external_gt" ? "external" : name) else {
+        throw .illegalArgument("No version type match [\(name)]")
+      }
+      self = type
+    }
+  }
+
   var operation = "index"
   var routing: String?
   var version: Int64?
-  var versionType = "internal"
+  var versionType = VersionType.internal
   var sequenceNumber: Int64?
   var primaryTerm: Int64?
   var requiresAlias = false
   var pipeline: String?
-  /// A condition that is not a number. The write must not go ahead without it.
-  private(set) var malformed: (name: String, value: String)?
+  /// `wait_for_active_shards`: `all` or a number.
+  var activeShards: String?
+  var timeout = "1m"
 
-  init(_ parameters: RequestParameters) {
-    routing = parameters["routing"]
-    version = parameters.int("version").map { Int64($0) }
-    versionType = parameters["version_type"] ?? "internal"
-    sequenceNumber = parameters.int("if_seq_no").map { Int64($0) }
-    primaryTerm = parameters.int("if_primary_term").map { Int64($0) }
-    requiresAlias = parameters.flag("require_alias")
-    pipeline = parameters["pipeline"]
-    for name in ["version", "if_seq_no", "if_primary_term"] {
-      if let value = parameters[name], Int(value) == nil { malformed = (name, value) }
+  init() {}
+
+  /// Reads the URL parameters that all writes have.
+  init(url: Options) throws(SearchFault) {
+    activeShards = try url.activeShards()
+    if try url.milliseconds("timeout") != nil { timeout = try url.requiredText("timeout") }
+  }
+
+  /// Reads where a document goes, from a URL or the action line of a bulk request.
+  mutating func readDestination(_ options: Options, pipelines: Bool = true) throws(SearchFault) {
+    routing = try options.text("routing").map { $0.isEmpty ? nil : $0 } ?? routing
+    requiresAlias = try options.flag("require_alias") ?? requiresAlias
+    if pipelines { pipeline = try options.text("pipeline") ?? pipeline }
+  }
+
+  /// Reads the conditions of optimistic concurrency control.
+  mutating func readConditions(_ options: Options) throws(SearchFault) {
+    version = try options.long("version").map { Int64($0) }
+    try readVersionType(options)
+    sequenceNumber = try options.long("if_seq_no").map { Int64($0) }
+    primaryTerm = try options.long("if_primary_term").map { Int64($0) }
+  }
+
+  mutating func readVersionType(_ options: Options) throws(SearchFault) {
+    if let name = try options.text("version_type") { versionType = try VersionType(name: name) }
+  }
+
+  mutating func readOperation(_ options: Options) throws(SearchFault) {
+    guard let name = try options.text("op_type") else { return }
+    guard ["index", "create"].contains(name.lowercased()) else {
+      throw .illegalArgument("opType must be 'create' or 'index', found: [\(name)]")
+    }
+    operation = name.lowercased()
+  }
+
+  /// Refuses conditions that are incomplete or contradict each other.
+  func validate(id: String?) throws(SearchFault) {
+    if let sequenceNumber, sequenceNumber < 0 {
+      throw .illegalArgument("sequence numbers must be non negative. got [\(sequenceNumber)].")
+    }
+    if let primaryTerm, primaryTerm < 0 {
+      throw .illegalArgument("primary term must be non negative. got [\(primaryTerm)]")
+    }
+    if let problem = createProblem(id: id) ?? conditionProblem { throw .validation(problem) }
+    if let id, id.utf8.count > 512, operation != "delete" {
+      throw .validation(
+        "id [\(id)] is too long, must be no longer than 512 bytes but was: \(id.utf8.count)")
     }
   }
 
-  private mutating func number(_ member: JSON.Member) -> Int64? {
-    if member.value.int == nil, member.value != .null {
-      malformed = (member.name, member.value.javaText)
+  private func createProblem(id: String?) -> String? {
+    guard operation == "create" else {
+      let isVersioned = version != nil || versionType != .internal
+      return id == nil && isVersioned
+        ? "an id must be provided if version type or value are set" : nil
     }
-    return member.value.int.map { Int64($0) }
+    if versionType != .internal {
+      return "create operations only support internal versioning. use index instead"
+    }
+    if version != nil {
+      return "create operations do not support explicit versions. use index instead"
+    }
+    return sequenceNumber == nil && primaryTerm == nil
+      ? nil : "create operations do not support compare and set. use index instead"
   }
 
-  /// The same from a line of a bulk request.
-  mutating func read(_ json: JSON) {
-    for member in json.members {
-      let value = member.value
-      switch member.name {
-      case "routing", "_routing": routing = value.text ?? routing
-      case "version", "_version": version = number(member) ?? version
-      case "version_type": versionType = value.text ?? versionType
-      case "if_seq_no": sequenceNumber = number(member) ?? sequenceNumber
-      case "if_primary_term": primaryTerm = number(member) ?? primaryTerm
-      case "require_alias": requiresAlias = value.bool ?? requiresAlias
-      case "pipeline": pipeline = value.text ?? pipeline
-      default: break
-      }
+  private var conditionProblem: String? {
+    if versionType == .internal, version != nil {
+      return "internal versioning can not be used for optimistic concurrency control. Please use "
+        + "`if_seq_no` and `if_primary_term` instead"
     }
+    if versionType != .internal, version ?? -3 < 0 {
+      return "illegal version value [\(version ?? -3)] for version type "
+        + "[\(versionType.rawValue.uppercased())]"
+    }
+    if sequenceNumber != nil, version != nil {
+      return "compare and write operations can not use versioning"
+    }
+    if sequenceNumber != nil, primaryTerm ?? 0 == 0 {
+      return "ifSeqNo is set, but primary term is [0]"
+    }
+    if sequenceNumber == nil, let primaryTerm, primaryTerm != 0 {
+      return "ifSeqNo is unassigned, but primary term is [\(primaryTerm)]"
+    }
+    return nil
+  }
+}
+
+/// The URL parameter `refresh` of a write.
+enum RefreshPolicy {
+  case none, immediate, waitFor
+
+  init(_ url: Options) throws(SearchFault) {
+    switch try url.text("refresh") {
+    case nil, "false": self = .none
+    case "", "true": self = .immediate
+    case "wait_for": self = .waitFor
+    case let other?: throw .illegalArgument("Unknown value for refresh: [\(other)].")
+    }
+  }
+
+  func apply(to names: Set<String>, _ call: Call) {
+    for name in names.sorted() where self != .none {
+      call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
+    }
+  }
+}
+
+extension Options {
+  /// `wait_for_active_shards`: `all` or a number.
+  func activeShards() throws(SearchFault) -> String? {
+    guard let text = try text("wait_for_active_shards") else { return nil }
+    try RequestPlan.check(activeShards: text)
+    return text
+  }
+
+  /// The URL parameters that filter `_source`, in the form that a body has for them.
+  func sourceFilter() throws(SearchFault) -> JSON? {
+    let own = try text("_source")
+    let includes = try text(has("_source_include") ? "_source_include" : "_source_includes")
+    let excludes = try text(has("_source_exclude") ? "_source_exclude" : "_source_excludes")
+    let isFlag = own == nil || own == "true" || own == "false" || own == ""
+    guard includes != nil || excludes != nil else {
+      return own.map { isFlag ? .bool($0 != "false") : .string($0) }
+    }
+    if own == "false" { return false }
+    return [
+      "includes": .string(includes ?? (isFlag ? "" : own ?? "")),
+      "excludes": .string(excludes ?? ""),
+    ]
   }
 }
 

@@ -76,16 +76,18 @@ extension QueryCompiler {
 }
 
 extension Processor {
-  static let shapeMakers: [String: @Sendable (ProcessorOptions) throws(SearchFault) -> Action] = [
+  static let shapeMakers: [String: Maker] = [
     "circle": circle
   ]
 
   /// Makes a polygon of a circle, which no edge leaves by more than an allowed distance.
-  private static func circle(_ options: ProcessorOptions) throws(SearchFault) -> Action {
+  private static func circle(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+    -> Action
+  {
     let field = try options.requiredText("field")
-    let target = options.text("target_field") ?? field
+    let target = try options.text("target_field") ?? field
     let type = try options.requiredText("shape_type")
-    let ignoresMissing = options.flag("ignore_missing")
+    let ignoresMissing = try options.flag("ignore_missing") ?? false
     guard type == "geo_shape" || type == "shape" else {
       throw options.fault("shape_type", "illegal [shape_type] value [\(type)]")
     }

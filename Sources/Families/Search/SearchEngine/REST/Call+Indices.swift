@@ -1,0 +1,186 @@
+import EngineAPI
+import RegularExpressions
+
+/// Resolves index names, aliases and wildcards.
+extension Call {
+  /// How names are taken: `ignore_unavailable=true`, `expand_wildcards=open,hidden`.
+  struct Expansion {
+    var ignoresMissing = false
+    var allowsNone = true
+    var includesOpen = true
+    var includesClosed = false
+    var includesHidden = false
+
+    /// Whether names of aliases and data streams stand for their indices.
+    var includesAliases = true
+
+    /// - Parameter closed: whether wildcards match closed indices by default.
+    init(closed: Bool = false, hidden: Bool = false) {
+      (includesClosed, includesHidden) = (closed, hidden)
+    }
+
+    /// - Parameter standard: applies where the options say nothing.
+    init(_ options: Options, or standard: Expansion = Expansion()) throws(SearchFault) {
+      self = standard
+      ignoresMissing = try options.flag("ignore_unavailable") ?? ignoresMissing
+      allowsNone = try options.flag("allow_no_indices") ?? allowsNone
+      try options.hint(.flag, "ignore_throttled")
+      try readWildcards(options)
+    }
+
+    mutating func readWildcards(_ options: Options) throws(SearchFault) {
+      guard let words = try options.names("expand_wildcards") else { return }
+      for word in words where !["open", "closed", "hidden", "none", "all"].contains(word) {
+        throw .illegalArgument("No valid expand wildcard value [\(word)]")
+      }
+      let all = words.contains("all")
+      includesOpen = all || words.contains("open")
+      includesClosed = all || words.contains("closed")
+      includesHidden = all || words.contains("hidden")
+    }
+  }
+
+  /// The indices that the path names, under the URL's wildcard options.
+  func namedIndices(or standard: Expansion = Expansion()) throws(SearchFault) -> [SearchIndex] {
+    try indices(arguments["index"], try Expansion(url, or: standard)).map(\.index)
+  }
+
+  /// - Parameter text: names and patterns with commas between them; nil for all.
+  func indices(_ text: String?, _ expansion: Expansion) throws(SearchFault) -> [ResolvedIndex] {
+    let parts =
+      try JSON.string(text ?? "_all").names.map { (name) throws(SearchFault) in
+        try DateMathName.resolved(name, now: now)
+      }
+    var names: [String] = []
+    var filters: [String: [JSON?]] = [:]
+    var routings: [String: [String?]] = [:]
+    var hadPattern = false
+    for part in parts.isEmpty ? ["_all"] : parts {
+      if part.hasPrefix("-"), hadPattern {
+        let glob = Glob(String(part.dropFirst()))
+        names.removeAll(where: glob.matches)
+        continue
+      }
+      let isAll = part == "_all" || part == "*"
+      if isAll || part.contains("*") {
+        hadPattern = true
+        let found = matching(isAll ? "*" : part, expansion)
+        guard !found.isEmpty || expansion.allowsNone else { throw .noIndex(part) }
+        for name in found where !names.contains(name) { names.append(name) }
+        for name in found {
+          let aliases = self.aliases(of: name, matching: isAll ? "*" : part)
+          filters[name, default: []] += aliases.map { $0?["filter"] }
+          routings[name, default: []] += aliases.map { $0?["search_routing"]?.text }
+        }
+        continue
+      }
+      let targets = try named(part, expansion)
+      for (name, alias) in targets {
+        if !names.contains(name) { names.append(name) }
+        filters[name, default: []].append(alias?["filter"])
+        routings[name, default: []].append(alias?["search_routing"]?.text)
+      }
+    }
+    if names.isEmpty, !expansion.allowsNone { throw .noIndex(text ?? "_all") }
+    return names.compactMap { name in
+      guard let index = catalog.indices[name] else { return nil }
+      let own = filters[name] ?? []
+      // Whoever names an index itself sees all of it, whatever other names show.
+      let seen = own.contains { $0 == nil } ? [] : own.compactMap { $0 }
+      let keys = routings[name] ?? []
+      return ResolvedIndex(
+        index: index, filter: seen.isEmpty ? nil : ["bool": ["should": .array(seen)]],
+        routings: keys.contains(nil) ? [] : keys.flatMap { JSON.string($0 ?? "").names })
+    }
+  }
+
+  /// The aliases through which a pattern matches an index; nil if it matches the index itself.
+  private func aliases(of name: String, matching pattern: String) -> [JSON?] {
+    let glob = Glob(pattern)
+    guard !glob.matches(name), let index = catalog.indices[name] else { return [nil] }
+    let aliases = index.aliases.filter { glob.matches($0.key) }.sorted { $0.key < $1.key }
+    return aliases.isEmpty ? [nil] : aliases.map(\.value)
+  }
+
+  private func matching(_ pattern: String, _ expansion: Expansion) -> [String] {
+    let glob = Glob(pattern)
+    // The indices of a stream are hidden, and seen by its name.
+    let streamed = Set(
+      catalog.dataStreams.filter { glob.matches($0.name) }.flatMap(\.indices))
+    return catalog.indices.values.filter { index in
+      if streamed.contains(index.name) { return expansion.includesAliases }
+      let isNamed =
+        glob.matches(index.name)
+        || expansion.includesAliases && pattern != "*"
+          && index.aliases.keys.contains(where: glob.matches)
+      let isShown =
+        !index.isHidden || expansion.includesHidden
+        || pattern.hasPrefix(".") && index.name.hasPrefix(".")
+        || index.aliases.contains {
+          pattern != "*" && glob.matches($0.key) && $0.value["is_hidden"]?.bool != true
+        }
+      return isNamed && isShown
+        && (index.isClosed ? expansion.includesClosed : expansion.includesOpen)
+    }.map(\.name).sorted()
+  }
+
+  private func named(_ name: String, _ expansion: Expansion) throws(SearchFault) -> [(
+    String, JSON?
+  )] {
+    if catalog.indices[name] != nil { return [(name, nil)] }
+    let owners = catalog.indices.values.filter { $0.aliases[name] != nil }
+      .sorted { $0.name < $1.name }
+    if !expansion.includesAliases, !owners.isEmpty || catalog.dataStream(name) != nil {
+      if expansion.ignoresMissing { return [] }
+      throw .illegalArgument(
+        "The provided expression [\(name)] matches \(owners.isEmpty ? "a data stream" : "an alias")"
+          + ", specify the corresponding concrete indices instead.")
+    }
+    if !owners.isEmpty { return owners.map { ($0.name, $0.aliases[name]) } }
+    if let stream = catalog.dataStream(name) { return stream.indices.map { ($0, nil) } }
+    if name.hasPrefix("_") {
+      throw SearchFault(
+        "invalid_index_name_exception",
+        "Invalid index name [\(name)], must not start with '_'.", index: name)
+    }
+    guard expansion.ignoresMissing else { throw .noIndex(name) }
+    return []
+  }
+
+  /// Open indices for a search.
+  /// - Parameter own: what one of several searches says; nil for what the request does.
+  func searched(_ text: String?, _ own: RequestParameters? = nil) throws(SearchFault)
+    -> [ResolvedIndex]
+  {
+    let expansion = try Expansion(own.map { Options(url: $0, path: request.path) } ?? url)
+    let found = try indices(text, expansion)
+    for resolved in found where resolved.index.isClosed {
+      if expansion.ignoresMissing { continue }
+      throw .closed(resolved.index.name)
+    }
+    for resolved in found { try resolved.index.checkBlocks(for: .read) }
+    return found.filter { !$0.index.isClosed }
+  }
+
+  /// The one index that a document is in.
+  func single(_ name: String) throws(SearchFault) -> SearchIndex {
+    let found = try indices(name, Expansion(closed: true))
+    guard let first = found.first else { throw .noIndex(name) }
+    guard found.count == 1 else {
+      let names = found.map(\.index.name).joined(separator: ", ")
+      throw .illegalArgument(
+        "alias [\(name)] has more than one index associated with it [\(names)], can't execute a "
+          + "single index op")
+    }
+    guard !first.index.isClosed else { throw .closed(first.index.name) }
+    return first.index
+  }
+}
+
+/// An index that a request means, and what of it an alias shows.
+struct ResolvedIndex {
+  var index: SearchIndex
+  var filter: JSON?
+  /// The `search_routing` values of the aliases; empty for all shards.
+  var routings: [String] = []
+}

@@ -1,0 +1,165 @@
+import EngineAPI
+
+/// Reads documents by their IDs.
+extension Router {
+  private struct GetRequest {
+    var index: String?
+    var id: String?
+    var routing: String?
+    var version: Int?
+    var storedFields: [String]?
+    var source: JSON?
+    var refreshes = false
+    var isRealtime = true
+
+    init(_ call: Call) throws(SearchFault) {
+      let url = call.url
+      (index, id) = (call.arguments["index"], call.arguments["id"])
+      routing = try url.text("routing")
+      source = try url.sourceFilter()
+      refreshes = try url.flag("refresh") ?? false
+      isRealtime = try url.flag("realtime") ?? true
+      // A cluster applies it in its request plan.
+      try url.hint(.text, "preference")
+    }
+
+    mutating func readVersion(_ options: Options) throws(SearchFault) {
+      version = try options.long("version")
+      // All version types compare for equality on a read.
+      if let name = try options.text("version_type") {
+        _ = try WriteOptions.VersionType(name: name)
+      }
+    }
+
+    mutating func readStoredFields(_ options: Options) throws(SearchFault) {
+      guard !options.has("fields") else {
+        throw .illegalArgument(
+          "the parameter [fields] is no longer supported, please use [stored_fields] to retrieve "
+            + "stored fields or [_source] to load the field from _source")
+      }
+      storedFields = try options.names("stored_fields") ?? storedFields
+    }
+
+    func find(_ call: Call) throws(SearchFault) -> (SearchIndex, StoredDocument?) {
+      let (name, id) = (self.index ?? "", id ?? "")
+      let index = try call.single(name)
+      let routing = try index.routing(routing, through: name)
+      try index.checkRouting(routing, id: id)
+      try index.checkBlocks(for: .read)
+      if refreshes { index.refresh(now: call.now, call.context.budget) }
+      guard let document = try index.document(id, routing: routing, isRealtime: isRealtime),
+        index.isOnShard(document, of: routing)
+      else { return (index, nil) }
+      if let version, version != document.version {
+        throw .conflict(
+          id,
+          "current version [\(document.version)] is different than the one provided [\(version)]",
+          index: index.name)
+      }
+      return (index, document)
+    }
+
+    func response(_ call: Call) throws(SearchFault) -> JSON {
+      let (index, found) = try find(call)
+      var members: [JSON.Member] = [
+        .init("_index", .string(index.name)),
+        .init("_type", .string(call.arguments["type"] ?? "_doc")), .init("_id", .string(id ?? "")),
+      ]
+      guard let document = found else { return .object(members + [.init("found", false)]) }
+      members += [
+        .init("_version", .int(document.version)), .init("_seq_no", .int(document.sequenceNumber)),
+        .init("_primary_term", .int(index.primaryTerm(of: document))),
+      ]
+      if let routing = document.routing { members.append(.init("_routing", .string(routing))) }
+      if !document.ignored.isEmpty {
+        members.append(.init("_ignored", .array(document.ignored.map { .string($0) })))
+      }
+      members.append(.init("found", true))
+      let whole = (try? JSON(parsing: document.source)) ?? .object([])
+      let filter = SourceFilter(source ?? storedFields.map { .bool($0.contains("_source")) })
+      if !filter.isOff, index.mapping.hasSource {
+        members.append(.init("_source", filter.apply(to: index.mapping.visiblePart(of: whole))))
+      }
+      let fields = (storedFields ?? []).compactMap { name -> JSON.Member? in
+        guard let field = index.mapping.field(name), field.isStored else { return nil }
+        let path = index.mapping.sourcePath(of: field).joined(separator: ".")
+        return whole.value(at: path).map { JSON.Member(name, .array($0.list)) }
+      }
+      if !fields.isEmpty { members.append(.init("fields", .object(fields))) }
+      return .object(members)
+    }
+  }
+
+  static func getDocument(_ call: Call) throws(SearchFault) -> Response {
+    var request = try GetRequest(call)
+    try request.readVersion(call.url)
+    try request.readStoredFields(call.url)
+    try call.finishReading()
+    let answer = try request.response(call)
+    return Response(status: answer["found"]?.bool == true ? 200 : 404, answer)
+  }
+
+  static func getSource(_ call: Call) throws(SearchFault) -> Response {
+    var request = try GetRequest(call)
+    try request.readVersion(call.url)
+    try call.finishReading()
+    let filter = SourceFilter(request.source)
+    guard !filter.isOff else { throw .validation("fetching source can not be disabled") }
+    let (index, document) = try request.find(call)
+    guard let source = document.flatMap(index.mapping.visibleSource) else {
+      throw SearchFault(
+        "resource_not_found_exception",
+        "\(document == nil ? "Document" : "Source") not found [\(index.name)]/[_doc]/"
+          + "[\(request.id ?? "")]", status: 404)
+    }
+    return Response(status: 200, filter.apply(to: source))
+  }
+
+  static func getDocuments(_ call: Call) throws(SearchFault) -> Response {
+    var standard = try GetRequest(call)
+    try standard.readStoredFields(call.url)
+    let owner = Options.Owner.custom("mget", type: "parsing_exception") {
+      "unknown key [\($0.name)] for a \($0.value.tokenName), expected [docs] or [ids]"
+    }
+    let items = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
+      try (body.array("docs") ?? []) + (body.texts("ids") ?? []).map { ["_id": .string($0)] }
+    }
+    let requests = try items.map { (item) throws(SearchFault) in try request(item, standard) }
+    try call.finishReading()
+    guard !requests.isEmpty else { throw .validation("no documents to get") }
+    for (number, request) in requests.enumerated() {
+      if request.index == nil { throw .validation("index is missing for doc \(number)") }
+      if request.id == nil { throw .validation("id is missing for doc \(number)") }
+    }
+    let documents = try requests.map { (request) throws(SearchFault) -> JSON in
+      try PlanRunner.poll(call.context.budget)
+      do throws(SearchFault) { return try request.response(call) } catch {
+        if error.engineError != nil { throw error }
+        return [
+          "_index": .string(request.index ?? ""), "_type": "_doc", "_id": .string(request.id ?? ""),
+          "error": error.body["error"] ?? .null,
+        ]
+      }
+    }
+    return Response(status: 200, ["docs": .array(documents)])
+  }
+
+  private static func request(_ item: JSON, _ standard: GetRequest) throws(SearchFault)
+    -> GetRequest
+  {
+    let owner = Options.Owner.custom("docs", type: "parse_exception") {
+      "failed to parse multi get request. unknown field [\($0.name)]"
+    }
+    return try Options.read(item, of: owner) { (item) throws(SearchFault) in
+      var request = standard
+      request.index = try item.text("_index") ?? request.index
+      request.id = try item.text("_id")
+      try item.hint(.text, "_type")
+      request.routing = try item.text("routing") ?? request.routing
+      request.source = item.json("_source") ?? request.source
+      try request.readVersion(item)
+      try request.readStoredFields(item)
+      return request
+    }
+  }
+}
