@@ -18,6 +18,8 @@ struct ClauseOrder {
   private var before = Footprint()
   private var hasWritten = false
   private var isFirst = true
+  /// An IN TRANSACTIONS is still running, and would commit or roll back later writes with its own.
+  private var isBatching = false
 
   init(separatesAll: Bool) { self.separatesAll = separatesAll }
 
@@ -25,8 +27,10 @@ struct ClauseOrder {
   mutating func needsBarrier(before clause: Clause, _ footprint: Footprint) -> Bool {
     // What reads may also end the query early (LIMIT), and all writing is done by then.
     let isNeeded =
-      separatesAll ? !isFirst : clause.isWriting ? before.meets(footprint) : hasWritten
+      separatesAll
+      ? !isFirst : clause.isWriting ? isBatching || before.meets(footprint) : hasWritten
     isFirst = false
+    isBatching = clause.parts != nil || isBatching && !isNeeded
     if isNeeded || clause.keepsRows {
       (before, hasWritten) = (footprint, clause.isWriting)
     } else {

@@ -166,7 +166,7 @@ struct EagerAnalyzer {
       footprint.formUnion(change(merge.onCreate + merge.onMatch))
       return footprint
     case .set(let items): return change(items)
-    case .remove(let items): return removal(items)
+    case .remove(let items): return change(items.map(\.assignment))
     case .delete: return .all
     case .forEach(let variable, let list, let clauses):
       var inner = self
@@ -200,21 +200,9 @@ struct EagerAnalyzer {
           footprint.writes.keys = .all
         }
         footprint.reads.formUnion(readsContent(of: map))
-      case .labels(_, let names, _): footprint.writes.nodes.formUnion(.some(Set(names)))
-      }
-    }
-    footprint.reads.formUnion(footprint.writes)
-    return footprint
-  }
-
-  private func removal(_ items: [RemoveItem]) -> Footprint {
-    var footprint = Footprint()
-    for item in items {
-      switch item {
-      case .property(let owner, let name):
-        footprint.writes.keys.formUnion(.some([name]))
-        footprint.reads.formUnion(reads(owner))
-      case .labels(_, let names, _): footprint.writes.nodes.formUnion(.some(Set(names)))
+      case .labels(_, let labels, _):
+        footprint.writes.nodes.formUnion(labels.literalNames.map { .some(Set($0)) } ?? .all)
+        footprint.reads.formUnion(reads(labels))
       }
     }
     footprint.reads.formUnion(footprint.writes)

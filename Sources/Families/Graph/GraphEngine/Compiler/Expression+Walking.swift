@@ -207,14 +207,15 @@ extension Clause {
           names.formUnion(all([owner, key, value]))
         case .properties(let name, let value, _, _):
           names.formUnion(value.freeVariables.union([name]))
-        case .labels(let name, _, _): names.insert(name)
+        case .labels(let name, let labels, _): names.formUnion(all(labels).union([name]))
         }
       }
     case .remove(let items):
       return items.reduce(into: []) { names, item in
         switch item {
         case .property(let owner, _): names.formUnion(owner.freeVariables)
-        case .labels(let name, _, _): names.insert(name)
+        case .dynamicProperty(let owner, let key): names.formUnion(all([owner, key]))
+        case .labels(let name, let labels, _): names.formUnion(all(labels).union([name]))
         }
       }
     case .delete(let expressions, _): return all(expressions)

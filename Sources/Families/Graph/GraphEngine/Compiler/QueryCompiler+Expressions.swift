@@ -16,6 +16,11 @@ struct CompiledExpression {
 }
 
 extension QueryCompiler {
+  /// Literals that a variable of the same name hides.
+  private static let namedFloats: [String: Double] = [
+    "inf": .infinity, "infinity": .infinity, "nan": .nan,
+  ]
+
   func compile(_ expression: Expression, in scope: Scope) throws(EngineError) -> CompiledExpression
   {
     try checkDepth()
@@ -30,6 +35,9 @@ extension QueryCompiler {
     case .text(let value): return .constant(.text(value), .text)
     case .parameter(let name): return parameter(name)
     case .variable(let name):
+      if scope[name] == nil, let number = Self.namedFloats[name.lowercased()] {
+        return .constant(.float(number), .float)
+      }
       let variable = try variable(name, at: expression.place, in: scope)
       let slot = variable.slot
       return CompiledExpression(variable.type) { $0.slots[slot] }
@@ -191,11 +199,14 @@ extension QueryCompiler {
     throws(EngineError) -> CompiledExpression
   {
     let compiled = try compile(owner, in: scope)
-    guard
-      compiled.type.mayBe(
-        .node, .relationship, .map, .temporal, .point, .integer, .float, .text,
-        .boolean, .list)
-    else { throw mismatch("Map, Node or Relationship", compiled.type, at: owner.place) }
+    guard compiled.type.mayBe(.node, .relationship, .map, .temporal, .point) else {
+      var error = mismatch("Map, Node or Relationship", compiled.type, at: owner.place)
+      // openCypher classifies this as a type error, except for paths and relationship lists.
+      if compiled.type != .path, compiled.type != .relationships {
+        error = .type(error.message, at: owner.place)
+      }
+      throw error
+    }
     let key = store.keys.mention(name)
     if isProfiling {
       let evaluate = compiled.evaluate

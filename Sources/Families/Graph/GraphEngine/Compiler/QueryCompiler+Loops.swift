@@ -43,7 +43,7 @@ extension QueryCompiler {
   {
     let compiled = try compile(list, in: scope)
     let evaluate = { (frame: Frame) throws(EngineError) -> [GraphValue]? in
-      switch try compiled.evaluate(frame) {
+      switch try compiled.evaluate(frame).unpacked {
       case .null: nil
       case .list(let values): values
       case let value: [value]

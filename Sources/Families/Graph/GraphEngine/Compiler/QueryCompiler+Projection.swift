@@ -74,7 +74,10 @@ extension QueryCompiler {
   private func plain(_ items: [Projection.Item], _ projection: Projection, in scope: Scope)
     throws(EngineError) -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column])
   {
-    var next = scope.imports
+    let position = projection.isDistinct ? [] : scope.csvPosition.variables
+    var next = scope.keeping { variable in
+      variable.isImported || position.contains { $0.slot == variable.slot }
+    }
     // ORDER BY and WHERE see the old variables too, where rows are still rows.
     var both = projection.isDistinct ? scope.imports : scope
     var fields: [(slot: Int, evaluate: Evaluator)] = []
@@ -101,7 +104,8 @@ extension QueryCompiler {
           Expression(.variable($0.name), at: expression.place)
         } : nil
     }
-    stages += try tail(projection, in: both, keeping: columns.map(\.slot), replace)
+    let kept = columns.map(\.slot) + position.map(\.slot)
+    stages += try tail(projection, in: both, keeping: kept, replace)
     return (stages, next, columns)
   }
 
@@ -144,7 +148,15 @@ extension QueryCompiler {
     }
     if !projection.order.isEmpty {
       let keys = try projection.order.map { (item) throws(EngineError) in
-        let expression = item.expression.replacing(replace)
+        let expression = item.expression.replacing { part in
+          // In `WITH a AS b, b AS a ORDER BY a`, the column is meant.
+          if case .variable(let name) = part.kind,
+            projection.items.contains(where: { $0.name == name })
+          {
+            return part
+          }
+          return replace(part)
+        }
         if expression.hasAggregate {
           throw .syntax(
             "Invalid use of aggregating function in this context", at: item.expression.place)
@@ -168,21 +180,22 @@ extension QueryCompiler {
   }
 
   /// How many rows to skip or to take: the same for all rows, so it may not depend on one.
-  private func rowNumber(_ expression: Expression?, _ word: String) throws(EngineError)
-    -> ((Frame) throws(EngineError) -> Int)?
-  {
+  func rowNumber(
+    _ expression: Expression?, _ word: String, _ expected: String = "a non-negative",
+    isValid: @escaping (Int64) -> Bool = { $0 >= 0 }
+  ) throws(EngineError) -> RowNumber? {
     guard let expression else { return nil }
     guard expression.freeVariables.isEmpty else {
       throw .syntax("It is not allowed to refer to variables in \(word)", at: expression.place)
     }
-    let message = "Invalid input for \(word): expected a non-negative integer"
-    if case .integer(let number) = expression.kind, number < 0 {
+    let message = "Invalid input for \(word): expected \(expected) integer"
+    if case .integer(let number) = expression.kind, !isValid(number) {
       throw .syntax(message, at: expression.place)
     }
     let compiled = try compile(expression, in: Scope())
     guard compiled.type.mayBe(.integer) else { throw .syntax(message, at: expression.place) }
     return { (frame) throws(EngineError) in
-      guard case .integer(let number) = try compiled.evaluate(frame), number >= 0 else {
+      guard case .integer(let number) = try compiled.evaluate(frame), isValid(number) else {
         throw .syntax(message, at: expression.place)
       }
       return Int(clamping: number)
@@ -300,6 +313,10 @@ extension QueryCompiler {
       let name = "\u{0}key \(slot)"
       keys.append((Hidden(expression: item.expression, name: name, slot: slot), compiled.evaluate))
       groupScope.add(name, slot: slot, type: compiled.type)
+      // Patterns and subqueries next to an aggregate refer to a key by its own name.
+      if case .variable(let own) = item.expression.kind {
+        groupScope.addColumn(own, slot: slot, type: compiled.type)
+      }
     }
     return (keys, groupScope)
   }
@@ -327,8 +344,8 @@ extension QueryCompiler {
     _ scope: Scope
   ) throws(EngineError) -> CompiledExpression {
     let replaced = expression.replacing(replace)
-    if let name = replaced.freeVariables.sorted().first(where: { groupScope[$0] == nil }) {
-      guard scope[name] != nil else { throw .undefined(name, at: expression.place) }
+    let lost = replaced.freeVariables.filter { groupScope[$0] == nil && scope[$0] != nil }
+    if let name = lost.min() {
       throw .syntax(
         "Aggregation column contains implicit grouping expressions: \(name)", at: expression.place,
         hint: "Move the grouping expression to its own column in a preceding WITH.")
@@ -375,7 +392,7 @@ extension Expression {
 
 extension Projection.Item {
   /// False for `x` and `x AS x`.
-  fileprivate var redefinesName: Bool {
+  var redefinesName: Bool {
     if case .variable(name) = expression.kind { false } else { true }
   }
 }

@@ -1,4 +1,3 @@
-import DataFormats
 import EngineAPI
 
 extension QueryCompiler {
@@ -24,7 +23,7 @@ extension QueryCompiler {
   }
 
   /// - Parameter scope: what a branch of the UNION sees of the query around it.
-  private func query(
+  func query(
     _ query: Query, isInside: Bool, scope: (Query.Part) throws(EngineError) -> Scope
   ) throws(EngineError) -> CompiledQuery {
     try checkDepth()
@@ -85,13 +84,21 @@ extension QueryCompiler {
         throw .syntax("A WITH is required between a clause that writes and UNWIND", at: place)
       }
       if let call = clause.parts {
-        try checkParts(
-          call, isInside, isBehindWrites: part.clauses[..<index].contains(where: \.isWriting))
+        let hasOpenWrites = part.clauses[..<index].contains { $0.isWriting && $0.parts == nil }
+        try checkParts(call, isInside, isBehindWrites: hasOpenWrites)
       }
       if clause.needsWith { hasWritten = true }
     }
-    guard !isInside else { return }
+    if !isInside { try checkEnd(of: part) }
+  }
+
+  /// A query may not end with rows that nothing uses.
+  func checkEnd(of part: Query.Part) throws(EngineError) {
     switch part.clauses.last {
+    case .subquery(let call)? where call.query.returnsRows:
+      throw .syntax(
+        "Query cannot conclude with a CALL that returns rows (must be RETURN or a clause that "
+          + "writes)", at: call.place, hint: "Add `RETURN *` or `FINISH`.")
     case .project(let projection)? where !projection.isReturn:
       throw .syntax(
         "Query cannot conclude with WITH (must be RETURN or a clause that writes)", at: part.place)
@@ -141,18 +148,21 @@ extension QueryCompiler {
     -> CompiledQuery
   {
     let names = parts.map { $0.columns?.map(\.name) ?? [] }
-    guard names.allSatisfy({ $0 == names[0] }) else {
+    guard names.allSatisfy({ $0.sorted() == names[0].sorted() }) else {
       throw .syntax("All sub queries in an UNION must have the same return column names", at: place)
     }
     let columns = names[0].map { CompiledQuery.Column(name: $0, slot: makeSlot()) }
+    // Branches may list the columns in different orders.
+    let sourceSlots = parts.map { part in
+      names[0].compactMap { name in part.columns?.first { $0.name == name }?.slot }
+    }
     let keepsDuplicates = query.keepsDuplicates
     let stage: Stage = { next in
       let seen = ValueTable(columnCount: columns.count)
       let row = RowKey(count: columns.count)
       return Flow(
         push: { (frame) throws(EngineError) in
-          for part in parts {
-            let sources = part.columns?.map(\.slot) ?? []
+          for (part, sources) in zip(parts, sourceSlots) {
             let end = Flow(
               push: { (frame) throws(EngineError) in
                 for (column, source) in zip(columns, sources) {
@@ -183,7 +193,7 @@ extension QueryCompiler {
 
   // Clauses.
 
-  private typealias CompiledClause = (
+  typealias CompiledClause = (
     stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?
   )
 
@@ -193,7 +203,11 @@ extension QueryCompiler {
     case .unwind(let list, let variable, let place):
       return try unwind(list, variable, place, in: scope)
     case .project(let projection): return try project(projection, in: scope)
-    case .call(let call): return try self.call(call, in: scope)
+    case .call(let call):
+      let (stages, next, columns) = try self.call(call, in: scope)
+      guard call.isOptional else { return (stages, next, columns) }
+      let yielded = next.variables.filter { scope[$0.name] == nil }
+      return ([optional(stages, yielded.map(\.slot))], next, columns)
     case .subquery(let call): return try subqueryClause(call, in: scope)
     case .loadCSV(let load): return try loadCSV(load, in: scope)
     case .create, .merge, .set, .remove, .delete, .forEach:
@@ -205,7 +219,7 @@ extension QueryCompiler {
   private func match(_ match: Match, in scope: Scope) throws(EngineError) -> CompiledClause {
     if match.isOptional { addLine("Optional") }
     let (stages, next, newSlots) = try self.match(
-      match.patterns, where: match.condition, startingAt: match.firstVariables, in: scope,
+      match.patterns, where: match.condition, hints: match.hints, in: scope,
       byBatches: !match.isOptional && !isInExpression)
     guard match.isOptional else { return (stages, next, nil) }
     return ([optional(stages, newSlots)], next, nil)
@@ -258,102 +272,12 @@ extension QueryCompiler {
     }
     return ([stage], next, nil)
   }
+}
 
-  // CALL { … }
-
-  private func subqueryClause(_ call: SubqueryCall, in scope: Scope) throws(EngineError)
-    -> CompiledClause
-  {
-    addLine("Apply")
-    let compiled = try query(call.query, isInside: true) { (part) throws(EngineError) in
-      let names = call.imports ?? importedNames(of: part)
-      var inner = names == ["*"] ? scope : Scope()
-      for name in names where names != ["*"] {
-        let variable = try variable(name, at: call.place, in: scope)
-        inner.add(name, slot: variable.slot, type: variable.type)
-      }
-      return inner.passed(asImports: call.imports != nil)
-    }
-    var next = scope
-    var slots: [Int] = []
-    for column in compiled.columns ?? [] {
-      guard scope[column.name] == nil else {
-        throw .syntax("Variable `\(column.name)` already declared in outer scope", at: call.place)
-      }
-      next.add(column.name, slot: column.slot, type: .any)
-      slots.append(column.slot)
-    }
-    if let parts = call.transactions {
-      if let name = parts.statusVariable {
-        guard next[name] == nil else {
-          throw .syntax("Variable `\(name)` already declared", at: call.place)
-        }
-        next.add(name, slot: makeSlot(), type: .map)
-      }
-      let status = parts.statusVariable.flatMap { next[$0]?.slot }
-      return (
-        [inTransactions(compiled, parts, keeping: scope, returning: slots, status)], next, nil
-      )
-    }
-    return ([Self.each(running: compiled)], next, nil)
-  }
-
-  /// Runs a subquery for each row.
-  private static func each(running query: CompiledQuery) -> Stage {
-    let returnsRows = query.columns != nil
-    return { next in
-      Flow(
-        push: { (frame) throws(EngineError) in
-          var wantsMore = true
-          let flow = Flow.through(
-            query.stages,
-            to: Flow(
-              push: { (frame) throws(EngineError) in
-                if returnsRows { wantsMore = try next.push(frame) }
-                return wantsMore
-              }, finish: { (_) throws(EngineError) in }))
-          _ = try flow.push(frame)
-          try flow.finish(frame)
-          return returnsRows ? wantsMore : try next.push(frame)
-        }, finish: next.finish)
-    }
-  }
-
-  /// The variables of an importing WITH, `CALL { WITH a, b … }`. Each UNION branch has its own.
-  private func importedNames(of part: Query.Part) -> [String] {
-    guard case .project(let first)? = part.clauses.first, !first.isReturn else { return [] }
-    return first.takesAll ? ["*"] : first.items.flatMap { $0.expression.freeVariables.sorted() }
-  }
-
-  private func loadCSV(_ load: LoadCSV, in scope: Scope) throws(EngineError) -> CompiledClause {
-    guard scope[load.variable] == nil else {
-      throw .syntax("Variable `\(load.variable)` already declared", at: load.place)
-    }
-    let address = try compile(load.address, in: scope)
-    let slot = makeSlot()
-    var next = scope
-    next.add(load.variable, slot: slot, type: load.hasHeaders ? .map : .list)
-    addLine("LoadCSV", load.variable, 1000)
-    let stage = rowStage { (frame, next) throws(EngineError) in
-      let file = try frame.context.files.content(of: try address.evaluate(frame))
-      var reader = CSVReader(file, CSVDialect(delimiter: load.separator))
-      let names = load.hasHeaders ? reader.names() : []
-      while let cells = reader.next()?.map({ $0.value.isEmpty ? GraphValue.null : .text($0.value) })
-      {
-        try frame.context.step()
-        if load.hasHeaders {
-          var map = GraphMap()
-          for (index, name) in names.enumerated() {
-            map.set(name, index < cells.count ? cells[index] : .null)
-          }
-          frame.slots[slot] = .map(map)
-        } else {
-          frame.slots[slot] = .list(cells)
-        }
-        guard try next(frame) else { return false }
-      }
-      return true
-    }
-    return ([stage], next, nil)
+extension Query {
+  /// False for a unit subquery, which ends with a write or with FINISH.
+  var returnsRows: Bool {
+    guard case .project(let last)? = parts.first?.clauses.last else { return false }
+    return last.isReturn && (last.takesAll || !last.items.isEmpty)
   }
 }

@@ -97,6 +97,11 @@ extension QueryCompiler {
     if use == .collect, compiled.columns?.count != 1 {
       throw .syntax("COLLECT { … } needs a RETURN of one column", at: query.parts[0].place)
     }
+    if use == .count, !query.keepsDuplicates, !query.returnsRows {
+      throw .syntax(
+        "A UNION in COUNT { … } needs a RETURN in each branch", at: query.parts[0].place,
+        hint: "UNION ALL counts all rows and needs no RETURN.")
+    }
     let slot = compiled.columns?.first?.slot ?? 0
     let type: ValueType = use == .exists ? .boolean : use == .count ? .integer : .list
     return CompiledExpression(type) { (frame) throws(EngineError) in

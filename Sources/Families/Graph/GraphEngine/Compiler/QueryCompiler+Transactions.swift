@@ -8,12 +8,22 @@ extension QueryCompiler {
   func inTransactions(
     _ query: CompiledQuery, _ parts: TransactionParts, keeping scope: Scope,
     returning returned: [Int], _ status: Int?
-  ) -> Stage {
+  ) throws(EngineError) -> Stage {
     let slots = scope.variables.map(\.slot)
+    let rowCount = try rowNumber(parts.rowCount, "OF ... ROWS", "a positive") { $0 > 0 }
+    let concurrency = try rowNumber(parts.concurrency, "IN ... CONCURRENT", "a non-zero") {
+      $0 != 0
+    }
     return { next in
       let run = PartRun(query, parts, slots, returned, status, next.push)
       return Flow(
-        push: { (frame) throws(EngineError) in try run.add(frame) },
+        push: { (frame) throws(EngineError) in
+          if run.rowCountMax == nil {
+            _ = try concurrency?(frame)
+            run.rowCountMax = try rowCount?(frame) ?? 1000
+          }
+          return try run.add(frame)
+        },
         finish: { (frame) throws(EngineError) in
           _ = try run.finishPart(frame)
           try next.finish(frame)
@@ -32,6 +42,9 @@ private final class PartRun {
   private let next: (Frame) throws(EngineError) -> Bool
   private var waiting: RowStore
   private var hasStopped = false
+  private var startedCount = 0
+  /// The size of a batch, known from the first row on.
+  var rowCountMax: Int?
 
   init(
     _ query: CompiledQuery, _ parts: TransactionParts, _ slots: [Int], _ returned: [Int],
@@ -48,7 +61,7 @@ private final class PartRun {
 
   func add(_ frame: Frame) throws(EngineError) -> Bool {
     try waiting.append(frame)
-    guard waiting.count >= parts.rowCount else { return true }
+    guard waiting.count >= rowCountMax ?? 1 else { return true }
     // What made this row goes on from it.
     let rows = waiting
     defer { rows.load(rows.count - 1, into: frame) }
@@ -85,6 +98,7 @@ private final class PartRun {
     var (results, message): (RowStore?, String?) = (nil, nil)
     let isStarted = !hasStopped
     if isStarted {
+      startedCount += 1
       do throws(EngineError) { results = try run(rows, frame) } catch {
         guard parts.failure != .ends, error.category != .interrupted,
           frame.context.transaction.commitsParts
@@ -97,6 +111,9 @@ private final class PartRun {
     let report = GraphMap(entries: [
       .init(name: "started", value: .boolean(isStarted)),
       .init(name: "committed", value: .boolean(results != nil)),
+      .init(
+        name: "transactionId", value: isStarted ? .text("neo4j-transaction-\(startedCount)") : .null
+      ),
       .init(name: "errorMessage", value: message.map { .text($0) } ?? .null),
     ])
     for row in 0..<(results?.count ?? rows.count) {

@@ -59,7 +59,9 @@ struct Scope {
   mutating func remove(_ name: String) { variables.removeAll { $0.name == name } }
 
   /// The variables that stay visible after any WITH.
-  var imports: Scope { Scope(variables: variables.filter(\.isImported)) }
+  var imports: Scope { keeping(\.isImported) }
+
+  func keeping(_ isKept: (Variable) -> Bool) -> Scope { Scope(variables: variables.filter(isKept)) }
 
   /// The same variables as a subquery sees them.
   /// - Parameter isImported: false for an importing WITH, whose variables a later WITH can drop.

@@ -71,7 +71,7 @@ struct GraphFunction: Sendable {
   static let all: [String: GraphFunction] = {
     let list =
       entityFunctions + listFunctions + numberFunctions + textFunctions + conversionFunctions
-      + temporalFunctions + spatialFunctions + vectorFunctions
+      + csvFunctions + temporalFunctions + spatialFunctions + vectorFunctions
       + ImportedNodes.functions + apocFunctions + virtualFunctions + projectionFunctions
     return Dictionary(list.map { ($0.name.lowercased(), $0) }) { first, _ in first }
   }()
@@ -84,6 +84,10 @@ extension QueryCompiler {
     if Aggregation.names.contains(name.lowercased()) {
       throw .syntax(
         "Invalid use of aggregating function \(name)(...) in this context", at: place)
+    }
+    if isDistinct { throw .syntax("Invalid use of DISTINCT with function '\(name)'", at: place) }
+    if arguments.isEmpty, let position = scope[Scope.csvVariable(of: name.lowercased())] {
+      return CompiledExpression(position.type) { $0.slots[position.slot] }
     }
     // `exists(n.name)` is older than IS NOT NULL.
     if name.lowercased() == "exists", arguments.count == 1 {

@@ -12,8 +12,9 @@ struct MatchPlanner {
   let statistics: PlanStatistics
   let choices: PlannerChoices
   let compile: (Expression, Scope) throws(EngineError) -> Evaluator
-  let firstVariables: [String]
 
+  /// The hints that no step has followed so far.
+  private(set) var unusedHints: [PlannerHint]
   private(set) var steps: [MatchStep] = []
   /// Rows that are expected behind each step.
   private(set) var estimates: [Double] = []
@@ -26,7 +27,7 @@ struct MatchPlanner {
 
   init(
     _ graph: PatternGraph, _ store: GraphStore, _ statistics: PlanStatistics,
-    _ choices: PlannerChoices, startingAt firstVariables: [String],
+    _ choices: PlannerChoices, hints: [PlannerHint],
     compile: @escaping (Expression, Scope) throws(EngineError) -> Evaluator
   ) {
     self.graph = graph
@@ -34,7 +35,7 @@ struct MatchPlanner {
     self.statistics = statistics
     self.choices = choices
     self.compile = compile
-    self.firstVariables = firstVariables
+    unusedHints = hints
     random = SeededRandom(seed: choices.seed ?? 0)
     knownNodes = Set(graph.nodes.indices.filter { graph.nodes[$0].isBound })
   }
@@ -165,9 +166,7 @@ struct MatchPlanner {
   private mutating func bestStart() -> Int {
     let open = graph.nodes.indices.filter { !knownNodes.contains($0) }
     if choices.seed != nil { return open[random.below(open.count)] }
-    if let wished = open.first(where: { firstVariables.contains(graph.nodes[$0].name) }) {
-      return wished
-    }
+    if let hinted = open.first(where: { !hints(for: $0).isEmpty }) { return hinted }
     guard open.count > 1, open.count <= 12 else {
       return open.min { startRows($0) < startRows($1) } ?? 0
     }
@@ -177,6 +176,18 @@ struct MatchPlanner {
       if cost < best.cost { best = (node, cost) }
     }
     return best.node
+  }
+
+  private func hints(for node: Int) -> [PlannerHint.Access] {
+    unusedHints.filter { $0.variable == graph.nodes[node].name }.map(\.access)
+  }
+
+  /// Marks the hint that asks for this access as followed.
+  /// - Returns: whether there is such a hint.
+  private mutating func follow(_ access: PlannerHint.Access, on node: Int) -> Bool {
+    let name = graph.nodes[node].name
+    defer { unusedHints.removeAll { $0.variable == name && $0.access == access } }
+    return hints(for: node).contains(access)
   }
 
   private func startRows(_ node: Int) -> Double {
@@ -213,21 +224,31 @@ struct MatchPlanner {
   private mutating func start(at node: Int) throws(EngineError) {
     // A seek can't use the node that it is about to find, as in `n.a = n.b`.
     defer { knownNodes.insert(node) }
-    if let number = try numberSeek(for: node) { return add(.seekNumber(node: node, number)) }
-    if choices.usesIndexes, let found = seek(for: node) {
+    let labels = graph.nodes[node].labels.flatMap(\.required)
+    if let label = labels.first(where: { follow(.scan(label: $0), on: node) }) {
+      return scan(node, label)
+    }
+    let hinted = seeks(for: node).first { seek in
+      let label = store.indexes[seek.index].definition.labels[0]
+      return [nil, .range].contains { follow(.index($0, label: label, keys: [seek.key]), on: node) }
+    }
+    if hinted == nil, let number = try numberSeek(for: node) {
+      return add(.seekNumber(node: node, number))
+    }
+    if let found = hinted ?? seek(for: node) {
       let evaluated = try bounds(of: found)
       skipTest(of: store.indexes[found.index].definition.labels[0], on: node)
       if case .equal = found.operation { doneConditions.insert(found.condition) }
       rows *= 2
       return add(.seek(node: node, evaluated))
     }
+    scan(node, labels.min { statistics.count(of: .label($0)) < statistics.count(of: .label($1)) })
+  }
+
+  private mutating func scan(_ node: Int, _ label: String?) {
     rows *= count(of: node)
-    let labels = graph.nodes[node].labels.flatMap(\.required)
-    let scan = labels.min {
-      statistics.count(of: .label($0)) < statistics.count(of: .label($1))
-    }
-    if let scan { skipTest(of: scan, on: node) }
-    add(scan.map { .scanLabel(node: node, label: $0) } ?? .scanAll(node: node))
+    if let label { skipTest(of: label, on: node) }
+    add(label.map { .scanLabel(node: node, label: $0) } ?? .scanAll(node: node))
   }
 
   /// `id(n) = 5`
@@ -265,22 +286,25 @@ struct MatchPlanner {
 
   /// The test of a property that an index answers; equality first.
   private func seek(for node: Int) -> FoundSeek? {
-    guard choices.usesIndexes else { return nil }
+    let seeks = seeks(for: node)
+    return seeks.first { if case .equal = $0.operation { true } else { false } } ?? seeks.first
+  }
+
+  private func seeks(for node: Int) -> [FoundSeek] {
+    guard choices.usesIndexes else { return [] }
     let labels = graph.nodes[node].labels.flatMap(\.required)
-    var ranges: [FoundSeek] = []
+    var seeks: [FoundSeek] = []
     for (place, condition) in graph.conditions.enumerated() {
       guard let (key, operation, value) = test(condition.expression, of: graph.nodes[node].name),
         isKnown(value)
       else { continue }
       for label in labels {
         guard let index = store.index(onLabel: label, key: key) else { continue }
-        let found = FoundSeek(
-          index: index, condition: place, key: key, operation: operation, value: value)
-        if case .equal = operation { return found }
-        ranges.append(found)
+        seeks.append(
+          FoundSeek(index: index, condition: place, key: key, operation: operation, value: value))
       }
     }
-    return ranges.first
+    return seeks
   }
 
   /// `n.key = value` and its like, taken apart.

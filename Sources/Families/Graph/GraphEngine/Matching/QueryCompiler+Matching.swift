@@ -4,7 +4,7 @@ extension QueryCompiler {
   /// The stages that find what a MATCH describes, for each row that comes in.
   /// - Returns: also the variables that later clauses see, and the slots that are new.
   func match(
-    _ patterns: [PathPattern], where condition: Expression?, startingAt variables: [String] = [],
+    _ patterns: [PathPattern], where condition: Expression?, hints: [PlannerHint] = [],
     in scope: Scope, byBatches: Bool = false
   ) throws(EngineError) -> (stages: [Stage], scope: Scope, newSlots: [Int]) {
     if let selected = patterns.first(where: { $0.isSelective && $0.hops.count != 1 }) {
@@ -13,15 +13,16 @@ extension QueryCompiler {
           "Multiple path patterns cannot be used in the same clause in combination with a "
             + "selective path selector", at: selected.place)
       }
-      return try selectedPaths(selected, where: condition, in: scope)
+      let (stages, next, newSlots) = try selectedPaths(selected, where: condition, in: scope)
+      return (try warnings(about: hints, in: next) + stages, next, newSlots)
     }
     let graph = try patternGraph(patterns, condition, in: scope)
-    var planner = MatchPlanner(graph, store, statistics, choices, startingAt: variables) {
+    var planner = MatchPlanner(graph, store, statistics, choices, hints: hints) {
       (expression, scope) throws(EngineError) in
       try self.compile(expression, in: scope).evaluate
     }
     try planner.plan(budget)
-    var stages: [Stage] = []
+    var stages = try warnings(about: planner.unusedHints, in: graph.scope)
     var used: [PatternGraph.Edge] = []
     let batches = byBatches ? try self.batches(planner.steps, of: graph) : nil
     if let batches { stages.append(batches.stage) }
@@ -39,6 +40,19 @@ extension QueryCompiler {
       }
     }
     return (stages, graph.visibleScope, graph.newSlots)
+  }
+
+  /// As in Neo4j, a hint that the planner cannot follow is a warning and not an error.
+  private func warnings(about hints: [PlannerHint], in scope: Scope) throws(EngineError) -> [Stage]
+  {
+    try hints.map { (hint) throws(EngineError) in
+      _ = try variable(hint.variable, at: hint.place, in: scope)
+      let notice = "The planner could not follow the hint `\(sourceText(of: hint.place))`."
+      return rowStage { (frame, next) throws(EngineError) in
+        if !frame.context.notices.contains(notice) { frame.context.notices.append(notice) }
+        return try next(frame)
+      }
+    }
   }
 
   /// Adds a line to the plan.

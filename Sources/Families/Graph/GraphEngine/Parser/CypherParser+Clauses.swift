@@ -20,9 +20,21 @@ extension CypherParser {
   private mutating func part() throws(EngineError) -> Query.Part {
     let start = index
     var clauses: [Clause] = []
+    if take("USE") { try checkGraphName() }
     while let clause = try clause() { clauses.append(clause) }
     guard !clauses.isEmpty else { throw unexpected("a clause, such as MATCH or RETURN") }
     return Query.Part(clauses: clauses, place: place(from: start))
+  }
+
+  /// `USE neo4j` selects the only database.
+  private mutating func checkGraphName() throws(EngineError) {
+    let start = index
+    _ = take("GRAPH")
+    var name = try expectName()
+    while takeSymbol(".") { name += "." + (try expectName()) }
+    guard name.lowercased() == "neo4j" else {
+      throw .unsupported("USE of a graph other than `neo4j`", at: place(from: start))
+    }
   }
 
   /// - Returns: nil where no clause begins.
@@ -45,6 +57,12 @@ extension CypherParser {
     }
     if take("WITH") { return .project(try projection(from: start, isReturn: false)) }
     if take("RETURN") { return .project(try projection(from: start, isReturn: true)) }
+    if isAt("ORDER", "BY") || isAt("SKIP") || isAt("OFFSET") || isAt("LIMIT") {
+      var projection = Projection(
+        isReturn: false, isImplicit: true, takesAll: true, place: token.place)
+      try orderAndBounds(of: &projection)
+      return .project(projection)
+    }
     if take("FINISH") {
       return .project(Projection(isReturn: true, limit: nil, place: place(from: start)))
     }
@@ -66,7 +84,7 @@ extension CypherParser {
     }
     if isAt("DETACH") || isAt("DELETE") || isAt("NODETACH") {
       let isDetaching = take("DETACH")
-      _ = take("NODETACH")
+      if !isDetaching { _ = take("NODETACH") }
       try expect("DELETE")
       return .delete(
         try list { (parser) throws(EngineError) in try parser.expression() },
@@ -82,23 +100,42 @@ extension CypherParser {
 
   private mutating func match(from start: Int, isOptional: Bool) throws(EngineError) -> Clause {
     var match = Match(isOptional: isOptional, patterns: try patterns(), place: place(from: start))
-    while take("USING") {
-      guard take("INDEX") || take("SCAN") || take("JOIN") || take("TEXT") || take("RANGE") else {
-        throw unexpected("INDEX, SCAN or JOIN")
-      }
-      _ = take("INDEX")
-      _ = take("SEEK")
-      _ = take("ON")
-      match.firstVariables.append(try expectName())
-      if takeSymbol(":") { _ = try expectName() }
-      if takeSymbol("(") {
-        _ = try list { (parser) throws(EngineError) in try parser.expectName() }
-        try expectSymbol(")")
-      }
-    }
+    while isAt("USING") { match.hints += try hints() }
     if take("WHERE") { match.condition = try expression() }
     match.place = place(from: start)
     return .match(match)
+  }
+
+  /// One USING, which in a join hint may name several variables.
+  private mutating func hints() throws(EngineError) -> [PlannerHint] {
+    let start = index
+    index += 1
+    if take("JOIN") {
+      try expect("ON")
+      return try names().map { PlannerHint(variable: $0, access: .join, place: place(from: start)) }
+    }
+    let isScan = take("SCAN")
+    var kind: IndexDefinition.Kind?
+    if !isScan {
+      kind = take("RANGE") ? .range : take("TEXT") ? .text : take("POINT") ? .point : nil
+      guard take("INDEX") else { throw unexpected("INDEX, SCAN or JOIN") }
+      // Loupe uses an index only for seeks.
+      if !isAtSymbol(":", ahead: 1) { try expect("SEEK") }
+    }
+    let variable = try expectName()
+    try expectSymbol(":")
+    let label = try expectName()
+    var access = PlannerHint.Access.scan(label: label)
+    if !isScan {
+      try expectSymbol("(")
+      access = .index(kind, label: label, keys: try names())
+      try expectSymbol(")")
+    }
+    return [PlannerHint(variable: variable, access: access, place: place(from: start))]
+  }
+
+  private mutating func names() throws(EngineError) -> [String] {
+    try list { (parser) throws(EngineError) in try parser.expectName() }
   }
 
   private mutating func merge(from start: Int) throws(EngineError) -> Merge {
@@ -119,7 +156,7 @@ extension CypherParser {
     try expectSymbol("(")
     let variable = try expectName()
     try expect("IN")
-    let list = try expression()
+    let list = try beforeBar()
     try expectSymbol("|")
     var clauses: [Clause] = []
     while let clause = try writingClause() { clauses.append(clause) }
@@ -155,12 +192,28 @@ extension CypherParser {
     }
   }
 
-  /// `:A:B`, `IS A`
-  private mutating func labelNames() throws(EngineError) -> [String] {
-    var names: [String] = []
-    if take("IS") { names.append(try expectName()) }
-    while takeSymbol(":") || (!names.isEmpty && takeSymbol("&")) { names.append(try expectName()) }
+  /// `:A:B`, `IS A`, `:$(name)`
+  private mutating func labelNames() throws(EngineError) -> [Expression] {
+    var names: [Expression] = []
+    if take("IS") { names.append(try labelName()) }
+    while takeSymbol(":") || (!names.isEmpty && takeSymbol("&")) { names.append(try labelName()) }
     return names
+  }
+
+  private mutating func labelName() throws(EngineError) -> Expression {
+    let place = token.place
+    guard isAtDynamicLabel else {
+      return Expression(.text(Array(try expectName().utf8)), at: place)
+    }
+    index += 2
+    let name = try inBrackets()
+    try expectSymbol(")")
+    return name
+  }
+
+  /// `$(`
+  var isAtDynamicLabel: Bool {
+    token.kind == .parameter && text(of: token).count == 1 && isAtSymbol("(", ahead: 1)
   }
 
   private mutating func removeItem() throws(EngineError) -> RemoveItem {
@@ -170,10 +223,11 @@ extension CypherParser {
       return .labels(variable, try labelNames(), place(from: start))
     }
     let target = try postfixExpression()
-    guard case .property(let owner, let name) = target.kind else {
-      throw .syntax("REMOVE requires a property or labels", at: target.place)
+    switch target.kind {
+    case .property(let owner, let name): return .property(owner, name)
+    case .index(let owner, let name): return .dynamicProperty(owner, name)
+    default: throw .syntax("REMOVE requires a property or labels", at: target.place)
     }
-    return .property(owner, name)
   }
 
   // WITH and RETURN.
@@ -189,6 +243,13 @@ extension CypherParser {
     } else {
       projection.items = try projectionItems()
     }
+    try orderAndBounds(of: &projection)
+    if !isReturn, take("WHERE") { projection.condition = try expression() }
+    projection.place = place(from: start)
+    return projection
+  }
+
+  private mutating func orderAndBounds(of projection: inout Projection) throws(EngineError) {
     if isAt("ORDER", "BY") {
       index += 2
       projection.order = try list { (parser) throws(EngineError) in
@@ -200,9 +261,6 @@ extension CypherParser {
     }
     if take("SKIP") || take("OFFSET") { projection.skip = try expression() }
     if take("LIMIT") { projection.limit = try expression() }
-    if !isReturn, take("WHERE") { projection.condition = try expression() }
-    projection.place = place(from: start)
-    return projection
   }
 
   private mutating func projectionItems() throws(EngineError) -> [Projection.Item] {
@@ -210,23 +268,30 @@ extension CypherParser {
       let start = parser.index
       let expression = try parser.expression()
       let place = parser.place(from: start)
-      let isAliased = parser.take("AS")
-      let name =
-        if isAliased {
-          try parser.expectName()
-        } else if case .variable(let name) = expression.kind {
-          name
-        } else {
-          String(decoding: parser.text[place.start..<place.end], as: UTF8.self)
-        }
-      return .init(expression: expression, name: name, isAliased: isAliased)
+      if parser.take("AS") {
+        return .init(expression: expression, name: try parser.expectName(), isAliased: true)
+      }
+      switch expression.kind {
+      case .variable(let name): return .init(expression: expression, name: name, isAliased: false)
+      case .mapProjection(let owner, _):
+        // `n {.name}` is short for `n {.name} AS n`.
+        guard case .variable(let name) = owner.kind else { fallthrough }
+        return .init(expression: expression, name: name, isAliased: true)
+      default:
+        let name = String(decoding: parser.text[place.start..<place.end], as: UTF8.self)
+        return .init(expression: expression, name: name, isAliased: false)
+      }
     }
   }
 
   // CALL.
 
   private mutating func call(from start: Int, isOptional: Bool) throws(EngineError) -> Clause {
-    if isAtSymbol("{") || isAtSymbol("(") { return .subquery(try subqueryCall(from: start)) }
+    if isAtSymbol("{") || isAtSymbol("(") {
+      var call = try subqueryCall(from: start)
+      call.isOptional = isOptional
+      return .subquery(call)
+    }
     var name = try expectName()
     while takeSymbol(".") { name += "." + (try expectName()) }
     var call = ProcedureCall(name: name, isOptional: isOptional, place: place(from: start))
@@ -264,7 +329,7 @@ extension CypherParser {
       if takeSymbol("*") {
         imports = ["*"]
       } else if !isAtSymbol(")") {
-        imports = try list { (parser) throws(EngineError) in try parser.expectName() }
+        imports = try names()
       }
       try expectSymbol(")")
     }
@@ -272,38 +337,42 @@ extension CypherParser {
     let query = try query()
     try expectSymbol("}")
     var call = SubqueryCall(query: query, imports: imports, place: place(from: start))
-    if take("IN") {
-      _ = token.kind == .integer && isWord(token(ahead: 1), "CONCURRENT")
-      _ = take("CONCURRENT")
-      try expect("TRANSACTIONS")
-      call.transactions = try transactionParts()
-    }
+    if take("IN") { call.transactions = try transactionParts() }
     return call
   }
 
+  /// After `CALL { … } IN`. The options may come in any order, each at most once.
   private mutating func transactionParts() throws(EngineError) -> TransactionParts {
     var parts = TransactionParts()
-    if take("OF") {
-      guard case .integer(let count) = try expression().kind, count > 0 else {
-        throw unexpected("a positive number of rows")
-      }
-      parts.rowCount = Int(clamping: count)
-      guard take("ROWS") || take("ROW") else { throw unexpected("ROWS") }
+    if !isAt("TRANSACTIONS"), !take("CONCURRENT") {
+      parts.concurrency = try expression()
+      try expect("CONCURRENT")
     }
-    if isAt("ON", "ERROR") {
-      index += 2
-      if take("CONTINUE") {
-        parts.failure = .isSkipped
-      } else if take("BREAK") {
-        parts.failure = .stopsParts
+    try expect("TRANSACTIONS")
+    let start = index
+    var failure: TransactionParts.Failure?
+    while true {
+      if parts.rowCount == nil, take("OF") {
+        parts.rowCount = try expression()
+        guard take("ROWS") || take("ROW") else { throw unexpected("ROWS") }
+      } else if failure == nil, isAt("ON", "ERROR") {
+        index += 2
+        failure =
+          take("CONTINUE") ? .isSkipped : take("BREAK") ? .stopsParts : take("FAIL") ? .ends : nil
+        guard failure != nil else { throw unexpected("CONTINUE, BREAK or FAIL") }
+      } else if parts.statusVariable == nil, isAt("REPORT", "STATUS") {
+        index += 2
+        try expect("AS")
+        parts.statusVariable = try expectName()
       } else {
-        try expect("FAIL")
+        break
       }
     }
-    if isAt("REPORT", "STATUS") {
-      index += 2
-      try expect("AS")
-      parts.statusVariable = try expectName()
+    parts.failure = failure ?? .ends
+    guard parts.statusVariable == nil || parts.failure != .ends else {
+      throw .syntax(
+        "REPORT STATUS can only be used when specifying ON ERROR CONTINUE or ON ERROR BREAK",
+        at: place(from: start))
     }
     return parts
   }

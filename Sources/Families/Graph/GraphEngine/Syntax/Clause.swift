@@ -43,8 +43,21 @@ struct Match: Equatable, Sendable {
   var isOptional: Bool
   var patterns: [PathPattern]
   var condition: Expression?
-  /// `USING INDEX n:Label(key)` and its like, as variables whose scan is wished for first.
-  var firstVariables: [String] = []
+  var hints: [PlannerHint] = []
+  var place: Place
+}
+
+/// `USING INDEX n:Label(key)`, `USING SCAN n:Label` or `USING JOIN ON n`.
+struct PlannerHint: Equatable, Sendable {
+  enum Access: Equatable, Sendable {
+    /// The kind is nil if any index will do.
+    case index(IndexDefinition.Kind?, label: String, keys: [String])
+    case scan(label: String)
+    case join
+  }
+
+  var variable: String
+  var access: Access
   var place: Place
 }
 
@@ -64,6 +77,8 @@ struct Projection: Equatable, Sendable {
 
   /// `RETURN` ends a query.
   var isReturn: Bool
+  /// ORDER BY, SKIP or LIMIT as a clause of its own, which passes on all variables.
+  var isImplicit = false
   var isDistinct = false
   /// `*`
   var takesAll = false
@@ -88,12 +103,15 @@ enum SetItem: Equatable, Sendable {
   case dynamicProperty(Expression, Expression, Expression)
   /// `n = {…}`, and `n += {…}`, which leaves the other properties.
   case properties(String, Expression, keepsOthers: Bool, Place)
-  case labels(String, [String], Place)
+  /// `n:A:$(name)`. A label that is spelled out is a string literal.
+  case labels(String, [Expression], Place)
 }
 
 enum RemoveItem: Equatable, Sendable {
   case property(Expression, String)
-  case labels(String, [String], Place)
+  /// `n[key]`
+  case dynamicProperty(Expression, Expression)
+  case labels(String, [Expression], Place)
 }
 
 struct ProcedureCall: Equatable, Sendable {
@@ -119,6 +137,7 @@ struct SubqueryCall: Equatable, Sendable {
   /// Of `CALL (a, b) { … }`; nil where the subquery begins with a WITH of its own.
   var imports: [String]?
   var transactions: TransactionParts?
+  var isOptional = false
   var place: Place
 }
 
@@ -133,7 +152,10 @@ struct TransactionParts: Equatable, Sendable {
     case stopsParts
   }
 
-  var rowCount = 1000
+  /// Nil for 1,000 rows.
+  var rowCount: Expression?
+  /// Of `IN 4 CONCURRENT TRANSACTIONS`. It is only checked, because batches run one at a time.
+  var concurrency: Expression?
   var failure = Failure.ends
   var statusVariable: String?
 }

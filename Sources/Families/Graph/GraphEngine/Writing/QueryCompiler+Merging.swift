@@ -16,14 +16,17 @@ extension QueryCompiler {
       guard scope[variable.name] == nil, let source = createScope[variable.name] else { return nil }
       return (source.slot, variable.slot)
     }
+    // A property may refer to an earlier node of the pattern, which may not exist yet.
+    let created = Set(createScope.names).subtracting(scope.names)
     let onMatch = try set(merge.onMatch, in: matchScope)
     let onCreate = try set(merge.onCreate, in: matchScope)
-    let nullCheck = try nullCheck(of: pattern, in: scope)
+    let checkBefore = try nullCheck(of: pattern, in: scope) { $0.isDisjoint(with: created) }
+    let checkAfter = try nullCheck(of: pattern, in: createScope) { !$0.isDisjoint(with: created) }
     addLine("Merge")
     let stage: Stage = { next in
       Flow(
         push: { (frame) throws(EngineError) in
-          try nullCheck(frame)
+          try checkBefore(frame)
           // All matches are found before anything is changed.
           var rows = RowStore(slots: matchScope.variables.map(\.slot))
           let flow = Flow.through(
@@ -36,6 +39,7 @@ extension QueryCompiler {
           _ = try flow.push(frame)
           if rows.count == 0 {
             try create(frame)
+            try checkAfter(frame)
             for copy in copies { frame.slots[copy.to] = frame.slots[copy.from] }
             try onCreate(frame)
             return try next.push(frame)
@@ -69,7 +73,10 @@ extension QueryCompiler {
   }
 
   /// Nothing equals null: a pattern with one would be created anew each time.
-  private func nullCheck(of pattern: PathPattern, in scope: Scope) throws(EngineError) -> Change {
+  /// - Parameter isChecked: selects values by the variables that they use.
+  private func nullCheck(
+    of pattern: PathPattern, in scope: Scope, isChecked: (Set<String>) -> Bool
+  ) throws(EngineError) -> Change {
     var values: [(name: String, evaluate: Evaluator)] = []
     let maps =
       [pattern.start.properties]
@@ -78,7 +85,9 @@ extension QueryCompiler {
       guard case .map(let items) = map.kind else {
         throw .syntax("Parameter maps cannot be used in MERGE patterns", at: map.place)
       }
-      for item in items { values.append((item.name, try compile(item.value, in: scope).evaluate)) }
+      for item in items where isChecked(item.value.freeVariables) {
+        values.append((item.name, try compile(item.value, in: scope).evaluate))
+      }
     }
     return { (frame) throws(EngineError) in
       for value in values where try value.evaluate(frame).isNull {

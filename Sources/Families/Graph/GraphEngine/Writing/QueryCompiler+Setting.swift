@@ -58,32 +58,79 @@ extension QueryCompiler {
   }
 
   private func changeLabels(
-    _ name: String, _ labels: [String], _ place: Place, in scope: Scope,
+    _ name: String, _ labels: [Expression], _ place: Place, in scope: Scope,
     _ change: @escaping ([String], [String]) -> [String]
   ) throws(EngineError) -> Change {
     let variable = try variable(name, at: place, in: scope)
     guard variable.type.mayBe(.node) else {
       throw conflict(name, "Node", variable.type, at: place)
     }
+    let labels = try labelNames(labels, in: scope)
     return { (frame) throws(EngineError) in
-      guard case .node(let id) = frame.slots[variable.slot] else { return }
-      let names = change(frame.store.labelNames(of: id), labels)
+      let owner = frame.slots[variable.slot]
+      if owner.isNull { return }
+      guard case .node(let id) = owner else {
+        throw .type("Expected Node but was \(owner.typeName)")
+      }
+      let names = change(frame.store.labelNames(of: id), try labels(frame))
       try frame.context.transaction.setLabels(of: id, to: frame.store.labelSet(names))
+    }
+  }
+
+  /// Each expression gives one label or a list of them.
+  private func labelNames(_ labels: [Expression], in scope: Scope) throws(EngineError)
+    -> (Frame) throws(EngineError) -> [String]
+  {
+    if let names = labels.literalNames, !names.contains("") { return { _ in names } }
+    let evaluators = try labels.map { (label) throws(EngineError) in
+      try compile(label, in: scope).evaluate
+    }
+    return { (frame) throws(EngineError) in
+      var names: [String] = []
+      for evaluate in evaluators {
+        let value = try frame.context.admit(try evaluate(frame))
+        guard let more = Options.texts(value), !more.contains("") else {
+          throw .type(
+            "A label must be a non-empty String or a List of them, not "
+              + ValueText.excerpt(of: value))
+        }
+        names += more
+      }
+      return names
     }
   }
 
   func remove(_ items: [RemoveItem], in scope: Scope) throws(EngineError) -> Change {
     let changes = try items.map { (item) throws(EngineError) -> Change in
-      switch item {
-      case .property(let owner, let name):
-        let null = Expression(.null, at: owner.place)
-        return try set(.property(owner, name, null), in: scope)
-      case .labels(let name, let labels, let place):
-        return try changeLabels(name, labels, place, in: scope) { names, labels in
-          names.filter { !labels.contains($0) }
-        }
+      guard case .labels(let name, let labels, let place) = item else {
+        return try set(item.assignment, in: scope)
+      }
+      return try changeLabels(name, labels, place, in: scope) { names, labels in
+        names.filter { !labels.contains($0) }
       }
     }
     return { (frame) throws(EngineError) in for change in changes { try change(frame) } }
+  }
+}
+
+extension RemoveItem {
+  /// The SET that writes the same data. Removing a property is setting it to null.
+  var assignment: SetItem {
+    switch self {
+    case .property(let owner, let name): .property(owner, name, Expression(.null, at: owner.place))
+    case .dynamicProperty(let owner, let name):
+      .dynamicProperty(owner, name, Expression(.null, at: owner.place))
+    case .labels(let name, let labels, let place): .labels(name, labels, place)
+    }
+  }
+}
+
+extension [Expression] {
+  /// The labels of a SET or REMOVE; nil if one is computed.
+  var literalNames: [String]? {
+    let names = compactMap { label -> String? in
+      if case .text(let name) = label.kind { String(decoding: name, as: UTF8.self) } else { nil }
+    }
+    return names.count == count ? names : nil
   }
 }
