@@ -65,15 +65,12 @@ struct MatchPlanner {
 
   /// Tests and paths for which everything is known by now.
   private mutating func settle() {
-    var known = Set(knownNodes.map { graph.nodes[$0].slot })
-    known.formUnion(doneEdges.map { graph.edges[$0].slot })
-    known.formUnion(doneEdges.flatMap { graph.edges[$0].groupVariables.map(\.slot) })
+    let known = graph.slots(ofNodes: knownNodes, edges: doneEdges)
     for (index, path) in graph.paths.enumerated() where !donePaths.contains(index) {
       guard knownNodes.contains(path.start), doneEdges.isSuperset(of: path.edges) else { continue }
       add(.path(index))
       donePaths.insert(index)
     }
-    known.formUnion(donePaths.map { graph.paths[$0].slot })
     for (index, condition) in graph.conditions.enumerated()
     where !doneConditions.contains(index) && condition.slots.isSubset(of: known) {
       doneConditions.insert(index)
@@ -85,7 +82,9 @@ struct MatchPlanner {
   private mutating func take(_ index: Int) {
     let edge = graph.edges[index]
     doneEdges.insert(index)
-    if edge.selector != .all { return add(.shortest(edge: index)) }
+    if edge.selector != .all {
+      return add(.shortest(edge: index, known: graph.slots(ofNodes: knownNodes, edges: doneEdges)))
+    }
     if edge.isBound, edge.pattern.length == nil {
       knownNodes.formUnion([edge.start, edge.end])
       return add(.ends(edge: index))
@@ -107,7 +106,11 @@ struct MatchPlanner {
       if done.contains(index) { return false }
       if edge.isBound, edge.pattern.length == nil { return true }
       let (hasStart, hasEnd) = (known.contains(edge.start), known.contains(edge.end))
-      return edge.selector == .all ? hasStart || hasEnd : hasStart && hasEnd
+      if edge.selector == .all { return hasStart || hasEnd }
+      // A selector waits for the other variables that its prefilters use.
+      let available = graph.slots(ofNodes: known, edges: done).union(graph.selectedSlots)
+      return hasStart && hasEnd
+        && graph.prefilters(of: index).allSatisfy { $0.slots.isSubset(of: available) }
     }
     if choices.seed != nil { return ready.isEmpty ? nil : ready[random.below(ready.count)] }
     return ready.min { cost(of: $0, known) < cost(of: $1, known) }
@@ -251,15 +254,25 @@ struct MatchPlanner {
     add(label.map { .scanLabel(node: node, label: $0) } ?? .scanAll(node: node))
   }
 
-  /// `id(n) = 5`
+  /// `id(n) = 5`, `elementId(n) = $id`
   private func numberSeek(for node: Int) throws(EngineError) -> Evaluator? {
     for condition in graph.conditions {
       guard case .comparison(let left, let others) = condition.expression.kind, others.count == 1,
         others[0].operation == .equal, case .function(let name, let arguments, _) = left.kind,
-        name.lowercased() == "id", arguments.count == 1,
+        ["id", "elementid"].contains(name.lowercased()), arguments.count == 1,
         case .variable(graph.nodes[node].name) = arguments[0].kind, isKnown(others[0].right)
       else { continue }
-      return try compile(others[0].right, graph.scope)
+      let wanted = try compile(others[0].right, graph.scope)
+      // The condition stays as a filter, so this only has to find the one candidate.
+      return { (frame) throws(EngineError) in
+        switch try wanted(frame) {
+        case .text(let text):
+          let digits = text.suffix(11).split(separator: UInt8(ascii: ":")).last ?? []
+          return Int64(String(decoding: digits, as: UTF8.self)).map { .integer($0) } ?? .null
+        case .float(let number): return Int64(exactly: number).map { .integer($0) } ?? .null
+        case let other: return other
+        }
+      }
     }
     return nil
   }

@@ -8,7 +8,8 @@ enum MatchStep {
   case expand(edge: Int, from: Int, isInto: Bool)
   /// The relationship is known, and so are its ends.
   case ends(edge: Int)
-  case shortest(edge: Int)
+  /// `known` has the slots that are filled after this step.
+  case shortest(edge: Int, known: Set<Int>)
   case filter(Int)
   case path(Int)
 }

@@ -42,8 +42,8 @@ struct PatternGraph {
     var expression: Expression
     var slots: Set<Int>
     var filter: Filter
-    /// It stands in the parentheses of a path.
-    var isOfPath = false
+    /// It is part of a pattern and not of the WHERE, so it applies before a selector does.
+    var isOfPath = true
   }
 
   var nodes: [Node] = []
@@ -58,6 +58,33 @@ struct PatternGraph {
   var visibleScope: Scope
   /// Slots that this clause fills.
   var newSlots: [Int] = []
+}
+
+extension PatternGraph {
+  /// The slots that have values once these nodes and edges are matched.
+  func slots(ofNodes known: Set<Int>, edges done: Set<Int>) -> Set<Int> {
+    let complete = paths.filter { known.contains($0.start) && done.isSuperset(of: $0.edges) }
+    return Set(known.map { nodes[$0].slot } + complete.map(\.slot)).union(
+      done.flatMap { [edges[$0].slot] + edges[$0].groupVariables.map(\.slot) })
+  }
+
+  /// The slots that depend on the path that the selector of an edge chooses.
+  func selectedSlots(of edge: Int) -> Set<Int> {
+    guard edges[edge].selector != .all else { return [] }
+    return slots(ofNodes: [], edges: [edge]).union(paths.filter { $0.edges == [edge] }.map(\.slot))
+  }
+
+  /// The conditions that a path must meet before the selector of its edge considers it. For
+  /// `shortestPath(…)`, they include those of the WHERE.
+  func prefilters(of edge: Int) -> [Condition] {
+    let selected = selectedSlots(of: edge)
+    return conditions.filter {
+      ($0.isOfPath || edges[edge].selector.isCall) && !$0.slots.isDisjoint(with: selected)
+    }
+  }
+
+  /// The slots that the selectors of all edges fill.
+  var selectedSlots: Set<Int> { Set(edges.indices.flatMap(selectedSlots(of:))) }
 }
 
 extension QueryCompiler {
@@ -75,11 +102,11 @@ extension QueryCompiler {
     for (owner, expression) in properties {
       for part in try propertyConditions(of: expression, owner) { try add(part, to: &graph) }
     }
-    for part in patterns.compactMap(\.condition).flatMap(\.conjuncts) {
+    for part in patterns.compactMap(\.condition).flatMap(\.conjuncts) { try add(part, to: &graph) }
+    for part in condition?.conjuncts ?? [] {
       try add(part, to: &graph)
-      graph.conditions[graph.conditions.count - 1].isOfPath = true
+      graph.conditions[graph.conditions.count - 1].isOfPath = false
     }
-    for part in condition?.conjuncts ?? [] { try add(part, to: &graph) }
     try addEdgeFilters(to: &graph)
     for index in graph.edges.indices {
       let isOfPath = graph.paths.contains { $0.edges.contains(index) }
@@ -217,6 +244,9 @@ extension QueryCompiler {
         throw conflict(
           name, isList ? "List<Relationship>" : "Relationship", variable.type, at: pattern.place)
       }
+      guard selector == .all else {
+        throw .syntax("Bound relationships not allowed in shortestPath(…)", at: pattern.place)
+      }
       edge.slot = variable.slot
       edge.isBound = true
     } else {
@@ -261,8 +291,7 @@ extension QueryCompiler {
       let edge = graph.edges[index]
       var parts = edge.pattern.condition?.conjuncts ?? []
       if let map = edge.pattern.properties { parts += try propertyConditions(of: map, edge.name) }
-      guard !parts.isEmpty else { continue }
-      if edge.pattern.length == nil, edge.selector == .all {
+      if edge.pattern.length == nil {
         for part in parts { try add(part, to: &graph) }
         continue
       }
@@ -281,7 +310,10 @@ extension QueryCompiler {
       parts.removeAll(where: later.contains)
       var scope = graph.scope
       scope.add(edge.name, slot: edge.stepSlot, type: .relationship)
-      let filters = try parts.map { (part) throws(EngineError) in try filter(part, in: scope) }
+      let filters =
+        try parts.map { (part) throws(EngineError) in try filter(part, in: scope) }
+        + stepFilters(of: index, in: graph)
+      guard !filters.isEmpty else { continue }
       graph.edges[index].filter = { (frame) throws(EngineError) in
         for filter in filters where !(try filter(frame)) { return false }
         return true

@@ -7,14 +7,17 @@ extension QueryCompiler {
     _ patterns: [PathPattern], where condition: Expression?, hints: [PlannerHint] = [],
     in scope: Scope, byBatches: Bool = false
   ) throws(EngineError) -> (stages: [Stage], scope: Scope, newSlots: [Int]) {
-    if let selected = patterns.first(where: { $0.isSelective && $0.hops.count != 1 }) {
+    if let selected = patterns.first(where: \.isSelective) {
       guard patterns.count == 1 else {
         throw .syntax(
           "Multiple path patterns cannot be used in the same clause in combination with a "
             + "selective path selector", at: selected.place)
       }
-      let (stages, next, newSlots) = try selectedPaths(selected, where: condition, in: scope)
-      return (try warnings(about: hints, in: next) + stages, next, newSlots)
+      let link = selected.hops.count == 1 ? selected.hops[0].link : nil
+      if link?.length == nil || link?.variable.flatMap({ scope[$0] }) != nil {
+        let (stages, next, newSlots) = try selectedPaths(selected, where: condition, in: scope)
+        return (try warnings(about: hints, in: next) + stages, next, newSlots)
+      }
     }
     let graph = try patternGraph(patterns, condition, in: scope)
     var planner = MatchPlanner(graph, store, statistics, choices, hints: hints) {
@@ -34,7 +37,8 @@ extension QueryCompiler {
         stages += plan.count > lineCount ? metered([stage]) : [stage]
       }
       switch step {
-      case .expand(let edge, _, _), .ends(let edge), .shortest(let edge):
+      // As in Neo4j, the path of a `shortestPath(…)` may share relationships with other patterns.
+      case .expand(let edge, _, _), .ends(let edge):
         used.append(graph.edges[edge])
       default: break
       }
@@ -135,7 +139,7 @@ extension QueryCompiler {
         return try next(frame)
       }
     case .ends(let edge): return ends(graph.edges[edge], of: graph, after: used)
-    case .shortest(let edge): return try shortest(graph.edges[edge], of: graph)
+    case .shortest(let edge, let known): return try shortest(edge, of: graph, knowing: known)
     case .expand(let edge, let from, let isInto) where graph.edges[edge].pattern.group != nil:
       return try repeated(graph.edges[edge], from: from, isInto: isInto, of: graph, after: used)
     case .expand(let edge, let from, let isInto):

@@ -10,7 +10,15 @@ extension CypherParser {
       index += 1
     }
     var pattern = try selectedPattern()
-    pattern.variable = variable
+    if pattern.variable != nil, !pattern.isSelective {
+      throw .syntax(
+        "Sub-path assignment is only supported with a selector such as SHORTEST", at: pattern.place,
+        hint: "Move the path variable before the parentheses.")
+    }
+    if pattern.variable != nil, variable != nil {
+      throw .unsupported("a path with two variables", at: place(from: start))
+    }
+    pattern.variable = pattern.variable ?? variable
     pattern.place = place(from: start)
     return pattern
   }
@@ -40,14 +48,15 @@ extension CypherParser {
     guard isAt("SHORTEST") || isAt("ANY") || isAt("ALL"), !isAtSymbol("=", ahead: 1) else {
       return .all
     }
-    let (isAll, isAny) = (take("ALL"), take("ANY"))
+    let isAll = take("ALL")
+    let isAny = !isAll && take("ANY")
     let isShortest = take("SHORTEST")
     let place = token.place
-    let count = isAll ? nil : try bound()
+    let count = isAll || isAny && isShortest ? nil : try bound()
     if count == 0 { throw .syntax("The path count needs to be greater than 0.", at: place) }
     _ = take("PATH") || take("PATHS")
-    if !isAny, take("GROUP") || take("GROUPS") { return .shortestGroups(count ?? 1) }
     if isAll { return isShortest ? .shortestGroups(1) : .all }
+    if !isAny, take("GROUP") || take("GROUPS") { return .shortestGroups(count ?? 1) }
     return .shortest(count ?? 1)
   }
 
@@ -88,12 +97,20 @@ extension CypherParser {
     return pattern
   }
 
-  private var isAtGroup: Bool { isAtSymbol("(") && isAtSymbol("(", ahead: 1) }
+  private var isAtGroup: Bool {
+    isAtSymbol("(") && isAtSymbol("(", ahead: isAtSymbol("=", ahead: 2) ? 3 : 1)
+  }
 
   /// `((a)-[r]->(b) WHERE …)`
   private mutating func group() throws(EngineError) -> (PathPattern, Expression?) {
     index += 1
-    let pattern = try chain()
+    let variable = isAtSymbol("(") ? nil : try expectName()
+    if variable != nil { index += 1 }
+    var pattern = try chain()
+    if variable != nil, pattern.variable != nil {
+      throw .unsupported("a path with two variables", at: pattern.place)
+    }
+    pattern.variable = pattern.variable ?? variable
     let condition = take("WHERE") ? try inBrackets() : nil
     try expectSymbol(")")
     return (pattern, condition)
@@ -111,11 +128,9 @@ extension CypherParser {
     if let nested = inner.hops.first(where: { $0.link.length != nil }) {
       throw .syntax("Quantified path patterns are not allowed to be nested", at: nested.link.place)
     }
-    if let max = length.max, max < length.min || max == 0 {
+    guard inner.variable == nil else {
       throw .syntax(
-        "A quantifier for a path pattern must not be limited by 0, and its lower bound must "
-          + "not exceed its upper bound",
-        at: inner.place)
+        "Assigning a path in a quantified path pattern is not supported", at: inner.place)
     }
     let link = RelationshipPattern(
       direction: .right, length: length, group: .path(inner, where: condition),
@@ -135,7 +150,7 @@ extension CypherParser {
     }
     if takeSymbol(":") || take("IS") { node.labels = try labelExpression() }
     node.properties = try patternProperties()
-    if take("WHERE") { node.condition = try expression() }
+    if take("WHERE") { node.condition = try inBrackets() }
     try expectSymbol(")")
     node.place = place(from: start)
     return node
@@ -157,7 +172,12 @@ extension CypherParser {
       if takeSymbol(":") || take("IS") { link.types = try labelExpression() }
       if takeSymbol("*") { link.length = try length() }
       link.properties = try patternProperties()
-      if take("WHERE") { link.condition = try expression() }
+      if link.length != nil, isAt("WHERE") {
+        throw .syntax(
+          "Relationship pattern predicates are not supported for variable-length relationships.",
+          at: token.place, hint: "Use a quantified relationship, such as -[r WHERE …]->{1,3}.")
+      }
+      if take("WHERE") { link.condition = try inBrackets() }
       try expectSymbol("]")
     }
     try expectSymbol("-")
@@ -190,11 +210,18 @@ extension CypherParser {
   private mutating func quantifier() throws(EngineError) -> RelationshipPattern.Length? {
     if takeSymbol("+") { return .init(min: 1, max: nil) }
     if takeSymbol("*") { return .init(min: 0, max: nil) }
+    let start = index
     guard takeSymbol("{") else { return nil }
     let first = try bound()
+    guard first != nil || isAtSymbol(",") else { throw unexpected("a number or ','") }
     var length = RelationshipPattern.Length(min: first ?? 0, max: first)
     if takeSymbol(",") { length.max = try bound() }
     try expectSymbol("}")
+    if let max = length.max, max < length.min || max == 0 {
+      throw .syntax(
+        "A quantifier for a path pattern must not be limited by 0, and its lower bound must "
+          + "not exceed its upper bound", at: place(from: start))
+    }
     return length
   }
 
@@ -231,6 +258,9 @@ extension CypherParser {
     try checkDepth()
     if takeSymbol("!") { return .not(try labelAtom()) }
     if takeSymbol("%") { return .any }
+    if isAtDynamicLabel {
+      throw .unsupported("a dynamic label or type outside of SET and REMOVE", at: token.place)
+    }
     if takeSymbol("(") {
       let inner = try labelExpression()
       try expectSymbol(")")

@@ -4,30 +4,15 @@ extension CypherParser {
   /// A whole statement, with or without a `;` behind it.
   mutating func statement() throws(EngineError) -> GraphStatement {
     while takeSymbol(";") {}
-    skipOptions()
     let statement = try anyStatement()
     _ = takeSymbol(";")
     guard isAtEnd else { throw unexpected("the end of the statement") }
     return statement
   }
 
-  /// `CYPHER 5 runtime=slotted`: how another planner should go about it.
-  private mutating func skipOptions() {
-    if takeSymbol(":") { _ = take("AUTO") }
-    // A hint of Neo4j 4, for whose memory a load was too much.
-    if isAt("USING", "PERIODIC") {
-      index += 3
-      if token.kind == .integer { index += 1 }
-    }
-    guard take("CYPHER") else { return }
-    while token.kind == .integer || token.kind == .float || isAtSymbol("=", ahead: 1) {
-      index += isAtSymbol("=", ahead: 1) ? 3 : 1
-    }
-  }
-
   private mutating func anyStatement() throws(EngineError) -> GraphStatement {
-    if take("EXPLAIN") { return .query(try query(), .explain) }
-    if take("PROFILE") { return .query(try query(), .profile) }
+    let mode = try queryPrefix()
+    if mode != .run { return .query(try query(), mode) }
     if isAt("BEGIN") || isAt("START", "TRANSACTION") {
       index = tokens.count - 1
       return .begin

@@ -2,9 +2,12 @@ import EngineAPI
 
 extension QueryCompiler {
   /// The shortest paths between two nodes that are known.
-  func shortest(_ edge: PatternGraph.Edge, of graph: PatternGraph) throws(EngineError) -> Stage {
+  func shortest(_ index: Int, of graph: PatternGraph, knowing known: Set<Int>) throws(EngineError)
+    -> Stage
+  {
+    let edge = graph.edges[index]
     let (start, end) = (graph.nodes[edge.start].slot, graph.nodes[edge.end].slot)
-    let accepts = acceptance(of: edge, in: graph)
+    let accepts = acceptance(of: index, in: graph, knowing: known)
     let makeSteps = try trailSteps(edge, isForward: true, in: graph.outerScope)
     let isPlain = edge.pattern.group == nil && edge.pattern.length?.min ?? 1 <= 1
     let (countMax, groupCountMax) = edge.selector.limits
@@ -20,8 +23,8 @@ extension QueryCompiler {
           if let nearest, edge.selector.isCall || first != last {
             var isFound = false
             for path in try nearest.paths(from: first.number, to: last.number, frame) {
-              frame.slots[edge.slot] = .list(
-                path.map { .relationship(RelationshipID(number: $0)) })
+              edge.store(
+                [TrailStep(end: last.number, relationships: path)], isReversed: false, in: frame)
               if let accepts, !(try accepts(frame)) { continue }
               isFound = true
               guard try next.push(frame) else { return false }
@@ -47,18 +50,12 @@ extension QueryCompiler {
     }
   }
 
-  /// What a path must be like to count among the shortest: of `shortestPath(…)`, all that a WHERE
-  /// says of it; else what stands in its parentheses.
-  private func acceptance(of edge: PatternGraph.Edge, in graph: PatternGraph) -> Filter? {
-    let paths = graph.paths.filter { path in
-      path.edges.contains { graph.edges[$0].slot == edge.slot }
-    }
-    let own = Set([edge.slot] + paths.map(\.slot) + edge.groupVariables.map(\.slot))
-    let known = own.union([graph.nodes[edge.start].slot, graph.nodes[edge.end].slot])
-    let filters = graph.conditions.filter {
-      ($0.isOfPath || edge.selector.isCall) && !$0.slots.isDisjoint(with: own)
-        && $0.slots.isSubset(of: known)
-    }.map(\.filter)
+  /// What a path must be like to count among the shortest. A condition on two selected paths applies
+  /// to the later one.
+  private func acceptance(of edge: Int, in graph: PatternGraph, knowing known: Set<Int>) -> Filter?
+  {
+    let paths = graph.paths.filter { $0.edges == [edge] }
+    let filters = graph.prefilters(of: edge).filter { $0.slots.isSubset(of: known) }.map(\.filter)
     guard !filters.isEmpty else { return nil }
     let values = paths.map { (slot: $0.slot, value: pathValue($0, of: graph)) }
     return { (frame) throws(EngineError) in
@@ -66,6 +63,47 @@ extension QueryCompiler {
       for filter in filters where !(try filter(frame)) { return false }
       return true
     }
+  }
+
+  /// Prefilters such as `all(n IN nodes(p) WHERE …)` as tests of each step. Without them, a search
+  /// would try every trail before it concludes that none qualifies.
+  func stepFilters(of index: Int, in graph: PatternGraph) throws(EngineError) -> [Filter] {
+    let edge = graph.edges[index]
+    guard edge.selector != .all, edge.pattern.group == nil else { return [] }
+    let (own, selected) = (graph.selectedSlots(of: index), graph.selectedSlots)
+    var scope = graph.scope
+    let stepName = makeHiddenName()
+    scope.add(stepName, slot: edge.stepSlot, type: .relationship)
+    var filters: [Filter] = []
+    for condition in graph.prefilters(of: index).map(\.expression) {
+      guard case .quantified(let quantifier, let name, let list, let test?) = condition.kind,
+        quantifier == .all || quantifier == .none,
+        selected.isDisjoint(
+          with: test.freeVariables.subtracting([name]).compactMap { scope[$0]?.slot })
+      else { continue }
+      func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, at: list.place) }
+      let step = expression(.variable(stepName))
+      var elements = [step]
+      if case .function(let function, let arguments, _) = list.kind {
+        guard let slot = arguments.first.flatMap(scope.slot(of:)), own.contains(slot) else {
+          continue
+        }
+        switch function.lowercased() {
+        case "relationships": break
+        case "nodes":
+          elements = ["startNode", "endNode"].map {
+            expression(.function($0, [step], isDistinct: false))
+          }
+        default: continue
+        }
+      } else if scope.slot(of: list) != edge.slot {
+        continue
+      }
+      let ofStep = Expression.Kind.quantified(
+        quantifier, variable: name, in: expression(.list(elements)), where: test)
+      filters.append(try filter(expression(ofStep), in: scope))
+    }
+    return filters
   }
 
   /// The shortest of whole paths with several parts: all are found first, then some are kept for

@@ -150,6 +150,10 @@ extension QueryCompiler {
 extension PatternGraph.Edge {
   /// Puts a trail into the slots of the edge's variables.
   func store(_ trail: [TrailStep], isReversed: Bool, in frame: Frame) {
+    if pattern.length == nil, let number = trail.first?.relationships.first {
+      frame.slots[slot] = .relationship(RelationshipID(number: number))
+      return
+    }
     let trail = isReversed ? trail.reversed() : trail
     frame.slots[slot] = .list(
       trail.flatMap { step in

@@ -1,0 +1,65 @@
+import EngineAPI
+
+extension CypherParser {
+  /// Options that choose among Neo4j's planners and runtimes, and cannot change a result.
+  private static let queryOptions: KeyValuePairs<String, [String]> = [
+    "planner": ["cost", "idp", "dp"],
+    "runtime": ["legacy", "interpreted", "slotted", "pipelined", "parallel"],
+    "connectComponentsPlanner": ["greedy", "idp"], "updateStrategy": ["eager"],
+    "expressionEngine": ["interpreted", "compiled"], "operatorEngine": ["interpreted", "compiled"],
+    "interpretedPipesFallback": ["disabled", "whitelisted_plans_only", "all"],
+    "replan": ["force", "skip"], "inferSchemaParts": ["off", "most_selective_label"],
+  ]
+
+  /// What may precede a query, in any order: `EXPLAIN`, `PROFILE`, `CYPHER 5 runtime=slotted`.
+  mutating func queryPrefix() throws(EngineError) -> GraphStatement.Mode {
+    // Neo4j Browser's prefix for a query that manages its own transactions.
+    if takeSymbol(":") { try expect("AUTO") }
+    var mode = GraphStatement.Mode.run
+    while true {
+      if mode == .run, isAt("EXPLAIN") || isAt("PROFILE") {
+        mode = isAt("EXPLAIN") ? .explain : .profile
+        index += 1
+      } else if take("CYPHER") {
+        try checkQueryOptions()
+      } else if isAt("USING", "PERIODIC") {
+        // Neo4j 4's hint for saving memory during a load, which older guides still use.
+        index += 2
+        try expect("COMMIT")
+        if token.kind == .integer { index += 1 }
+      } else {
+        return mode
+      }
+    }
+  }
+
+  private mutating func checkQueryOptions() throws(EngineError) {
+    if token.kind == .integer || token.kind == .float {
+      let version = String(decoding: text(of: token), as: UTF8.self)
+      guard version == "5" else {
+        throw .syntax(
+          "\(version) is not a valid option for cypher version. Valid options are: 5",
+          at: token.place)
+      }
+      index += 1
+    }
+    var given = GraphMap()
+    while isAtSymbol("=", ahead: 1) {
+      let name = try expectName()
+      index += 1
+      given.set(name, .text(try expectName()))
+    }
+    let unknown: Options.UnknownKey = { .argument("Unsupported options: \($0)") }
+    try Options.read(.map(given), of: "CYPHER", ignoringCase: true, unknownKey: unknown) {
+      (options) throws(EngineError) in
+      for (name, values) in Self.queryOptions {
+        guard let value = try options.text(name),
+          !(values + ["default"]).contains(value.lowercased())
+        else { continue }
+        throw .argument(
+          "\(value) is not a valid option for \(name). Valid options are: "
+            + values.joined(separator: ", "))
+      }
+    }
+  }
+}
