@@ -23,15 +23,14 @@ final class AggregationProfile {
   }
 
   func note(
-    _ result: Aggregator.Result, _ definition: Aggregator.Definition, _ found: [FoundDocuments],
+    _ result: AggregationResult, _ definition: Aggregator.Definition, _ found: [FoundDocuments],
     nanoseconds: UInt64
   ) {
     self.nanoseconds += nanoseconds
     documentCount += found.documentCount
     debug = []
-    if let buckets = result.json["buckets"] {
-      let count = buckets.isObject ? buckets.members.count : buckets.list.count
-      debug.append(.init("total_buckets", .int(count)))
+    if case .buckets(let buckets, _) = result.content {
+      debug.append(.init("total_buckets", .int(buckets.count)))
     }
     guard type == "terms" else { return }
     let columns = found.compactMap { part in
@@ -45,7 +44,7 @@ final class AggregationProfile {
       return
     }
     let singleCount = columns.count { $0.values.count <= $0.starts.count - 1 }
-    let inner = definition.inner?.members.map { JSON.string($0.name) } ?? []
+    let inner = definition.inner.aggregations.map { JSON.string($0.definition.name) }
     if definition.options["collect_mode"]?.text == "breadth_first" {
       debug.append(.init("deferred_aggregators", .array(inner)))
     }
@@ -65,10 +64,13 @@ final class AggregationProfile {
         ? "GlobalOrdinalsStringTermsAggregator" : "NumericTermsAggregator"
     case "histogram": return "NumericHistogramAggregator"
     case "auto_date_histogram": return "AutoDateHistogramAggregator.FromSingle"
-    default:
-      return type.split(separator: "_").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
-        + "Aggregator"
+    default: return Self.camelCase(type) + "Aggregator"
     }
+  }
+
+  /// `DateHistogram` for `date_histogram`.
+  static func camelCase(_ type: String) -> String {
+    type.split(separator: "_").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
   }
 
   private var json: JSON {

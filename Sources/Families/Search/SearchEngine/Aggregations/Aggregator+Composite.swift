@@ -1,172 +1,169 @@
 import DateTime
 import EngineAPI
-import Geo
 
-/// Buckets of several values at once, page by page.
+/// Buckets for all combinations of the values of several sources, in pages.
 extension Aggregator {
-  private struct Source {
-    var name: String
-    var kind: String
-    var options: JSON
-    var values: ValueSource
-    var isDescending: Bool
-    var includesMissing: Bool
-    var format: DateFormat?
-    var zone: TimeZone
-    private var interval = 1.0
-    private var dates: DateSteps?
-    private var zoom = 0
+  private struct CompositeSource {
+    let name: String
+    let values: ValueSource
+    let includesMissing: Bool
+    private let type: String
+    private let isDescending: Bool
+    private let isMissingFirst: Bool
+    /// Dates are numbers in keys, unless the source has a `format`.
+    private let format: ValueFormat
+    /// Maps a value to its bucket.
+    let bucket: (BucketKey) -> BucketKey?
 
-    init(_ json: JSON, _ context: SearchContext) throws(SearchFault) {
-      guard let member = json.members.first, let kind = member.value.members.first else {
-        throw .illegalArgument("Composite [sources] cannot be null or empty")
-      }
-      name = member.name
-      self.kind = kind.name
-      options = kind.value
-      guard ["terms", "histogram", "date_histogram", "geotile_grid"].contains(self.kind) else {
-        throw .parsing("invalid source type: \(self.kind)")
-      }
-      values = try ValueSource(options, context, kind: "composite")
-      isDescending = options["order"]?.text?.lowercased() == "desc"
-      includesMissing = options["missing_bucket"]?.bool ?? false
-      format = try options["format"]?.text.map { (text) throws(SearchFault) in
-        try DateFormat(text)
-      }
-      zone = options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
-      switch self.kind {
+    init(_ name: String, _ type: String, _ options: Options, _ aggregator: Aggregator)
+      throws(SearchFault)
+    {
+      (self.name, self.type) = (name, type)
+      let zone = type == "date_histogram" ? try Aggregator.zone(options) : .utc
+      let kinds: [ValueSource.Kind]
+      switch type {
+      case "terms": (kinds, bucket) = (ValueSource.scalars, { $0 })
       case "histogram":
-        interval = options["interval"]?.double ?? 0
-        guard interval > 0 else { throw .illegalArgument("[interval] must be greater than 0") }
-      case "date_histogram": dates = try DateSteps(options, in: zone)
-      case "geotile_grid": zoom = try GeoPoint.zoom(options)
-      default: break
+        guard let width = try options.double("interval"), width > 0 else {
+          throw .illegalArgument("[interval] must be greater than 0 for [histogram] source")
+        }
+        kinds = ValueSource.numbers
+        bucket = { $0.number.map { .double(($0 / width).rounded(.down) * width + 0) } }
+      case "date_histogram":
+        let steps = try DateSteps(options, in: zone)
+        (kinds, bucket) = ([.date, .number], { $0.integer.map { .int(steps.start(of: $0)) } })
+      case "geotile_grid": (kinds, bucket) = ([.point], try Grid(type, options).cell)
+      default: throw .parsing("invalid source type: \(type)")
       }
+      values = try ValueSource(
+        options, kinds, for: type, aggregator, zone: zone, takesMissing: false)
+      format = values.kind == .date && !options.has("format") ? .raw : values.format
+      isDescending = try options.choice("order", ["asc", "desc"]) == "desc"
+      includesMissing = try options.flag("missing_bucket") ?? false
+      let missingOrder = try options.choice("missing_order", ["default", "first", "last"])
+      guard includesMissing || missingOrder ?? "default" == "default" else {
+        throw .illegalArgument("missing_order require missing_bucket is true")
+      }
+      isMissingFirst = missingOrder == "first" || missingOrder != "last" && !isDescending
     }
 
-    /// The value of a bucket that another value is in.
-    func bucketed(_ key: BucketKey, _ field: Field?) -> BucketKey {
-      switch (kind, key) {
-      case ("histogram", .int(let value)):
-        return .double((Double(value) / interval).rounded(.down) * interval)
-      case ("histogram", .double(let value)):
-        return .double((value / interval).rounded(.down) * interval)
-      case ("date_histogram", .int(let value)):
-        let time = ValueSource.milliseconds(value, field)
-        return .int(dates?.start(of: time) ?? time)
-      case ("geotile_grid", .int(let stored)):
-        let tile = GeoPoint(stored: stored).tile(zoom: zoom)
-        return .int(Int64(zoom) << 58 | Int64(tile.x) << 29 | Int64(tile.y))
-      default: return key
-      }
+    /// - Returns: nil for a tie.
+    func precedes(_ a: BucketKey?, _ b: BucketKey?) -> Bool? {
+      guard a != b else { return nil }
+      guard let a, let b else { return (a == nil) == isMissingFirst }
+      return a < b ? !isDescending : b < a ? isDescending : nil
     }
 
-    func json(_ key: BucketKey?, _ field: Field?) -> JSON {
+    func json(_ key: BucketKey?) -> JSON {
       guard let key else { return .null }
-      if kind == "geotile_grid", case .int(let tile) = key {
-        return .string("\(tile >> 58)/\(tile >> 29 & 0x1FFF_FFFF)/\(tile & 0x1FFF_FFFF)")
-      }
-      if kind == "date_histogram", case .int(let time) = key {
-        return format.map { .string($0.text(Instant(milliseconds: time), in: zone)) } ?? .int(time)
-      }
-      let members = ValueSource.members(key, field, format: format, in: zone)
-      if format != nil, members.count > 1 { return members[1].value }
-      if field?.type == .boolean, members.count > 1 {
-        return .bool(members[1].value.text == "true")
-      }
-      return members[0].value
+      if type == "geotile_grid" { return .string(Grid.name(of: key)) }
+      if case .boolean = format { return .bool(key.number != 0) }
+      return format.isRaw ? key.json(format) : .string(format.text(key))
     }
 
-    /// A value that a page before ended with.
-    func key(after json: JSON, _ field: Field?, now: Int64) throws(SearchFault) -> BucketKey? {
-      if json == .null { return nil }
-      if kind == "geotile_grid" {
-        let parts = (json.text ?? "").split(separator: "/").compactMap { Int64($0) }
-        guard parts.count == 3, 0...29 ~= parts[0],
-          parts[1...].allSatisfy({ 0..<(1 << parts[0]) ~= $0 })
-        else { throw .illegalArgument("Invalid geotile_grid key [\(json.text ?? "")]") }
-        return .int(parts[0] << 58 | parts[1] << 29 | parts[2])
+    /// Reads a value of `after`.
+    func key(after json: JSON, now: Int64) throws(SearchFault) -> BucketKey? {
+      if json == .null {
+        if includesMissing { return nil }
+        throw .illegalArgument("Invalid value for [after.\(name)], expected comparable, got [null]")
       }
-      if kind == "histogram" { return json.double.map { .double($0) } }
-      guard let field else { return .term(Array((json.text ?? "").utf8)) }
-      if kind == "date_histogram" {
-        if format == nil, let time = json.int { return .int(Int64(time)) }
-        return .int(
-          try ValueReader.date(json, field, format: format, in: zone, roundsUp: false, now: now)
-            .milliseconds)
+      if type == "geotile_grid" { return try Grid.tile(named: json.javaText) }
+      if format.isRaw, values.isNumeric, json.double != nil {
+        return try format.number(json, now: now)
       }
-      return try ValueSource.key(of: json, field)
+      guard values.isNumeric || values.isUnmapped || json.stringValue != nil else {
+        throw .illegalArgument(
+          "incompatible value in the position of [after.\(name)]: invalid value, expected string")
+      }
+      return try values.key(of: json, now: now)
     }
   }
 
-  func composite(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault) -> Result
-  {
-    let sources = try (definition.options["sources"]?.list ?? []).map {
-      (json) throws(SearchFault) in
-      try Source(json, context)
+  private func sources(_ options: Options) throws(SearchFault) -> [CompositeSource] {
+    let sources = try options.required("sources").list.map { (json) throws(SearchFault) in
+      guard json.members.count == 1, let source = json.members.first,
+        source.value.members.count == 1, let type = source.value.members.first
+      else { throw options.fault("sources", "must have one name and one type in each element") }
+      return try Options.read(type.value, of: .object(type.name)) { (options) throws(SearchFault) in
+        try CompositeSource(source.name, type.name, options, self)
+      }
     }
     guard !sources.isEmpty else {
-      throw .illegalArgument("Composite [sources] cannot be null or empty")
+      throw options.fault("sources", "Composite [sources] cannot be null or empty")
     }
-    let size = try definition.count("size", 10, from: 1)
-    try context.checkBuckets(size)
-    let fields = try sources.map { (source) throws(SearchFault) -> Field? in
-      for target in runner.targets {
-        if let field = try source.values.field(in: target.index) { return field }
+    var names: Set<String> = []
+    for source in sources where !names.insert(source.name).inserted {
+      throw options.fault(
+        "sources", "Composite source names must be unique, found duplicates: [\(source.name)]")
+    }
+    return sources
+  }
+
+  private func after(_ options: Options, _ sources: [CompositeSource]) throws(SearchFault)
+    -> [BucketKey?]?
+  {
+    guard let after = try options.object("after") else { return nil }
+    guard after.members.count == sources.count else {
+      throw .illegalArgument(
+        "[after] has \(after.members.count) value(s) but [sources] has \(sources.count)")
+    }
+    return try sources.map { (source) throws(SearchFault) in
+      guard let json = after[source.name] else {
+        throw .illegalArgument("Missing value for [after.\(source.name)]")
       }
-      return nil
+      return try source.key(after: json, now: context.now)
     }
-    let groups = try found.grouped { (part, groups) throws(SearchFault) in
-      try combine(part, sources, into: &groups)
+  }
+
+  func composite(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    for (_, type) in definition.ancestors
+    where !["nested", "reverse_nested", "filter"].contains(type) {
+      throw .illegalArgument(
+        "[composite] aggregation cannot be used with a parent aggregation of type: "
+          + "[\(AggregationProfile.camelCase(type))AggregatorFactory]")
     }
-    func isBefore(_ a: [BucketKey?], _ b: [BucketKey?]) -> Bool {
-      for (index, source) in sources.enumerated() where a[index] != b[index] {
-        guard let x = a[index] else { return !source.isDescending }
-        guard let y = b[index] else { return source.isDescending }
-        return BucketKey.precedes(x, y) != source.isDescending
+    let sources = try sources(options)
+    let after = try after(options, sources)
+    let size = try options.int("size", from: 1) ?? 10
+    try context.checkBuckets(size)
+    func precedes(_ a: [BucketKey?], _ b: [BucketKey?]) -> Bool {
+      for (index, source) in sources.enumerated() {
+        if let order = source.precedes(a[index], b[index]) { return order }
       }
       return false
     }
-    var keys = groups.keys.sorted(by: isBefore)
-    if let after = definition.options["after"] {
-      let place = try sources.indices.map { (index) throws(SearchFault) in
-        try sources[index].key(
-          after: after[sources[index].name] ?? .null, fields[index], now: context.now)
+    return { (found) throws(SearchFault) in
+      let groups = try found.grouped { (part, groups) throws(SearchFault) in
+        try combine(part, sources, into: &groups)
       }
-      keys = keys.filter { isBefore(place, $0) }
-    }
-    let buckets = keys.prefix(size).map { key in
-      let members = sources.indices.map {
-        JSON.Member(sources[$0].name, sources[$0].json(key[$0], fields[$0]))
+      let keys = groups.keys.filter { key in after.map { precedes($0, key) } ?? true }
+      let buckets = keys.sorted(by: precedes).prefix(size).enumerated().map { index, key in
+        let members = zip(sources, key).map { JSON.Member($0.name, $0.json($1)) }
+        var bucket = Bucket(.int(Int64(index)), documents: groups[key] ?? [])
+        bucket.members = [.init("key", .object(members))]
+        bucket.name = JSON.object(members).javaText
+        return bucket
       }
-      let documents = groups[key] ?? []
-      return Bucket(
-        members: [.init("key", .object(members))], count: documents.documentCount,
-        documents: documents)
+      let last = buckets.last?.members.map { JSON.Member("after_key", $0.value) }
+      return try multiple(buckets, definition, members: last ?? [])
     }
-    let written = try write(Array(buckets), definition)
-    var members: [JSON.Member] = []
-    if let last = written.last?["key"] { members.append(.init("after_key", last)) }
-    members.append(.init("buckets", .array(written)))
-    return Result(type: "composite", json: .object(members))
   }
 
-  /// Each document's values of all sources, one with each other.
+  /// Adds each document to the Cartesian product of its values.
   private func combine(
-    _ part: FoundDocuments, _ sources: [Source], into groups: inout DocumentGroups<[BucketKey?]>
+    _ part: FoundDocuments, _ sources: [CompositeSource],
+    into groups: inout DocumentGroups<[BucketKey?]>
   ) throws(SearchFault) {
-    var values: [[UInt32: [BucketKey]]] = []
-    for source in sources {
+    let values = try sources.map { (source) throws(SearchFault) in
       var own: [UInt32: [BucketKey]] = [:]
-      let field = try source.values.field(in: part.index)
       try source.values.forEach(part) { document, key in
-        let bucket = source.bucketed(key, field)
-        if own[document]?.contains(bucket) != true { own[document, default: []].append(bucket) }
+        guard let bucket = source.bucket(key), own[document]?.last != bucket else { return }
+        own[document, default: []].append(bucket)
       }
-      values.append(own)
+      return own
     }
-    for (place, document) in part.documents.enumerated() {
-      if place % 1024 == 0 { try PlanRunner.poll(context.budget) }
+    for (position, document) in part.documents.enumerated() {
+      if position % 1024 == 0 { try PlanRunner.poll(context.budget) }
       var keys: [[BucketKey?]] = [[]]
       for (index, source) in sources.enumerated() {
         let own: [BucketKey?] = values[index][document] ?? (source.includesMissing ? [nil] : [])

@@ -1,12 +1,9 @@
 import EngineAPI
-import Geo
 
-/// Buckets for what queries find.
+/// Buckets for the documents that match queries.
 extension Aggregator {
-  /// What a query finds among some documents.
-  func found(by query: JSON, in parts: [FoundDocuments]) throws(SearchFault)
-    -> [FoundDocuments]
-  {
+  /// The documents among `parts` that match a query.
+  func found(by query: JSON, in parts: [FoundDocuments]) throws(SearchFault) -> [FoundDocuments] {
     try parts.map { (part) throws(SearchFault) in
       var part = part
       let matches = try runner.matches(of: query, in: part)
@@ -15,80 +12,94 @@ extension Aggregator {
     }
   }
 
-  func filter(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    try single("filter", definition, try found(by: definition.options, in: parts))
+  func filter(_ definition: Definition) throws(SearchFault) -> Computation {
+    try runner.prepare(definition.options)
+    return { (parts) throws(SearchFault) in
+      try single(found(by: definition.options, in: parts), definition)
+    }
   }
 
-  func filters(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    guard let filters = definition.options["filters"] else {
-      throw .parsing("[filters] cannot be empty")
-    }
-    let isKeyed = filters.isObject
-    let queries = isKeyed ? filters.members.map(\.value) : filters.list
-    var buckets = try queries.map { (query) throws(SearchFault) -> Bucket in
-      let documents = try found(by: query, in: parts)
-      return Bucket(members: [], count: documents.documentCount, documents: documents)
-    }
-    let otherKey = definition.options["other_bucket_key"]?.text
-    if otherKey != nil || definition.options["other_bucket"]?.bool == true {
-      let rest = try found(by: ["bool": ["must_not": .array(queries)]], in: parts)
-      buckets.append(Bucket(members: [], count: rest.documentCount, documents: rest))
-    }
-    let written = try write(buckets, definition)
-    guard isKeyed else { return Result(type: "filters", json: ["buckets": .array(written)]) }
-    let names = filters.members.map(\.name) + [otherKey ?? "_other_"]
-    return Result(
-      type: "filters",
-      json: ["buckets": .object(zip(names, written).map { .init($0, $1) })])
+  /// Reads `filters`. Named ones are sorted by name, and those in an array have empty names.
+  private func queries(_ options: Options) throws(SearchFault) -> [JSON.Member] {
+    let json = options.json("filters") ?? .null
+    let queries =
+      json.isObject ? json.members.sorted { $0.name < $1.name } : json.list.map { .init("", $0) }
+    guard !queries.isEmpty else { throw .illegalArgument("[filters] cannot be empty.") }
+    for query in queries { try runner.prepare(query.value) }
+    return queries
   }
 
-  /// Each filter, and each two of them together.
-  func adjacency(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result
-  {
-    let separator = definition.options["separator"]?.text ?? "&"
-    let filters = (definition.options["filters"]?.members ?? []).sorted { $0.name < $1.name }
-    let single = try filters.map { (filter) throws(SearchFault) in
-      try found(by: filter.value, in: parts)
+  func filters(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    var queries = try queries(options)
+    let isKeyed = options.json("filters")?.isObject ?? false
+    if !isKeyed { for index in queries.indices { queries[index].name = String(index) } }
+    let otherKey = try options.text("other_bucket_key")
+    if try options.flag("other_bucket") ?? (otherKey != nil) {
+      let rest: JSON = ["bool": ["must_not": .array(queries.map(\.value))]]
+      queries.append(.init(otherKey ?? "_other_", rest))
     }
-    var buckets: [Bucket] = []
-    for first in filters.indices {
-      for second in first..<filters.count {
-        try context.checkBuckets(buckets.count)
-        let documents = zip(single[first], single[second]).map { a, b in
-          var both = a
-          both.documents =
-            Matches(a.documents).intersection(Matches(b.documents), addsScores: false).documents
-          return both
-        }
-        guard documents.documentCount > 0 else { continue }
-        let key =
-          first == second
-          ? filters[first].name : filters[first].name + separator + filters[second].name
-        buckets.append(
-          Bucket(
-            members: [.init("key", .string(key))], count: documents.documentCount,
-            documents: documents))
+    return { [queries] (parts) throws(SearchFault) in
+      let buckets = try queries.map { (query) throws(SearchFault) in
+        Bucket(name: query.name, showsKey: false, documents: try found(by: query.value, in: parts))
+      }
+      return try multiple(buckets, definition, isKeyed: isKeyed)
+    }
+  }
+
+  /// A bucket for each filter and for each pair of filters, unless it is empty.
+  func adjacency(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let separator = try options.text("separator") ?? "&"
+    _ = try options.object("filters")
+    let filters = try queries(options)
+    for target in runner.targets {
+      let limit = target.index.settings.int("index.max_adjacency_matrix_filters", 100)
+      guard filters.count <= limit else {
+        throw .illegalArgument(
+          "Number of filters is too large, must be less than or equal to: [\(limit)] but was "
+            + "[\(filters.count)].This limit can be set by changing the "
+            + "[index.max_adjacency_matrix_filters] index level setting.")
       }
     }
-    buckets.sort { ($0.members[0].value.text ?? "") < ($1.members[0].value.text ?? "") }
-    return Result(
-      type: definition.type, json: ["buckets": .array(try write(buckets, definition))])
-  }
-
-  func missing(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    guard let name = definition.options["field"] else {
-      throw .illegalArgument("Required one of fields [field, script], but none were specified. ")
+    return { (parts) throws(SearchFault) in
+      var buckets: [Bucket] = []
+      for (index, first) in filters.enumerated() {
+        let own = try found(by: first.value, in: parts)
+        guard own.documentCount > 0 else { continue }
+        buckets.append(Bucket(name: first.name, documents: own))
+        for second in filters[(index + 1)...] {
+          try context.checkBuckets(buckets.count)
+          let both = try found(by: second.value, in: own)
+          guard both.documentCount > 0 else { continue }
+          buckets.append(Bucket(name: first.name + separator + second.name, documents: both))
+        }
+      }
+      return try multiple(buckets.sorted { $0.name < $1.name }, definition)
     }
-    let query: JSON = ["bool": ["must_not": [["exists": ["field": name]]]]]
-    return try single("missing", definition, try found(by: query, in: parts))
   }
 
-  /// All documents, whatever the query finds.
-  func global(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    try single("global", definition, try allDocuments())
+  func missing(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let source = try ValueSource(options, ValueSource.Kind.allCases, for: definition.type, self)
+    return { (parts) throws(SearchFault) in
+      let without = try parts.map { (part) throws(SearchFault) in
+        var (part, present) = (part, Set<UInt32>())
+        try source.forEach(part) { document, _ in present.insert(document) }
+        part.documents.removeAll(where: present.contains)
+        return part
+      }
+      return try single(without, definition)
+    }
   }
 
-  /// Those of the searched indices, whatever was looked for.
+  func global(_ definition: Definition, _: Options) throws(SearchFault) -> Computation {
+    if let parent = definition.ancestors.last {
+      throw .aggregation(
+        "Aggregation [\(parent.name)] cannot have a global sub-aggregation [\(definition.name)]. "
+          + "Global aggregations can only be defined as top level aggregations")
+    }
+    return { (_) throws(SearchFault) in try single(allDocuments(), definition) }
+  }
+
+  /// The documents of the searched indices, regardless of the query.
   func allDocuments() throws(SearchFault) -> [FoundDocuments] {
     var all: [FoundDocuments] = []
     for (number, target) in runner.targets.enumerated() {
@@ -102,59 +113,13 @@ extension Aggregator {
     return all
   }
 
-  // Objects in documents.
-
-  func nested(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    guard let path = definition.options["path"]?.text else {
-      throw .parsing("Missing [path] field for nested aggregation [\(definition.name)]")
-    }
-    let objects = parts.map { part in
+  /// The same with their nested objects.
+  func allObjects() throws(SearchFault) -> [FoundDocuments] {
+    try allDocuments().map { part in
       var part = part
-      part.documents = part.documents.flatMap { document in
-        part.reader.segment.objects(of: document).filter {
-          part.reader.segment.nested[$0]?.path == path
-        }
-      }
+      let segment = part.reader.segment
+      if !segment.nested.isEmpty { part.documents = part.documents.flatMap(segment.objects) }
       return part
     }
-    return try single("nested", definition, objects)
-  }
-
-  func reverseNested(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault)
-    -> Result
-  {
-    let roots = parts.map { part in
-      var part = part
-      part.documents = part.documents.map { part.reader.segment.roots[Int($0)] }.unique
-      return part
-    }
-    return try single("reverse_nested", definition, roots)
-  }
-
-  func tiles(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let isHash = definition.type == "geohash_grid"
-    let options = definition.options
-    let zoom = isHash ? try GeoPoint.geohashLength(options) : try GeoPoint.zoom(options)
-    let box = try options["bounds"].map { (json) throws(SearchFault) in try GeoBox(json) }
-    let groups = try parts.grouped { (part, groups) throws(SearchFault) in
-      try source.forEach(part) { document, key in
-        guard case .int(let stored) = key else { return }
-        let point = GeoPoint(stored: stored)
-        guard box?.contains(point) ?? true else { return }
-        if isHash { return groups.add(document, to: point.geohash(length: zoom)) }
-        let tile = point.tile(zoom: zoom)
-        groups.add(document, to: "\(zoom)/\(tile.x)/\(tile.y)")
-      }
-    }
-    let buckets = groups.map { key, documents in
-      Bucket(
-        members: [.init("key", .string(key))], count: documents.documentCount, documents: documents)
-    }
-    .sorted {
-      ($1.count, $0.members[0].value.text ?? "") < ($0.count, $1.members[0].value.text ?? "")
-    }
-    let shown = Array(buckets.prefix(try definition.count("size", 10_000, from: 1)))
-    return Result(type: definition.type, json: ["buckets": .array(try write(shown, definition))])
   }
 }

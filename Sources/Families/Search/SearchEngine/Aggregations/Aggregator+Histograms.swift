@@ -1,245 +1,222 @@
 import DataFormats
-import DateTime
 import EngineAPI
 
-/// Buckets for steps of the same length, and of time.
+/// Buckets for intervals of numbers.
 extension Aggregator {
-  /// Documents by the steps that their values are in; a range is in every step that it touches.
-  /// - Parameters:
-  ///   - step: the step of a value; nil for what is no number, or beyond all bounds.
-  ///   - between: the steps from one to another, as far as they are within the bounds.
-  private func stepped(
-    _ source: ValueSource, _ found: [FoundDocuments],
-    _ step: (BucketKey, Field?, _ isBound: Bool) -> Int64?,
-    between: (Int64, Int64) throws(SearchFault) -> [Int64]
-  ) throws(SearchFault) -> [Int64: [FoundDocuments]] {
-    try found.grouped { (part, groups) throws(SearchFault) in
-      let field = try source.field(in: part.index)
-      guard let field, let element = field.type.rangeElement else {
-        try source.forEach(part) { document, key in
-          if let bucket = step(key, field, false) { groups.add(document, to: bucket) }
+  /// The options that `histogram` and `date_histogram` share. Intervals are numbered by integers.
+  struct Histogram {
+    let source: ValueSource
+    let countMin: Int
+    private let isKeyed: Bool
+    private let order: BucketOrder?
+    private let definition: Definition
+    private let aggregator: Aggregator
+
+    init(
+      _ options: Options, _ source: ValueSource, _ definition: Definition, _ aggregator: Aggregator
+    )
+      throws(SearchFault)
+    {
+      (self.source, self.definition, self.aggregator) = (source, definition, aggregator)
+      countMin = try options.int("min_doc_count", from: 0) ?? 0
+      isKeyed = try options.flag("keyed") ?? false
+      let order = try BucketOrder(options, standard: ["_key": "asc"], definition, aggregator)
+      self.order = options.has("order") ? order : nil
+      for pipeline in definition.inner.pipelines where countMin > 0 {
+        try pipeline.checkSparseParent()
+      }
+    }
+
+    /// Groups documents by interval. A range is in every interval that it overlaps.
+    /// - Parameters:
+    ///   - interval: the interval of a value.
+    ///   - limits: the intervals within `hard_bounds`.
+    ///   - between: all intervals from one to another.
+    func groups(
+      _ found: [FoundDocuments], interval: (BucketKey) -> Int64, limits: (min: Int64, max: Int64),
+      between: (Int64, Int64) throws(SearchFault) -> [Int64]
+    ) throws(SearchFault) -> [Int64: [FoundDocuments]] {
+      guard source.kind == .range else {
+        return try source.groups(found) { key in
+          let number = interval(key)
+          return number >= limits.min && number <= limits.max ? number : nil
         }
-        return
       }
-      guard let column = part.reader.segment.fields[field.name]?.numbers else { return }
-      func bucket(of bound: Int64) -> Int64? {
-        step(
-          element.isFloating ? .double(SortableNumber.double(bound)) : .int(bound), field, true)
-      }
-      for document in part.documents {
-        let bounds = Array(column[document])
-        for place in stride(from: 0, to: bounds.count - 1, by: 2) {
-          guard let first = bucket(of: bounds[place]), let last = bucket(of: bounds[place + 1])
-          else {
-            continue
+      return try found.grouped { (part, groups) throws(SearchFault) in
+        guard let column = source.column(in: part), let numbers = column.numbers else { return }
+        let isFloating = column.field.type.rangeElement?.isFloating ?? false
+        for document in part.documents {
+          let ends = numbers[document].map { end in
+            interval(isFloating ? .double(SortableNumber.double(end)) : .int(end))
           }
-          let buckets = try between(first, last)
-          try PlanRunner.poll(context.budget, taking: 8 * buckets.count)
-          for bucket in buckets { groups.add(document, to: bucket) }
+          for index in stride(from: 0, to: ends.count - 1, by: 2) {
+            let (first, last) = (max(ends[index], limits.min), min(ends[index + 1], limits.max))
+            guard first <= last else { continue }
+            let covered = try between(first, last)
+            try PlanRunner.poll(aggregator.context.budget, taking: 8 * covered.count)
+            for number in covered where number <= last { groups.add(document, to: number) }
+          }
         }
       }
+    }
+
+    /// - Parameter extent: the intervals of `extended_bounds`.
+    func result(
+      _ groups: [Int64: [FoundDocuments]], extent: (min: Int64?, max: Int64?),
+      key: (Int64) -> BucketKey, between: (Int64, Int64) throws(SearchFault) -> [Int64]
+    ) throws(SearchFault) -> AggregationResult {
+      var numbers = groups.keys.sorted()
+      if countMin == 0, let first = [numbers.first, extent.min].compactMap({ $0 }).min(),
+        let last = [numbers.last, extent.max].compactMap({ $0 }).max(), first <= last
+      {
+        numbers = Set(try between(first, last)).union(numbers).sorted()
+      }
+      let buckets = try numbers.gathered { (number) throws(SearchFault) -> Bucket? in
+        try PlanRunner.poll(aggregator.context.budget, taking: 256)
+        var bucket = Bucket(key(number), documents: groups[number] ?? [])
+        guard bucket.count >= countMin else { return nil }
+        bucket.label(source.format, isTextFirst: true)
+        return bucket
+      }
+      return try aggregator.multiple(
+        order?.sorted(buckets) ?? buckets, definition, isKeyed: isKeyed)
     }
   }
 
-  func histogram(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault) -> Result
-  {
-    let options = definition.options
-    guard let interval = options["interval"]?.double, interval > 0 else {
+  /// The `min` and `max` of `extended_bounds` or `hard_bounds`.
+  struct Bounds {
+    var min: BucketKey?
+    var max: BucketKey?
+
+    /// - Throws: if a minimum exceeds its maximum, or the extended bounds exceed the hard ones.
+    static func both(
+      _ options: Options, _ name: String, _ parse: (JSON) throws(SearchFault) -> BucketKey
+    ) throws(SearchFault) -> (extended: Bounds, hard: Bounds) {
+      func read(_ option: String) throws(SearchFault) -> Bounds {
+        let bounds = try options.nested(option) { (options) throws(SearchFault) in
+          Bounds(min: try options.json("min").map(parse), max: try options.json("max").map(parse))
+        }
+        if let min = bounds?.min, let max = bounds?.max, max < min {
+          throw .illegalArgument(
+            "[\(option).min][\(ValueFormat.raw.text(min))] cannot be greater than [\(option).max]"
+              + "[\(ValueFormat.raw.text(max))] for histogram aggregation [\(name)]")
+        }
+        return bounds ?? Bounds()
+      }
+      let (extended, hard) = (try read("extended_bounds"), try read("hard_bounds"))
+      for case (let low?, let high?) in [(hard.min, extended.min), (extended.max, hard.max)]
+      where high < low {
+        throw .illegalArgument("Extended bounds have to be inside hard bounds in [\(name)]")
+      }
+      return (extended, hard)
+    }
+  }
+
+  func histogram(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let source = try ValueSource(
+      options, ValueSource.numbers + [.range], for: definition.type, self)
+    if let field = source.field, field.type == .dateRange || field.type == .ipRange {
+      throw .illegalArgument(
+        "Expected numeric range type but found non-numeric range [\(field.type.rawValue)]")
+    }
+    let histogram = try Histogram(options, source, definition, self)
+    let offset = try options.double("offset") ?? 0
+    let (extended, hard) = try Bounds.both(options, definition.name) { (json) throws(SearchFault) in
+      .double(try ValueFormat.raw.number(json, now: 0).number ?? 0)
+    }
+    guard let width = try options.double("interval"), width > 0 else {
       throw .illegalArgument("[interval] must be >0 for histogram aggregation [\(definition.name)]")
     }
-    let source = try ValueSource(options, context, kind: definition.type)
-    let offset = options["offset"]?.double ?? 0
-    let (least, greatest) = (
-      options["hard_bounds"]?["min"]?.double ?? -.infinity,
-      options["hard_bounds"]?["max"]?.double ?? .infinity
-    )
-    func step(_ value: Double) -> Int64 {
-      Int64(clampedTo: ((value - offset) / interval).rounded(.down))
+    func interval(_ key: BucketKey) -> Int64 {
+      Int64(clampedTo: (((key.number ?? 0) - offset) / width).rounded(.down))
     }
-    func steps(from first: Int64, to last: Int64) throws(SearchFault) -> [Int64] {
-      guard first <= last else { return [] }
+    func between(_ first: Int64, _ last: Int64) throws(SearchFault) -> [Int64] {
       let (distance, overflows) = last.subtractingReportingOverflow(first)
       try context.checkBuckets(overflows ? .max : Int(distance))
       return Array(first...last)
     }
-    let groups = try stepped(source, found) { key, _, isBound in
-      let value: Double
-      switch key {
-      case .int(let number): value = Double(number)
-      case .double(let number): value = number
-      case .term: return nil
-      }
-      let found = step(value)
-      return isBound || (least...greatest).contains(Double(found) * interval) ? found : nil
-    } between: { (first, last) throws(SearchFault) in
-      try steps(from: max(first, step(least)), to: min(last, step(greatest)))
+    // The hard bounds of numbers are compared with a key before `offset` is added to it.
+    let lowest = hard.min?.number.map { Int64(clampedTo: ($0 / width).rounded(.up)) }
+    let highest = hard.max?.number.map { Int64(clampedTo: ($0 / width).rounded(.down)) }
+    let (low, high) =
+      source.kind == .range ? (hard.min.map(interval), hard.max.map(interval)) : (lowest, highest)
+    return { (found) throws(SearchFault) in
+      try histogram.result(
+        histogram.groups(
+          found, interval: interval, limits: (low ?? .min, high ?? .max), between: between),
+        extent: (extended.min.map(interval), extended.max.map(interval)),
+        key: { .double(Double($0) * width + offset) }, between: between)
     }
-    var keys = groups.keys.sorted()
-    let countMin = try definition.count("min_doc_count", 0)
-    if countMin == 0 {
-      let extended = try extent(of: definition) { $0.double }
-      let low = [keys.first, extended.min.map(step)].compactMap { $0 }.min()
-      let high = [keys.last, extended.max.map(step)].compactMap { $0 }.max()
-      if let low, let high { keys = try steps(from: low, to: high) }
-    }
-    let buckets = try keys.gathered { (key) throws(SearchFault) -> Bucket? in
-      try PlanRunner.poll(context.budget, taking: 256)
-      let documents = groups[key] ?? []
-      guard documents.documentCount >= countMin else { return nil }
-      return Bucket(
-        members: [.init("key", .double(Double(key) * interval + offset))],
-        count: documents.documentCount, documents: documents)
-    }
-    return try ordered("histogram", buckets, definition)
   }
 
-  /// `extended_bounds`: buckets are shown from one to the other, whether documents are in them or
-  /// not.
-  private func extent(
-    of definition: Definition, _ read: (JSON) throws(SearchFault) -> Double?
-  ) throws(SearchFault) -> (min: Double?, max: Double?) {
-    let bounds = definition.options["extended_bounds"]
-    let (least, greatest) = (
-      try bounds?["min"].flatMap(read), try bounds?["max"].flatMap(read)
-    )
-    if let least, let greatest, least > greatest {
+  // Intervals that follow the data.
+
+  private struct Cluster {
+    var min: Double
+    var max: Double
+    var sum: Double
+    var count: Int
+
+    var centroid: Double { sum / Double(count) }
+
+    mutating func absorb(_ next: Cluster) {
+      (max, sum, count) = (next.max, sum + next.sum, count + next.count)
+    }
+  }
+
+  /// Splits the sorted values into runs of equal size, then merges the closest neighbors.
+  ///
+  /// Elasticsearch does this with the first `initial_buffer` values and adds the others in index
+  /// order, so its result for more values is unspecified. Loupe buffers all of them.
+  func variableWidthHistogram(_ definition: Definition, _ options: Options) throws(SearchFault)
+    -> Computation
+  {
+    let source = try numberSource(definition, options)
+    let wanted = try options.int("buckets", from: 1) ?? 10
+    let runCount = (try options.int("shard_size", from: 2) ?? wanted * 50) * 3 / 4
+    try options.hint(.int, "initial_buffer")
+    try context.checkBuckets(wanted)
+    guard runCount >= wanted else {
       throw .illegalArgument(
-        "[extended_bounds.min][\(JavaNumber.text(least))] cannot be greater than "
-          + "[extended_bounds.max][\(JavaNumber.text(greatest))] for histogram aggregation "
+        "3/4 of shard_size must be at least buckets but was [\(runCount)<\(wanted)] for "
           + "[\(definition.name)]")
     }
-    return (least, greatest)
-  }
-
-  private func ordered(_ type: String, _ buckets: [Bucket], _ definition: Definition)
-    throws(SearchFault) -> Result
-  {
-    var written = try write(buckets, definition)
-    if let order = definition.options["order"]?.list.flatMap(\.members).first {
-      let path = order.name == "_count" ? "doc_count" : order.name == "_key" ? "key" : order.name
-      let isDescending = order.value.text == "desc"
-      let values = written.map { PipelineAggregations.value(path, in: $0) ?? 0 }
-      let places = written.indices.sorted {
-        values[$0] == values[$1] ? $0 < $1 : (values[$0] < values[$1]) != isDescending
+    return { (found) throws(SearchFault) in
+      let clusters = try clusters(source.numbers(found).sorted(), runCount, wanted)
+      let groups = try source.groups(found) { key in
+        clusters.partitionPoint { $0.max < key.number ?? 0 }
       }
-      written = places.map { written[$0] }
-    }
-    guard definition.options["keyed"]?.bool == true else {
-      return Result(type: type, json: ["buckets": .array(written)])
-    }
-    let members = written.map { bucket in
-      JSON.Member((bucket["key_as_string"] ?? bucket["key"])?.text ?? "", bucket)
-    }
-    return Result(type: type, json: ["buckets": .object(members)])
-  }
-
-  // By dates.
-
-  func dateHistogram(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
-  {
-    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
-    return try dateHistogram(
-      definition, found, try DateSteps(definition.options, in: zone), in: zone)
-  }
-
-  private func dateHistogram(
-    _ definition: Definition, _ found: [FoundDocuments], _ steps: DateSteps, in zone: TimeZone
-  ) throws(SearchFault) -> Result {
-    let options = definition.options
-    let source = try ValueSource(options, context, kind: definition.type)
-    let own = try options["format"]?.text.map { (text) throws(SearchFault) in try DateFormat(text) }
-    let format = own ?? .standard
-    let name = options["field"]?.text ?? ""
-    let known = runner.targets.lazy.compactMap { $0.index.mapping.field(name) }.first
-    let date = try Field(name, .date, .object([]))
-    func bound(_ json: JSON) throws(SearchFault) -> Int64 {
-      try ValueReader.date(
-        json, date, format: own ?? known?.format ?? .standard, in: zone, roundsUp: false,
-        now: context.now
-      ).milliseconds
-    }
-    let hard = options["hard_bounds"]
-    let least = try hard?["min"].map(bound) ?? .min
-    let greatest = try hard?["max"].map(bound) ?? .max
-    let groups = try stepped(source, found) { key, field, isBound in
-      guard case .int(let value) = key else { return nil }
-      let start = steps.start(of: ValueSource.milliseconds(value, field))
-      return isBound || start >= least && start < greatest ? start : nil
-    } between: { (first, last) throws(SearchFault) in
-      let (start, end) = (max(first, steps.start(of: least)), min(last, steps.start(of: greatest)))
-      return start <= end ? try steps.starts(from: start, to: end, context) : []
-    }
-    let countMin = try definition.count("min_doc_count", 0)
-    var keys = groups.keys.sorted()
-    if countMin == 0 {
-      let extended = try extent(of: definition) { (json) throws(SearchFault) in
-        Double(try bound(json))
+      let buckets = clusters.enumerated().map { index, cluster in
+        var bucket = Bucket(.double(cluster.centroid), documents: groups[index] ?? [])
+        bucket.name = source.format.text(.double(cluster.centroid))
+        bucket.members = [("min", cluster.min), ("key", cluster.centroid), ("max", cluster.max)]
+          .flatMap { source.format.members($0, $1) }
+        return bucket
       }
-      func start(_ time: Double) -> Int64 { steps.start(of: Int64(clampedTo: time)) }
-      let low = [keys.first, extended.min.map(start)].compactMap { $0 }.min()
-      let high = [keys.last, extended.max.map(start)].compactMap { $0 }.max()
-      if let low, let high { keys = try steps.starts(from: low, to: high, context) }
+      return try multiple(buckets, definition)
     }
-    let buckets = try keys.gathered { (key) throws(SearchFault) -> Bucket? in
-      try PlanRunner.poll(context.budget, taking: 256)
-      let documents = groups[key] ?? []
-      guard documents.documentCount >= countMin else { return nil }
-      let text = format.text(Instant(milliseconds: key), in: zone)
-      return Bucket(
-        members: [.init("key_as_string", .string(text)), .init("key", .int(key))],
-        count: documents.documentCount, documents: documents)
-    }
-    return try ordered("date_histogram", buckets, definition)
   }
 
-  private static let automaticSteps: [(name: String, milliseconds: Int64, monthCount: Int)] =
-    [
-      ("1s", 1000), ("5s", 5000), ("10s", 10_000), ("30s", 30_000), ("1m", 60_000),
-      ("5m", 300_000), ("10m", 600_000), ("30m", 1_800_000), ("1h", 3_600_000),
-      ("3h", 10_800_000), ("12h", 43_200_000), ("1d", 86_400_000), ("7d", 604_800_000),
-    ].map { ($0.0, $0.1, 0) }
-    + [
-      ("1M", 1), ("3M", 3), ("1y", 12), ("5y", 60), ("10y", 120), ("20y", 240), ("50y", 600),
-      ("100y", 1200),
-    ].map { ($0.0, Int64($0.1) * 2_629_800_000, $0.1) }
-
-  /// As few steps as a request wants, of a length that people count in.
-  func autoDateHistogram(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
+  private func clusters(_ values: [Double], _ runCount: Int, _ wanted: Int) throws(SearchFault)
+    -> [Cluster]
   {
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
-    var values: [Int64] = []
-    for part in found {
-      let field = try source.field(in: part.index)
-      try source.forEach(part) { _, key in
-        if case .int(let value) = key {
-          values.append(Instant.nearest(ValueSource.milliseconds(value, field)))
-        }
+    let runLength = (values.count + runCount - 1) / runCount
+    var clusters: [Cluster] = []
+    for value in values {
+      let single = Cluster(min: value, max: value, sum: value, count: 1)
+      if let last = clusters.last, last.count < runLength || last.max == value {
+        clusters[clusters.count - 1].absorb(single)
+      } else {
+        clusters.append(single)
       }
     }
-    let wanted = try definition.count("buckets", 10, from: 1)
-    let (low, high) = (values.min() ?? 0, values.max() ?? 0)
-    let step =
-      Self.automaticSteps.first { step in
-        let day = min(step.milliseconds, 86_400_000)
-        let start = Calendar.floorDivide(low, day).quotient * day
-        return (Double(high) - Double(start)) / Double(step.milliseconds) < Double(wanted)
-      } ?? ("100y", 0, 1200)
-    let steps: DateSteps
-    if step.monthCount > 0 {
-      steps = DateSteps(monthCount: step.monthCount, from: low, in: zone)
-    } else {
-      // Steps of a week begin with the first day that there is.
-      let start = Calendar.floorDivide(low, 86_400_000).quotient * 86_400_000
-      let rest = Calendar.floorDivide(start, step.milliseconds).remainder
-      steps = try DateSteps(
-        ["fixed_interval": .string(step.name), "offset": .string("\(rest)ms")], in: zone)
+    while clusters.count > wanted {
+      try PlanRunner.poll(context.budget, taking: clusters.count)
+      func gap(_ index: Int) -> Double { clusters[index].centroid - clusters[index - 1].centroid }
+      guard let closest = (1..<clusters.count).min(by: { gap($0) < gap($1) }) else { break }
+      let next = clusters.remove(at: closest)
+      clusters[closest - 1].absorb(next)
     }
-    let result = try dateHistogram(definition, found, steps, in: zone)
-    return Result(
-      type: definition.type,
-      json: .object(result.json.members + [.init("interval", .string(step.name))]))
+    return clusters
   }
 }

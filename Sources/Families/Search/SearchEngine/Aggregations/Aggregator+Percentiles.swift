@@ -1,95 +1,154 @@
 import DataFormats
 import EngineAPI
 
-/// Where values lie among each other.
+/// Order statistics. They are computed from all values, so `compression` has no effect.
 extension Aggregator {
-  /// - Parameter values: in order.
+  /// - Parameter values: in ascending order.
   static func quantile(_ share: Double, of values: [Double]) -> Double {
     guard let last = values.last else { return .nan }
-    let place = share * Double(values.count) - 0.5
-    guard place > 0 else { return values[0] }
-    guard place < Double(values.count - 1) else { return last }
-    let low = Int(place)
-    return values[low] + (values[low + 1] - values[low]) * (place - Double(low))
+    let position = share * Double(values.count) - 0.5
+    guard position > 0 else { return values[0] }
+    guard position < Double(values.count - 1) else { return last }
+    let low = Int(position)
+    return values[low] + (values[low + 1] - values[low]) * (position - Double(low))
   }
 
-  func percentiles(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
+  /// The percentage of the values that are below a number, counting equal ones half.
+  private static func rank(of number: Double, in values: [Double]) -> Double {
+    let below = values.lowerBound(number)
+    let same = values.partitionPoint { $0 <= number } - below
+    return (Double(below) + Double(same) / 2) * 100 / Double(values.count)
+  }
+
+  private static func checkCompression(_ options: Options, _ name: String, allowsZero: Bool = true)
+    throws(SearchFault)
   {
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let values = try source.numbers(found, definition.type).sorted()
+    guard let value = try options.double("compression"), value < 0 || value == 0 && !allowsZero
+    else { return }
+    throw options.fault(
+      "compression",
+      "must be greater than \(allowsZero ? "or equal to " : "")0. Found "
+        + "[\(JavaNumber.text(value))] in [\(name)]")
+  }
+
+  func percentiles(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
+  {
+    let source = try numberSource(definition, options)
     let isRank = definition.type == "percentile_ranks"
-    let wanted =
-      definition.options[isRank ? "values" : "percents"]?.list.compactMap(\.double)
-      ?? [1, 5, 25, 50, 75, 95, 99]
-    guard !isRank || definition.options["values"] != nil else {
-      throw .illegalArgument("[values] must not be null: [\(definition.name)]")
+    let wanted = (try isRank ? Percentiles.values(options) : Percentiles.percents(options)).sorted()
+    if !isRank, let twice = zip(wanted, wanted.dropFirst()).first(where: { $0 == $1 }) {
+      throw options.fault(
+        "percents", "percent [\(JavaNumber.text(twice.0))] has been specified twice")
     }
-    if !isRank, let percent = wanted.first(where: { !(0...100).contains($0) }) {
-      throw .illegalArgument(
-        "percent must be in [0,100], got [\(JavaNumber.text(percent))]: [\(definition.name)]")
+    let isKeyed = try options.flag("keyed") ?? true
+    guard !options.has("hdr") || !options.has("tdigest") else {
+      throw .illegalArgument("Only one percentiles method should be declared.")
     }
-    let steps = try definition.options["hdr"].map { (json) throws(SearchFault) in
-      try GrowingSteps(values, json, definition.name)
+    try options.nested("tdigest") { (options) throws(SearchFault) in
+      try Self.checkCompression(options, definition.name)
     }
-    let pairs = wanted.map { number -> (Double, Double) in
-      if let steps { return (number, isRank ? steps.rank(of: number) : steps.value(at: number)) }
-      guard isRank else { return (number, Self.quantile(number / 100, of: values)) }
-      let below = values.lowerBound(number)
-      let same = values[below...].prefix { $0 == number }.count
-      return (
-        number,
-        values.isEmpty ? .nan : (Double(below) + Double(same) / 2) * 100 / Double(values.count)
-      )
+    let digits = try options.nested("hdr") { (options) throws(SearchFault) in
+      let digits = try options.int("number_of_significant_value_digits") ?? 3
+      guard 0...5 ~= digits else {
+        throw .illegalArgument(
+          "[numberOfSignificantValueDigits] must be between 0 and 5: [\(definition.name)]")
+      }
+      return digits
     }
-    let format = isRank ? nil : try dateFormat(source, definition)
-    let isKeyed = definition.options["keyed"]?.bool ?? true
-    var members: [JSON.Member] = []
-    var list: [JSON] = []
-    for (number, value) in pairs {
-      let text = format.flatMap { Self.text(value, $0) }
-      let key = JavaNumber.text(number)
-      members.append(.init(key, .double(value)))
-      if let text { members.append(.init(key + "_as_string", text)) }
-      var item: JSON = ["key": .double(number), "value": .double(value)]
-      if let text { item.set("value_as_string", text) }
-      list.append(item)
+    return { (found) throws(SearchFault) in
+      let values = try source.numbers(found).sorted()
+      let histogram = try digits.map { (digits) throws(SearchFault) in
+        try HDRHistogram(values, digits: digits)
+      }
+      return Percentiles.result(
+        (histogram == nil ? "tdigest_" : "hdr_") + definition.type, wanted, isKeyed: isKeyed,
+        source.format
+      ) { number in
+        if isRank { return histogram?.rank(of: number) ?? Self.rank(of: number, in: values) }
+        return histogram?.value(at: number) ?? Self.quantile(number / 100, of: values)
+      }
     }
-    return Result(
-      type: (steps == nil ? "tdigest_" : "hdr_") + definition.type,
-      json: ["values": isKeyed ? .object(members) : .array(list)])
   }
 
-  func medianDeviation(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
+  func medianDeviation(_ definition: Definition, _ options: Options) throws(SearchFault)
+    -> Computation
   {
-    if let compression = definition.options["compression"]?.double, compression <= 0 {
-      throw .illegalArgument(
-        "[compression] must be greater than 0. Found [\(JavaNumber.text(compression))] in "
-          + "[\(definition.name)]")
+    let source = try numberSource(definition, options)
+    try Self.checkCompression(options, definition.name, allowsZero: false)
+    return { (found) throws(SearchFault) in
+      let values = try source.numbers(found).sorted()
+      let median = Self.quantile(0.5, of: values)
+      let deviation = Self.quantile(0.5, of: values.map { ($0 - median).magnitude }.sorted())
+      return AggregationResult(definition.type, value: deviation, source.format)
     }
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let values = try source.numbers(found, definition.type).sorted()
-    let median = Self.quantile(0.5, of: values)
-    let deviation = Self.quantile(0.5, of: values.map { ($0 - median).magnitude }.sorted())
-    return Result(type: definition.type, json: ["value": .double(deviation)])
+  }
+
+  func boxplot(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let source = try numberSource(definition, options)
+    try Self.checkCompression(options, definition.name)
+    return { (found) throws(SearchFault) in
+      let values = try source.numbers(found).sorted()
+      let named =
+        [("min", values.first ?? .infinity), ("max", values.last ?? -.infinity)]
+        + (1...3).map { ("q\($0)", Self.quantile(Double($0) / 4, of: values)) }
+      return AggregationResult(
+        definition.type, named.flatMap { source.format.members($0, $1) },
+        .values { name in named.first { $0.0 == name }?.1 })
+    }
   }
 }
 
-/// Values as a histogram keeps them whose steps grow with them, so that each has so many digits.
-///
-/// **Source:** Tene, HdrHistogram. A step is named by the last value that is in it.
-private struct GrowingSteps {
-  private let values: [Double]
-  /// Steps between a power of two and the next one.
-  private let stepCount: Double
-
-  /// - Parameter values: in order.
-  init(_ values: [Double], _ options: JSON, _ name: String) throws(SearchFault) {
-    let digits = try options.count("number_of_significant_value_digits", 3)
-    guard digits <= 5 else {
-      throw .illegalArgument("[numberOfSignificantValueDigits] must be between 0 and 5: [\(name)]")
+/// The options and the response that the percentile aggregations share.
+enum Percentiles {
+  private static func numbers(_ name: String, _ options: Options) throws(SearchFault) -> [Double]? {
+    try options.value(name, .array) { json in
+      let numbers = json.list.compactMap(\.double).filter { !$0.isNaN }
+      return numbers.count == json.list.count ? numbers : nil
     }
+  }
+
+  static func percents(_ options: Options) throws(SearchFault) -> [Double] {
+    let percents = try numbers("percents", options) ?? [1, 5, 25, 50, 75, 95, 99]
+    guard !percents.isEmpty else { throw options.fault("percents", "must not be empty") }
+    if let wrong = percents.first(where: { !(0...100).contains($0) }) {
+      throw options.fault("percents", "percent must be in [0,100], got [\(JavaNumber.text(wrong))]")
+    }
+    return percents
+  }
+
+  static func values(_ options: Options) throws(SearchFault) -> [Double] {
+    guard let values = try numbers("values", options) else { throw options.owner.missing("values") }
+    guard !values.isEmpty else { throw options.fault("values", "must not be an empty array") }
+    return values
+  }
+
+  static func result(
+    _ type: String, _ keys: [Double], isKeyed: Bool, _ format: ValueFormat,
+    _ value: @escaping (Double) -> Double
+  ) -> AggregationResult {
+    let values: JSON =
+      isKeyed
+      ? .object(keys.flatMap { format.members(JavaNumber.text($0), value($0)) })
+      : .array(
+        keys.map { .object([.init("key", .double($0))] + format.members("value", value($0))) })
+    return AggregationResult(
+      type, [.init("values", values)],
+      .values { name in
+        Double(name).flatMap { 0...100 ~= $0 || type.hasSuffix("ranks") ? value($0) : nil }
+      })
+  }
+}
+
+/// Values in a histogram whose intervals grow with them, which keeps a fixed number of digits.
+///
+/// **Source:** Tene, HdrHistogram. An interval is represented by its highest value.
+private struct HDRHistogram {
+  private let values: [Double]
+  /// The number of intervals between two consecutive powers of two.
+  private let intervalCount: Double
+
+  /// - Parameter values: in ascending order.
+  init(_ values: [Double], digits: Int) throws(SearchFault) {
     guard values.first ?? 0 >= 0 else {
       throw SearchFault(
         "array_index_out_of_bounds_exception", "Histogram recorded value cannot be negative.",
@@ -97,21 +156,23 @@ private struct GrowingSteps {
     }
     self.values = values
     let most = 2 * (0..<digits).reduce(1.0) { product, _ in product * 10 }
-    stepCount = Math.pow(2, Double(most.exponent) + (most.significand > 1 ? 1 : 0)) / 2
+    intervalCount = Math.pow(2, Double(most.exponent) + (most.significand > 1 ? 1 : 0)) / 2
   }
 
-  private func size(at value: Double) -> Double { Math.pow(2, Double(value.exponent)) / stepCount }
+  private func width(at value: Double) -> Double {
+    Math.pow(2, Double(value.exponent)) / intervalCount
+  }
 
   func value(at percent: Double) -> Double {
     guard let least = values.first(where: { $0 > 0 }) else { return values.first ?? .nan }
     let rank = max(1, Int(percent / 100 * Double(values.count) + 0.5))
     let value = values[min(rank, values.count) - 1]
     guard value > 0, value.isFinite else { return value }
-    let size = size(at: value)
-    return (value / size).rounded(.down) * size + size - self.size(at: least)
+    let width = width(at: value)
+    return (value / width).rounded(.down) * width + width - self.width(at: least)
   }
 
   func rank(of value: Double) -> Double {
-    values.isEmpty ? .nan : Double(values.count { $0 <= value }) * 100 / Double(values.count)
+    Double(values.partitionPoint { $0 <= value }) * 100 / Double(values.count)
   }
 }

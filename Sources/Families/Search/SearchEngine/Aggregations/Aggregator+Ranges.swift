@@ -3,156 +3,152 @@ import DateTime
 import EngineAPI
 import Geo
 
-/// Buckets for ranges that a request names.
+/// Buckets for the ranges that a request lists. A range includes `from` and excludes `to`.
 extension Aggregator {
-  func range(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault) -> Result {
-    let isDate = definition.type == "date_range"
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let name = definition.options["field"]?.text ?? ""
-    let known = runner.targets.lazy.compactMap { $0.index.mapping.field(name) }.first
-    let standard = try Field(name, isDate ? .date : .double, .object([]))
-    let field = known ?? standard
-    let format =
-      try definition.options["format"]?.text.map { (text) throws(SearchFault) in
-        try DateFormat(text)
-      } ?? field.format
-    let zone = definition.options["time_zone"]?.text.flatMap { TimeZone($0) } ?? .utc
-    func bound(_ json: JSON?) throws(SearchFault) -> Double? {
-      guard let json, json != .null else { return nil }
-      guard isDate || field.type.isDate else { return json.double }
-      return Double(
-        try ValueReader.date(
-          json, field, format: format, in: zone, roundsUp: false, now: context.now
-        ).milliseconds)
-    }
-    func text(_ value: Double?) -> String {
-      guard let value else { return "*" }
-      return isDate || field.type.isDate
-        ? format.text(Instant(milliseconds: Int64(clampedTo: value)), in: zone)
-        : JavaNumber.text(value)
-    }
-    var ranges: [(key: String, from: Double?, to: Double?)] = []
-    for range in definition.options["ranges"]?.list ?? [] {
-      let (from, to) = (try bound(range["from"]), try bound(range["to"]))
-      ranges.append((range["key"]?.text ?? "\(text(from))-\(text(to))", from, to))
-    }
-    ranges.sort {
-      ($0.from ?? -.infinity, $0.to ?? .infinity) < ($1.from ?? -.infinity, $1.to ?? .infinity)
-    }
-    let groups = try inRanges(source, found, ranges.map { ($0.from, $0.to) })
-    let buckets = ranges.enumerated().map { index, range in
-      var members: [JSON.Member] = [.init("key", .string(range.key))]
-      for (name, value) in [("from", range.from), ("to", range.to)] {
-        guard let value else { continue }
-        members.append(.init(name, .double(value)))
-        if isDate { members.append(.init(name + "_as_string", .string(text(value)))) }
-      }
-      let documents = groups[index] ?? []
-      return Bucket(members: members, count: documents.documentCount, documents: documents)
-    }
-    return try named(definition.type, buckets, definition)
+  private struct KeyRange {
+    var name: String?
+    var from: BucketKey?
+    var to: BucketKey?
   }
 
-  /// Documents by the numbers of the ranges that their values are in.
-  private func inRanges(
-    _ source: ValueSource, _ found: [FoundDocuments], _ ranges: [(from: Double?, to: Double?)]
-  ) throws(SearchFault) -> [Int: [FoundDocuments]] {
-    try found.grouped { (part, groups) throws(SearchFault) in
-      let field = try source.field(in: part.index)
-      try source.forEach(part) { document, key in
-        let value: Double =
-          switch key {
-          case .int(let value): Double(ValueSource.milliseconds(value, field))
-          case .double(let value): value
-          case .term: .nan
+  private func ranges(
+    _ definition: Definition, _ options: Options,
+    _ read: (Options) throws(SearchFault) -> KeyRange
+  ) throws(SearchFault) -> [KeyRange] {
+    let ranges = try (options.json("ranges")?.list ?? []).map { (json) throws(SearchFault) in
+      try Options.read(json, of: .object("ranges")) { (options) throws(SearchFault) in
+        var range = try read(options)
+        range.name = try options.text("key") ?? range.name
+        return range
+      }
+    }
+    guard !ranges.isEmpty else {
+      throw .illegalArgument("No [ranges] specified for the [\(definition.name)] aggregation")
+    }
+    return ranges
+  }
+
+  /// - Parameters:
+  ///   - value: converts a document's value to what the bounds measure.
+  ///   - bound: writes `from` or `to`.
+  private func computation(
+    _ ranges: [KeyRange], _ source: ValueSource, _ definition: Definition, _ options: Options,
+    value: @escaping (BucketKey) -> BucketKey = { $0 },
+    bound: @escaping (String, BucketKey) -> [JSON.Member]
+  ) throws(SearchFault) -> Computation {
+    let isKeyed = try options.flag("keyed") ?? false
+    let labels = ranges.map { range in
+      let ends = [range.from, range.to].map { $0.map(source.format.text) ?? "*" }
+      var bucket = Bucket(
+        name: range.name ?? ends.joined(separator: "-"), showsKey: !isKeyed, documents: [])
+      bucket.members += range.from.map { bound("from", $0) } ?? []
+      bucket.members += range.to.map { bound("to", $0) } ?? []
+      return bucket
+    }
+    return { (found) throws(SearchFault) in
+      let groups: [Int: [FoundDocuments]] = try found.grouped {
+        (part, groups) throws(SearchFault) in
+        try source.forEach(part) { (document, key) throws(SearchFault) in
+          if ranges.count > 64 { try PlanRunner.poll(context.budget, taking: 8 * ranges.count) }
+          let value = value(key)
+          for (index, range) in ranges.enumerated() {
+            if let from = range.from, value < from { continue }
+            if range.to.map({ value < $0 }) ?? true { groups.add(document, to: index) }
           }
-        for (index, range) in ranges.enumerated()
-        where value >= range.from ?? -.infinity && value < range.to ?? .infinity {
-          groups.add(document, to: index)
         }
       }
+      var buckets = labels
+      for (index, documents) in groups {
+        (buckets[index].documents, buckets[index].count) = (documents, documents.documentCount)
+      }
+      return try multiple(buckets, definition, isKeyed: isKeyed)
     }
   }
 
-  /// A list, or an object by keys where that is wanted.
-  func named(_ type: String, _ buckets: [Bucket], _ definition: Definition) throws(SearchFault)
-    -> Result
+  private static func sorted(_ ranges: [KeyRange]) -> [KeyRange] {
+    func ends(_ range: KeyRange) -> (Double, Double) {
+      (range.from?.number ?? -.infinity, range.to?.number ?? .infinity)
+    }
+    return ranges.sorted { ends($0) < ends($1) }
+  }
+
+  /// `range` and `date_range`
+  func range(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let isDate = definition.type == "date_range"
+    let source = try ValueSource(
+      options, isDate ? [.date, .number, .boolean] : ValueSource.numbers, for: definition.type,
+      self, zone: isDate ? Self.zone(options) : .utc)
+    func bound(_ json: JSON) throws(SearchFault) -> BucketKey? {
+      var (json, format) = (json, source.format)
+      // In `range` a number is the raw value. In `date_range` it is read with the format.
+      if case .number = json {
+        if isDate { json = .int(Int64(clampedTo: json.double ?? 0)) } else { format = .raw }
+      }
+      return try format.number(json, now: context.now).number.flatMap {
+        $0.isFinite ? .double($0) : nil
+      }
+    }
+    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+      KeyRange(
+        from: try options.json("from").flatMap(bound), to: try options.json("to").flatMap(bound))
+    }
+    // A bound is compared at the precision of the field, so that 0.1 is not below `from: 0.1`.
+    let isFloat = source.isPlainField && source.field?.type == .float
+    let exact = isFloat ? ranges.flatMap { [$0.from, $0.to] }.compactMap { $0?.number } : []
+    let bounds = Dictionary(exact.map { (Double(Float($0)), $0) }) { first, _ in first }
+    return try computation(
+      Self.sorted(ranges), source, definition, options,
+      value: { isFloat ? $0.number.flatMap { bounds[$0] }.map(BucketKey.double) ?? $0 : $0 },
+      bound: { source.format.members($0, $1.number ?? 0) })
+  }
+
+  func ipRange(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let source = try ValueSource(options, [.ip], for: definition.type, self)
+    func bound(_ json: JSON) throws(SearchFault) -> BucketKey { try source.key(of: json, now: 0) }
+    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+      let (from, to) = (try options.json("from").map(bound), try options.json("to").map(bound))
+      guard let mask = try options.text("mask") else { return KeyRange(from: from, to: to) }
+      guard mask.contains("/"), let (first, last) = IPAddress.range(of: mask) else {
+        throw options.fault("mask", "Expected [ip/prefix] but was [\(mask)]")
+      }
+      let next = last.lastIndex { $0 < 0xFF }.map { index in
+        Array(last[..<index]) + [last[index] + 1] + [UInt8](repeating: 0, count: 15 - index)
+      }
+      return KeyRange(
+        name: mask, from: first.contains { $0 > 0 } ? .term(first) : nil,
+        to: next.map(BucketKey.term))
+    }
+    return try computation(ranges, source, definition, options) { name, key in
+      [.init(name, key.json(.ip))]
+    }
+  }
+
+  func geoDistance(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
   {
-    let written = try write(buckets, definition)
-    guard definition.options["keyed"]?.bool == true else {
-      return Result(type: type, json: ["buckets": .array(written)])
+    let source = try ValueSource(options, [.point], for: definition.type, self)
+    let origins = try ["origin", "center", "point", "por"].gathered { (name) throws(SearchFault) in
+      try options.value(name, .object) { GeoPoint($0) }
     }
-    return Result(
-      type: type,
-      json: [
-        "buckets": .object(
-          written.map { .init($0["key"]?.text ?? "", $0.without("key")) })
-      ])
-  }
-
-  func ipRange(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault) -> Result {
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    var buckets: [Bucket] = []
-    for range in definition.options["ranges"]?.list ?? [] {
-      var (from, to) = (range["from"]?.text, range["to"]?.text)
-      var key = range["key"]?.text ?? "\(from ?? "*")-\(to ?? "*")"
-      var (low, high) = (from.flatMap(IPAddress.bytes), to.flatMap(IPAddress.bytes))
-      if let mask = range["mask"]?.text, let (first, last) = IPAddress.range(of: mask) {
-        (low, high) = (first, last + [0])
-        (from, to) = (IPAddress.text(of: first), nil)
-        key = range["key"]?.text ?? mask
-      }
-      let documents = try found.filter { (part, document) throws(SearchFault) in
-        var single = part
-        single.documents = [document]
-        var isInside = false
-        try source.forEach(single) { _, key in
-          guard case .term(let term) = key else { return }
-          isInside =
-            isInside
-            || !(low.map { term.lexicographicallyPrecedes($0) } ?? false)
-              && high.map { term.lexicographicallyPrecedes($0) } ?? true
-        }
-        return isInside
-      }
-      var members: [JSON.Member] = [.init("key", .string(key))]
-      if let from { members.append(.init("from", .string(from))) }
-      if let to { members.append(.init("to", .string(to))) }
-      buckets.append(
-        Bucket(members: members, count: documents.documentCount, documents: documents))
+    guard let origin = origins.first else {
+      throw .illegalArgument("Aggregation [\(definition.name)] must define an [origin].")
     }
-    return try named("ip_range", buckets, definition)
-  }
-
-  func geoDistance(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
-  {
-    guard let origin = definition.options["origin"].flatMap({ GeoPoint($0) }) else {
-      throw .illegalArgument("[origin] must not be null in geo_distance aggregation")
+    let unitName = try options.text("unit") ?? "m"
+    guard let unit = Distance.metres("1" + unitName) else {
+      throw options.fault("unit", "No distance unit match [\(unitName)]")
     }
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let unit = Distance.metres("1" + (definition.options["unit"]?.text ?? "m")) ?? 1
-    var buckets: [Bucket] = []
-    for range in definition.options["ranges"]?.list ?? [] {
-      let (from, to) = (range["from"]?.double, range["to"]?.double)
-      let documents = try found.filter { (part, document) throws(SearchFault) in
-        var single = part
-        single.documents = [document]
-        var isInside = false
-        try source.forEach(single) { _, key in
-          guard case .int(let stored) = key else { return }
-          let distance = GeoPoint(stored: stored).distance(to: origin) / unit
-          isInside = isInside || distance >= from ?? 0 && distance < to ?? .infinity
-        }
-        return isInside
-      }
-      let key = "\(from.map(JavaNumber.text) ?? "*")-\(to.map(JavaNumber.text) ?? "*")"
-      var members: [JSON.Member] = [.init("key", .string(range["key"]?.text ?? key))]
-      members.append(.init("from", .double(from ?? 0)))
-      if let to { members.append(.init("to", .double(to))) }
-      buckets.append(
-        Bucket(members: members, count: documents.documentCount, documents: documents))
+    let isPlane = try options.choice("distance_type", ["arc", "plane"]) == "plane"
+    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+      let (from, to) = (try options.double("from") ?? 0, try options.double("to"))
+      let name = (from == 0 ? "*" : JavaNumber.text(from)) + "-" + (to.map(JavaNumber.text) ?? "*")
+      return KeyRange(name: name, from: .double(from), to: to.map(BucketKey.double))
     }
-    return try named("geo_distance", buckets, definition)
+    func distance(_ key: BucketKey) -> BucketKey {
+      let point = GeoPoint(stored: key.integer ?? 0)
+      return .double(
+        (isPlane ? point.planeDistance(to: origin) : point.distance(to: origin)) / unit)
+    }
+    return try computation(Self.sorted(ranges), source, definition, options, value: distance) {
+      ValueFormat.raw.members($0, $1.number ?? 0)
+    }
   }
 }

@@ -1,41 +1,48 @@
-/// What is computed over a part of the documents.
+import EngineAPI
+
+/// Aggregations that restrict their sub-aggregations to the best-scoring documents.
 extension Aggregator {
-  /// The best documents of each index only; few of each value, if they are to be diverse.
-  func sampler(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault) -> Result {
-    let size = try definition.count("shard_size", 100)
-    let countMax = try definition.count("max_docs_per_value", 1, from: 1)
-    let values = try definition.type == "sampler" ? [] : values(definition, parts)
-    var sample = parts
-    for index in sample.indices { sample[index].documents = [] }
-    var counts: [Int: Int] = [:]
-    var countsByValue: [Int: [BucketKey: Int]] = [:]
-    for entry in try ranked(parts) {
-      let target = parts[entry.part].target
-      guard counts[target, default: 0] < size else { continue }
-      if !values.isEmpty, let value = values[entry.part][entry.document] {
-        let count = countsByValue[target, default: [:]][value, default: 0]
-        guard count < countMax else { continue }
-        countsByValue[target, default: [:]][value] = count + 1
+  /// `diversified_sampler` also limits the number of documents with the same value.
+  func sampler(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+    let size = try options.int("shard_size", from: 1) ?? 100
+    var (source, countMax): (ValueSource?, Int) = (nil, .max)
+    if definition.type == "diversified_sampler" {
+      source = try ValueSource(options, ValueSource.scalars, for: definition.type, self)
+      countMax = try options.int("max_docs_per_value", from: 1) ?? 1
+      try options.hint(.text, "execution_hint")
+    }
+    return { [source, countMax] (parts) throws(SearchFault) in
+      let values = try parts.map { (part) throws(SearchFault) in try Self.values(source, part) }
+      var sample = parts
+      for index in sample.indices { sample[index].documents = [] }
+      var counts: [Int: Int] = [:]
+      var countsByValue: [Int: [BucketKey?: Int]] = [:]
+      for entry in try ranked(parts) {
+        let (target, value) = (parts[entry.part].target, values[entry.part][entry.document])
+        guard counts[target, default: 0] < size, countsByValue[target]?[value] ?? 0 < countMax
+        else { continue }
+        countsByValue[target, default: [:]][value, default: 0] += 1
+        counts[target, default: 0] += 1
+        sample[entry.part].documents.append(entry.document)
       }
-      counts[target, default: 0] += 1
-      sample[entry.part].documents.append(entry.document)
+      for index in sample.indices { sample[index].documents.sort() }
+      return try single(sample, definition, type: "sampler")
     }
-    for index in sample.indices { sample[index].documents.sort() }
-    return try single("sampler", definition, sample)
   }
 
-  private func values(_ definition: Definition, _ parts: [FoundDocuments]) throws(SearchFault)
-    -> [[UInt32: BucketKey]]
+  private static func values(_ source: ValueSource?, _ part: FoundDocuments) throws(SearchFault)
+    -> [UInt32: BucketKey]
   {
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    return try parts.map { (part) throws(SearchFault) in
-      var values: [UInt32: BucketKey] = [:]
-      try source.forEach(part) { document, key in values[document] = key }
-      return values
+    var values: [UInt32: BucketKey] = [:]
+    try source?.forEach(part) { (document, key) throws(SearchFault) in
+      guard values.updateValue(key, forKey: document) == nil else {
+        throw .illegalArgument("Sample diversifying key must be a single valued-field")
+      }
     }
+    return values
   }
 
-  /// All documents, the best first.
+  /// All documents by descending score.
   private func ranked(_ parts: [FoundDocuments]) throws(SearchFault) -> [(
     part: Int, document: UInt32, score: Float
   )] {

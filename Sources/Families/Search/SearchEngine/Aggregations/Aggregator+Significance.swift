@@ -1,84 +1,123 @@
 import EngineAPI
 
-/// What is unusual in the found documents.
+/// Terms that are more frequent in the matching documents than in a background set.
 extension Aggregator {
-  func significantTerms(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
-  {
-    let isText = definition.type == "significant_text"
-    let source = try ValueSource(definition.options, context, kind: definition.type)
-    let field =
-      isText
-      ? runner.targets.lazy.compactMap {
-        $0.index.mapping.field(definition.options["field"]?.text ?? "")
-      }.first : try field(source, found)
-    let selection = try Selection(definition, field, runner.context.budget)
-    let significance = try Significance(definition.options)
-    func counts(_ parts: [FoundDocuments]) throws(SearchFault) -> [BucketKey: Int] {
-      try isText ? textCounts(field, parts) : counted(source, parts, selection)
-    }
-    let hasCopies = isText && definition.options["filter_duplicate_text"]?.bool == true
-    let own = try hasCopies ? countsWithoutCopies(field, found) : counts(found)
-    let others = try definition.options["background_filter"].map { (query) throws(SearchFault) in
-      try self.found(by: query, in: allDocuments())
-    }
-    let othersCounts = try others.map(counts)
-    let subset = found.documentCount
-    let superset =
-      others?.documentCount ?? runner.targets.reduce(0) { $0 + $1.index.visibleCount }
-    let least = try definition.count("min_doc_count", 3)
-    var scored: [(key: BucketKey, score: Double, background: Int)] = []
-    for (key, count) in own where count >= least {
-      guard try selection.accepts(key) else { continue }
-      let background = othersCounts.map { $0[key] ?? 0 } ?? self.background(key, field)
-      let score = significance.score(count, of: subset, background: background, of: superset)
-      if score > 0 { scored.append((key, score, background)) }
-    }
-    scored.sort { $0.score == $1.score ? BucketKey.precedes($0.key, $1.key) : $0.score > $1.score }
-    let keys = scored.prefix(try definition.count("size", 10, from: 1))
-    let documents =
-      definition.inner == nil || isText
-      ? [:] : try self.documents(of: Set(keys.map(\.key)), source, found)
-    let buckets = try keys.map { (entry) throws(SearchFault) -> JSON in
-      let bucket = Bucket(
-        members: ValueSource.members(entry.key, field), count: own[entry.key] ?? 0,
-        documents: documents[entry.key] ?? [])
-      return .object(
-        try write(bucket, definition).members + [
-          .init("score", .double(entry.score)), .init("bg_count", .int(entry.background)),
-        ])
-    }
-    return Result(
-      type: Self.typeName(field, definition.type),
-      json: ["doc_count": .int(subset), "bg_count": .int(superset), "buckets": .array(buckets)])
-  }
+  private typealias Counts = [BucketKey: Int]
 
-  private func background(_ key: BucketKey, _ field: Field?) -> Int {
-    guard let field else { return 0 }
-    return runner.targets.reduce(0) { sum, target in
-      if case .term(let term) = key {
-        return sum + target.compiler.frequency(of: term, in: field.name)
+  /// The options that both aggregations have.
+  private struct SignificanceOptions {
+    let limits: TermLimits
+    let significance: Significance
+    /// Nil for all documents.
+    let background: [FoundDocuments]?
+
+    init(_ options: Options, _ name: String, _ aggregator: Aggregator) throws(SearchFault) {
+      limits = try TermLimits(options, name: name, countMin: 3) { 2 * ($0 + $0 / 2 + 10) }
+      significance = try Significance(options)
+      background = try options.object("background_filter").map { (query) throws(SearchFault) in
+        try aggregator.found(by: query, in: aggregator.allDocuments())
       }
-      return sum
-        + target.readers.reduce(0) { sum, reader in
-          guard let index = reader.segment.fields[field.name], let numbers = index.numbers else {
-            return sum
-          }
-          return sum
-            + index.documents.count(where: { document in
-              reader.live[document]
-                && numbers[document].contains { ValueSource.key($0, field) == key }
-            })
-        }
     }
   }
 
-  /// Words of a text have no values by document: the documents of each word are looked through.
-  private func textCounts(_ field: Field?, _ found: [FoundDocuments]) -> [BucketKey: Int] {
-    var counts: [BucketKey: Int] = [:]
-    guard let field else { return counts }
+  func significantTerms(_ definition: Definition, _ options: Options) throws(SearchFault)
+    -> Computation
+  {
+    try options.unsupported("script")
+    let source = try ValueSource(options, ValueSource.scalars, for: definition.type, self)
+    guard !source.isNumeric || !source.isFloating else {
+      throw SearchFault(
+        "unsupported_operation_exception", "No support for examining floating point numerics",
+        status: 500)
+    }
+    let selection = try TermSelection(options, source, definition.name, context)
+    let shared = try SignificanceOptions(options, definition.name, self)
+    try options.hint(.text, "execution_hint")
+    let documents = if let given = shared.background { given } else { try allObjects() }
+    let background = try counts(source, documents, nil)
+    return { (found) throws(SearchFault) in
+      var buckets = significant(try counts(source, found, selection), found, shared) {
+        background[$0] ?? 0
+      }
+      if !definition.inner.isEmpty { try collect(&buckets, source, found) }
+      for index in buckets.indices { buckets[index].label(source.format) }
+      return try multiple(
+        buckets, definition, type: source.isNumeric ? "siglterms" : "sigsterms",
+        members: sizes(found, shared))
+    }
+  }
+
+  func significantText(_ definition: Definition, _ options: Options) throws(SearchFault)
+    -> Computation
+  {
+    let name = try options.requiredText("field")
+    let sourceFields = try options.texts("source_fields")
+    let removesCopies = try options.flag("filter_duplicate_text") ?? false
+    let selection = try TermSelection(options, nil, definition.name, context)
+    let shared = try SignificanceOptions(options, definition.name, self)
+    guard definition.inner.aggregations.isEmpty else {
+      throw .illegalArgument(
+        "Aggregator [\(definition.name)] of type [significant_text] cannot accept sub-aggregations")
+    }
+    let background = shared.background.map { termCounts(name, $0) }
+    func frequency(_ key: BucketKey) -> Int {
+      if let background { return background[key] ?? 0 }
+      guard case .term(let term) = key else { return 0 }
+      return runner.targets.reduce(0) { sum, target in
+        sum
+          + target.compiler.frequency(of: term, in: target.index.mapping.field(name)?.name ?? name)
+      }
+    }
+    return { (found) throws(SearchFault) in
+      var counts =
+        removesCopies || sourceFields != nil
+        ? try analyzedCounts(name, sourceFields, found, removesCopies: removesCopies)
+        : termCounts(name, found)
+      for key in counts.keys where try selection?.accepts(key) == false { counts[key] = nil }
+      var buckets = significant(counts, found, shared, background: frequency)
+      for index in buckets.indices { buckets[index].label(.raw) }
+      return try multiple(buckets, definition, type: "sigsterms", members: sizes(found, shared))
+    }
+  }
+
+  private func backgroundSize(_ shared: SignificanceOptions) -> Int {
+    shared.background?.documentCount ?? runner.targets.reduce(0) { $0 + $1.index.visibleCount }
+  }
+
+  private func sizes(_ found: [FoundDocuments], _ shared: SignificanceOptions) -> [JSON.Member] {
+    [
+      .init("doc_count", .int(found.documentCount)),
+      .init("bg_count", .int(backgroundSize(shared))),
+    ]
+  }
+
+  private func significant(
+    _ counts: Counts, _ found: [FoundDocuments], _ shared: SignificanceOptions,
+    background: (BucketKey) -> Int
+  ) -> [Bucket] {
+    let (size, total, limits) = (found.documentCount, backgroundSize(shared), shared.limits)
+    let scored = counts.filter { $1 >= limits.shardCountMin }.map { key, count in
+      let frequency = background(key)
+      let score = shared.significance.score(count, of: size, background: frequency, of: total)
+      return (key: key, count: count, score: score, frequency: frequency)
+    }
+    return scored.sorted { ($1.score, $0.key) < ($0.score, $1.key) }.prefix(limits.shardSize)
+      .filter { $0.score > 0 && $0.count >= limits.countMin }.prefix(limits.size).map { term in
+        var bucket = Bucket(term.key, count: term.count)
+        bucket.statistics = [
+          .init("score", .double(term.score)), .init("bg_count", .int(term.frequency)),
+        ]
+        return bucket
+      }
+  }
+
+  /// A text field has no doc values, so this scans the postings of each term.
+  private func termCounts(_ name: String, _ found: [FoundDocuments]) -> Counts {
+    var counts: Counts = [:]
     for part in found {
-      guard let terms = part.reader.segment.fields[field.name]?.terms else { continue }
+      guard let field = part.index.mapping.field(name),
+        let terms = part.reader.segment.fields[field.name]?.terms
+      else { continue }
       var wanted = DocumentBits(noneOf: part.reader.segment.count)
       for document in part.documents { wanted.insert(document) }
       for term in 0..<terms.count {
@@ -89,52 +128,54 @@ extension Aggregator {
     return counts
   }
 
-  /// Words in how many documents, less what they have copied from those before.
-  private func countsWithoutCopies(_ field: Field?, _ found: [FoundDocuments]) throws(SearchFault)
-    -> [BucketKey: Int]
-  {
-    var counts: [BucketKey: Int] = [:]
-    guard let field else { return counts }
+  /// Counts terms by analyzing the sources again.
+  private func analyzedCounts(
+    _ name: String, _ sourceFields: [String]?, _ found: [FoundDocuments], removesCopies: Bool
+  ) throws(SearchFault) -> Counts {
+    var counts: Counts = [:]
     var copies = CopiedWords()
     for part in found {
       try PlanRunner.poll(context.budget)
-      guard let own = part.index.mapping.field(field.name),
-        let analyzer = try part.index.analysis.indexAnalyzer(for: own)
-      else { continue }
-      let path = part.index.mapping.sourcePath(of: own)
+      guard let field = part.index.mapping.field(name) else { continue }
+      let analysis = part.index.analysis
+      let whole = try analysis.registry.analyzer("keyword")
+      let analyzer = try analysis.indexAnalyzer(for: field) ?? whole
+      let paths =
+        sourceFields?.map { $0.components(separatedBy: ".") }
+        ?? [part.index.mapping.sourcePath(of: field)]
       let segment = part.reader.segment
       for document in part.documents {
         guard let stored = segment.stored[Int(segment.roots[Int(document)])],
           let source = try? JSON(parsing: stored.source)
         else { continue }
-        let texts = HitWriter.values(source, path[...]).compactMap(\.text)
-        var words: [[UInt8]] = []
-        for text in texts {
-          words += copies.remove(from: try analyzer.tokens(in: text, context.budget).map(\.bytes))
+        var words: Set<[UInt8]> = []
+        for text in paths.flatMap({ HitWriter.values(source, $0[...]) }).compactMap(\.text) {
+          let all = try analyzer.tokens(in: text, context.budget).map(\.bytes)
+          words.formUnion(removesCopies ? copies.remove(from: all) : all)
         }
-        for word in Set(words) { counts[.term(word), default: 0] += 1 }
+        for word in words { counts[.term(word), default: 0] += 1 }
       }
     }
     return counts
   }
 }
 
-/// Rows of words that have been met: headers, quotations, the same text under another address.
+/// Finds sequences of words that were seen before, such as boilerplate and quotations.
 private struct CopiedWords {
-  /// So many words in a row are no accident.
-  static let rowLength = 6
+  /// A repeated sequence of this length counts as a copy.
+  static let sequenceLength = 6
 
-  private var rows: Set<UInt64> = []
+  private var sequences: Set<UInt64> = []
 
-  /// - Returns: the words that are in no row that was met before.
+  /// - Returns: the words that are not part of a repeated sequence.
   mutating func remove(from words: [[UInt8]]) -> [[UInt8]] {
-    guard words.count >= Self.rowLength else { return words }
+    guard words.count >= Self.sequenceLength else { return words }
     var isCopied = [Bool](repeating: false, count: words.count)
     let hashes = words.map { StableHash.hash($0) }
-    for start in 0...words.count - Self.rowLength {
-      let row = start..<start + Self.rowLength
-      let hash = hashes[row].reduce(0) { StableHash.hash($0 ^ $1, seed: $0) }
-      if !rows.insert(hash).inserted { for place in row { isCopied[place] = true } }
+    for start in 0...words.count - Self.sequenceLength {
+      let range = start..<start + Self.sequenceLength
+      let hash = hashes[range].reduce(0) { StableHash.hash($0 ^ $1, seed: $0) }
+      if !sequences.insert(hash).inserted { for index in range { isCopied[index] = true } }
     }
     return zip(words, isCopied).filter { !$0.1 }.map(\.0)
   }

@@ -1,186 +1,169 @@
 import EngineAPI
 
-/// Computes aggregations over found documents.
+/// Computes the aggregations of a search.
 ///
-/// A bucket holds its documents; what is inside an aggregation is computed over them in the same
-/// way.
+///     request ─► AggregationLevel ─► for each bucket: documents ─► AggregationResult ─► JSON
+///
+/// 1. The whole request is read and checked once, before any bucket exists, so errors do not
+///    depend on the data.
+/// 2. A bucket holds its documents, and its sub-aggregations are computed over them.
+/// 3. Results are those of an index with one shard.
 struct Aggregator {
   let context: SearchContext
   let runner: SearchRunner
   let hasTypedNames: Bool
 
+  typealias Computation = ([FoundDocuments]) throws(SearchFault) -> AggregationResult
+
   /// An aggregation as a request describes it.
   struct Definition {
-    var name: String
-    var type: String
-    var options: JSON
-    var inner: JSON?
-    var meta: JSON?
+    let name: String
+    let type: String
+    let options: JSON
+    let meta: JSON?
+    /// The names and types of the aggregations around it, outermost first.
+    let ancestors: [(name: String, type: String)]
+    var inner = AggregationLevel()
+  }
 
-    init(_ member: JSON.Member) throws(SearchFault) {
-      name = member.name
-      guard !name.contains(where: { "[]>".contains($0) }) else {
-        throw .parsing(
-          "Invalid aggregation name [\(name)]. Aggregation names can contain any character except "
-            + "'[', ']', and '>'")
+  func run(_ json: JSON, _ found: [FoundDocuments]) throws(SearchFault) -> [JSON.Member] {
+    try results(of: level(json, below: []), found).map { $0.member(hasTypedNames: hasTypedNames) }
+  }
+
+  // Reading the request.
+
+  private func level(_ json: JSON?, below ancestors: [(name: String, type: String)])
+    throws(SearchFault) -> AggregationLevel
+  {
+    var level = AggregationLevel()
+    var pipelines: [PipelineAggregation] = []
+    let members = try Options.read(json, of: .object("aggregations")) { $0.rest() }
+    for member in members {
+      try PlanRunner.poll(context.budget)
+      let definition = try definition(member, below: ancestors)
+      if let pipeline = try PipelineAggregation(definition, context) {
+        pipelines.append(pipeline)
+      } else {
+        level.aggregations.append((definition, try computation(definition)))
       }
-      inner = member.value["aggs"] ?? member.value["aggregations"]
-      meta = member.value["meta"]
-      let others = member.value.members.filter {
-        !["aggs", "aggregations", "meta"].contains($0.name)
+    }
+    try level.add(pipelines, context.budget)
+    return level
+  }
+
+  private func definition(_ member: JSON.Member, below ancestors: [(name: String, type: String)])
+    throws(SearchFault) -> Definition
+  {
+    let name = member.name
+    guard !name.isEmpty, !name.contains(where: { "[]>".contains($0) }) else {
+      throw .parsing(
+        "Invalid aggregation name [\(name)]. Aggregation names can contain any character except "
+          + "'[', ']', and '>'")
+    }
+    if let wrong = ([member] + member.value.members).first(where: { !$0.value.isObject }) {
+      throw .parsing(
+        "Expected [START_OBJECT] under [\(wrong.name)], but got a [\(wrong.value.tokenName)] in "
+          + "[\(name)]")
+    }
+    return try Options.read(member.value, of: .keys(in: name)) { (options) throws(SearchFault) in
+      let (meta, inner) = (options.json("meta"), options.json("aggs"))
+      guard inner == nil || !options.has("aggregations") else {
+        throw .parsing("Found two sub aggregation definitions under [\(name)]")
       }
-      guard let type = others.first else {
+      let children = inner ?? options.json("aggregations")
+      let types = options.rest()
+      guard let type = types.first else {
         throw .parsing("Missing definition for aggregation [\(name)]")
       }
-      guard others.count == 1 else {
+      guard types.count == 1 else {
         throw .parsing(
           "Found two aggregation type definitions in [\(name)]: [\(type.name)] and "
-            + "[\(others[1].name)]"
-        )
+            + "[\(types[1].name)]")
       }
-      self.type = type.name
-      options = type.value
-      try Aggregator.checkOptions(options, of: self.type)
-    }
-
-    func count(_ option: String, _ standard: Int, from least: Int = 0) throws(SearchFault) -> Int {
-      try options.count(option, standard, from: least, of: name)
+      return Definition(
+        name: name, type: type.name, options: type.value, meta: meta, ancestors: ancestors,
+        inner: try level(children, below: ancestors + [(name, type.name)]))
     }
   }
 
-  /// What an aggregation gives: its type as clients name it, and its members.
-  struct Result {
-    var type: String
-    var json: JSON
+  private func computation(_ definition: Definition) throws(SearchFault) -> Computation {
+    if definition.type == "filter" { return try filter(definition) }
+    guard let kind = AggregationKind.all[definition.type] else {
+      throw AggregationKind.fault(forUnknown: definition.type)
+    }
+    guard kind.shape != .metric || definition.inner.isEmpty else {
+      throw SearchFault(
+        "aggregation_initialization_exception",
+        "Aggregator [\(definition.name)] of type [\(definition.type)] cannot accept "
+          + "sub-aggregations", status: 500)
+    }
+    return try Options.read(definition.options, of: kind.owner(definition)) {
+      (options) throws(SearchFault) in try kind.read(self)(definition, options)
+    }
   }
 
-  func run(_ json: JSON, _ found: [FoundDocuments], isTop: Bool = true) throws(SearchFault) -> [JSON
-    .Member]
+  // Computing.
+
+  private func results(of level: AggregationLevel, _ found: [FoundDocuments]) throws(SearchFault)
+    -> [AggregationResult]
   {
-    let definitions = try json.members.map { (member) throws(SearchFault) in
-      try Definition(member)
+    var results = try level.aggregations.map { (aggregation) throws(SearchFault) in
+      try result(of: aggregation, found)
     }
-    var results: [JSON.Member] = []
-    var types: [String: String] = [:]
-    for definition in definitions where !PipelineAggregations.names.contains(definition.type) {
-      if definition.type == "composite", !isTop {
-        throw .illegalArgument(
-          "[composite] aggregation cannot be used with a parent aggregation of type: [terms]")
-      }
-      let result = try run(definition, found)
-      types[definition.name] = result.type
-      results.append(.init(definition.name, result.json))
-    }
-    for definition in definitions where PipelineAggregations.siblings.contains(definition.type) {
-      let result = try PipelineAggregations.sibling(definition, results, types)
-      types[definition.name] = result.type
-      results.append(.init(definition.name, result.json))
-    }
-    for index in results.indices {
-      let name = results[index].name
-      if let meta = definitions.first(where: { $0.name == name })?.meta {
-        results[index].value = .object([.init("meta", meta)] + results[index].value.members)
-      }
-      if hasTypedNames, let type = types[name] { results[index].name = type + "#" + name }
+    for pipeline in level.pipelines {
+      if let result = try pipeline.result(beside: results) { results.append(result) }
     }
     return results
   }
 
-  private typealias Maker =
-    @Sendable (Aggregator) -> (Definition, [FoundDocuments]) throws(SearchFault) ->
-    Result
-
-  private static let makers: [String: Maker] = [
-    "avg": Aggregator.metric, "sum": Aggregator.metric, "min": Aggregator.metric,
-    "max": Aggregator.metric, "stats": Aggregator.metric, "extended_stats": Aggregator.metric,
-    "value_count": Aggregator.valueCount, "cardinality": Aggregator.cardinality,
-    "percentiles": Aggregator.percentiles, "percentile_ranks": Aggregator.percentiles,
-    "median_absolute_deviation": Aggregator.medianDeviation,
-    "weighted_avg": Aggregator.weightedAverage,
-    "top_hits": Aggregator.topHits, "geo_centroid": Aggregator.geo, "geo_bounds": Aggregator.geo,
-    "terms": Aggregator.terms, "rare_terms": Aggregator.terms,
-    "significant_terms": Aggregator.significantTerms,
-    "significant_text": Aggregator.significantTerms,
-    "histogram": Aggregator.histogram, "date_histogram": Aggregator.dateHistogram,
-    "auto_date_histogram": Aggregator.autoDateHistogram,
-    "range": Aggregator.range, "date_range": Aggregator.range, "ip_range": Aggregator.ipRange,
-    "geo_distance": Aggregator.geoDistance, "geotile_grid": Aggregator.tiles,
-    "filter": Aggregator.filter, "filters": Aggregator.filters, "missing": Aggregator.missing,
-    "adjacency_matrix": Aggregator.adjacency, "global": Aggregator.global,
-    "sampler": Aggregator.sampler, "diversified_sampler": Aggregator.sampler,
-    "nested": Aggregator.nested, "reverse_nested": Aggregator.reverseNested,
-    "composite": Aggregator.composite, "geohash_grid": Aggregator.tiles,
-    "top_metrics": Aggregator.topMetrics, "string_stats": Aggregator.stringStats,
-    "boxplot": Aggregator.boxplot, "matrix_stats": Aggregator.matrixStats,
-    "scripted_metric": Aggregator.scriptedMetric,
-  ]
-
-  private static let missing: Set<String> = [
-    "rate", "t_test", "variable_width_histogram", "geo_line", "children", "parent", "multi_terms",
-    "categorize_text", "random_sampler", "frequent_item_sets", "ip_prefix", "geohex_grid",
-    "time_series", "normalize", "cumulative_cardinality", "moving_percentiles",
-    "bucket_count_ks_test",
-    "bucket_correlation", "change_point", "inference",
-  ]
-
-  private func run(_ definition: Definition, _ found: [FoundDocuments]) throws(SearchFault)
-    -> Result
+  func result(of aggregation: AggregationLevel.Entry, _ found: [FoundDocuments])
+    throws(SearchFault) -> AggregationResult
   {
     try PlanRunner.poll(context.budget)
-    guard let maker = Self.makers[definition.type] else {
-      if Self.missing.contains(definition.type) {
-        throw .unsupported("the aggregation [\(definition.type)]")
-      }
-      let known = Array(Self.makers.keys) + PipelineAggregations.names
-      let nearest = NearestName.find(definition.type, among: known.sorted())
-      throw .parsing(
-        "Unknown aggregation type [\(definition.type)]"
-          + (nearest.map { " did you mean [\($0)]?" } ?? ""))
-    }
-    guard let outer = context.profile else { return try maker(self)(definition, found) }
-    let own = outer.child(definition)
-    context.profile = own
+    let outer = context.profile
+    context.profile = outer?.child(aggregation.definition)
     defer { context.profile = outer }
-    let start = context.time.monotonicNanoseconds
-    let result = try maker(self)(definition, found)
-    own.note(
-      result, definition, found, nanoseconds: context.time.monotonicNanoseconds &- start)
+    let start = outer == nil ? 0 : context.time.monotonicNanoseconds
+    var result = try aggregation.compute(found)
+    (result.name, result.meta) = (aggregation.definition.name, aggregation.definition.meta)
+    context.profile?.note(
+      result, aggregation.definition, found,
+      nanoseconds: context.time.monotonicNanoseconds &- start)
     return result
   }
 
-  // Buckets.
-
-  /// Documents that belong together.
-  struct Bucket {
-    /// `key` and what stands beside it.
-    var members: [JSON.Member]
-    var count: Int
-    var documents: [FoundDocuments]
-  }
-
-  /// With the count, and what is computed inside.
-  func write(_ bucket: Bucket, _ definition: Definition) throws(SearchFault) -> JSON {
+  private func complete(_ bucket: inout Bucket, _ definition: Definition) throws(SearchFault) {
     try PlanRunner.poll(context.budget, taking: 256)
-    var members = bucket.members + [.init("doc_count", .int(bucket.count))]
-    if let inner = definition.inner {
-      members += try run(inner, bucket.documents, isTop: false)
-    }
-    return .object(members)
+    bucket.results = try results(of: definition.inner, bucket.documents)
+    bucket.documents = []
   }
 
-  func write(_ buckets: [Bucket], _ definition: Definition) throws(SearchFault) -> [JSON] {
+  /// The result of a multi-bucket aggregation, with its sub-aggregations and parent pipelines.
+  /// - Parameter type: the name for `typed_keys`, if it is not the aggregation's type.
+  func multiple(
+    _ buckets: [Bucket], _ definition: Definition, type: String? = nil, isKeyed: Bool = false,
+    members: [JSON.Member] = []
+  ) throws(SearchFault) -> AggregationResult {
     try context.addBuckets(buckets.count)
-    let written = try buckets.map { (bucket) throws(SearchFault) in try write(bucket, definition) }
-    return try PipelineAggregations.parents(written, definition.inner, context)
+    var buckets = buckets
+    for index in buckets.indices { try complete(&buckets[index], definition) }
+    for pipeline in definition.inner.pipelines { try pipeline.apply(to: &buckets) }
+    return AggregationResult(type ?? definition.type, members, .buckets(buckets, isKeyed: isKeyed))
   }
 
-  /// One bucket that is no list.
-  func single(_ type: String, _ definition: Definition, _ documents: [FoundDocuments])
-    throws(SearchFault) -> Result
+  /// The result of a single-bucket aggregation.
+  func single(_ documents: [FoundDocuments], _ definition: Definition, type: String? = nil)
+    throws(SearchFault) -> AggregationResult
   {
-    let count = documents.reduce(0) { $0 + $1.documents.count }
-    return Result(
-      type: type,
-      json: try write(Bucket(members: [], count: count, documents: documents), definition))
+    var bucket = Bucket(documents: documents)
+    try complete(&bucket, definition)
+    return AggregationResult(type ?? definition.type, [], .bucket(bucket))
+  }
+}
+
+extension SearchFault {
+  /// An aggregation that is well formed but cannot be computed.
+  static func aggregation(_ reason: String) -> SearchFault {
+    SearchFault("aggregation_execution_exception", reason, status: 500)
   }
 }

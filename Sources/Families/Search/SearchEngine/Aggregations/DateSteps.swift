@@ -1,113 +1,131 @@
 import DateTime
 import EngineAPI
 
-/// Steps through time that dates are put together by: months of the calendar, or 90 minutes each.
+/// The intervals of a date histogram: units of the calendar, or a fixed length of local time.
+///
+/// A day starts at local midnight, so it has 23 or 25 hours when the clocks change. Shorter
+/// intervals occur twice when the clocks go back, and one that would start in skipped time starts at
+/// the change.
 struct DateSteps {
   private enum Length {
     case unit(CalendarUnit)
     case fixed(milliseconds: Int64)
-    /// Several months, counted from one of them, which has its number since the year 0.
-    case months(count: Int, first: Int)
   }
 
   private let length: Length
-  private let offset: Int64
   private let zone: TimeZone
+  private(set) var offset: Int64 = 0
 
-  /// - Parameter options: `calendar_interval` or `fixed_interval`, `offset`, `time_zone`.
-  init(_ options: JSON, in zone: TimeZone) throws(SearchFault) {
-    let text = (options["calendar_interval"] ?? options["interval"] ?? options["fixed_interval"])?
-      .text
-    guard let text else {
+  init(_ unit: CalendarUnit, in zone: TimeZone) { (length, self.zone) = (.unit(unit), zone) }
+
+  /// Reads `calendar_interval`, `fixed_interval` or `interval`, and `offset`.
+  init(_ options: Options, in zone: TimeZone) throws(SearchFault) {
+    self.zone = zone
+    let given = try ["calendar_interval", "fixed_interval", "interval"].gathered {
+      (name) throws(SearchFault) in try options.text(name).map { (name: name, text: $0) }
+    }
+    guard let (name, text) = given.first else {
       throw .illegalArgument("Invalid interval specified, must be non-null and non-empty")
     }
-    self.zone = zone
-    offset = try Self.offset(options["offset"]?.text ?? "0")
-    if options["fixed_interval"] == nil, let unit = CalendarUnit(interval: text) {
+    guard given.count == 1 else {
+      throw options.fault(
+        given[1].name, "Cannot use [\(given[1].name)] with [\(name)] configuration option.")
+    }
+    if name != "fixed_interval", let unit = CalendarUnit(interval: text) {
       length = .unit(unit)
-    } else if options["calendar_interval"] == nil, let length = Duration.milliseconds(text),
-      length >= 1
-    {
-      self.length = .fixed(milliseconds: Int64(length))
+    } else if name == "calendar_interval" {
+      throw options.fault(
+        name, "The supplied interval [\(text)] could not be parsed as a calendar interval.")
     } else {
-      throw .illegalArgument(
-        "The supplied interval [\(text)] could not be parsed as a calendar interval.")
+      let bare = name == "interval" ? Int64(text) : nil
+      guard let milliseconds = bare ?? Self.milliseconds(text), milliseconds < 1 << 57 else {
+        throw options.fault(
+          name,
+          "failed to parse setting [date_histogram.fixedInterval] with value [\(text)] as a time "
+            + "value: unit is missing or unrecognized")
+      }
+      guard milliseconds > 0 else {
+        throw .illegalArgument("Zero or negative time interval not supported")
+      }
+      length = .fixed(milliseconds: milliseconds)
     }
+    offset = try options.value("offset", .duration, Self.offset) ?? 0
   }
 
-  /// Steps of several months or years, the first of which begins with a date's own.
-  init(monthCount: Int, from milliseconds: Int64, in zone: TimeZone) {
-    (offset, self.zone) = (0, zone)
-    let number = Self.monthNumber(
-      zone.local(Calendar.floorDivide(Instant.nearest(milliseconds), 1000).quotient))
-    // Years begin in January.
-    let first =
-      monthCount % 12 == 0 ? Int(Calendar.floorDivide(Int64(number), 12).quotient) * 12 : number
-    length = .months(count: monthCount, first: first)
+  /// Weeks and fractions are not allowed.
+  private static func milliseconds(_ text: String) -> Int64? {
+    guard !text.hasSuffix("w"), !text.contains(".") else { return nil }
+    return Duration.milliseconds(text).map { Int64($0) }
   }
 
-  private static func monthNumber(_ local: Int64) -> Int {
-    let time = LocalDateTime(local)
-    return time.year * 12 + time.month - 1
+  /// `+6h`, `-1d`, or a number of milliseconds.
+  private static func offset(_ json: JSON) -> Int64? {
+    if case .number(let digits) = json { return milliseconds(digits + "ms") }
+    return json.text.flatMap { milliseconds($0.hasPrefix("+") ? String($0.dropFirst()) : $0) }
   }
 
-  private func start(ofMonth number: Int) -> Int64 {
-    let (year, month) = Calendar.floorDivide(Int64(number), 12)
-    var time = LocalDateTime()
-    (time.year, time.month) = (Int(year), Int(month) + 1)
-    return zone.universal(time.localSeconds) * 1000
-  }
-
-  /// `+6h`, `-1d`
-  private static func offset(_ text: String) throws(SearchFault) -> Int64 {
-    let sign = text.first.flatMap { "+-".contains($0) ? $0 : nil }
-    guard let length = Duration.milliseconds(sign == nil ? text : String(text.dropFirst())) else {
-      throw .illegalArgument("failed to parse [offset] with value [\(text)] as a time value")
-    }
-    return sign == "-" ? -Int64(length) : Int64(length)
-  }
-
-  /// When the step begins that a time is in.
+  /// The start of the interval that contains a time.
   func start(of milliseconds: Int64) -> Int64 {
+    unshiftedStart(of: Instant.nearest(milliseconds) - offset) + offset
+  }
+
+  /// The same as if there were no `offset`, which is how bounds are rounded.
+  func unshiftedStart(of milliseconds: Int64) -> Int64 {
     let time = Instant.nearest(milliseconds)
+    let east = millisecondsEast(at: time)
+    let local: Int64
+    var startsAtMidnight = false
     switch length {
+    case .fixed(let length): local = Calendar.floorDivide(time + east, length).quotient * length
     case .unit(let unit):
-      let seconds = Calendar.floorDivide(time - offset, 1000).quotient
-      return zone.universal(unit.start(of: zone.local(seconds))) * 1000 + offset
-    case .fixed(let length):
-      let east = zone.secondsEast(at: Calendar.floorDivide(time, 1000).quotient) * 1000
-      let shift = east - offset
-      return Calendar.floorDivide(time + shift, length).quotient * length - shift
-    case .months(let count, let first):
-      let number = Self.monthNumber(zone.local(Calendar.floorDivide(time, 1000).quotient))
-      let steps = Calendar.floorDivide(Int64(number - first), Int64(count)).quotient
-      return start(ofMonth: first + Int(steps) * count)
+      local = unit.start(of: Calendar.floorDivide(time + east, 1000).quotient) * 1000
+      startsAtMidnight = unit.averageMilliseconds >= 86_400_000
     }
+    if case .fixed = zone { return local - east }
+    if !startsAtMidnight, millisecondsEast(at: local - east) == east { return local - east }
+    // The offsets of the days before and after are those on both sides of a change.
+    let offsets = [local - 86_400_000, local + 86_400_000].map(millisecondsEast)
+    let valid = offsets.filter { millisecondsEast(at: local - $0) == $0 }.map { local - $0 }
+    if let first = valid.first {
+      return startsAtMidnight ? first : valid.last { $0 <= time } ?? first
+    }
+    var (before, after) = (local - offsets[1], local - offsets[0])
+    while after - before > 1 {
+      let middle = before + (after - before) / 2
+      if millisecondsEast(at: middle) == offsets[0] { before = middle } else { after = middle }
+    }
+    return after
   }
 
-  /// When the step behind one begins.
-  func next(after start: Int64) -> Int64 {
-    switch length {
-    case .fixed(let length): return start + length
-    case .months(let count, _):
-      let seconds = Calendar.floorDivide(start, 1000).quotient
-      return self.start(ofMonth: Self.monthNumber(zone.local(seconds)) + count)
-    case .unit(let unit):
-      let (seconds, rest) = Calendar.floorDivide(start, 1000)
-      let next = unit.adding(1, to: zone.local(seconds)).map(zone.universal(_:)) ?? seconds
-      return max(next * 1000 + rest, start + 1)
-    }
+  private func millisecondsEast(at time: Int64) -> Int64 {
+    Int64(zone.secondsEast(atMilliseconds: Instant.nearest(time))) * 1000
   }
 
-  /// The steps from one to another, both with them.
-  func starts(from first: Int64, to last: Int64, _ context: SearchContext) throws(SearchFault)
-    -> [Int64]
+  /// The starts of all intervals from one to another, including both.
+  func starts(from first: Int64, to last: Int64, _ context: SearchContext, countMax: Int? = nil)
+    throws(SearchFault) -> [Int64]
   {
-    var starts = [first]
-    while let start = starts.last, start < last {
-      try context.checkBuckets(starts.count)
-      starts.append(next(after: start))
+    let average =
+      switch length {
+      case .fixed(let length): length
+      case .unit(let unit): unit.averageMilliseconds
+      }
+    // Steps of half an interval skip none, although intervals differ in length.
+    let stride = max(1, average / 2)
+    var (starts, time) = ([first], first)
+    while let previous = starts.last, previous < last, starts.count < countMax ?? .max {
+      if countMax == nil { try context.checkBuckets(starts.count) }
+      try PlanRunner.poll(context.budget, taking: 16)
+      time = max(time, previous) + stride
+      let next = time >= last + average ? last : start(of: time)
+      if next > previous { starts.append(next) }
     }
     return starts
+  }
+}
+
+extension CalendarUnit {
+  var averageMilliseconds: Int64 {
+    1000 * (secondCount ?? 2_629_746 * (self == .month ? 1 : self == .quarter ? 3 : 12))
   }
 }

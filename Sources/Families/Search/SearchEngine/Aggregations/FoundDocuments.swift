@@ -19,19 +19,6 @@ struct DocumentGroups<Key: Hashable> {
 extension [FoundDocuments] {
   var documentCount: Int { reduce(0) { $0 + $1.documents.count } }
 
-  /// Fewer of the same.
-  func filter(_ isKept: (FoundDocuments, UInt32) throws(SearchFault) -> Bool) throws(SearchFault)
-    -> [FoundDocuments]
-  {
-    try map { (part) throws(SearchFault) in
-      var part = part
-      part.documents = try part.documents.kept { (document) throws(SearchFault) in
-        try isKept(part, document)
-      }
-      return part
-    }
-  }
-
   /// Documents of all segments by their keys.
   /// - Parameter sort: puts the documents of a segment into groups.
   func grouped<Key: Hashable>(

@@ -38,6 +38,14 @@ extension SearchRunner {
     return matches
   }
 
+  /// Compiles a query for each index, so that it is checked even if no bucket uses it.
+  func prepare(_ query: JSON) throws(SearchFault) {
+    for target in targets.indices {
+      let key = KnownMatches.Key(query: query.serialized(), target: target)
+      if known[key] == nil { known[key] = KnownMatches(plan: try plan(of: query, key)) }
+    }
+  }
+
   private func plan(of query: JSON?, _ key: KnownMatches.Key) throws(SearchFault) -> Plan {
     if let plan = known[key]?.plan { return plan }
     let target = targets[key.target]

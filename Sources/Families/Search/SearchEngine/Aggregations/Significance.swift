@@ -18,14 +18,19 @@ struct Significance {
   /// What is found is among the documents that it is compared with.
   private let isInBackground: Bool
 
-  init(_ options: JSON) throws(SearchFault) {
-    guard options["script_heuristic"] == nil else {
-      throw .unsupported("the option [script_heuristic] of significant terms")
+  init(_ options: Options) throws(SearchFault) {
+    try options.unsupported("script_heuristic")
+    let measure = Measure.allCases.first { options.has($0.rawValue) } ?? .share
+    self.measure = measure
+    let body = try options.object(measure.rawValue)
+    (includesNegatives, isInBackground) = try Options.read(body, of: .object(measure.rawValue)) {
+      (options) throws(SearchFault) in
+      guard measure != .share, measure != .percentage else { return (false, true) }
+      return (
+        measure == .distance ? false : try options.flag("include_negatives") ?? false,
+        try options.flag("background_is_superset") ?? true
+      )
     }
-    measure = Measure.allCases.first { options[$0.rawValue] != nil } ?? .share
-    let own = options[measure.rawValue]
-    includesNegatives = own?["include_negatives"]?.bool ?? false
-    isInBackground = own?["background_is_superset"]?.bool ?? true
   }
 
   /// - Returns: 0 or less for what is usual.

@@ -1,200 +1,276 @@
 import DateTime
 import EngineAPI
+import Geo
 
-/// A value that buckets are told apart by.
-enum BucketKey: Hashable {
-  case int(Int64)
-  case double(Double)
-  case term([UInt8])
+/// The values that an aggregation reads: those of a field or a script, or `missing` instead.
+struct ValueSource {
+  enum Kind: CaseIterable { case text, number, date, boolean, ip, point, range }
 
-  static func precedes(_ a: BucketKey, _ b: BucketKey) -> Bool {
-    switch (a, b) {
-    case (.int(let x), .int(let y)): x < y
-    case (.double(let x), .double(let y)): x < y
-    case (.int(let x), .double(let y)): Double(x) < y
-    case (.double(let x), .int(let y)): x < Double(y)
-    case (.term(let x), .term(let y)): x.lexicographicallyPrecedes(y)
-    case (.term, _): false
-    case (_, .term): true
+  static let numbers: [Kind] = [.number, .date, .boolean]
+  static let scalars: [Kind] = [.text, .number, .date, .boolean, .ip]
+
+  let name: String?
+  /// The field in the first index that has it.
+  let field: Field?
+  let kind: Kind
+  let format: ValueFormat
+  /// Whether numbers are doubles, as opposed to integers.
+  private(set) var isFloating: Bool
+  private(set) var missing: BucketKey?
+  private let script: Script?
+  private let needsScore: Bool
+  private let runner: SearchRunner
+
+  /// Reads `field`, `script`, `missing`, `value_type` and `format`.
+  /// - Parameters:
+  ///   - kinds: those that the aggregation supports. The first is assumed if there is no field.
+  ///   - takesMissing: false where `missing` is not an option.
+  init(
+    _ options: Options, _ kinds: [Kind], for type: String, _ aggregator: Aggregator,
+    zone: TimeZone = .utc, takesMissing: Bool = true
+  ) throws(SearchFault) {
+    (name, runner) = (try options.text("field"), aggregator.runner)
+    script = try options.json("script").map(aggregator.context.script)
+    needsScore = script?.source.components(separatedBy: "_score").count ?? 0 > 1
+    let hint = try Self.valueType(options)
+    let (pattern, standIn) = (
+      try options.text("format"), takesMissing ? options.json("missing") : nil
+    )
+    guard name != nil || script != nil else {
+      throw .illegalArgument("Required one of fields [field, script], but none were specified. ")
+    }
+    let fields = try name.map(aggregator.fields) ?? []
+    for field in fields {
+      try SortReader.check(field)
+      guard kinds.contains(Self.kind(of: field.type)) else {
+        throw .illegalArgument(
+          "Field [\(field.name)] of type [\(field.type.rawValue)] is not supported for "
+            + "aggregation [\(type)]")
+      }
+    }
+    field = fields.first
+    kind = (field?.type ?? hint).map(Self.kind) ?? kinds[0]
+    guard kinds.contains(kind) else {
+      throw options.fault("value_type", "is not supported for aggregation [\(type)]")
+    }
+    isFloating =
+      script == nil ? fields.contains(where: \.type.isFloating) : hint?.isFloating ?? true
+    format = try Self.format(pattern, kind, field, zone)
+    guard let standIn else { return }
+    let key = try key(of: standIn, now: aggregator.context.now)
+    if let number = key.number, number != number.rounded() { isFloating = true }
+    missing = normalized(key)
+  }
+
+  private static let valueTypes: [String: FieldType] = [
+    "string": .keyword, "boolean": .boolean, "date": .date, "ip": .ip, "geo_point": .geoPoint,
+    "long": .long, "integer": .long, "int": .long, "short": .long, "byte": .long,
+    "double": .double, "float": .double, "number": .double, "numeric": .double,
+  ]
+
+  private static func valueType(_ options: Options) throws(SearchFault) -> FieldType? {
+    let (name, older) = (try options.text("value_type"), try options.text("valueType"))
+    guard let name = name ?? older else { return nil }
+    guard let type = valueTypes[name] else {
+      throw options.fault("value_type", "has the unknown value [\(name)]")
+    }
+    return type
+  }
+
+  private static func kind(of type: FieldType) -> Kind {
+    switch type {
+    case .boolean: .boolean
+    case .ip: .ip
+    case .geoPoint: .point
+    default: type.isDate ? .date : type.isNumeric ? .number : type.isRange ? .range : .text
     }
   }
-}
 
-/// Where an aggregation's values come from: a field, or a script, with what stands for none.
-struct ValueSource {
-  private let name: String?
-  private let script: Script?
-  private let missing: JSON?
-  /// The type that an unknown field is taken for.
-  private let valueType: String?
-
-  init(_ options: JSON, _ context: SearchContext, kind: String) throws(SearchFault) {
-    name = options["field"]?.text
-    script = try options["script"].map { (json) throws(SearchFault) in try context.script(json) }
-    missing = options["missing"]
-    valueType = (options["value_type"] ?? options["valueType"])?.text
-    guard name != nil || script != nil else {
-      throw .illegalArgument(
-        "Required one of fields [field, script], but none were specified. ")
+  private static func format(_ pattern: String?, _ kind: Kind, _ field: Field?, _ zone: TimeZone)
+    throws(SearchFault) -> ValueFormat
+  {
+    if kind == .date || field?.type == .dateRange {
+      return .date(try pattern.map(DateFormat.init) ?? field?.format ?? .standard, zone)
     }
+    if let pattern, kind == .number || kind == .range { return .decimal(try .init(pattern)) }
+    if pattern != nil, let field {
+      throw .illegalArgument(
+        "Field [\(field.name)] of type [\(field.type.rawValue)] does not support custom formats")
+    }
+    return kind == .boolean ? .boolean : kind == .ip ? .ip : .raw
   }
 
   /// Whether its values are those of a field and nothing else.
   var isPlainField: Bool { script == nil && missing == nil }
+  /// Whether no document can have a value.
+  var isUnmapped: Bool { field == nil && missing == nil && (name != nil || script == nil) }
+  var isNumeric: Bool { Self.numbers.contains(kind) }
 
-  /// A field of an index; for one that nobody knows, what stands for its missing values says which
-  /// type it has.
-  func field(in index: SearchIndex) throws(SearchFault) -> Field? {
-    guard let name else { return nil }
-    if let field = index.mapping.field(name) {
-      try SortReader.check(field)
-      return field
-    }
-    let type: FieldType? =
-      switch valueType ?? "" {
-      case "string": .keyword
-      case "boolean": .boolean
-      case "date": .date
-      case "long", "int", "short", "byte": .long
-      case "double", "float", "number", "numeric": .double
-      case "ip": .ip
-      default:
-        switch missing {
-        case nil: nil
-        case .bool?: .boolean
-        case .number(let text)?: Int64(text) == nil ? .double : .long
-        default: .keyword
-        }
+  /// Reads a value in a request, such as `missing` or an element of `include`.
+  func key(of json: JSON, now: Int64) throws(SearchFault) -> BucketKey {
+    if isNumeric { return try format.number(json, now: now) }
+    switch kind {
+    case .point:
+      guard let point = GeoPoint(json) else {
+        throw SearchFault("parse_exception", "unsupported symbol or value for a geo_point")
       }
-    return try type.map { (type) throws(SearchFault) in try Field(name, type, .object([])) }
+      return .int(point.stored)
+    case .ip:
+      guard let bytes = json.text.flatMap(IPAddress.bytes) else {
+        throw .illegalArgument("'\(json.text ?? "")' is not an IP string literal.")
+      }
+      return .term(bytes)
+    case .range: throw .illegalArgument("Can't apply missing values on a range field")
+    default: return .term(Array(json.javaText.utf8))
+    }
   }
 
-  /// Calls `body` with each value of each document.
+  /// Gives a number the representation that the source's own numbers have.
+  func normalized(_ key: BucketKey) -> BucketKey {
+    guard isNumeric, let number = key.number else { return key }
+    return isFloating ? .double(number) : .int(key.integer ?? 0)
+  }
+
+  /// The column of the field in a segment.
+  func column(in part: FoundDocuments) -> FieldIndex? {
+    name.flatMap(part.index.mapping.field).flatMap { part.reader.segment.fields[$0.name] }
+  }
+
+  /// Calls `body` with each value of each document, in the order of the documents.
   func forEach(
     _ part: FoundDocuments, _ body: (UInt32, BucketKey) throws(SearchFault) -> Void
   ) throws(SearchFault) {
-    let segment = part.reader.segment
-    if let script {
-      for document in part.documents {
-        var variables = DocumentValues.variables(segment, document)
-        if let name {
-          variables["_value"] = ScriptValue(
-            DocumentValues.values(name, segment, document).first ?? .null)
-        }
-        for value in try script.run(variables).json().list {
-          if let key = Self.key(value) { try body(document, key) }
-        }
-      }
-      return
-    }
-    guard let field = try field(in: part.index) else { return }
-    let standard = try missing.map { (value) throws(SearchFault) in
-      try Self.key(of: value, field)
-    }
-    let index = segment.fields[field.name]
+    let column = column(in: part)
+    let scores = needsScore ? try runner.matches(in: part) : nil
+    var keys: [BucketKey] = []
     for document in part.documents {
-      var isMissing = true
-      if let numbers = index?.numbers {
-        for value in numbers[document] {
-          isMissing = false
-          try body(document, Self.key(value, field))
-        }
-      } else if let index, let ordinals = index.ordinals {
-        for ordinal in ordinals[document] {
-          isMissing = false
-          try body(document, .term(Array(index.terms[Int(ordinal)])))
-        }
+      keys.removeAll(keepingCapacity: true)
+      if let column {
+        append(column, document, to: &keys)
+      } else if let key = metadata(part, document) {
+        keys.append(key)
       }
-      if isMissing, let standard { try body(document, standard) }
+      if let script {
+        var variables = DocumentValues.variables(part.reader.segment, document)
+        if let scores { variables["_score"] = .double(Double(scores.score(of: document) ?? 0)) }
+        keys = try run(script, variables, on: keys)
+      }
+      if keys.isEmpty, let missing { try body(document, missing) }
+      for key in keys { try body(document, key) }
     }
   }
 
-  /// A date as it is stored, in milliseconds: those of `date_nanos` are finer.
-  static func milliseconds(_ stored: Int64, _ field: Field?) -> Int64 {
-    field?.type == .dateNanos ? Instant(nanosecondCount: stored).milliseconds : stored
+  private func append(_ column: FieldIndex, _ document: UInt32, to keys: inout [BucketKey]) {
+    if let numbers = column.numbers?[document] {
+      guard kind != .range else {
+        // Only histograms look into a range; other aggregations count it as one opaque value.
+        for index in stride(from: numbers.startIndex, to: numbers.endIndex - 1, by: 2) {
+          keys.append(.term(Array("\(numbers[index]) \(numbers[index + 1])".utf8)))
+        }
+        return
+      }
+      for stored in numbers {
+        keys.append(
+          isFloating && kind != .point
+            ? .double(Self.number(stored, column.field))
+            : .int(Self.milliseconds(stored, column.field)))
+      }
+    } else if let ordinals = column.ordinals {
+      for ordinal in ordinals[document] { keys.append(.term(Array(column.terms[Int(ordinal)]))) }
+    }
   }
 
-  static func key(_ stored: Int64, _ field: Field) -> BucketKey {
-    field.type.isFloating ? .double(field.double(of: stored)) : .int(stored)
-  }
-
-  private static func key(_ json: JSON) -> BucketKey? {
-    switch json {
-    case .number(let text): Int64(text).map { .int($0) } ?? Double(text).map { .double($0) }
-    case .bool(let value): .int(value ? 1 : 0)
-    case .string(let text): .term(Array(text.utf8))
+  private func metadata(_ part: FoundDocuments, _ document: UInt32) -> BucketKey? {
+    switch name {
+    case "_index": .term(Array(part.index.name.utf8))
+    case "_id": part.reader.segment.stored[Int(document)].map { .term(Array($0.id.utf8)) }
     default: nil
     }
   }
 
-  static func key(of value: JSON, _ field: Field) throws(SearchFault) -> BucketKey {
-    if field.type.isNumeric {
-      return key(try ValueReader.number(of: value, for: field), field)
+  /// With a field, the script runs for each value and sees it as `_value`.
+  private func run(_ script: Script, _ variables: [String: ScriptValue], on keys: [BucketKey])
+    throws(SearchFault) -> [BucketKey]
+  {
+    guard name != nil else { return try self.keys(of: script.run(variables)) }
+    var (variables, results) = (variables, [BucketKey]())
+    for key in keys {
+      variables["_value"] = key.number.map { .double($0) } ?? .string(format.text(key))
+      results += try self.keys(of: script.run(variables))
     }
-    if case .term(let term) = try ValueReader.value(of: value, for: field) { return .term(term) }
-    return .term(Array((value.text ?? "").utf8))
+    return results
   }
 
-  /// All values as numbers.
-  /// - Throws: if they are none.
-  func numbers(_ found: [FoundDocuments], _ kind: String) throws(SearchFault) -> [Double] {
+  private func keys(of value: ScriptValue) throws(SearchFault) -> [BucketKey] {
+    var values = [value]
+    if case .list(let list) = value { values = list.values }
+    return try values.gathered { (value) throws(SearchFault) -> BucketKey? in
+      if isNumeric, case .date(let moment) = value { return normalized(.int(moment.milliseconds)) }
+      if isNumeric, case .double(let number) = value { return normalized(.double(number)) }
+      let json = try value.json()
+      guard json != .null else { return nil }
+      guard isNumeric else { return try key(of: json, now: 0) }
+      if case .bool(let isTrue) = json { return normalized(.int(isTrue ? 1 : 0)) }
+      guard case .number = json else {
+        throw .aggregation(
+          "Unsupported script value [\(json.javaText)], expected a number, date, or boolean")
+      }
+      return normalized(try ValueFormat.raw.number(json, now: 0))
+    }
+  }
+
+  private static func milliseconds(_ stored: Int64, _ field: Field) -> Int64 {
+    field.type == .dateNanos ? Instant(nanosecondCount: stored).milliseconds : stored
+  }
+
+  private static func number(_ stored: Int64, _ field: Field) -> Double {
+    field.double(of: milliseconds(stored, field))
+  }
+
+  /// All values of a numeric source.
+  func numbers(_ found: [FoundDocuments]) throws(SearchFault) -> [Double] {
     var numbers: [Double] = []
     for part in found {
-      if script == nil, let field = try field(in: part.index) {
-        guard field.type.isNumeric else {
-          throw .illegalArgument(
-            "Field [\(field.name)] of type [\(field.type.rawValue)] is not supported for "
-              + "aggregation [\(kind)]")
-        }
-        // The short way: no value is wrapped.
-        if missing == nil {
-          guard let column = part.reader.segment.fields[field.name]?.numbers else { continue }
-          if field.type == .dateNanos {
-            column.forEach(of: part.documents) {
-              numbers.append(Double(Self.milliseconds($0, field)))
-            }
-          } else {
-            column.forEach(of: part.documents) { numbers.append(field.double(of: $0)) }
-          }
-          continue
-        }
+      guard isPlainField else {
+        try forEach(part) { _, key in if let number = key.number { numbers.append(number) } }
+        continue
       }
-      try forEach(part) { (_, key) throws(SearchFault) in
-        switch key {
-        case .int(let value): numbers.append(Double(value))
-        case .double(let value): numbers.append(value)
-        case .term: break
-        }
-      }
+      guard let column = column(in: part) else { continue }
+      let field = column.field
+      column.numbers?.forEach(of: part.documents) { numbers.append(Self.number($0, field)) }
     }
     return numbers
   }
 
-  /// A key as answers show it: itself, and a text where it has another one.
-  static func members(
-    _ key: BucketKey, _ field: Field?, format: DateFormat? = nil, in zone: TimeZone = .utc
-  )
-    -> [JSON.Member]
+  /// Groups documents by the buckets of their values.
+  /// - Parameter bucket: returns nil for a value that is in no bucket.
+  func groups<Key: Hashable>(_ found: [FoundDocuments], by bucket: (BucketKey) -> Key?)
+    throws(SearchFault) -> [Key: [FoundDocuments]]
   {
-    switch key {
-    case .double(let value): return [.init("key", .double(value))]
-    case .term(let bytes):
-      guard let field else {
-        return [.init("key", .string(String(decoding: bytes, as: UTF8.self)))]
+    try found.grouped { (part, groups) throws(SearchFault) in
+      try forEach(part) { document, key in
+        if let bucket = bucket(key) { groups.add(document, to: bucket) }
       }
-      return [.init("key", DocumentValues.json(ofTerm: bytes, field))]
-    case .int(let value):
-      switch field?.type {
-      case .boolean?:
-        return [.init("key", .int(value)), .init("key_as_string", value == 0 ? "false" : "true")]
-      case .date?, .dateNanos?:
-        guard let field else { break }
-        let milliseconds = milliseconds(value, field)
-        let text = (format ?? field.format).text(Instant(milliseconds: milliseconds), in: zone)
-        return [.init("key", .int(milliseconds)), .init("key_as_string", .string(text))]
-      default: break
-      }
-      return [.init("key", .int(value))]
     }
+  }
+}
+
+extension Aggregator {
+  /// A field in each of the searched indices that has it.
+  func fields(named name: String) throws(SearchFault) -> [Field] {
+    if name == "_index" || name == "_id" { return [try Field(name, .keyword, .object([]))] }
+    return runner.targets.compactMap { $0.index.mapping.field(name) }
+  }
+
+  /// Reads `time_zone`.
+  static func zone(_ options: Options) throws(SearchFault) -> TimeZone {
+    guard let json = options.json("time_zone") else { return .utc }
+    if case .number = json, let hours = json.int, -18...18 ~= hours {
+      return .fixed(secondsEast: hours * 3600)
+    }
+    guard let zone = json.text.flatMap({ TimeZone($0) }) else {
+      throw options.fault("time_zone", "Unknown time-zone ID: \(json.javaText)")
+    }
+    return zone
   }
 }

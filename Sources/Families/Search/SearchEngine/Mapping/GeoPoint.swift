@@ -39,16 +39,6 @@ extension GeoPoint {
     return GeoHash(inner, step: 30).text(length: length)
   }
 
-  /// How long the names of cells are, from the options of an aggregation.
-  static func geohashLength(_ options: JSON) throws(SearchFault) -> Int {
-    let length = try options.count("precision", 5)
-    guard 1...12 ~= length else {
-      throw .illegalArgument(
-        "Invalid geohash aggregation precision of \(length). Must be between 1 and 12.")
-    }
-    return length
-  }
-
   /// - Parameter isText: `POINT (-71 41)` in place of an object.
   func json(isText: Bool) -> JSON {
     isText
@@ -72,14 +62,12 @@ extension GeoPoint {
   /// The great-circle distance in meters.
   func distance(to other: GeoPoint) -> Double { angle(to: other) * 6_371_008.7714 }
 
-  /// The zoom that a grid of tiles asks for.
-  static func zoom(_ options: JSON) throws(SearchFault) -> Int {
-    let zoom = try options.count("precision", 7)
-    guard zoom <= 29 else {
-      throw .illegalArgument(
-        "Invalid geotile_grid precision of \(zoom). Must be between 0 and 29.")
-    }
-    return zoom
+  /// The distance in meters on an equirectangular projection, which is close for nearby points.
+  func planeDistance(to other: GeoPoint) -> Double {
+    let radians = Double.pi / 180
+    let x = (other.longitude - longitude) * Math.cos((other.latitude + latitude) / 2 * radians)
+    let y = other.latitude - latitude
+    return (x * x + y * y).squareRoot() * radians * 6_371_008.7714
   }
 
   /// The tile of a web map that it is on: column and row at a zoom from 0 to 29.

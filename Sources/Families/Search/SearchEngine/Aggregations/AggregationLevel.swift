@@ -1,0 +1,41 @@
+import EngineAPI
+
+/// The aggregations in one `aggs` object, ready to be computed for any number of buckets.
+struct AggregationLevel {
+  typealias Entry = (definition: Aggregator.Definition, compute: Aggregator.Computation)
+
+  var aggregations: [Entry] = []
+  /// Each comes after the pipelines whose results it reads.
+  private(set) var pipelines: [PipelineAggregation] = []
+
+  var isEmpty: Bool { aggregations.isEmpty && pipelines.isEmpty }
+
+  subscript(name: String) -> Entry? { aggregations.first { $0.definition.name == name } }
+
+  /// Adds pipelines in the order of their dependencies.
+  /// - Throws: if a path names no aggregation of this level, or the paths form a cycle.
+  mutating func add(_ unordered: [PipelineAggregation], _ budget: StatementBudget)
+    throws(SearchFault)
+  {
+    guard !unordered.isEmpty else { return }
+    var ready = Set(aggregations.map(\.definition.name) + ["_count", "_key"])
+    let known = ready.union(unordered.map(\.name))
+    for pipeline in unordered {
+      try pipeline.check(in: self)
+      for path in pipeline.paths where !known.contains(path.first) {
+        throw .illegalArgument("No aggregation found for path [\(path.text)]")
+      }
+    }
+    var waiting = unordered
+    while let first = waiting.first {
+      try PlanRunner.poll(budget)
+      guard
+        let next = waiting.firstIndex(where: { $0.paths.allSatisfy { ready.contains($0.first) } })
+      else {
+        throw .illegalArgument("Cyclical dependency found with pipeline aggregator [\(first.name)]")
+      }
+      ready.insert(waiting[next].name)
+      pipelines.append(waiting.remove(at: next))
+    }
+  }
+}

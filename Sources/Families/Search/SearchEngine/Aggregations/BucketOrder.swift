@@ -1,0 +1,103 @@
+import EngineAPI
+
+/// The `order` of `terms` and of the histograms. Ties are broken by ascending key.
+struct BucketOrder {
+  private enum Criterion {
+    case key, count
+    case metric(BucketPath, AggregationLevel.Entry)
+  }
+
+  private var criteria: [(criterion: Criterion, isDescending: Bool)] = []
+  private let aggregator: Aggregator
+
+  /// - Parameter standard: the order if the request has none.
+  init(
+    _ options: Options, standard: JSON, _ definition: Aggregator.Definition,
+    _ aggregator: Aggregator
+  ) throws(SearchFault) {
+    self.aggregator = aggregator
+    for item in (options.json("order") ?? standard).list {
+      guard !item.members.isEmpty else {
+        throw options.fault("order", "must specify at least one field")
+      }
+      for member in item.members {
+        guard let direction = member.value.stringValue?.lowercased(),
+          direction == "asc" || direction == "desc"
+        else { throw .parsing("Unknown order direction [\(member.value.javaText)]") }
+        criteria.append((try criterion(member.name, definition), direction == "desc"))
+      }
+    }
+  }
+
+  private func criterion(_ text: String, _ definition: Aggregator.Definition) throws(SearchFault)
+    -> Criterion
+  {
+    if ["_key", "_term", "_time"].contains(text) { return .key }
+    if text == "_count" { return .count }
+    let path = try BucketPath(text)
+    func invalid(_ reason: String) -> SearchFault {
+      .aggregation("Invalid aggregation order path [\(text)]. " + reason)
+    }
+    guard let entry = definition.inner[path.first] else {
+      throw invalid(
+        "The provided aggregation [\(path.first)] either does not exist, or is a pipeline "
+          + "aggregation and cannot be used to sort the buckets.")
+    }
+    // An empty bucket shows whether the path leads to a number.
+    var empty = Bucket(documents: [])
+    empty.results = [try aggregator.result(of: entry, [])]
+    guard AggregationKind.all[entry.definition.type]?.shape != .buckets,
+      (try? path.value(in: empty, countsBuckets: true)) != nil
+    else {
+      throw invalid(
+        "Buckets can only be sorted on a sub-aggregator path that is built out of zero or more "
+          + "single-bucket aggregations within the path and a final single-bucket or a metrics "
+          + "aggregation at the path end. A multi-value metric needs the name of a value.")
+    }
+    return .metric(path, entry)
+  }
+
+  /// Whether the buckets must have their documents to be sorted.
+  var needsDocuments: Bool {
+    criteria.contains { if case .metric = $0.criterion { true } else { false } }
+  }
+
+  var isByKey: Bool { if case .key? = criteria.first?.criterion { true } else { false } }
+
+  /// The first buckets in this order.
+  func sorted(_ buckets: [Bucket], countMax: Int = .max) throws(SearchFault) -> [Bucket] {
+    // An empty column stands for the key.
+    let columns = try criteria.map { (entry) throws(SearchFault) in
+      (values: try values(entry.criterion, buckets), isDescending: entry.isDescending)
+    }
+    let keys = buckets.map { $0.key ?? .int(0) }
+    let order = buckets.indices.sorted { a, b in
+      for (values, isDescending) in columns {
+        if values.isEmpty { return isDescending ? keys[b] < keys[a] : keys[a] < keys[b] }
+        if let result = Self.precedes(values[a], values[b], isDescending) { return result }
+      }
+      return keys[a] < keys[b]
+    }
+    return order.prefix(countMax).map { buckets[$0] }
+  }
+
+  /// NaN comes last in both directions.
+  /// - Returns: nil for a tie.
+  static func precedes(_ a: Double, _ b: Double, _ isDescending: Bool) -> Bool? {
+    if a.isNaN || b.isNaN { return a.isNaN == b.isNaN ? nil : b.isNaN }
+    return a == b ? nil : (a < b) != isDescending
+  }
+
+  private func values(_ criterion: Criterion, _ buckets: [Bucket]) throws(SearchFault) -> [Double] {
+    switch criterion {
+    case .key: []
+    case .count: buckets.map { Double($0.count) }
+    case .metric(let path, let entry):
+      try buckets.map { (bucket) throws(SearchFault) in
+        var bucket = bucket
+        bucket.results = [try aggregator.result(of: entry, bucket.documents)]
+        return try path.value(in: bucket, countsBuckets: true) ?? .nan
+      }
+    }
+  }
+}
