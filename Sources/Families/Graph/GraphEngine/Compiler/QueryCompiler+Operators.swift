@@ -54,12 +54,18 @@ extension QueryCompiler {
     _ value: CompiledExpression, _ list: CompiledExpression, _ place: Place
   ) throws(EngineError) -> CompiledExpression {
     guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: place) }
+    let key = makeSlot()
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
       guard let values = try Lists.values(of: try list.evaluate(frame)) else { return .null }
       let wanted = try value.evaluate(frame)
       if wanted.isContainer { try frame.context.measure(wanted) }
       try frame.context.checkInterrupt()
-      return Lists.contains(values, wanted).map { .boolean($0) } ?? .null
+      guard values.count >= ListIndex.countMin else {
+        return Lists.contains(values, wanted).map { .boolean($0) } ?? .null
+      }
+      let index = frame.context.listIndexes[key] ?? ListIndex()
+      frame.context.listIndexes[key] = index
+      return try index.contains(wanted, in: values, frame.context).map { .boolean($0) } ?? .null
     }
   }
 

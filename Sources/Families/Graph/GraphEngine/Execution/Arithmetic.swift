@@ -6,6 +6,7 @@ enum Arithmetic {
   static func apply(
     _ operation: BinaryOperator, _ a: GraphValue, _ b: GraphValue, _ context: QueryContext? = nil
   ) throws(EngineError) -> GraphValue {
+    if operation == .concatenate { try checkConcatenated(a, b) }
     switch (a, b) {
     case (.integer(let a), .integer(let b)): return try integers(operation, a, b)
     case (.float(let a), .float(let b)): return .float(floats(operation, a, b))
@@ -19,6 +20,14 @@ enum Arithmetic {
     }
     if a.isNull || b.isNull { return .null }
     return try times(operation, a, b)
+  }
+
+  /// Unlike `+`, `||` converts nothing.
+  private static func checkConcatenated(_ a: GraphValue, _ b: GraphValue) throws(EngineError) {
+    switch (a.unpacked, b.unpacked) {
+    case (.null, _), (_, .null), (.text, .text), (.list, .list): return
+    default: throw .type("Cannot apply '||' to \(a.typeName) and \(b.typeName)")
+    }
   }
 
   private static func integers(_ operation: BinaryOperator, _ a: Int64, _ b: Int64)
@@ -45,7 +54,7 @@ enum Arithmetic {
 
   private static func floats(_ operation: BinaryOperator, _ a: Double, _ b: Double) -> Double {
     switch operation {
-    case .add, .concatenate: a + b
+    case .add: a + b
     case .subtract: a - b
     case .multiply: a * b
     case .divide: a / b

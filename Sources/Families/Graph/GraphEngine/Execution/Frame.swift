@@ -57,6 +57,8 @@ final class QueryContext {
   /// By lines of the plan; filled while a query is profiled.
   var work: [StepWork] = []
   var scans: [ScanProgress] = []
+  /// One for each IN operator that has met a long list.
+  var listIndexes: [Int: ListIndex] = [:]
   /// Where the first traversal started, or else a node of the first result row. Views follow it.
   var firstUsedNode: UInt32?
   var currentLine = -1

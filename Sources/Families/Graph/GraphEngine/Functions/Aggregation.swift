@@ -106,13 +106,19 @@ struct Aggregation {
     case .count, .countAll: break
     case .sum: state.total = state.total.isNull ? try number(value) : try sum(state.total, value)
     case .avg:
+      // A sum of integers may overflow although their mean does not.
+      if case .integer(let total) = state.total, case .integer(let next) = value,
+        total.addingReportingOverflow(next).overflow
+      {
+        state.total = .float(Double(total))
+      }
       state.total = state.total.isNull ? try number(value) : try sum(state.total, value)
     case .min:
       if state.total.isNull || GraphValue.precedes(value, state.total) { state.total = value }
     case .max:
       if state.total.isNull || GraphValue.precedes(state.total, value) { state.total = value }
     case .collect, .percentilecont, .percentiledisc:
-      if value.isContainer, kind != .collect { throw wrong(value) }
+      if kind != .collect, Arithmetic.number(value) == nil { throw wrong(value) }
       try context.append(value, to: &state.values)
     case .stdev, .stdevp:
       guard let number = Arithmetic.number(value) else { throw wrong(value) }

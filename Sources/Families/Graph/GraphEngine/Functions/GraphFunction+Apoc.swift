@@ -26,11 +26,9 @@ extension GraphFunction {
     _ compute:
       @escaping @Sendable ([UInt8], [UInt8], QueryContext) throws(EngineError) -> GraphValue
   ) -> GraphFunction {
-    .many("apoc.text." + name, 2...2, result) { (arguments, frame) throws(EngineError) in
-      guard case .text(let first) = arguments[0], case .text(let second) = arguments[1] else {
-        return .null
-      }
-      return try compute(first, second, frame.context)
+    .typed("apoc.text." + name, [.string, .string], result) {
+      (arguments, frame) throws(EngineError) in
+      try compute(arguments[0].utf8, arguments[1].utf8, frame.context)
     }
   }
 
@@ -139,7 +137,10 @@ extension GraphFunction {
         try distinct(lists[0], among: lists[1], context)
       },
       lists("zip", 2, .list) { lists, _ in
-        .list(zip(lists[0], lists[1]).map { .list([$0, $1]) })
+        .list(
+          lists[0].indices.map {
+            .list([lists[0][$0], $0 < lists[1].count ? lists[1][$0] : .null])
+          })
       },
       .many("apoc.coll.contains", 2...2, .boolean) { (arguments, _) throws(EngineError) in
         guard let values = try Lists.values(of: arguments[0]) else { return .null }
@@ -154,7 +155,8 @@ extension GraphFunction {
         let distance = try editDistance(first, second, context)
         return .float(1 - Double(distance) / Double(length))
       },
-      .many("apoc.text.join", 2...2, .text) { (arguments, frame) throws(EngineError) in
+      .typed("apoc.text.join", [CypherType(.list), .string], .text) {
+        (arguments, frame) throws(EngineError) in
         guard let parts = try Lists.values(of: arguments[0]) else { return .null }
         try frame.context.claim(2 * parts.count * (16 + (try frame.context.measure(arguments[1]))))
         return .text(
@@ -188,8 +190,8 @@ extension GraphFunction {
 
   private static let mapFunctions: [GraphFunction] = [
     .many("apoc.map.merge", 2...2, .map) { (arguments, frame) throws(EngineError) in
-      var map = GraphMap(arguments[0])
-      for entry in GraphMap(arguments[1]).entries {
+      var map = try entries(of: arguments[0], frame)
+      for entry in try entries(of: arguments[1], frame).entries {
         try frame.context.checkInterrupt()
         map.set(entry.name, entry.value)
       }
@@ -197,9 +199,10 @@ extension GraphFunction {
     },
     .many("apoc.map.fromPairs", 1...1, .map) { (arguments, frame) throws(EngineError) in
       var map = GraphMap()
-      for case .list(let pair) in try Lists.values(of: arguments[0]) ?? [] where pair.count == 2 {
+      for pair in try Lists.values(of: arguments[0]) ?? [] {
         try frame.context.checkInterrupt()
-        map.set(ValueText.plain(pair[0]), pair[1])
+        guard let pair = try Lists.values(of: pair), let name = pair.first else { continue }
+        map.set(ValueText.plain(name), pair.count > 1 ? pair[1] : .null)
       }
       return .map(map)
     },
@@ -208,20 +211,24 @@ extension GraphFunction {
       let (names, values) = (
         try Lists.values(of: arguments[0]) ?? [], try Lists.values(of: arguments[1]) ?? []
       )
+      guard names.count == values.count else {
+        throw .argument("keys and values lists have to be of same size")
+      }
       for (name, value) in zip(names, values) {
         try frame.context.checkInterrupt()
         map.set(ValueText.plain(name), value)
       }
       return .map(map)
     },
-    .many("apoc.map.setKey", 3...3, .map) { (arguments, _) throws(EngineError) in
-      var map = GraphMap(arguments[0])
+    .many("apoc.map.setKey", 3...3, .map) { (arguments, frame) throws(EngineError) in
+      var map = try entries(of: arguments[0], frame)
       map.set(ValueText.plain(arguments[1]), arguments[2])
       return .map(map)
     },
-    .many("apoc.map.removeKey", 2...2, .map) { (arguments, _) throws(EngineError) in
+    .many("apoc.map.removeKey", 2...2, .map) { (arguments, frame) throws(EngineError) in
       let name = ValueText.plain(arguments[1])
-      return .map(GraphMap(entries: GraphMap(arguments[0]).entries.filter { $0.name != name }))
+      return .map(
+        GraphMap(entries: try entries(of: arguments[0], frame).entries.filter { $0.name != name }))
     },
     .one("apoc.convert.fromJsonMap", [.text], .map) { (value, _) throws(EngineError) in
       try json(value)
@@ -233,6 +240,12 @@ extension GraphFunction {
       .text(try json(of: value, frame).serialized())
     },
   ]
+
+  /// A node or relationship counts as the map of its properties, and null as an empty map.
+  private static func entries(of value: GraphValue, _ frame: Frame) throws(EngineError) -> GraphMap
+  {
+    value.isNull ? GraphMap() : try Entities.properties(of: value, frame)
+  }
 
   private static func json(_ text: GraphValue) throws(EngineError) -> GraphValue {
     let text = ValueText.plain(text)
@@ -265,45 +278,34 @@ extension GraphFunction {
 
   // Moments as numbers.
 
+  /// In milliseconds.
   private static let units: [String: Int64] = [
-    "ms": 1, "milli": 1, "s": 1000, "second": 1000, "m": 60_000, "minute": 60_000, "h": 3_600_000,
-    "hour": 3_600_000, "d": 86_400_000, "day": 86_400_000,
+    "ms": 1, "milli": 1, "millis": 1, "milliseconds": 1, "s": 1000, "second": 1000, "seconds": 1000,
+    "m": 60_000, "minute": 60_000, "minutes": 60_000, "h": 3_600_000, "hour": 3_600_000,
+    "hours": 3_600_000, "d": 86_400_000, "day": 86_400_000, "days": 86_400_000,
   ]
 
   private static let momentFunctions: [GraphFunction] = [
     .many("apoc.date.currentTimestamp", 0...0, .integer) { (_, frame) throws(EngineError) in
       .integer(frame.context.now)
     },
-    .many("apoc.date.format", 1...3, .text) { (arguments, _) throws(EngineError) in
+    .typed("apoc.date.format", [CypherType(.integer), .string, .string], optionalCount: 2, .text) {
+      (arguments, _) throws(EngineError) in
       guard case .integer(let count) = arguments[0] else { return .null }
-      let unit = units[arguments.count > 1 ? ValueText.plain(arguments[1]) : "ms"] ?? 1
+      let name = arguments.count > 1 ? ValueText.plain(arguments[1]) : "ms"
+      guard let unit = units[name.lowercased()] else {
+        throw .argument("The unit: \(name) is not correct. Use ms, s, m, h or d.")
+      }
       let (milliseconds, hasOverflowed) = count.multipliedReportingOverflow(by: unit)
       guard !hasOverflowed else { throw .argument("Invalid timestamp: \(count)") }
+      let source = arguments.count > 2 ? ValueText.plain(arguments[2]) : "yyyy-MM-dd HH:mm:ss"
+      // APOC uses SimpleDateFormat, in which these letters are unknown or have another meaning.
+      guard let pattern = DatePattern(source, excluding: "uenxV") else {
+        throw .unsupported("the date pattern '\(source)'")
+      }
       let (seconds, rest) = Calendar.floorDivide(milliseconds, 1000)
-      let moment = Temporal.dateTime(
-        unixSeconds: Int(seconds), nanoseconds: Int(rest) * 1_000_000, zone: .utc)
       return .text(
-        text(
-          of: moment, arguments.count > 2 ? ValueText.plain(arguments[2]) : "yyyy-MM-dd HH:mm:ss"))
+        pattern.text(seconds: seconds, nanosecond: Int(rest) * 1_000_000, in: .utc, utcName: "UTC"))
     },
   ]
-
-  /// Runs of a letter stand for a part, as in Java: `yyyy-MM-dd`.
-  private static func text(of moment: Temporal, _ pattern: String) -> String {
-    let parts: [Character: String] = [
-      "y": "year", "M": "month", "d": "day", "H": "hour", "m": "minute", "s": "second",
-      "S": "millisecond",
-    ]
-    var (text, rest) = ("", pattern[...])
-    while let letter = rest.first {
-      let run = rest.prefix { $0 == letter }
-      rest = rest.dropFirst(run.count)
-      guard let part = parts[letter], case .integer(let number)? = moment[part] else {
-        text += run.filter { $0 != "'" }
-        continue
-      }
-      text += zeroPadded(number, width: run.count)
-    }
-    return text
-  }
 }

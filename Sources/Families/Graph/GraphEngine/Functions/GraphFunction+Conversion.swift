@@ -17,13 +17,11 @@ extension GraphFunction {
         return converted
       },
       .one(name + "OrNull", [], result) { (value, _) throws(EngineError) in
-        try convert(value) ?? .null
+        (try? convert(value)) ?? .null
       },
       .one(name + "List", [.list], .list) { (value, _) throws(EngineError) in
         .list(
-          try (try Lists.values(of: value) ?? []).map { (element) throws(EngineError) in
-            element.isNull ? .null : try convert(element) ?? .null
-          })
+          (try Lists.values(of: value) ?? []).map { (try? convert($0)) ?? .null })
       },
     ]
   }
@@ -31,7 +29,7 @@ extension GraphFunction {
   private static func number(of text: [UInt8]) -> Double? {
     let trimmed = String(decoding: Texts.trim(text, left: true, right: true), as: UTF8.self)
     guard trimmed.utf8.allSatisfy({ ASCII.isDigit($0) || "+-.eE".utf8.contains($0) }) else {
-      return nil
+      return ["NaN": .nan, "Infinity": .infinity, "-Infinity": -.infinity][trimmed]
     }
     return Double(trimmed)
   }
@@ -62,7 +60,11 @@ extension GraphFunction {
         if let plain = plainInteger(text) { return .integer(plain) }
         let trimmed = Texts.trim(text, left: true, right: true)
         if let whole = Int64(String(decoding: trimmed, as: UTF8.self)) { return .integer(whole) }
-        return number(of: text).map(integer(of:)) ?? .null
+        guard let number = number(of: text), number.isFinite else { return .null }
+        guard abs(number) < 0x1p63 else {
+          throw .type("integer, \(ValueText.excerpt(of: value)), is too large")
+        }
+        return integer(of: number)
       default: return nil
       }
     }

@@ -8,11 +8,15 @@ extension GraphFunction {
     _ name: String, _ compute: @escaping @Sendable (Double) -> Double
   ) -> GraphFunction {
     .one(name, numbers, .float) { (value, _) throws(EngineError) in
-      guard let number = Arithmetic.number(value) else {
-        throw .type("Invalid input for function '\(name)()': expected a Float")
-      }
-      return .float(compute(number))
+      .float(compute(try number(value, in: name)))
     }
+  }
+
+  private static func number(_ value: GraphValue, in name: String) throws(EngineError) -> Double {
+    guard let number = Arithmetic.number(value) else {
+      throw .type("Invalid input for function '\(name)()': expected a Float")
+    }
+    return number
   }
 
   private static func constant(_ name: String, _ value: Double) -> GraphFunction {
@@ -35,7 +39,7 @@ extension GraphFunction {
       }
     },
     .one("sign", numbers, .integer) { (value, _) throws(EngineError) in
-      let number = Arithmetic.number(value) ?? 0
+      let number = try number(value, in: "sign")
       return .integer(number > 0 ? 1 : number < 0 ? -1 : 0)
     },
     real("ceil") { $0.rounded(.up) }, real("floor") { $0.rounded(.down) },
@@ -50,28 +54,16 @@ extension GraphFunction {
     real("tanh") { 1 - 2 / (Math.exp(2 * $0) + 1) }, constant("pi", .pi),
     constant("e", 2.718281828459045),
     .one("isNaN", numbers, .boolean) { (value, _) throws(EngineError) in
-      .boolean((Arithmetic.number(value) ?? 0).isNaN)
+      .boolean(try number(value, in: "isNaN").isNaN)
     },
-    .many("atan2", 2...2, .float) { (arguments, _) throws(EngineError) in
-      guard let y = Arithmetic.number(arguments[0]), let x = Arithmetic.number(arguments[1]) else {
-        return .null
-      }
+    .typed("atan2", [.number, .number], .float) { (arguments, _) throws(EngineError) in
+      let (y, x) = (try number(arguments[0], in: "atan2"), try number(arguments[1], in: "atan2"))
       if x == 0 { return .float(y == 0 ? 0 : y > 0 ? .pi / 2 : -.pi / 2) }
       let angle = Math.atan(y / x)
       return .float(x > 0 ? angle : y >= 0 ? angle + .pi : angle - .pi)
     },
-    .many("round", 1...3, .float) { (arguments, _) throws(EngineError) in
-      guard let number = Arithmetic.number(arguments[0]) else { return .null }
-      guard arguments.count > 1 else { return .float((number + 0.5).rounded(.down)) }
-      guard case .integer(let places) = arguments[1], 0...300 ~= places else {
-        throw .argument("round() requires a non-negative precision")
-      }
-      guard let decimal = BigDecimal(number.description.utf8) else { return .float(number) }
-      let mode =
-        if arguments.count > 2, case .text(let mode) = arguments[2] {
-          String(decoding: mode, as: UTF8.self).uppercased()
-        } else { "HALF_UP" }
-      return .float(rounded(decimal, places: Int(places), mode).double)
+    .typed("round", [.number, .number, .string], optionalCount: 2, .float) {
+      (arguments, _) throws(EngineError) in try round(arguments)
     },
     .many("rand", 0...0, .float) { (_, frame) throws(EngineError) in
       .float(Double(frame.context.random.next() >> 11) / Double(1 << 53))
@@ -90,17 +82,46 @@ extension GraphFunction {
     },
   ]
 
-  /// Rounds a number to places behind its point by one of Java's rules.
-  private static func rounded(_ value: BigDecimal, places: Int, _ mode: String) -> BigDecimal {
-    switch mode {
-    case "UP", "DOWN", "CEILING", "FLOOR":
-      let cut = value.truncated(toScale: places)
-      let isNegative = value.isNegative
-      let goesAway =
-        mode == "UP" || mode == "CEILING" && !isNegative || mode == "FLOOR" && isNegative
-      guard goesAway, cut != value, let step = BigDecimal("1e-\(places)".utf8) else { return cut }
-      return isNegative ? cut - step : cut + step
-    default: return value.rounded(toScale: places)
+  /// Java's rounding modes.
+  private enum RoundingMode: String, CaseIterable {
+    case up = "UP", down = "DOWN", ceiling = "CEILING", floor = "FLOOR"
+    case halfUp = "HALF_UP", halfDown = "HALF_DOWN", halfEven = "HALF_EVEN"
+  }
+
+  /// `round(value, precision, mode)`
+  private static func round(_ arguments: [GraphValue]) throws(EngineError) -> GraphValue {
+    let value = try number(arguments[0], in: "round")
+    let precision = arguments.count > 1 ? try number(arguments[1], in: "round") : 0
+    guard precision >= 0 else { throw .argument("round() requires a non-negative precision") }
+    // No float has more decimal places.
+    let places = Int(min(precision, 350))
+    // Without a mode, ties between whole numbers go toward positive infinity.
+    guard arguments.count > 2 || places > 0 else {
+      let below = value.rounded(.down)
+      return .float(value - below >= 0.5 ? below + 1 : below)
+    }
+    let name = arguments.count > 2 ? ValueText.plain(arguments[2]).uppercased() : "HALF_UP"
+    guard let mode = RoundingMode(rawValue: name) else {
+      let names = RoundingMode.allCases.map(\.rawValue).joined(separator: ", ")
+      throw .argument("Unknown rounding mode. Valid values are: \(names).")
+    }
+    guard let decimal = BigDecimal(value.description.utf8) else { return .float(value) }
+    return .float(rounded(decimal, places: places, mode).double)
+  }
+
+  private static func rounded(_ value: BigDecimal, places: Int, _ mode: RoundingMode) -> BigDecimal
+  {
+    let inner = value.truncated(toScale: places)
+    if inner == value { return inner }
+    let outer = inner + BigDecimal(value.isNegative ? -1 : 1, scale: places)
+    return switch mode {
+    case .up: outer
+    case .down: inner
+    case .ceiling: value.isNegative ? inner : outer
+    case .floor: value.isNegative ? outer : inner
+    case .halfUp: value.rounded(toScale: places)
+    case .halfDown: value - inner == outer - value ? inner : value.rounded(toScale: places)
+    case .halfEven: value.cut(toScale: places, .halfEven)
     }
   }
 }

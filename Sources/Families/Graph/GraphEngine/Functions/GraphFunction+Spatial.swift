@@ -10,40 +10,71 @@ extension GraphFunction {
     }
   }
 
-  static let spatialFunctions: [GraphFunction] = [
-    .one("point", [.map, .node, .relationship], .point) { (value, frame) throws(EngineError) in
-      let map = try Entities.properties(of: value, frame)
-      func coordinate(_ names: String...) -> Double? {
-        names.compactMap { map[$0].flatMap(Arithmetic.number) }.first
-      }
-      if ["x", "y", "longitude", "latitude"].contains(where: { map[$0]?.isNull == true }) {
-        return .null
-      }
-      guard let x = coordinate("x", "longitude"), let y = coordinate("y", "latitude") else {
+  private static func point(of map: GraphMap) throws(EngineError) -> GraphValue {
+    let keys = ["x", "y", "z", "longitude", "latitude", "height", "crs", "srid"]
+    if map.entries.contains(where: { $0.value.isNull && keys.contains($0.name.lowercased()) }) {
+      return .null
+    }
+    return try Options.read(.map(map), of: "point()", ignoringCase: true) {
+      (options) throws(EngineError) in
+      let (x, y) = (try options.number("x"), try options.number("y"))
+      let (longitude, latitude) = (try options.number("longitude"), try options.number("latitude"))
+      let height = try options.number("height")
+      let z = try options.number("z") ?? height
+      let named = try system(options)
+      // Neo4j accepts other keys, so that any map with coordinates can be passed.
+      _ = options.remainder()
+      let isGeographic = x == nil || y == nil
+      guard let first = isGeographic ? longitude : x, let second = isGeographic ? latitude : y
+      else {
         throw .argument("A point needs x and y, or longitude and latitude")
       }
-      let z = coordinate("z", "height")
-      var system: Point.System =
-        map["longitude"] != nil
-        ? (z == nil ? .wgs84 : .wgs84With3D) : (z == nil ? .cartesian : .cartesianWith3D)
-      if case .text(let name)? = map["crs"] {
-        guard let named = Point.System(named: String(decoding: name, as: UTF8.self)) else {
-          throw .argument("Unknown coordinate reference system")
-        }
-        system = named
-      } else if case .integer(let number)? = map["srid"] {
-        guard let numbered = Point.System(rawValue: Int(clamping: number)) else {
-          throw .argument("Unknown coordinate reference system")
-        }
-        system = numbered
+      let flat: Point.System = isGeographic ? .wgs84 : .cartesian
+      let system = named ?? (z == nil ? flat : isGeographic ? .wgs84With3D : .cartesianWith3D)
+      guard system.isGeographic || !isGeographic else {
+        throw .argument(
+          "Geographic points do not support coordinate reference system: \(system.name)")
       }
-      guard system.dimensionCount == (z == nil ? 2 : 3) else {
-        throw .argument("\(system.name) has \(system.dimensionCount) coordinates")
-      }
-      guard !system.isGeographic || abs(y) <= 90 else {
-        throw .argument("A latitude must be between -90 and 90")
-      }
-      return .point(Point(system: system, coordinates: [x, y] + (z.map { [$0] } ?? [])))
+      return .point(try point([first, second] + (z.map { [$0] } ?? []), in: system))
+    }
+  }
+
+  /// The coordinate reference system that `crs` or `srid` names.
+  private static func system(_ options: Options) throws(EngineError) -> Point.System? {
+    let system: Point.System?
+    switch (try options.text("crs"), try options.integer("srid")) {
+    case (nil, nil): return nil
+    case (let name?, nil): system = Point.System(named: name)
+    case (nil, let number?): system = Point.System(rawValue: number)
+    default: throw .argument("Cannot specify both CRS and SRID")
+    }
+    guard let system else { throw .argument("Unknown coordinate reference system") }
+    return system
+  }
+
+  private static func point(_ coordinates: [Double], in system: Point.System) throws(EngineError)
+    -> Point
+  {
+    guard system.dimensionCount == coordinates.count else {
+      throw .argument("\(system.name) has \(system.dimensionCount) coordinates")
+    }
+    guard coordinates.allSatisfy(\.isFinite) else {
+      throw .argument("Cannot create a point with non-finite coordinate values")
+    }
+    var point = Point(system: system, coordinates: coordinates)
+    guard system.isGeographic else { return point }
+    guard abs(coordinates[1]) <= 90 else {
+      throw .argument("A latitude must be between -90 and 90")
+    }
+    if abs(coordinates[0]) > 180 {
+      point.coordinates[0] = coordinates[0].remainder(dividingBy: 360)
+    }
+    return point
+  }
+
+  static let spatialFunctions: [GraphFunction] = [
+    .one("point", [.map, .node, .relationship], .point) { (value, frame) throws(EngineError) in
+      try point(of: try Entities.properties(of: value, frame))
     },
     distance("distance"), distance("point.distance"),
     .many("point.withinBBox", 3...3, .boolean) { (arguments, _) throws(EngineError) in
@@ -51,9 +82,13 @@ extension GraphFunction {
         case .point(let high) = arguments[2], point.system == low.system, low.system == high.system
       else { return .null }
       return .boolean(
-        point.coordinates.indices.allSatisfy {
-          low.coordinates[$0] <= point.coordinates[$0]
-            && point.coordinates[$0] <= high.coordinates[$0]
+        point.coordinates.indices.allSatisfy { axis in
+          let (value, low, high) = (
+            point.coordinates[axis], low.coordinates[axis], high.coordinates[axis]
+          )
+          // A box whose western edge has the greater longitude crosses the 180th meridian.
+          let wraps = axis == 0 && point.system.isGeographic && low > high
+          return wraps ? low <= value || value <= high : low <= value && value <= high
         })
     },
   ]

@@ -4,32 +4,52 @@ import EngineAPI
 extension GraphFunction {
   /// `date()`, `date('2024-01-15')`, `date({year: 2024})`, `date(other)`, and `date.truncate(…)`.
   private static func functions(of kind: Temporal.Kind) -> [GraphFunction] {
-    let make: @Sendable ([GraphValue], Frame) throws(EngineError) -> GraphValue = {
-      (arguments, frame) throws(EngineError) in
-      guard let argument = arguments.first else { return .temporal(now(kind, frame)) }
-      return try value(argument, as: kind, frame)
+    let clocks = [".transaction", ".statement", ".realtime"].map { clock in
+      GraphFunction.many(kind.name + clock, 0...1, .temporal) {
+        (arguments, frame) throws(EngineError) in
+        guard let argument = arguments.first else { return .temporal(now(kind, frame)) }
+        guard case .text = argument else {
+          if argument.isNull { return .null }
+          let zone = try Options.read(argument, of: kind.name + clock + "()") {
+            $0.value("timezone")
+          }
+          return .temporal(try now(kind, in: zone ?? .text("Z"), frame))
+        }
+        return .temporal(try now(kind, in: argument, frame))
+      }
     }
-    let names =
-      kind == .dateTime || kind == .time || kind == .date ? [".transaction", ".statement"] : []
-    return [
-      .many(kind.name, 0...1, .temporal, make),
-      .many(kind.name + ".realtime", 0...1, .temporal, make),
-      .many(kind.name + ".truncate", 1...3, .temporal) { (arguments, frame) throws(EngineError) in
-        guard case .text(let unit) = arguments[0] else { return .null }
+    return clocks + [
+      .many(kind.name, 0...1, .temporal) { (arguments, frame) throws(EngineError) in
+        guard let argument = arguments.first else { return .temporal(now(kind, frame)) }
+        return try value(argument, as: kind, frame)
+      },
+      .typed(
+        kind.name + ".truncate", [.string, CypherType(.any), .map], optionalCount: 2, .temporal
+      ) {
+        (arguments, frame) throws(EngineError) in
         let base =
           arguments.count > 1 ? arguments[1] : .temporal(now(.dateTime, frame))
-        guard !base.isNull else { return .null }
         guard case .temporal(let value) = base, value.kind != nil else {
           throw .type("\(kind.name).truncate() takes a temporal value")
         }
-        var map = GraphMap()
-        if arguments.count > 2, case .map(let given) = arguments[2] { map = given }
         return .temporal(
           try Temporal.truncate(
-            value, to: String(decoding: unit, as: UTF8.self), as: kind, with: map,
-            defaultZone: .utc))
+            value, to: ValueText.plain(arguments[0]), as: kind,
+            with: GraphMap(arguments.count > 2 ? arguments[2] : nil), defaultZone: .utc))
       },
-    ] + names.map { .many(kind.name + $0, 0...1, .temporal, make) }
+    ]
+  }
+
+  /// The current time in a time zone.
+  private static func now(_ kind: Temporal.Kind, in zone: GraphValue, _ frame: Frame)
+    throws(EngineError) -> Temporal
+  {
+    var moment = GraphMap()
+    moment.set("datetime", .temporal(now(.dateTime, frame)))
+    moment.set("timezone", zone)
+    let there = try TemporalBuilder.build(.dateTime, from: moment, defaultZone: .utc)
+    return Temporal(
+      kind, day: there.day ?? 0, nanoseconds: there.nanoseconds ?? 0, zone: there.zone ?? .utc)
   }
 
   private static func now(_ kind: Temporal.Kind, _ frame: Frame) -> Temporal {
@@ -53,15 +73,8 @@ extension GraphFunction {
       return .temporal(value)
     case .map(let map):
       // `timezone` alone asks what time it is there.
-      if map.entries.count == 1, let zone = map["timezone"] {
-        var moment = GraphMap()
-        moment.set("datetime", .temporal(now(.dateTime, frame)))
-        moment.set("timezone", zone)
-        let there = try TemporalBuilder.build(.dateTime, from: moment, defaultZone: .utc)
-        return .temporal(
-          Temporal(
-            kind, day: there.day ?? 0, nanoseconds: there.nanoseconds ?? 0, zone: there.zone ?? .utc
-          ))
+      if map.entries.count == 1, map.entries[0].name.lowercased() == "timezone" {
+        return .temporal(try now(kind, in: map.entries[0].value, frame))
       }
       return .temporal(try TemporalBuilder.build(kind, from: map, defaultZone: .utc))
     case .temporal(let value) where value.kind != nil:
@@ -86,31 +99,33 @@ extension GraphFunction {
   }
 
   private static let durationUnits:
-    [(name: String, months: Double, days: Double, nanoseconds: Double)] =
-      [
-        ("years", 12, 0, 0), ("quarters", 3, 0, 0), ("months", 1, 0, 0), ("weeks", 0, 7, 0),
-        ("days", 0, 1, 0), ("hours", 0, 0, 3.6e12), ("minutes", 0, 0, 6e10), ("seconds", 0, 0, 1e9),
-        ("milliseconds", 0, 0, 1e6), ("microseconds", 0, 0, 1e3), ("nanoseconds", 0, 0, 1),
-      ]
+    [(name: String, months: Double, days: Double, nanoseconds: Int128)] = [
+      ("years", 12, 0, 0), ("quarters", 3, 0, 0), ("months", 1, 0, 0), ("weeks", 0, 7, 0),
+      ("days", 0, 1, 0), ("hours", 0, 0, 3_600_000_000_000), ("minutes", 0, 0, 60_000_000_000),
+      ("seconds", 0, 0, 1_000_000_000), ("milliseconds", 0, 0, 1_000_000),
+      ("microseconds", 0, 0, 1000), ("nanoseconds", 0, 0, 1),
+    ]
 
   private static func duration(of map: GraphMap) throws(EngineError) -> Duration {
-    var (months, days, seconds, nanos) = (0.0, 0.0, 0.0, 0.0)
-    for entry in map.entries {
-      guard let unit = durationUnits.first(where: { $0.name == entry.name }) else {
-        throw .argument("No such field: \(entry.name)")
+    var (months, days, nanos): (Double, Double, Int128) = (0, 0, 0)
+    try TemporalFields.read(map, of: "duration()") { (options) throws(EngineError) in
+      for unit in durationUnits {
+        guard let value = options.value(unit.name) else { continue }
+        guard let count = Arithmetic.number(value), abs(count) < 1e20 else {
+          throw .argument("\(unit.name) must be a number in the range of an integer")
+        }
+        months += count * unit.months
+        days += count * unit.days
+        // A float cannot hold all digits of a large count of nanoseconds.
+        let whole = if case .integer(let exact) = value { Int128(exact) } else { Int128(count) }
+        let fraction = count - count.rounded(.towardZero)
+        nanos += whole * unit.nanoseconds + Int128((fraction * Double(unit.nanoseconds)).rounded())
       }
-      guard let count = Arithmetic.number(entry.value) else {
-        throw .argument("\(entry.name) must be a number")
-      }
-      months += count * unit.months
-      days += count * unit.days
-      // Whole seconds apart from their parts: together they would lose nanoseconds.
-      let whole = (count * (unit.nanoseconds / 1e9)).rounded(.towardZero)
-      seconds += whole
-      nanos += ((count * (unit.nanoseconds / 1e9) - whole) * 1e9).rounded()
     }
     guard
-      let duration = Duration(months: months, days: days, seconds: seconds, nanoseconds: nanos)
+      let duration = Duration(
+        months: months, days: days, seconds: Double(nanos / 1_000_000_000),
+        nanoseconds: Double(nanos % 1_000_000_000))
     else { throw .argument("the duration is out of range") }
     return duration
   }
@@ -132,7 +147,8 @@ extension GraphFunction {
       },
       difference("between", .all), difference("inMonths", .months), difference("inDays", .days),
       difference("inSeconds", .seconds),
-      .many("datetime.fromepoch", 2...2, .temporal) { (arguments, _) throws(EngineError) in
+      .typed("datetime.fromepoch", [.number, .number], .temporal) {
+        (arguments, _) throws(EngineError) in
         guard let seconds = Arithmetic.number(arguments[0]),
           let nanos = Arithmetic.number(arguments[1])
         else { return .null }

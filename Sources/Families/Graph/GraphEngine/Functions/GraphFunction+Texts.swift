@@ -16,18 +16,42 @@ extension GraphFunction {
     }
   }
 
+  private static let count = CypherType(.integer, isNullable: false)
+
+  private static func count(_ value: GraphValue, _ what: String, in name: String)
+    throws(EngineError) -> Int
+  {
+    guard case .integer(let count) = value, count >= 0 else {
+      throw .argument("\(name)() requires a non-negative \(what)")
+    }
+    return Int(clamping: count)
+  }
+
   /// A text and a number of characters, which may not be below zero.
   private static func part(
     _ name: String,
     _ take: @escaping @Sendable ([Unicode.Scalar], Int) -> ArraySlice<Unicode.Scalar>
   ) -> GraphFunction {
-    .many(name, 2...2, .text) { (arguments, _) throws(EngineError) in
-      guard case .text(let text) = arguments[0] else { return .null }
-      guard case .integer(let count) = arguments[1] else {
-        throw .type("\(name)() takes a string and a number")
+    .typed(name, [.string, count], .text) { (arguments, _) throws(EngineError) in
+      Texts.text(
+        take(Texts.characters(arguments[0].utf8), try count(arguments[1], "length", in: name)))
+    }
+  }
+
+  /// Removes white space, or the characters of a second argument, from the ends of a string.
+  private static func trimming(_ name: String, left: Bool, right: Bool) -> GraphFunction {
+    .typed(name, [.string, .string], optionalCount: 1, .text) { arguments, _ in
+      guard arguments.count > 1 else {
+        return .text(Texts.trim(arguments[0].utf8, left: left, right: right))
       }
-      guard count >= 0 else { throw .argument("\(name)() requires a non-negative length") }
-      return Texts.text(take(Texts.characters(text), Int(clamping: count)))
+      let removed = Set(Texts.characters(arguments[1].utf8))
+      return .text(Texts.trim(arguments[0].utf8, left: left, right: right, removed.contains))
+    }
+  }
+
+  private static func length(_ name: String) -> GraphFunction {
+    .typed(name, [.string], .integer) { arguments, _ in
+      .integer(Int64(Texts.count(arguments[0].utf8)))
     }
   }
 
@@ -37,34 +61,19 @@ extension GraphFunction {
     text("toLower") { .text(String(decoding: $0, as: UTF8.self).lowercased()) },
     text("lower") { .text(String(decoding: $0, as: UTF8.self).lowercased()) },
     text("trim") { .text(Texts.trim($0, left: true, right: true)) },
-    text("btrim") { .text(Texts.trim($0, left: true, right: true)) },
-    text("ltrim") { .text(Texts.trim($0, left: true, right: false)) },
-    text("rtrim") { .text(Texts.trim($0, left: false, right: true)) },
-    .one("char_length", [.text], .integer) { (value, _) throws(EngineError) in
-      guard case .text(let text) = value else { return .null }
-      return .integer(Int64(Texts.count(text)))
-    },
-    .one("character_length", [.text], .integer) { (value, _) throws(EngineError) in
-      guard case .text(let text) = value else { return .null }
-      return .integer(Int64(Texts.count(text)))
-    },
+    trimming("btrim", left: true, right: true), trimming("ltrim", left: true, right: false),
+    trimming("rtrim", left: false, right: true), length("char_length"), length("character_length"),
     part("left") { $0.prefix($1) }, part("right") { $0.suffix($1) },
-    .many("substring", 2...3, .text) { (arguments, _) throws(EngineError) in
-      guard case .text(let text) = arguments[0] else { return .null }
-      guard case .integer(let start) = arguments[1], start >= 0 else {
-        throw .argument("substring() requires a non-negative start")
-      }
-      let rest = Texts.characters(text).dropFirst(Int(clamping: start))
+    .typed("substring", [.string, count, count], optionalCount: 1, .text) {
+      (arguments, _) throws(EngineError) in
+      let start = try count(arguments[1], "start", in: "substring")
+      let rest = Texts.characters(arguments[0].utf8).dropFirst(start)
       guard arguments.count > 2 else { return Texts.text(rest) }
-      guard case .integer(let count) = arguments[2], count >= 0 else {
-        throw .argument("substring() requires a non-negative length")
-      }
-      return Texts.text(rest.prefix(Int(clamping: count)))
+      return Texts.text(rest.prefix(try count(arguments[2], "length", in: "substring")))
     },
-    .many("replace", 3...3, .text) { (arguments, frame) throws(EngineError) in
-      guard case .text(let text) = arguments[0], case .text(let old) = arguments[1],
-        case .text(let new) = arguments[2]
-      else { return .null }
+    .typed("replace", [.string, .string, .string], .text) {
+      (arguments, frame) throws(EngineError) in
+      let (text, old, new) = (arguments[0].utf8, arguments[1].utf8, arguments[2].utf8)
       // In the worst case all of the text is replaced.
       let sizeBytes = (text.count / max(1, old.count)).multipliedReportingOverflow(by: new.count)
       if sizeBytes.overflow || sizeBytes.partialValue > 1 << 20 {
@@ -72,8 +81,9 @@ extension GraphFunction {
       }
       return .text(try Texts.replace(old, in: text, with: new, frame.context))
     },
-    .many("split", 2...2, .list) { (arguments, frame) throws(EngineError) in
-      guard case .text(let text) = arguments[0] else { return .null }
+    .typed("split", [.string, CypherType(unionOf: [.string, CypherType(listOf: .string)])], .list) {
+      (arguments, frame) throws(EngineError) in
+      let text = arguments[0].utf8
       switch arguments[1] {
       case .text(let separator): return .list(try Texts.split(text, at: separator, frame.context))
       case .list(let separators):

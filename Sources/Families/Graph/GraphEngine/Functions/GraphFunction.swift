@@ -32,13 +32,31 @@ struct GraphFunction: Sendable {
     GraphFunction(name: name, argumentCount: count, result: result, body: .many(body))
   }
 
+  /// A function whose body gets only non-null arguments of the given types. A null argument makes the
+  /// result null, unless its type is NOT NULL and the first argument has a value.
+  static func typed(
+    _ name: String, _ types: [CypherType], optionalCount: Int = 0, _ result: ValueType,
+    _ body: @escaping @Sendable ([GraphValue], Frame) throws(EngineError) -> GraphValue
+  ) -> GraphFunction {
+    .many(name, (types.count - optionalCount)...types.count, result) {
+      (arguments, frame) throws(EngineError) in
+      if arguments.first?.isNull == true { return .null }
+      for index in arguments.indices where !types[index].holds(arguments[index]) {
+        throw .type(
+          "Invalid input for function '\(name)()': expected argument \(index + 1) to be "
+            + "\(types[index].name), got \(ValueText.excerpt(of: arguments[index]))")
+      }
+      return arguments.contains(where: \.isNull) ? .null : try body(arguments, frame)
+    }
+  }
+
   /// Whether it looks at what the graph has of its arguments, or finds more in it.
   var readsGraph: Bool { Self.readers.contains(name) }
 
   private static let readers: Set = [
     "properties", "keys", "labels", "gds.util.asNode", "gds.util.nodeProperty", "db.import.node",
     "apoc.convert.toJson", "point", "apoc.create.virtual.fromNode", "apoc.create.vNode",
-    "apoc.create.vRelationship",
+    "apoc.create.vRelationship", "apoc.map.merge", "apoc.map.setKey", "apoc.map.removeKey",
   ]
 
   /// How much of its arguments a function reads or copies.

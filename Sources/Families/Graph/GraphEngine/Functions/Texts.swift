@@ -60,7 +60,10 @@ enum Texts {
   static func replace(_ part: [UInt8], in text: [UInt8], with new: [UInt8], _ context: QueryContext)
     throws(EngineError) -> [UInt8]
   {
-    guard !part.isEmpty else { return text }
+    guard !part.isEmpty else {
+      // As in Java, the empty string is found before each character and at the end.
+      return text.flatMap { $0 & 0xC0 == 0x80 ? [$0] : new + [$0] } + new
+    }
     var (result, start): ([UInt8], Int) = ([], 0)
     while let place = try find(part, in: text, from: start, context) {
       try context.checkInterrupt()
@@ -70,10 +73,27 @@ enum Texts {
     return result + text[start...]
   }
 
+  /// Removes what Java counts as white space, which excludes no-break spaces.
   static func trim(_ text: [UInt8], left: Bool, right: Bool) -> [UInt8] {
-    var rest = text[...]
-    if left { rest = rest.drop(while: ASCII.isSpace) }
-    if right { while let last = rest.last, ASCII.isSpace(last) { rest.removeLast() } }
-    return Array(rest)
+    if let first = text.first, let last = text.last, 0x21..<0x80 ~= first, 0x21..<0x80 ~= last {
+      return text
+    }
+    return trim(text, left: left, right: right) {
+      $0.properties.isWhitespace && ![0x85, 0xA0, 0x2007, 0x202F].contains($0.value)
+    }
   }
+
+  static func trim(_ text: [UInt8], left: Bool, right: Bool, _ isRemoved: (Unicode.Scalar) -> Bool)
+    -> [UInt8]
+  {
+    var rest = String(decoding: text, as: UTF8.self).unicodeScalars[...]
+    if left { rest = rest.drop(while: isRemoved) }
+    if right { while let last = rest.last, isRemoved(last) { rest = rest.dropLast() } }
+    return Array(Substring(rest).utf8)
+  }
+}
+
+extension GraphValue {
+  /// The bytes of a value that is known to be a string.
+  var utf8: [UInt8] { if case .text(let text) = self { text } else { [] } }
 }

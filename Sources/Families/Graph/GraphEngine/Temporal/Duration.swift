@@ -89,7 +89,7 @@ struct Duration: Equatable, Sendable {
     return "P" + date + (time.isEmpty ? "" : "T" + time)
   }
 
-  /// A part by its name: `dur.minutesOfHour`.
+  /// A part by its name in lower case, such as `minutesofhour`.
   subscript(name: String) -> Int? {
     let parts: (total: Int, nanos: Int) = (seconds, nanoseconds)
     return switch name {
@@ -104,15 +104,15 @@ struct Duration: Equatable, Sendable {
     case "milliseconds": parts.total &* 1000 &+ parts.nanos / 1_000_000
     case "microseconds": parts.total &* 1_000_000 &+ parts.nanos / 1000
     case "nanoseconds": parts.total &* 1_000_000_000 &+ parts.nanos
-    case "quartersOfYear": months / 3 % 4
-    case "monthsOfQuarter": months % 3
-    case "monthsOfYear": months % 12
-    case "daysOfWeek": days % 7
-    case "minutesOfHour": parts.total / 60 % 60
-    case "secondsOfMinute": parts.total % 60
-    case "millisecondsOfSecond": parts.nanos / 1_000_000
-    case "microsecondsOfSecond": parts.nanos / 1000
-    case "nanosecondsOfSecond": parts.nanos
+    case "quartersofyear": months / 3 % 4
+    case "monthsofquarter": months % 3
+    case "monthsofyear": months % 12
+    case "daysofweek": days % 7
+    case "minutesofhour": parts.total / 60 % 60
+    case "secondsofminute": parts.total % 60
+    case "millisecondsofsecond": parts.nanos / 1_000_000
+    case "microsecondsofsecond": parts.nanos / 1000
+    case "nanosecondsofsecond": parts.nanos
     default: nil
     }
   }

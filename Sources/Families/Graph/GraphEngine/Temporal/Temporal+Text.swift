@@ -2,18 +2,17 @@ import DateTime
 
 /// How temporal values are written, and what is asked of them.
 extension Temporal {
-  /// ISO 8601; seconds are left out where there are none.
-  var text: String {
-    switch self {
-    case .date(let day): return Self.dateText(day)
-    case .localTime(let time): return Self.timeText(time)
-    case .time(let time, let zone): return Self.timeText(time) + zone.offsetText
-    case .localDateTime(let day, let time): return Self.dateText(day) + "T" + Self.timeText(time)
-    case .dateTime(let day, let time, let zone):
-      return Self.dateText(day) + "T" + Self.timeText(time) + zone.offsetText
-        + (zone.name.map { "[\($0)]" } ?? "")
-    case .duration(let duration): return duration.text
-    }
+  /// ISO 8601 as cypher-shell shows it: seconds are left out where there are none.
+  var text: String { text(alwaysSeconds: false) }
+
+  /// - Parameter alwaysSeconds: true for the form that `toString()` returns.
+  func text(alwaysSeconds: Bool) -> String {
+    if case .duration(let duration) = self { return duration.text }
+    let parts = [day.map(Self.dateText), nanoseconds.map { Self.timeText($0, alwaysSeconds) }]
+    let local = parts.compactMap { $0 }.joined(separator: "T")
+    guard let zone else { return local }
+    guard let name = zone.name, day != nil else { return local + zone.offsetText }
+    return local + zone.offsetText + "[\(name)]"
   }
 
   private static func dateText(_ day: Int) -> String {
@@ -21,10 +20,10 @@ extension Temporal {
     return date.year > 9999 ? "+" + date.text : date.text
   }
 
-  private static func timeText(_ nanoseconds: Int64) -> String {
+  private static func timeText(_ nanoseconds: Int64, _ alwaysSeconds: Bool) -> String {
     let (seconds, nanos) = Int(nanoseconds).quotientAndRemainder(dividingBy: 1_000_000_000)
     let text = twoDigits(seconds / 3600) + ":" + twoDigits(seconds / 60 % 60)
-    if seconds % 60 == 0, nanos == 0 { return text }
+    if !alwaysSeconds, seconds % 60 == 0, nanos == 0 { return text }
     return text + ":" + twoDigits(seconds % 60) + fraction(nanos)
   }
 
@@ -36,8 +35,11 @@ extension Temporal {
     return "." + digits
   }
 
-  /// A part by its name: `d.year`.
-  subscript(name: String) -> GraphValue? {
+  /// A part by its name, in any case: `d.year`, `d.epochmillis`.
+  subscript(name: String) -> GraphValue? { part(name) ?? part(name.lowercased()) }
+
+  /// - Parameter name: in lower case.
+  private func part(_ name: String) -> GraphValue? {
     if case .duration(let duration) = self { return duration[name].map { .integer(Int64($0)) } }
     if let day, let value = Self.part(name, ofDay: day) { return .integer(Int64(value)) }
     if let nanoseconds, let value = Self.part(name, ofTime: Int(nanoseconds)) {
@@ -47,15 +49,15 @@ extension Temporal {
     switch name {
     case "timezone": return .text(zone.name ?? zone.offsetText)
     case "offset": return .text(zone.offsetText)
-    case "offsetMinutes": return .integer(Int64(zone.offsetSeconds / 60))
-    case "offsetSeconds": return .integer(Int64(zone.offsetSeconds))
+    case "offsetminutes": return .integer(Int64(zone.offsetSeconds / 60))
+    case "offsetseconds": return .integer(Int64(zone.offsetSeconds))
     default: break
     }
     guard case .dateTime(let day, let time, _) = self else { return nil }
     let (seconds, nanos) = Self.instant(day, time, zone)
     return switch name {
-    case "epochSeconds": .integer(Int64(seconds))
-    case "epochMillis": .integer(Int64(seconds &* 1000 &+ nanos / 1_000_000))
+    case "epochseconds": .integer(Int64(seconds))
+    case "epochmillis": .integer(Int64(seconds &* 1000 &+ nanos / 1_000_000))
     default: nil
     }
   }
@@ -68,14 +70,14 @@ extension Temporal {
     case "quarter": return (date.month + 2) / 3
     case "month": return date.month
     case "week": return Calendar.isoWeek(julianDay: julianDay).week
-    case "weekYear": return Calendar.isoWeek(julianDay: julianDay).year
-    case "dayOfQuarter":
+    case "weekyear": return Calendar.isoWeek(julianDay: julianDay).year
+    case "dayofquarter", "quarterday":
       let first = CivilDate(year: date.year, month: (date.month - 1) / 3 * 3 + 1, day: 1)
       return day - first.daysSince1970 + 1
     case "day": return date.day
-    case "ordinalDay":
+    case "ordinalday":
       return Calendar.dayOfYear(year: date.year, month: date.month, day: date.day)
-    case "dayOfWeek", "weekDay":
+    case "dayofweek", "weekday":
       let weekday = Calendar.weekday(julianDay: julianDay)
       return weekday == 0 ? 7 : weekday
     default: return nil

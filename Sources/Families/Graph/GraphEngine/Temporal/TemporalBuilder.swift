@@ -7,15 +7,8 @@ import EngineAPI
 /// What a map does not say comes from the value that it selects from, else it is the first of its
 /// kind. Of a year, a part may be left out only if all smaller ones are.
 struct TemporalBuilder {
-  private static let dayFields = [
-    "year", "month", "day", "week", "dayOfWeek", "quarter", "dayOfQuarter", "ordinalDay",
-  ]
-  private static let timeFields = [
-    "hour", "minute", "second", "millisecond", "microsecond", "nanosecond",
-  ]
-
   let kind: Temporal.Kind
-  let map: GraphMap
+  let map: TemporalFields
   let defaultZone: Temporal.Zone
 
   private var day = 0
@@ -28,7 +21,7 @@ struct TemporalBuilder {
   static func build(
     _ kind: Temporal.Kind, from map: GraphMap, defaultZone: Temporal.Zone
   ) throws(EngineError) -> Temporal {
-    var builder = TemporalBuilder(kind, map, defaultZone)
+    var builder = try TemporalBuilder(kind, map, defaultZone)
     try builder.selectBases()
     return try builder.finish()
   }
@@ -37,18 +30,24 @@ struct TemporalBuilder {
   static func adjust(
     _ base: Temporal, as kind: Temporal.Kind, with map: GraphMap, defaultZone: Temporal.Zone
   ) throws(EngineError) -> Temporal {
-    var builder = TemporalBuilder(kind, map, defaultZone)
+    var builder = try TemporalBuilder(kind, map, defaultZone)
+    let bases = ["date", "time", "datetime", "epochSeconds", "epochMillis"]
+    if let name = bases.first(where: { builder.map[$0] != nil }) {
+      throw .argument("Cannot assign \(name) when truncating")
+    }
     builder.day = base.day ?? 0
     builder.nanoseconds = base.nanoseconds ?? 0
     builder.zone = base.zone ?? defaultZone
     (builder.hasBaseDay, builder.hasBaseTime) = (true, true)
-    if let name = map["timezone"] { builder.zone = try builder.readZone(name) }
+    if let name = builder.map["timezone"] { builder.zone = try builder.readZone(name) }
     return try builder.finish()
   }
 
-  private init(_ kind: Temporal.Kind, _ map: GraphMap, _ defaultZone: Temporal.Zone) {
+  private init(_ kind: Temporal.Kind, _ map: GraphMap, _ defaultZone: Temporal.Zone)
+    throws(EngineError)
+  {
     self.kind = kind
-    self.map = map
+    self.map = try TemporalFields(map, for: kind)
     self.defaultZone = defaultZone
     zone = defaultZone
   }
@@ -134,24 +133,8 @@ struct TemporalBuilder {
   }
 
   private mutating func finish() throws(EngineError) -> Temporal {
-    let known =
-      Self.dayFields + Self.timeFields + ["date", "time", "datetime", "timezone"]
-      + (kind == .dateTime ? ["epochSeconds", "epochMillis"] : [])
-    if let entry = map.entries.first(where: { !known.contains($0.name) }) {
-      throw .argument("No such field: \(entry.name)")
-    }
-    let dayPart = Self.dayFields.first { map[$0] != nil }
-    let timePart = Self.timeFields.first { map[$0] != nil }
-    if kind.hasDay {
-      day = try composeDay()
-    } else if let dayPart {
-      throw .argument("Cannot assign \(dayPart) of a \(kind.name)")
-    }
-    if kind.hasTime {
-      nanoseconds = try composeTime()
-    } else if let timePart {
-      throw .argument("Cannot assign \(timePart) of a \(kind.name)")
-    }
+    if kind.hasDay { day = try composeDay() }
+    if kind.hasTime { nanoseconds = try composeTime() }
     if kind.hasZone, let name = zone.name {
       zone = Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds) ?? zone
     }
@@ -165,6 +148,10 @@ struct TemporalBuilder {
     let year = try field("year")
     guard year != nil || hasBaseDay else { throw .argument("year must be specified") }
     if let year, abs(year) > 999_999_999 { throw .argument("Invalid value for Year: \(year)") }
+    if !hasBaseDay {
+      try map.require("week", for: "dayOfWeek")
+      try map.require("quarter", for: "dayOfQuarter")
+    }
     let result: Int?
     if let week = try field("week") {
       let (baseYear, _) = Calendar.isoWeek(julianDay: day + Calendar.unixEpochDay)
@@ -215,6 +202,7 @@ struct TemporalBuilder {
         throw .argument("hour must be specified")
       }
       if minute == nil, second != nil { throw .argument("minute must be specified") }
+      try map.require("second", for: "millisecond", "microsecond", "nanosecond")
     }
     let parts = [
       hour ?? base / 3_600_000_000_000, minute ?? base / 60_000_000_000 % 60,

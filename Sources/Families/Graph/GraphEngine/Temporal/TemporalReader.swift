@@ -51,7 +51,10 @@ extension Temporal.Zone {
   /// The offset that a place's clocks have when they show a time.
   /// - Returns: nil if there is no such place.
   static func named(_ name: String, day: Int, nanoseconds: Int64) -> Temporal.Zone? {
-    guard let (name, rules) = TimeZoneTable.zone(named: name) else { return nil }
+    // Neo4j reads `America/Los Angeles` as `America/Los_Angeles`.
+    let spelled =
+      name.utf8.contains(0x20) ? name.split(separator: " ").joined(separator: "_") : name
+    guard let (name, rules) = TimeZoneTable.zone(named: spelled) else { return nil }
     let local = day * Temporal.secondsPerDay + Int(nanoseconds / Temporal.nanosecondsPerSecond)
     return Temporal.Zone(name: name, offsetSeconds: rules.secondsEast(atLocalSeconds: local))
   }

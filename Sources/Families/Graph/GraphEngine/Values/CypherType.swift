@@ -41,6 +41,9 @@ struct CypherType: Equatable, Sendable {
 
   static let nothing = CypherType(members: [], isNullable: false)
   static let null = CypherType(members: [], isNullable: true)
+  static let string = CypherType(.string)
+  static let map = CypherType(.map)
+  static let number = CypherType(unionOf: [CypherType(.integer), CypherType(.float)])
 
   static let propertyValue = CypherType(
     unionOf: Kind.allCases.filter(\.isStorable).flatMap {

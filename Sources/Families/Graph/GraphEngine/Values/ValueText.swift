@@ -10,7 +10,7 @@ enum ValueText {
     case .integer(let value): String(value)
     case .float(let value): JavaNumber.text(value)
     case .text(let text): String(decoding: text, as: UTF8.self)
-    case .temporal(let value): value.text
+    case .temporal(let value): value.text(alwaysSeconds: true)
     case .point(let point): point.text
     default: text(of: value)
     }
