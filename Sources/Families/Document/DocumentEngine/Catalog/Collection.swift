@@ -22,6 +22,8 @@ final class Collection {
   /// `{timeField: …, metaField: …}`
   private(set) var timeSeries: BSONDocument?
   private(set) var isView = false
+  /// The default for queries and new indexes.
+  private(set) var collation: Collation?
   /// The journal keeps documents as they were, for change streams.
   private(set) var keepsImages = false
   private var newKeys = KeyList()
@@ -49,6 +51,7 @@ final class Collection {
     countMax = other.countMax
     timeSeries = other.timeSeries
     isView = other.isView
+    collation = other.collation
     keepsImages = other.keepsImages
   }
 
@@ -67,6 +70,7 @@ final class Collection {
     countMax = isCapped ? options["max"]?.integer : nil
     timeSeries = options["timeseries"]?.document
     isView = options["viewOn"] != nil
+    collation = Collation(stored: options["collation"])
     keepsImages = options["changeStreamPreAndPostImages"]?.document?["enabled"] == true
   }
 
@@ -83,6 +87,13 @@ final class Collection {
   /// Documents are asked something before they are stored.
   var hasRules: Bool { timeSeries != nil || validator != nil }
 
+  /// - Throws: `OptionNotSupportedOnView` unless a query has this view's collation.
+  func checkCollation(_ other: Collation?) throws(EngineError) {
+    guard other != collation else { return }
+    throw .server(
+      .optionNotSupportedOnView, "Cannot override the default collation of the view \(name)")
+  }
+
   func index(named name: String) -> Int? { indexes.firstIndex { $0.name == name } }
 
   // MARK: - Changing documents
@@ -91,7 +102,9 @@ final class Collection {
   /// - Throws: `DuplicateKey`; then nothing has changed.
   func insert(_ document: UnsafeRawPointer, at record: Int) throws(EngineError) {
     if indexes.count == 1, let (key, kinds) = indexes[0].keys.shortKey(of: document) {
-      if indexes[0].isUnique, let other = indexes[0].tree.record(of: key), other != record {
+      if indexes[0].isUnique || indexes[0].definition.preparesUnique,
+        let other = indexes[0].tree.record(of: key), other != record
+      {
         throw duplicate(indexes[0], document, other)
       }
       indexes[0].tree.insert(KeyEntry(key, kinds: kinds, record: record))
@@ -205,13 +218,16 @@ final class Collection {
   func rebuildIndexes() throws(EngineError) {
     for place in indexes.indices {
       var index = Index(indexes[place].definition, keys: indexes[place].keys)
-      try fill(&index, nil)
+      // Strings that an earlier release told apart may be equal under today's collation rules.
+      try fill(&index, nil, allowsDuplicates: index.definition.collation != nil)
       indexes[place] = index
     }
   }
 
   /// Builds an index from the documents.
-  func fill(_ index: inout Index, _ context: CommandContext?) throws(EngineError) {
+  func fill(_ index: inout Index, _ context: CommandContext?, allowsDuplicates: Bool = false)
+    throws(EngineError)
+  {
     var builder = KeySorter()
     var list = KeyList()
     var next = 0
@@ -222,7 +238,7 @@ final class Collection {
       index.noteArrays(list)
       list.forEach { builder.append($0, kinds: $1, record: record) }
     }
-    if index.isUnique, let (record, other) = builder.firstDuplicate(),
+    if index.isUnique, !allowsDuplicates, let (record, other) = builder.firstDuplicate(),
       let document = records.document(record)
     {
       throw duplicate(index, document, other)

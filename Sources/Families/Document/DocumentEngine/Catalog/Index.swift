@@ -61,7 +61,7 @@ struct Index {
 
   /// The first key that another record has already; nil if there is none.
   func conflict(_ list: KeyList, record: Int) -> Int? {
-    guard isUnique else { return nil }
+    guard isUnique || definition.preparesUnique else { return nil }
     var found: Int?
     list.forEach { key, _ in
       if found == nil, let other = tree.record(of: key), other != record { found = other }

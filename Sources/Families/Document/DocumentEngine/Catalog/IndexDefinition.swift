@@ -34,6 +34,8 @@ final class IndexDefinition {
   /// `{v: 2, key: {a: 1}, name: "a_1", …}`: what `listIndexes` answers.
   let document: BSONDocument
   let isUnique: Bool
+  /// New duplicates are refused, but existing ones may remain.
+  let preparesUnique: Bool
   let isSparse: Bool
   let isHidden: Bool
   /// Only documents that match have keys; nil for all.
@@ -53,9 +55,8 @@ final class IndexDefinition {
     partialFilter = document["partialFilterExpression"]?.document
     expireAfterSeconds = document["expireAfterSeconds"]?.double.flatMap { Int32(exactly: $0) }
       .flatMap { $0 < 0 ? nil : Int($0) }
-    collation = try document["collation"]?.document.flatMap { (document) throws(EngineError) in
-      try Collation(document)
-    }
+    collation = Collation(stored: document["collation"])
+    preparesUnique = document["prepareUnique"]?.isTrue ?? false
     var weights: [(path: String, weight: Double)] = []
     for (path, weight) in document["weights"]?.document ?? [:] {
       weights.append((path, weight.double ?? 1))

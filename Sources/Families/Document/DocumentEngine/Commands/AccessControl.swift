@@ -153,7 +153,7 @@ enum AccessControl {
     _ kind: Kind, _ command: Command, _ body: (inout BSONDocument) -> Void
   ) throws(EngineError) -> BSONDocument {
     for field in ["roles", "privileges"] where command[field] != nil {
-      _ = try command.listField(field)
+      guard command[field]?.type == .array else { throw .server(.typeMismatch, "not an array") }
     }
     let name = command[command.name]?.text ?? ""
     guard let collection = command.catalog.collection(namespace(kind)),

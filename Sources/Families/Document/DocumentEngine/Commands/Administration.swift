@@ -75,13 +75,15 @@ enum Administration {
 
   @Sendable
   private static func profile(_ command: Command) throws(EngineError) -> BSONDocument {
-    let level = try command.integerField("profile") ?? -1
+    let (level, slowMilliseconds) = try command.read { (options) throws(EngineError) in
+      (try options.requiredInteger("profile"), try options.integer("slowms"))
+    }
     guard (-1...2).contains(level) else {
       throw .server(.badValue, "the profiling level must be 0, 1 or 2, not \(level)")
     }
     return command.engine.profiler.set(
       command.database, level: level < 0 ? nil : level,
-      slowMilliseconds: try command.integerField("slowms"))
+      slowMilliseconds: slowMilliseconds)
   }
 
   @Sendable
@@ -91,9 +93,10 @@ enum Administration {
 
   @Sendable
   private static func killOperation(_ command: Command) throws(EngineError) -> BSONDocument {
-    if let number = try command.integerField("op"),
-      let client = command.engine.clients.first(where: { $0.id == number })
-    {
+    let number = try command.read { (options) throws(EngineError) in
+      try options.requiredInteger("op", missing: 4)
+    }
+    if let client = command.engine.clients.first(where: { $0.id == number }) {
       client.abortedNumber = client.transaction?.number
       client.transaction = nil
       command.engine.cursors.removeAll(of: client)
@@ -151,6 +154,9 @@ enum Administration {
 
   @Sendable
   static func commitTransaction(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("recoveryToken", .document)
+    }
     let client = command.client
     guard let transaction = client.transaction else {
       // A commit may be sent twice.
@@ -177,6 +183,9 @@ enum Administration {
 
   @Sendable
   static func abortTransaction(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("recoveryToken", .document)
+    }
     guard let transaction = command.client.transaction else {
       throw .server(
         .noSuchTransaction,

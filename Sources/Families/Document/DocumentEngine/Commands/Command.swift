@@ -10,6 +10,8 @@ final class Command {
   let writer: DocumentWriter
   /// The plan and work of the last query, for views and the profiler.
   var trace = CommandTrace()
+  /// The `hint` of `aggregate`, for the query that feeds its pipeline.
+  var hint: BSONValue?
 
   init(
     _ engine: DocumentEngine, _ client: ClientSession, name: String, _ document: BSONDocument,
@@ -52,57 +54,6 @@ final class Command {
           among: catalog.collections(of: database).map(\.namespace.collection)))
     }
     return found
-  }
-
-  // MARK: - Fields of the command
-
-  private func wrong(_ field: String, _ value: BSONValue, _ due: String) -> EngineError {
-    .server(
-      .typeMismatch,
-      "BSON field '\(name).\(field)' is the wrong type '\(value.type.name)', expected"
-        + " type '\(due)'")
-  }
-
-  /// A document, or an empty one.
-  func documentField(_ field: String) throws(EngineError) -> BSONDocument {
-    guard let value = document[field], !value.isNull else { return [:] }
-    guard let found = value.document else { throw wrong(field, value, "object") }
-    return found
-  }
-
-  func integerField(_ field: String) throws(EngineError) -> Int? {
-    guard let value = document[field], !value.isNull else { return nil }
-    guard let number = value.double else { throw wrong(field, value, "long") }
-    guard let whole = Int(exactly: number.rounded(.towardZero)) else {
-      throw .server(.badValue, "'\(field)' is out of range")
-    }
-    return whole
-  }
-
-  func listField(_ field: String) throws(EngineError) -> [BSONValue] {
-    try withList(field) { (list) throws(EngineError) in list.value.array ?? [] }
-  }
-
-  /// Lets somebody look at a list where it lies.
-  func withList<Result>(
-    _ field: String, _ body: (BSONView) throws(EngineError) -> Result
-  ) throws(EngineError) -> Result {
-    try document.withView { (view) throws(EngineError) in
-      guard let found = view.field(field) else {
-        throw .server(
-          40414, "BSON field '\(name).\(field)' is missing but a required field")
-      }
-      guard found.type == .array else { throw wrong(field, found.value, "array") }
-      return try body(found)
-    }
-  }
-
-  func textField(_ field: String) throws(EngineError) -> String {
-    guard let value = document[field] else {
-      throw .server(40414, "BSON field '\(name).\(field)' is missing but a required field")
-    }
-    guard let text = value.text else { throw wrong(field, value, "string") }
-    return text
   }
 
   /// Whether the answer waits until the disk has the change.

@@ -13,7 +13,7 @@ enum CommandTable {
   static let entries: [String: Entry] = {
     var entries: [String: Entry] = [:]
     let transactional: [String: Handler] = [
-      "find": Reading.find, "aggregate": Reading.aggregate, "count": Reading.count,
+      "find": Reading.find, "aggregate": Reading.aggregate,
       "distinct": Reading.distinct, "getMore": Reading.getMore, "killCursors": Reading.killCursors,
       "insert": Writing.insert, "update": Writing.update, "delete": Writing.delete,
       "findAndModify": Writing.findAndModify, "findandmodify": Writing.findAndModify,
@@ -30,6 +30,7 @@ enum CommandTable {
     for name in Administration.answers.keys {
       entries[name] = Entry(handler: Administration.answer)
     }
+    entries["count"] = Entry(handler: Reading.count)
     entries["explain"] = Entry(handler: Explaining.explain)
     return entries
   }()
@@ -39,7 +40,6 @@ enum CommandTable {
     throw refuse(command.name)
   })
 
-  /// Fields that every command may have besides its own.
   static func refuse(_ name: String) -> EngineError {
     .server(
       .commandNotFound, "no such command: '\(name)'",

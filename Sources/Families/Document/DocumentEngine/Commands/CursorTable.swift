@@ -67,10 +67,6 @@ extension Command {
   func reply(
     _ stream: any BatchSource, _ namespace: Namespace, batchSize: Int?, isSingle: Bool = false
   ) throws(EngineError) -> BSONDocument {
-    if let batchSize, batchSize < 0 {
-      throw .server(
-        51024, "BSON field 'batchSize' value must be >= 0, actual value '\(batchSize)'")
-    }
     let wanted = batchSize ?? CursorTable.firstBatchCount
     let batch = wanted == 0 ? [] : try stream.next(countMax: wanted)
     var id: Int64 = 0

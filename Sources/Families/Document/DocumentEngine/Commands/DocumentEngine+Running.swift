@@ -43,11 +43,8 @@ extension DocumentEngine {
       isInside
       ? client.transaction?.catalog ?? catalog : try snapshot(for: document, client) ?? catalog
     let context = context(for: database, gathered ?? catalog, seed: takeRandom())
-    if let collation = document["collation"]?.document {
-      context.collation = try Collation(requested: collation)
-    }
     let command = Command(self, client, name: name, document, context)
-    if let limit = try command.integerField("maxTimeMS"), limit > 0 {
+    if let limit = document["maxTimeMS"]?.integer, (1...Int(Int32.max)).contains(limit) {
       environment.budget.startTimer(milliseconds: Int64(limit))
     }
     defer { environment.budget.stopTimer() }

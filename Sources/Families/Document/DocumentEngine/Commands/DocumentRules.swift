@@ -71,7 +71,7 @@ enum DocumentRules {
           .badValue, "'\(field)' must be present and contain a valid BSON UTC datetime value")
       }
     }
-    guard let validator = collection.validator else { return }
+    guard let validator = collection.validator, !context.bypassesValidation else { return }
     let options = collection.options
     guard options["validationLevel"]?.text != "off", options["validationAction"]?.text != "warn"
     else { return }
@@ -80,6 +80,9 @@ enum DocumentRules {
     }
     if try passes(document) { return }
     if options["validationLevel"]?.text == "moderate", let old, try !passes(old) { return }
+    let outer = context.collation
+    context.collation = collection.collation
+    defer { context.collation = outer }
     let details = ValidationReport(context: context).details(
       of: options["validator"]?.document ?? [:], document)
     var error = EngineError.server(

@@ -9,12 +9,9 @@ enum Explaining {
     guard let inner = command["explain"]?.document, let name = inner.names.first else {
       throw .server(.typeMismatch, "The 'explain' command requires an object argument")
     }
-    let verbosity = command["verbosity"]?.text ?? "allPlansExecution"
-    guard ["queryPlanner", "executionStats", "allPlansExecution"].contains(verbosity) else {
-      throw .server(
-        .badValue,
-        "verbosity string must be one of {'queryPlanner', 'executionStats',"
-          + " 'allPlansExecution'}")
+    let verbosity = try command.read { (options) throws(EngineError) in
+      try options.choice(
+        "verbosity", among: ["queryPlanner", "executionStats", "allPlansExecution"])
     }
     let told = Command(command.engine, command.client, name: name, inner, command.context)
     let runs = verbosity != "queryPlanner"
@@ -22,17 +19,17 @@ enum Explaining {
     switch name {
     case "find":
       let namespace = try told.namespace()
-      let (stream, query) = try Reading.prepareFind(told, namespace)
+      let request = try FindRequest(told, on: told.catalog.collection(namespace))
+      let (stream, query) = try Reading.prepareFind(request, told, namespace)
       let count = runs ? try stream.all().count : 0
       command.trace = told.trace
       let shape = ExplainedPlan.Shape(
-        filter: inner["filter"]?.document ?? [:], sort: inner["sort"]?.document ?? [:],
-        projection: inner["projection"]?.document ?? [:], skip: inner["skip"]?.integer ?? 0,
-        limit: inner["limit"]?.integer ?? 0, returnsKey: inner["returnKey"]?.isTrue ?? false)
+        filter: request.filter, sort: request.sort, projection: request.projection,
+        skip: request.skip, limit: request.limit, returnsKey: request.returnsKey)
       return reply(told, namespace, query, shape, returned: runs ? count : nil)
     case "aggregate":
       defer { command.trace = told.trace }
-      return try aggregate(told, runs: runs)
+      return try aggregate(try AggregateRequest(told), told, runs: runs)
     case "count", "distinct", "update", "delete", "findAndModify":
       defer { command.trace = told.trace }
       return try selection(told, runs: runs)
@@ -41,15 +38,13 @@ enum Explaining {
     }
   }
 
-  static func aggregate(_ command: Command, runs: Bool = false) throws(EngineError) -> BSONDocument
+  static func aggregate(_ request: AggregateRequest, _ command: Command, runs: Bool = false)
+    throws(EngineError) -> BSONDocument
   {
-    let namespace = try command.namespace()
+    let namespace = request.namespace
     let parser = PipelineParser(
-      command.context, try Query.scope([:], command.context), writer: nil, namespace)
-    let stages = try command.listField("pipeline")
-    let last = stages.last?.document?.names.first
-    let isWriting = last == "$out" || last == "$merge"
-    let read = isWriting ? Array(stages.dropLast()) : stages
+      command.context, try Query.scope(request.lets, command.context), writer: nil, namespace)
+    let read = request.isWriting ? Array(request.stages.dropLast()) : request.stages
     let (stream, query) = try parser.prepare(read, command)
     let count = runs ? try stream.all().count : 0
     let shape = shape(ofPipeline: read.compactMap(\.document))
@@ -76,32 +71,30 @@ enum Explaining {
   private static func selection(_ command: Command, runs: Bool) throws(EngineError) -> BSONDocument
   {
     let namespace = try command.namespace()
-    let statement = (command["updates"] ?? command["deletes"])?.array?.first?.document
-    let fields = statement ?? command.document
-    var shape = ExplainedPlan.Shape(
-      filter: (fields["q"] ?? fields["query"])?.document ?? [:],
-      sort: fields["sort"]?.document ?? [:])
-    let lets = command["let"]?.document ?? [:]
-    if let update = command.name == "findAndModify" ? fields["update"] : fields["u"] {
-      _ = try UpdatePlan(
-        update, arrayFilters: fields["arrayFilters"]?.array ?? [], lets: lets, command.context)
-    }
-    var (options, neededPaths) = (PlanOptions(), [String]?.none)
-    switch command.name {
-    case "count": (shape.root, neededPaths) = ("COUNT", [])
-    case "distinct":
-      let path = fields["key"]?.text ?? ""
-      (options.distinctPath, neededPaths) = (path, [path])
-      shape.projection = BSONDocument([("_id", 0), (path, 1)])
-    case "update": (shape.root, options.limit) = ("UPDATE", fields["multi"] == true ? .max : 1)
-    case "delete":
-      let isSingle = fields["limit"]?.integer == 1
-      (shape.root, options.limit) = isSingle ? ("DELETE", 1) : ("BATCHED_DELETE", .max)
-    default: (shape.root, options.limit) = (fields["remove"] == true ? "DELETE" : "UPDATE", 1)
+    let collection = command.catalog.collection(namespace)
+    var (shape, options, neededPaths) = (ExplainedPlan.Shape(), PlanOptions(), [String]?.none)
+    var (hint, lets) = (BSONValue?.none, BSONDocument())
+    if command.name == "count" || command.name == "distinct" {
+      let request = try SummaryRequest(command, on: collection)
+      (shape.filter, hint) = (request.filter, request.hint)
+      if command.name == "count" {
+        (shape.root, neededPaths) = ("COUNT", [])
+      } else {
+        (options.distinctPath, neededPaths) = (request.key, [request.key])
+        shape.projection = BSONDocument([("_id", 0), (request.key, 1)])
+      }
+    } else {
+      let request = try WriteRequest(command)
+      let statement = request.statements[0]
+      (shape.filter, shape.sort, hint) = (statement.filter, request.sort, statement.hint)
+      lets = try Writing.begin(statement, of: request, collection, command)
+      let plan = try Writing.plan(statement, lets: lets, command)
+      shape.root = plan != nil ? "UPDATE" : statement.isMulti ? "BATCHED_DELETE" : "DELETE"
+      options.limit = statement.isMulti ? .max : 1
     }
     if !shape.sort.isEmpty { shape.limit = 1 }
     let query = try PreparedQuery(
-      command.catalog.collection(namespace), shape.filter, sort: shape.sort, hint: fields["hint"],
+      collection, shape.filter, sort: shape.sort, hint: hint,
       neededPaths: neededPaths, command.context, try Query.scope(lets, command.context),
       options: options)
     query.trace(command, shape.filter)

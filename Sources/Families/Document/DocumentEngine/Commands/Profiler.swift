@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// `db.setProfilingLevel()`: the commands that ran, or those of them that took long.
 struct Profiler {
   static let entryCountMax = 1000
@@ -22,6 +24,21 @@ struct Profiler {
     return [
       "was": .integer(old.level), "slowms": .integer(old.slowMilliseconds), "sampleRate": 1,
     ]
+  }
+
+  /// Empties a database's `system.profile`.
+  mutating func drop(_ database: String) throws(EngineError) {
+    guard levels[database]?.level ?? 0 == 0 else {
+      throw .server(
+        .illegalOperation, "turn off profiling before dropping system.profile collection")
+    }
+    entries[database] = nil
+  }
+
+  /// Forgets a dropped database.
+  mutating func remove(_ database: String) {
+    (levels[database], entries[database]) = (nil, nil)
+    isOn = levels.values.contains { $0.level > 0 }
   }
 
   mutating func note(_ command: Command, nanoseconds: UInt64, now: Int64) {

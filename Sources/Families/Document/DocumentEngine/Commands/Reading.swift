@@ -5,49 +5,34 @@ enum Reading {
   @Sendable
   static func find(_ command: Command) throws(EngineError) -> BSONDocument {
     let namespace = try command.namespace()
-    if command["tailable"]?.isTrue ?? false, let collection = command.catalog.collection(namespace)
-    {
+    let collection = command.catalog.collection(namespace)
+    let request = try FindRequest(command, on: collection)
+    if request.isTailable, let collection {
       return try command.reply(
-        try TailSource(collection, command), namespace,
-        batchSize: try command.integerField("batchSize"))
+        try TailSource(collection, request, command), namespace, batchSize: request.batchSize)
     }
-    let prepared = try prepareFind(command, namespace)
-    if (try command.integerField("limit") ?? 0) < 0 {
-      throw .server(
-        51024,
-        "BSON field 'limit' value must be >= 0, actual value"
-          + " '\(try command.integerField("limit") ?? 0)'")
-    }
-    let isSingle = command["singleBatch"]?.isTrue ?? false
+    let prepared = try prepareFind(request, command, namespace)
     let reply = try command.reply(
-      prepared.stream, namespace, batchSize: try command.integerField("batchSize"),
-      isSingle: isSingle)
+      prepared.stream, namespace, batchSize: request.batchSize, isSingle: request.isSingleBatch)
     prepared.query?.traceCounts(command)
     return reply
   }
 
   /// Builds what `find` runs; `explain` looks at it.
-  static func prepareFind(_ command: Command, _ namespace: Namespace) throws(EngineError)
-    -> (stream: DocumentStream, query: PreparedQuery?)
+  static func prepareFind(_ request: FindRequest, _ command: Command, _ namespace: Namespace)
+    throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     let context = command.context
-    let filter = try command.documentField("filter")
-    let sort = try command.documentField("sort")
-    let projection = try command.documentField("projection")
-    let skip = try command.integerField("skip") ?? 0
-    let limit = (try command.integerField("limit") ?? 0).distance
-    guard skip >= 0 else {
-      throw .server(51024, "BSON field 'skip' value must be >= 0, actual value '\(skip)'")
-    }
+    let (filter, sort, projection) = (request.filter, request.sort, request.projection)
+    let (skip, limit) = (request.skip, request.limit)
     let collection = command.catalog.collection(namespace)
     if let collection, collection.isView {
-      return (try viewStream(command, collection), nil)
+      return (try viewStream(request, command, collection), nil)
     }
-    let lets = try command.documentField("let")
-    let scope = try Query.scope(lets, context)
+    let scope = try Query.scope(request.lets, context)
     let results = ResultList()
     var next: any Stage = results
-    if command["showRecordId"]?.isTrue ?? false {
+    if request.showsRecordID {
       next = MapStage(next) { (document, metadata, next) throws(EngineError) in
         var copy = BSONDocument(copying: document)
         copy.append("$recordId", .int64(Int64(metadata.record)))
@@ -72,7 +57,7 @@ enum Reading {
       return (DocumentStream(producer, first, results), nil)
     }
     let query = try PreparedQuery(
-      collection, filter, sort: sort, hint: command["hint"],
+      collection, filter, sort: sort, hint: request.hint,
       neededPaths: neededPaths(projection), context, scope)
     if query.plan.needsSort {
       next = try sorting(sort, limit: limit == 0 ? .max : limit.saturatingAdd(skip), context, next)
@@ -106,23 +91,27 @@ enum Reading {
   }
 
   /// A view is a pipeline over another collection; `find` on it goes on with that.
-  private static func viewStream(_ command: Command, _ view: Collection) throws(EngineError)
-    -> DocumentStream
+  private static func viewStream(_ request: FindRequest, _ command: Command, _ view: Collection)
+    throws(EngineError) -> DocumentStream
   {
-    var stages: [BSONValue] = []
-    let parts: [(String, String)] = [
-      ("filter", "$match"), ("sort", "$sort"), ("skip", "$skip"), ("limit", "$limit"),
-      ("projection", "$project"),
-    ]
-    for (field, stage) in parts {
-      guard let value = command[field], value.document?.isEmpty != true, value.integer != 0 else {
-        continue
-      }
-      stages.append(.document(BSONDocument([(stage, value)])))
+    guard !request.showsRecordID, !request.returnsKey, request.minimum == nil,
+      request.maximum == nil
+    else {
+      throw .server(
+        .invalidPipelineOperator, "min, max, returnKey and showRecordId are not supported on a view"
+      )
     }
+    let parts: [(String, BSONValue)] = [
+      ("$match", .document(request.filter)), ("$sort", .document(request.sort)),
+      ("$skip", .integer(request.skip)), ("$limit", .integer(request.limit)),
+      ("$project", .document(request.projection)),
+    ]
+    let stages = parts.filter { $0.1 != [:] && $0.1 != 0 }.map {
+      BSONValue.document(BSONDocument([$0]))
+    }
+    command.hint = request.hint
     let parser = PipelineParser(
-      command.context, try Query.scope(try command.documentField("let"), command.context),
-      writer: command.writer, view.namespace)
+      command.context, try Query.scope(request.lets, command.context), writer: nil, view.namespace)
     return try parser.stream(stages, command)
   }
 
@@ -130,81 +119,84 @@ enum Reading {
 
   @Sendable
   static func aggregate(_ command: Command) throws(EngineError) -> BSONDocument {
-    let stages = try command.listField("pipeline")
-    let isDatabase = command[command.name]?.isNumber ?? false
-    let namespace =
-      isDatabase
-      ? Namespace(database: command.database, collection: "$cmd.aggregate")
-      : try command.namespace()
+    let request = try AggregateRequest(command)
     guard command["cursor"] != nil || command["explain"] != nil else {
       throw .server(
         .failedToParse,
         "The 'cursor' option is required, except for aggregate with the explain"
           + " argument")
     }
-    if command["explain"]?.isTrue ?? false {
+    if request.isExplained {
       command.trace.isPlanOnly = true
-      return try Explaining.aggregate(command)
+      return try Explaining.aggregate(request, command)
     }
+    if command.client.transaction != nil, command["autocommit"] != nil,
+      request.isWriting || request.isWatching
+    {
+      throw .server(
+        .operationNotSupportedInTransaction,
+        "$out, $merge and $changeStream cannot be used in a transaction")
+    }
+    let namespace = request.namespace
     let parser = PipelineParser(
-      command.context, try Query.scope(try command.documentField("let"), command.context),
-      writer: command.writer, namespace)
-    let isWatching = stages.first?.document?.names.first == "$changeStream"
-    let batchSize = command["cursor"]?.document?["batchSize"]?.integer
-    if isWatching {
-      let stream = try ChangeStream(stages, parser, command)
-      return try command.reply(stream, namespace, batchSize: batchSize)
+      command.context, try Query.scope(request.lets, command.context), writer: command.writer,
+      namespace)
+    if request.isWatching {
+      let stream = try ChangeStream(request.stages, parser, command)
+      return try command.reply(stream, namespace, batchSize: request.batchSize)
     }
-    let (stream, query) = try parser.prepare(stages, command)
-    command.context.bypassesValidation = command["bypassDocumentValidation"]?.isTrue ?? false
+    let (stream, query) = try parser.prepare(request.stages, command)
     // A pipeline that writes runs now, also for an empty first batch: `getMore` journals nothing.
-    let isWriting = ["$out", "$merge"].contains(stages.last?.document?.firstName)
-    let reply = try command.reply(stream, namespace, batchSize: isWriting ? nil : batchSize)
+    let reply = try command.reply(
+      stream, namespace, batchSize: request.isWriting ? nil : request.batchSize)
     query?.traceCounts(command)
     return reply
+  }
+
+  /// Whether the documents come from a view, the oplog or the profiler.
+  private static func isComputed(
+    _ collection: Collection?, _ namespace: Namespace, _ command: Command
+  )
+    throws(EngineError) -> Bool
+  {
+    if let collection { return collection.isView }
+    return try command.engine.virtualDocuments(namespace) != nil
   }
 
   @Sendable
   static func count(_ command: Command) throws(EngineError) -> BSONDocument {
     let namespace = try command.namespace()
-    let filter = try command.documentField("query")
-    let skip = try command.integerField("skip") ?? 0
-    let limit = try command.integerField("limit") ?? 0
-    guard skip >= 0 else {
-      throw .server(51024, "BSON field 'skip' value must be >= 0, actual value '\(skip)'")
-    }
-    let context = command.context
     let collection = command.catalog.collection(namespace)
+    let request = try SummaryRequest(command, on: collection)
+    let (filter, context) = (request.filter, command.context)
     let count: Int
-    if let collection, collection.isView {
-      var stages: [BSONValue] = [["$match": .document(filter)]]
-      stages.append(["$count": "n"])
-      let parser = PipelineParser(
-        context, try Query.scope([:], context), writer: command.writer, namespace)
+    if try isComputed(collection, namespace, command) {
+      command.hint = request.hint
+      let parser = PipelineParser(context, try Query.scope([:], context), writer: nil, namespace)
+      let stages: [BSONValue] = [["$match": .document(filter)], ["$count": "n"]]
       count = try parser.stream(stages, command).all().first?["n"]?.integer ?? 0
-    } else if filter.isEmpty {
-      let documents = collection == nil ? try command.engine.virtualDocuments(namespace) : nil
-      count = collection?.records.count ?? documents?.count ?? 0
+    } else if filter.isEmpty, request.hint == nil {
+      count = collection?.records.count ?? 0
     } else {
       let counter = CountingStage()
       let query = try PreparedQuery(
-        collection, filter, sort: [:], hint: command["hint"], neededPaths: [], context,
+        collection, filter, sort: [:], hint: request.hint, neededPaths: [], context,
         try Query.scope([:], context))
       query.trace(command, filter)
       _ = try query.producer().run(into: counter) { false }
       query.traceCounts(command)
       count = counter.count
     }
-    let left = max(0, count - skip)
-    return ["n": .integer(limit == 0 ? left : min(left, limit.distance))]
+    let left = max(0, count - request.skip)
+    return ["n": .integer(request.limit == 0 ? left : min(left, request.limit))]
   }
 
   @Sendable
   static func distinct(_ command: Command) throws(EngineError) -> BSONDocument {
     let namespace = try command.namespace()
-    let path = try command.textField("key")
-    let filter = try command.documentField("query")
     let collection = command.catalog.collection(namespace)
+    let request = try SummaryRequest(command, on: collection)
+    let (path, filter) = (request.key, request.filter)
     let steps = MatchPath(path)
     let collation = command.context.collation
     var set = ValueSet([], collation)
@@ -216,7 +208,7 @@ enum Reading {
       }
       return true
     }
-    if let collection, collection.isView {
+    if try isComputed(collection, namespace, command) {
       let parser = PipelineParser(
         command.context, try Query.scope([:], command.context), writer: command.writer, namespace)
       for document in try parser.stream([["$match": .document(filter)]], command).all() {
@@ -224,7 +216,7 @@ enum Reading {
       }
     } else {
       let query = try PreparedQuery(
-        collection, filter, sort: [:], hint: command["hint"], command.context,
+        collection, filter, sort: [:], hint: nil, command.context,
         try Query.scope([:], command.context))
       query.trace(command, filter)
       _ = try query.producer().run(into: collecting) { false }
@@ -240,10 +232,13 @@ enum Reading {
     guard let id = command["getMore"]?.integer.map({ Int64($0) }) else {
       throw .server(.typeMismatch, "BSON field 'getMore.getMore' is the wrong type")
     }
+    let countMax = try command.read { (options) throws(EngineError) in
+      _ = try options.requiredString("collection")
+      return try options.integer("batchSize", atLeast: 0) ?? .max
+    }
     guard let cursor = command.engine.cursors[id] else {
       throw .server(.cursorNotFound, "cursor id \(id) not found")
     }
-    let countMax = try command.integerField("batchSize") ?? .max
     let batch = try cursor.stream.next(countMax: countMax > 0 ? countMax : .max)
     let isOver = cursor.stream.isExhausted
     if isOver { command.engine.cursors.remove(id) }
@@ -254,7 +249,10 @@ enum Reading {
   @Sendable
   static func killCursors(_ command: Command) throws(EngineError) -> BSONDocument {
     var (killed, missing): ([BSONValue], [BSONValue]) = ([], [])
-    for value in try command.listField("cursors") {
+    let cursors = try command.read { (options) throws(EngineError) in
+      try options.requiredArray("cursors")
+    }
+    for value in cursors {
       let id = Int64(value.integer ?? 0)
       if command.engine.cursors[id] == nil {
         missing.append(value)

@@ -33,8 +33,10 @@ enum Statistics {
   @Sendable
   private static func collection(_ command: Command) throws(EngineError) -> BSONDocument {
     let namespace = try command.namespace()
-    let scale = try command.integerField("scale") ?? 1
-    guard scale > 0 else { throw .server(51024, "BSON field 'scale' value must be >= 1") }
+    let scale = try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("verbose", .flag)
+      return try options.integer("scale", atLeast: 1) ?? 1
+    }
     var reply: BSONDocument = ["ns": .string(namespace.text)]
     guard let found = command.catalog.collection(namespace) else {
       for name in [
@@ -50,7 +52,11 @@ enum Statistics {
 
   @Sendable
   private static func database(_ command: Command) throws(EngineError) -> BSONDocument {
-    let scale = max(1, try command.integerField("scale") ?? 1)
+    let scale = try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("freeStorage", .flag)
+      return try options.integer("scale") ?? 1
+    }
+    guard scale > 0 else { throw .server(.badValue, "Scale factor must be greater than zero") }
     let all = command.catalog.collections(of: command.database)
     let views = all.count(where: \.isView)
     let objects = all.reduce(0) { $0 + $1.records.count }
@@ -76,7 +82,11 @@ enum Statistics {
 
   @Sendable
   private static func dataSize(_ command: Command) throws(EngineError) -> BSONDocument {
-    let text = try command.textField("dataSize")
+    let text = try command.read { (options) throws(EngineError) in
+      for name in ["keyPattern", "min", "max"] { try options.refuse(name) }
+      try options.ignoreHint("estimate", .flag)
+      return try options.requiredString("dataSize")
+    }
     let parts = text.split(separator: ".", maxSplits: 1).map(String.init)
     let found =
       parts.count == 2
@@ -89,10 +99,12 @@ enum Statistics {
 
   @Sendable
   private static func server(_ command: Command) throws(EngineError) -> BSONDocument {
+    // MongoDB takes any field as the name of a section, and omits it if its value is false.
+    let sections = try command.read { $0.remainder() }
     let engine = command.engine
     let uptime = command.context.nowMilliseconds - engine.openedMilliseconds
     let counts = engine.commandCounts
-    return [
+    let status: BSONDocument = [
       "host": "loupe", "version": .string(Administration.version), "process": "loupe",
       "uptime": .double(Double(uptime / 1000)), "uptimeMillis": .int64(uptime),
       "localTime": .date(command.context.nowMilliseconds),
@@ -107,10 +119,12 @@ enum Statistics {
       "metrics": ["cursor": ["open": ["total": .integer(engine.cursors.count)]]],
       "storageEngine": ["name": "loupe", "persistent": true],
     ]
+    return BSONDocument(status.filter { sections[$0.name]?.isTrue ?? true })
   }
 
   @Sendable
   private static func top(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.readNoOptions()
     let counts = command.engine.commandCounts.sorted { $0.key < $1.key }
     return [
       "totals": .document(BSONDocument(counts.map { ($0.key, ["count": .integer($0.value)]) }))

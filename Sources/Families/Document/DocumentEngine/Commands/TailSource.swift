@@ -8,13 +8,14 @@ final class TailSource: BatchSource {
   private let first: any Stage
   private let results = ResultList()
   private var nextRecord = 0
-  /// The collection is gone.
+  private var isAtLimit = false
+  /// The collection is gone, or the limit is reached.
   private(set) var isExhausted = false
 
   let resumeToken: BSONDocument? = nil
 
   /// - Throws: `BadValue` for a collection that is not capped.
-  init(_ collection: Collection, _ command: Command) throws(EngineError) {
+  init(_ collection: Collection, _ request: FindRequest, _ command: Command) throws(EngineError) {
     guard collection.isCapped else {
       throw .server(
         .badValue,
@@ -23,16 +24,18 @@ final class TailSource: BatchSource {
     }
     (engine, namespace) = (command.engine, collection.namespace)
     let context = command.context
-    let scope = try Query.scope(try command.documentField("let"), context)
-    let filter = try command.documentField("filter")
+    let scope = try Query.scope(request.lets, context)
+    let filter = request.filter
     test = FilterCompiler(context, scope: scope.scope).compile(
       try FilterParser(context, scope.parser).parse(filter))
-    let projection = try command.documentField("projection")
+    let projection = request.projection
+    let limit = request.limit == 0 ? .max : request.limit
+    let last = SliceStage(skip: request.skip, limit: limit, results)
     if projection.isEmpty {
-      first = results
+      first = last
     } else {
       let found = try FindProjection(projection, filter: filter, context, scope)
-      first = MapStage(results) { (document, metadata, next) throws(EngineError) in
+      first = MapStage(last) { (document, metadata, next) throws(EngineError) in
         try found.project(document, metadata, next)
       }
     }
@@ -43,12 +46,13 @@ final class TailSource: BatchSource {
       isExhausted = true
       return []
     }
-    while results.count < countMax, results.sizeBytes <= BSONDocument.sizeBytesMax,
+    while !isAtLimit, results.count < countMax, results.sizeBytes <= BSONDocument.sizeBytesMax,
       let (record, document) = collection.records.next(from: nextRecord)
     {
       nextRecord = record + 1
-      if try test(document) { _ = try first.take(document, DocumentMetadata()) }
+      if try test(document), try !first.take(document, DocumentMetadata()) { isAtLimit = true }
     }
+    defer { isExhausted = isAtLimit && results.count == 0 }
     return results.takeBatch(countMax: countMax)
   }
 }

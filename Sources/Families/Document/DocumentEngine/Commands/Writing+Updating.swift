@@ -4,29 +4,22 @@ import EngineAPI
 extension Writing {
   @Sendable
   static func update(_ command: Command) throws(EngineError) -> BSONDocument {
-    let updates = try statements("updates", requiring: "u", command)
-    let isOrdered = command["ordered"] != false
-    let collection = try existing(
-      command,
-      orMake: updates.contains {
-        $0.document?["upsert"]?.isTrue ?? false
-      })
-    var errors = Errors()
+    let request = try WriteRequest(command)
+    let collection = try existing(command, orMake: request.statements.contains { $0.isUpsert })
     var (matched, modified) = (0, 0)
     var upserted: [BSONValue] = []
-    for (index, value) in updates.enumerated() {
-      do throws(EngineError) {
-        let result = try update(value.document ?? [:], collection, command)
-        matched += result.matched
-        modified += result.modified
-        if let id = result.upserted {
-          matched += 1
-          upserted.append(["index": .integer(index), "_id": id])
-        }
-      } catch {
-        guard isSingle(error, command) else { throw error }
-        errors.add(error, at: index)
-        if ends(command, isOrdered: isOrdered) { break }
+    let errors = try forEachStatement(of: request, collection, command) {
+      (statement, index, lets) throws(EngineError) in
+      guard let plan = try plan(statement, lets: lets, command) else { return }
+      let result = try update(
+        Update(
+          filter: statement.filter, plan: plan, isMulti: statement.isMulti,
+          isUpsert: statement.isUpsert, hint: statement.hint, lets: lets), collection, command)
+      matched += result.matched
+      modified += result.modified
+      if let id = result.upserted {
+        matched += 1
+        upserted.append(["index": .integer(index), "_id": id])
       }
     }
     var reply: BSONDocument = ["n": .integer(matched)]
@@ -52,25 +45,17 @@ extension Writing {
     var upserted: BSONValue?
   }
 
-  private static func update(
-    _ statement: BSONDocument, _ collection: Collection?, _ command: Command
-  ) throws(EngineError) -> Outcome {
-    try begin(statement, command)
-    let lets = statement["c"]?.document ?? command["let"]?.document ?? [:]
-    let filters = statement["arrayFilters"]?.array ?? []
-    let change = statement["u"] ?? .null
-    let plan: UpdatePlan
-    if case .document(let document) = change, filters.isEmpty, lets.isEmpty {
-      plan = try command.engine.updatePlan(document, command.context)
-    } else {
-      plan = try UpdatePlan(change, arrayFilters: filters, lets: lets, command.context)
+  /// - Returns: nil for a delete.
+  static func plan(_ statement: WriteRequest.Statement, lets: BSONDocument, _ command: Command)
+    throws(EngineError) -> UpdatePlan?
+  {
+    guard let change = statement.change else { return nil }
+    if case .document(let document) = change, statement.arrayFilters.isEmpty, lets.isEmpty,
+      command.context.collation == nil
+    {
+      return try command.engine.updatePlan(document, command.context)
     }
-    return try update(
-      Update(
-        filter: statement["q"]?.document ?? [:], plan: plan,
-        isMulti: statement["multi"]?.isTrue ?? false,
-        isUpsert: statement["upsert"]?.isTrue ?? false, hint: statement["hint"], lets: lets),
-      collection, command)
+    return try UpdatePlan(change, arrayFilters: statement.arrayFilters, lets: lets, command.context)
   }
 
   /// What an update asks for.
@@ -91,7 +76,13 @@ extension Writing {
       throw .server(.failedToParse, "multi update is not supported for replacement-style update")
     }
     var outcome = Outcome()
-    guard let collection else { return outcome }
+    if update.isUpsert { try checkUpsert(update.filter, lets: update.lets, command.context) }
+    guard let collection else {
+      let scope = try Query.scope(update.lets, command.context)
+      _ = try FilterParser(command.context, scope.parser).parse(update.filter)
+      return outcome
+    }
+    if collection.timeSeries != nil { try checkTimeSeries(update, collection, command.context) }
     if update.hint == nil, !plan.needsMatch, let found = command.lookUp(update.filter, collection) {
       if let found {
         outcome.matched = 1
@@ -109,6 +100,39 @@ extension Writing {
       outcome.upserted = document["_id"]
     }
     return outcome
+  }
+
+  /// An upsert builds its document from the filter's equalities, which `$expr` does not reveal.
+  private static func checkUpsert(
+    _ filter: BSONDocument, lets: BSONDocument, _ context: CommandContext
+  ) throws(EngineError) {
+    guard filter.contains(where: { $0.name.hasPrefix("$") }) else { return }
+    let parsed = try FilterParser(context, try Query.scope(lets, context).parser).parse(filter)
+    for case .expression in parsed.leaves {
+      throw .server(
+        .queryFeatureNotAllowed, "$expr is not allowed in the query predicate for an upsert")
+    }
+  }
+
+  /// MongoDB 7.0 can only select and change the `metaField` of a time series, for all matches.
+  private static func checkTimeSeries(
+    _ update: Update, _ collection: Collection, _ context: CommandContext
+  ) throws(EngineError) {
+    let meta = collection.timeSeries?["metaField"]?.text
+    func isMeta(_ path: String) -> Bool { path.prefix { $0 != "." } == meta ?? "" }
+    let filter = try FilterParser(context, try Query.scope(update.lets, context).parser)
+      .parse(update.filter)
+    let selectsMeta = filter.leaves.allSatisfy {
+      if case .path(let path, _) = $0 { isMeta(path) } else { false }
+    }
+    guard update.isMulti, !update.isUpsert, selectsMeta,
+      update.plan.changedPaths?.allSatisfy(isMeta) == true
+    else {
+      throw .server(
+        .invalidOptions,
+        "An update of a time-series collection must be a multi update without upsert, whose filter"
+          + " and update operators name only the metaField")
+    }
   }
 
   /// Changes all documents that match, or the first.
@@ -153,7 +177,7 @@ extension Writing {
     let new = try plan.apply(to: old, matched: element, command.context)
     if new == old { return (old, old, false) }
     try DocumentRules.check(new)
-    if collection.hasRules, command["bypassDocumentValidation"]?.isTrue != true {
+    if collection.hasRules {
       try DocumentRules.validate(new, collection, command.context, old: old)
     }
     try command.engine.updateCheck?(old, new)
@@ -206,32 +230,35 @@ extension Writing {
   @Sendable
   static func findAndModify(_ command: Command) throws(EngineError) -> BSONDocument {
     let context = command.context
-    let filter = try command.documentField("query")
-    let sort = try command.documentField("sort")
-    let isRemoving = command["remove"]?.isTrue ?? false
-    let isUpserting = command["upsert"]?.isTrue ?? false
-    try checkAction(of: command, isRemoving: isRemoving)
-    let lets = try command.documentField("let")
-    let plan = try command["update"].map { (update) throws(EngineError) in
-      try UpdatePlan(
-        update, arrayFilters: command["arrayFilters"]?.array ?? [], lets: lets, context)
+    let request = try WriteRequest(command)
+    let statement = request.statements[0]
+    guard statement.change != nil || command["remove"]?.isTrue == true else {
+      throw .server(.failedToParse, "Either an update or remove=true must be specified")
     }
+    let (filter, sort, isUpserting) = (statement.filter, request.sort, statement.isUpsert)
+    let found = try existing(command, orMake: false)
+    guard found?.timeSeries == nil else {
+      throw .server(.commandNotSupportedOnView, "findAndModify is not allowed on a time series")
+    }
+    let lets = try begin(statement, of: request, found, command)
+    let plan = try plan(statement, lets: lets, command)
+    if isUpserting { try checkUpsert(filter, lets: lets, context) }
     let scope = try Query.scope(lets, context)
     // A mistake in the projection is found before anything is written.
-    let fields = command["fields"]?.document ?? [:]
+    let fields = request.projection
     let projection =
       fields.isEmpty ? nil : try FindProjection(fields, filter: filter, context, scope)
-    let collection = try existing(command, orMake: isUpserting)
+    let collection = isUpserting ? try target(command) : found
     let details = plan?.needsMatch ?? false ? MatchDetails() : nil
     let query = try PreparedQuery(
-      collection, filter, sort: sort, hint: command["hint"], context, scope, details: details)
+      collection, filter, sort: sort, hint: statement.hint, context, scope, details: details)
     let record = try firstRecord(query, sort, context)
     query.trace(command, filter)
     query.traceCounts(command)
     var last: BSONDocument = ["n": .integer(record == nil ? 0 : 1)]
     if plan != nil { last.append("updatedExisting", .bool(record != nil)) }
     var result: BSONDocument?
-    let givesNew = command["new"]?.isTrue ?? false
+    let givesNew = request.returnsNew
     if let record, let collection, let document = collection.records.document(record) {
       if let plan {
         let element = try matchedElement(details, query.test, document)
@@ -258,19 +285,6 @@ extension Writing {
       result = list.takeBatch(countMax: 1).first
     }
     return ["lastErrorObject": .document(last), "value": result.map { .document($0) } ?? .null]
-  }
-
-  private static func checkAction(of command: Command, isRemoving: Bool) throws(EngineError) {
-    guard isRemoving != (command["update"] != nil) else {
-      throw .server(
-        .failedToParse,
-        isRemoving
-          ? "Cannot specify both an update and remove=true"
-          : "Either an update or remove=true must be specified")
-    }
-    for name in ["upsert", "new"] where isRemoving && command[name]?.isTrue == true {
-      throw .server(.failedToParse, "Cannot specify both \(name)=true and remove=true")
-    }
   }
 
   private static func firstRecord(

@@ -67,23 +67,25 @@ enum Writing {
 
   @Sendable
   static func insert(_ command: Command) throws(EngineError) -> BSONDocument {
-    try command.withList("documents") { (list) throws(EngineError) in
-      let total = list.elementCount
-      guard total > 0, total <= 100_000 else {
-        throw .server(
-          .invalidLength,
-          "Write batch sizes must be between 1 and 100000. Got \(total) operations.")
-      }
-      return try insert(list, try target(command), command)
+    let isOrdered = try command.read { (options) throws(EngineError) in
+      let type = options.withField("documents") { $0.type }
+      if type != .array { _ = try options.requiredArray("documents") }
+      command.context.bypassesValidation = try options.flag("bypassDocumentValidation") ?? false
+      return try options.bool("ordered") ?? true
+    }
+    return try command.document.withView { (view) throws(EngineError) in
+      let list = view.field("documents") ?? view
+      try WriteRequest.checkBatch(count: list.elementCount)
+      return try insert(list, try target(command), isOrdered: isOrdered, command)
     }
   }
 
   /// Inserts documents from where they lie in the command.
-  private static func insert(_ list: BSONView, _ collection: Collection, _ command: Command)
+  private static func insert(
+    _ list: BSONView, _ collection: Collection, isOrdered: Bool, _ command: Command
+  )
     throws(EngineError) -> BSONDocument
   {
-    let isOrdered = command["ordered"] != false
-    let checks = command["bypassDocumentValidation"]?.isTrue != true
     var errors = Errors()
     var (index, count) = (0, 0)
     var elements = list.elements
@@ -94,7 +96,7 @@ enum Writing {
         guard element.view.type == .document else {
           throw .server(.typeMismatch, "BSON field 'insert.documents.\(index)' is the wrong type")
         }
-        try insert(element.view.start, into: collection, command, checks: checks)
+        try insert(element.view.start, into: collection, command)
         count += 1
       } catch {
         guard isSingle(error, command) else { throw error }
@@ -112,17 +114,16 @@ enum Writing {
 
   /// Gives a document its `_id`, checks it, and puts it in.
   static func insert(
-    _ document: UnsafeRawPointer, into collection: Collection, _ command: Command,
-    checks: Bool = true
+    _ document: UnsafeRawPointer, into collection: Collection, _ command: Command
   ) throws(EngineError) {
     guard startsWithID(document) else {
       let ready = prepared(BSONDocument(copying: document), command)
       return try ready.withView { (view) throws(EngineError) in
-        try insert(view.start, into: collection, command, checks: checks)
+        try insert(view.start, into: collection, command)
       }
     }
     try DocumentRules.check(document)
-    if checks, collection.hasRules {
+    if collection.hasRules {
       try DocumentRules.validate(BSONDocument(copying: document), collection, command.context)
     }
     try command.writer.insert(document, into: collection)
@@ -151,91 +152,74 @@ enum Writing {
 
   @Sendable
   static func delete(_ command: Command) throws(EngineError) -> BSONDocument {
-    let statements = try Self.statements("deletes", requiring: "limit", command)
-    let isOrdered = command["ordered"] != false
+    let request = try WriteRequest(command)
     let collection = try existing(command, orMake: false)
-    var errors = Errors()
     var count = 0
-    for (index, value) in statements.enumerated() {
-      do throws(EngineError) {
-        guard let collection else { continue }
-        count += try delete(value.document ?? [:], collection, command)
-      } catch {
-        guard isSingle(error, command) else { throw error }
-        errors.add(error, at: index)
-        if ends(command, isOrdered: isOrdered) { break }
-      }
+    let errors = try forEachStatement(of: request, collection, command) {
+      (statement, _, lets) throws(EngineError) in
+      count += try delete(
+        statement.filter, hint: statement.hint, isSingle: !statement.isMulti, lets: lets,
+        collection,
+        command)
     }
     var reply: BSONDocument = ["n": .integer(count)]
     errors.append(to: &reply)
     return reply
   }
 
-  private static func delete(
-    _ statement: BSONDocument, _ collection: Collection, _ command: Command
-  ) throws(EngineError) -> Int {
-    try begin(statement, command)
-    return try delete(
-      statement["q"]?.document ?? [:], hint: statement["hint"],
-      isSingle: statement["limit"]?.integer == 1, collection, command)
-  }
-
-  /// Starts one statement of a batch, which has a collation of its own.
-  static func begin(_ statement: BSONDocument, _ command: Command) throws(EngineError) {
-    try command.context.spend()
-    command.context.collation = nil
-    if let collation = (statement["collation"] ?? command["collation"])?.document {
-      command.context.collation = try Collation(requested: collation)
-    }
-  }
-
-  /// The statements of a batch, all checked before the first one runs. A filter must be given: an
-  /// empty one in its place would match every document.
-  /// - Parameter required: the other field that each must have.
-  static func statements(_ name: String, requiring required: String, _ command: Command)
-    throws(EngineError) -> [BSONValue]
-  {
-    let statements = try command.listField(name)
-    for statement in statements {
-      try (statement.document ?? [:]).withView { (view) throws(EngineError) in
-        for field in ["q", required] where view.field(field) == nil {
-          throw .server(
-            40414, "BSON field '\(command.name).\(name).\(field)' is missing but a required field")
-        }
-        if let type = view.field("q")?.type, type != .document {
-          throw .server(
-            .typeMismatch,
-            "BSON field '\(command.name).\(name).q' is the wrong type '\(type.name)', expected"
-              + " type 'object'")
-        }
-        if let limit = view.field("limit")?.value, limit.integer != 0, limit.integer != 1 {
-          throw .server(
-            .failedToParse,
-            "The limit field in delete objects must be 0 or 1. Got "
-              + ExtendedJSONWriter.text(of: limit))
-        }
+  /// Runs the statements of a batch, passing each with its index and its variables.
+  static func forEachStatement(
+    of request: WriteRequest, _ collection: Collection?, _ command: Command,
+    _ body: (WriteRequest.Statement, Int, BSONDocument) throws(EngineError) -> Void
+  ) throws(EngineError) -> Errors {
+    var errors = Errors()
+    for (index, statement) in request.statements.enumerated() {
+      do throws(EngineError) {
+        try body(statement, index, try begin(statement, of: request, collection, command))
+      } catch {
+        guard isSingle(error, command) else { throw error }
+        errors.add(error, at: index)
+        if ends(command, isOrdered: request.isOrdered) { break }
       }
     }
-    return statements
+    return errors
+  }
+
+  /// Starts one statement, which has its own collation.
+  /// - Returns: its variables.
+  static func begin(
+    _ statement: WriteRequest.Statement, of request: WriteRequest, _ collection: Collection?,
+    _ command: Command
+  ) throws(EngineError) -> BSONDocument {
+    try command.context.spend()
+    try command.useCollation(statement.collation, on: collection)
+    guard let constants = statement.constants else { return request.lets }
+    guard statement.change?.type == .array else {
+      throw .server(51198, "Constant values may only be specified for pipeline updates")
+    }
+    var lets = request.lets
+    for (name, value) in constants { lets = lets.setting(name, ["$literal": value]) }
+    return lets
   }
 
   /// Deletes all documents that match, or the first.
   /// - Returns: how many.
   static func delete(
-    _ filter: BSONDocument, hint: BSONValue?, isSingle: Bool, _ collection: Collection,
-    _ command: Command
+    _ filter: BSONDocument, hint: BSONValue?, isSingle: Bool, lets: BSONDocument = .empty,
+    _ collection: Collection?, _ command: Command
   ) throws(EngineError) -> Int {
-    if hint == nil, let found = command.lookUp(filter, collection) {
+    if hint == nil, let collection, let found = command.lookUp(filter, collection) {
       guard let found else { return 0 }
       try command.writer.remove(found, from: collection)
       return 1
     }
     let query = try PreparedQuery(
       collection, filter, sort: [:], hint: hint, command.context,
-      try Query.scope(command["let"]?.document ?? [:], command.context))
+      try Query.scope(lets, command.context))
     let records = try query.records(limit: isSingle ? 1 : .max)
     query.trace(command, filter)
     query.traceCounts(command)
+    guard let collection else { return 0 }
     for record in records { try command.writer.remove(record, from: collection) }
     return records.count
   }

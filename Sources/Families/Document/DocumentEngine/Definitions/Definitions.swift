@@ -57,10 +57,6 @@ struct Definitions {
         var index = try index(changed)
         let old = found.indexes[place]
         (index.tree, index.arrayDepths) = (old.tree, old.arrayDepths)
-        if context != nil, index.isUnique, !old.isUnique {
-          // Only building it tells whether the keys are unique.
-          try found.fill(&index, context)
-        }
         found.indexes[place] = index
       }
     default: throw .server(.commandNotFound, "no such definition: '\(name)'")
@@ -75,7 +71,7 @@ struct Definitions {
     let collection = Collection(
       id: command["id"]?.integer ?? catalog.takeID(), namespace, uuid: uuid, options: options)
     if !collection.isView, collection.timeSeries == nil {
-      collection.indexes.append(try index(IndexDefinition.id))
+      collection.indexes.append(try index(command["idIndex"]?.document ?? IndexDefinition.id))
     }
     try compileValidator(of: collection)
     catalog.add(collection)
@@ -87,8 +83,9 @@ struct Definitions {
     let context = engine.context(for: "admin", catalog)
     // Keys are made in the middle of a write, and during recovery.
     context.isInterruptible = false
+    context.collation = definition.collation
     let partial = try definition.partialFilter.map { (filter) throws(EngineError) in
-      FilterCompiler(context).compile(try FilterParser(context).parse(filter))
+      try Self.compile(stored: filter, context)
     }
     return Index(
       definition,
@@ -104,8 +101,16 @@ struct Definitions {
     // Recovery comes here too, also right after an interrupt.
     context.isInterruptible = false
     defer { context.isInterruptible = true }
-    let filter = try FilterParser(context).parse(validator)
-    collection.setValidator(FilterCompiler(context).compile(filter))
+    context.collation = collection.collation
+    collection.setValidator(try Self.compile(stored: validator, context))
+  }
+
+  private static func compile(stored filter: BSONDocument, _ context: CommandContext)
+    throws(EngineError) -> DocumentTest
+  {
+    try context.parsingStoredDefinition { () throws(EngineError) in
+      FilterCompiler(context).compile(try FilterParser(context).parse(filter))
+    }
   }
 }
 

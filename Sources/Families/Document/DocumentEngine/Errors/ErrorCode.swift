@@ -71,6 +71,11 @@ package enum ErrorCode: Int, CaseIterable {
   case interrupted = 11601
   case failedToSatisfyReadPreference = 133
   case notWritablePrimary = 10107
+  case noMatchingDocument = 47
+  case ambiguousIndexKeyPattern = 181
+  case invalidResumeToken = 260
+  case changeStreamFatalError = 280
+  case cannotConvertIndexToUnique = 359
   case hostUnreachable = 6
   case alreadyInitialized = 23
   case writeConcernFailed = 64

@@ -1,86 +1,110 @@
+import Collations
 import EngineAPI
-import UnicodeText
 
-/// How texts are compared where somebody asked for a language's order: `{locale: "en",
-/// strength: 2}`.
+/// A language's rules for comparing strings, such as `{locale: "en", strength: 2}`. Strings are
+/// compared by their sort keys.
 ///
-/// Each text has a key, and the keys are compared by their bytes. It is made of what a letter is
-/// without its marks, then, by strength, of the marks and of the case:
-///
-///     "Café" ─► cafe │ 01 … acute on the 4th │ 01 … upper case on the 1st
-///
-/// **Source:** Unicode Technical Standard 10, section 7 (multi-level keys). **Differs:** letters
-/// are ordered by their code points once marks and case are taken off; there are no tables of
-/// single languages.
+/// **Source:** MongoDB 7.0 manual, "Collation".
 struct Collation: Sendable, Equatable {
-  /// As it was given, with all defaults filled in.
-  var document: BSONDocument
-  /// 1: letters alone; 2: marks too; 3: case too.
-  var strength: Int
-  var hasCaseLevel: Bool
-  var isUpperFirst: Bool
-  /// Stretches of digits are compared as numbers.
-  var isNumeric: Bool
-  /// Blanks and punctuation are passed over.
-  var isShifted: Bool
+  private let locale: String
+  private var rules: CollationRules
 
-  /// The key of a text, given as UTF-8.
-  func key(of text: UnsafeRawBufferPointer) -> [UInt8] {
-    var letters: [UInt8] = []
-    var marks: [UInt8] = []
-    var cases: [UInt8] = []
-    let scalars = Array(String(decoding: text, as: UTF8.self).unicodeScalars)
-    var index = 0
-    while index < scalars.count {
-      let scalar = scalars[index]
-      index += 1
-      if isNumeric, Self.isDigit(scalar) {
-        var digits: [UInt8] = [UInt8(truncatingIfNeeded: scalar.value)]
-        while index < scalars.count, Self.isDigit(scalars[index]) {
-          digits.append(UInt8(truncatingIfNeeded: scalars[index].value))
-          index += 1
-        }
-        let significant = digits.drop { $0 == 0x30 }
-        letters.append(0x30)
-        letters.append(bigEndian: UInt16(clamping: significant.count))
-        letters.append(contentsOf: significant)
-        continue
-      }
-      append(scalar, &letters, &marks, &cases)
+  /// Locales with a region or variant. MongoDB wants all others as a bare language.
+  private static let variants = ["en_US", "de_AT", "fr_CA", "nb_NO", "de@collation=phonebook"]
+
+  /// The sort key of a UTF-8 string.
+  func key(of text: UnsafeRawBufferPointer) -> [UInt8] { CollationKey.make(Array(text), rules) }
+
+  /// The specification with all defaults filled in, as `listIndexes` returns it.
+  var document: BSONDocument {
+    [
+      "locale": .string(locale), "caseLevel": .bool(rules.contains(.caseLevel)),
+      "caseFirst": rules.contains(.upperFirst)
+        ? "upper" : rules.contains(.lowerFirst) ? "lower" : "off",
+      "strength": .integer(rules.strength), "numericOrdering": .bool(rules.contains(.numeric)),
+      "alternate": rules.contains(.shifted) ? "shifted" : "non-ignorable", "maxVariable": "punct",
+      "normalization": false, "backwards": .bool(rules.contains(.backwards)),
+    ]
+  }
+
+  /// Reads the collation of a request.
+  /// - Returns: nil for `{locale: "simple"}`, which compares bytes.
+  init?(requested document: BSONDocument) throws(EngineError) {
+    guard let found = try Self.read(document, isStored: false) else { return nil }
+    self = found
+  }
+
+  /// Reads the collation of a stored index, collection or view. Earlier releases stored any
+  /// locale, so an unknown one gets the root order.
+  init?(stored value: BSONValue?) {
+    guard let document = value?.document, let found = try? Self.read(document, isStored: true)
+    else { return nil }
+    self = found
+  }
+
+  private init(locale: String, rules: CollationRules) {
+    (self.locale, self.rules) = (locale, rules)
+  }
+
+  private static func read(_ document: BSONDocument, isStored: Bool) throws(EngineError)
+    -> Collation?
+  {
+    let (collation, isKnown) = try Options.read(document, of: "collation", isStored: isStored) {
+      (options) throws(EngineError) in
+      let locale = try options.requiredString("locale")
+      let isWellFormed =
+        variants.contains(locale)
+        || locale.utf8.count == 2 && locale.allSatisfy { $0.isLowercase && $0.isASCII }
+      let rules = isWellFormed || isStored ? CollationRules(locale: locale) : nil
+      var collation = Collation(locale: locale, rules: (rules ?? .root).union(.nondeterministic))
+      try collation.read(options)
+      return (collation, rules != nil)
     }
-    letters.append(1)
-    if strength >= 2 { letters += marks + [1] }
-    if strength >= 3 || hasCaseLevel { letters += cases }
-    return letters
-  }
-
-  private static func isDigit(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.isASCII && ASCII.isDigit(UInt8(truncatingIfNeeded: scalar.value))
-  }
-
-  private func append(
-    _ scalar: Unicode.Scalar, _ letters: inout [UInt8], _ marks: inout [UInt8],
-    _ cases: inout [UInt8]
-  ) {
-    let (base, mark) = Self.parts(of: scalar)
-    let lower = base.properties.lowercaseMapping.unicodeScalars.first ?? base
-    if isShifted, !lower.properties.isAlphabetic, !Self.isDigit(lower) { return }
-    // Signs come before digits, digits before letters.
-    let isLetter = lower.properties.isAlphabetic
-    letters.append(isLetter ? 0x40 : Self.isDigit(lower) ? 0x30 : 0x20)
-    letters.append(contentsOf: UTF8.encode(lower) ?? .init())
-    marks.append(contentsOf: mark.flatMap { UTF8.encode($0) }.map { Array($0) } ?? [2])
-    let isUpper = lower != base
-    cases.append(isUpper == isUpperFirst ? 2 : 3)
-  }
-
-  /// A letter without its mark, and the mark.
-  static func parts(of scalar: Unicode.Scalar) -> (Unicode.Scalar, Unicode.Scalar?) {
-    // Index keys depend on this range: Latin-1, Latin Extended-A, and N with grave.
-    guard 0xC0...0x17F ~= scalar.value || 0x1F8...0x1F9 ~= scalar.value else {
-      return (scalar, nil)
+    if collation.locale == "simple" { return nil }
+    guard isKnown || isStored else {
+      let languages = Set(Tailoring.all.flatMap(\.languages)).filter { $0.utf8.count == 2 }
+      throw .server(
+        .badValue, "the collation locale '\(collation.locale)' is invalid or not supported",
+        hint: "The supported locales are "
+          + (languages.sorted() + variants).joined(separator: ", ") + ".")
     }
-    let parts = Array(NormalizationForm.nfd.normalize(String(scalar)).unicodeScalars)
-    return (parts.first ?? scalar, parts.count > 1 ? parts[1] : nil)
+    return collation
+  }
+
+  private mutating func read(_ options: Options) throws(EngineError) {
+    func set(_ flag: CollationRules, _ isOn: Bool?) {
+      if let isOn { rules = isOn ? rules.union(flag) : rules.subtracting(flag) }
+    }
+    let strength = try options.integer("strength", atLeast: 0) ?? 3
+    guard (1...5).contains(strength) else {
+      let code: Options.Code = strength == 0 ? .badValue : 51024
+      throw code.error("the collation strength must be from 1 to 5, not \(strength)")
+    }
+    rules.strength = strength
+    set(.caseLevel, try options.bool("caseLevel"))
+    set(.numeric, try options.bool("numericOrdering"))
+    let alternate = try options.choice("alternate", among: ["non-ignorable", "shifted"])
+    set(.shifted, alternate == "shifted")
+    let caseFirst = try options.choice("caseFirst", among: ["off", "upper", "lower"])
+    set(.upperFirst, caseFirst.map { $0 == "upper" })
+    set(.lowerFirst, caseFirst.map { $0 == "lower" })
+    let isBackwards = try options.bool("backwards")
+    set(.backwards, isBackwards)
+    let variable = try options.choice("maxVariable", among: ["punct", "space"])
+    // Strings are always normalized, and there is one version of the rules.
+    try options.ignoreHint("normalization", .bool)
+    try options.ignoreHint("version", .string)
+    guard !options.isStored else { return }
+    if variable == "space", rules.contains(.shifted) {
+      throw .server(.badValue, "the collation option maxVariable: 'space' is not supported")
+    }
+    if isBackwards == true, strength == 1 {
+      throw .server(.badValue, "'backwards' is invalid with 'strength' of 1")
+    }
+    if caseFirst ?? "off" != "off", strength <= 2, !rules.contains(.caseLevel) {
+      throw .server(
+        .badValue, "'caseFirst' is invalid unless 'caseLevel' is on or 'strength' is greater than 2"
+      )
+    }
   }
 }

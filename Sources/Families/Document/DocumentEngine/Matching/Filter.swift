@@ -18,6 +18,15 @@ indirect enum Filter {
     if case .and(let parts) = self { return parts.flatMap(\.conjuncts) }
     return [self]
   }
+
+  /// The conditions below all logical operators.
+  var leaves: [Filter] {
+    switch self {
+    case .and(let parts), .or(let parts), .nor(let parts): parts.flatMap(\.leaves)
+    case .not(let inner): inner.leaves
+    default: [self]
+    }
+  }
 }
 
 /// What is asked of one value.

@@ -21,6 +21,10 @@ package final class Options {
   private let source: BSONDocument
   /// One bit per field position. No owner has 64 options, so a longer document is always refused.
   private var consumed: UInt64 = 0
+  /// The bits of all fields.
+  private var all: UInt64 = 0
+  /// One bit per length of a field name, so that most absent fields need no search.
+  private var nameLengths: UInt64 = 0
   private var takesRemainder = false
   /// For the spelling hint and for telling a duplicate from an unknown field.
   private var knownNames: [String] = []
@@ -31,6 +35,13 @@ package final class Options {
     self.owner = owner
     self.errors = errors
     self.isStored = isStored
+    source.withView { view in
+      var elements = view.elements
+      while let element = elements.next() {
+        all = all << 1 | 1
+        nameLengths |= 1 &<< UInt64(element.nameCount)
+      }
+    }
   }
 
   /// - Parameter isStored: an earlier release may have stored this document. Unknown fields and
@@ -44,7 +55,7 @@ package final class Options {
     do throws(EngineError) { result = try body(options) } catch {
       throw options.missingError ?? error
     }
-    if !isStored, !options.takesRemainder { try options.refuseUnread() }
+    if !options.isFullyRead, !isStored, !options.takesRemainder { try options.refuseUnread() }
     if let error = options.missingError { throw error }
     return result
   }
@@ -65,6 +76,7 @@ package final class Options {
   package func withField<Result>(_ name: String, _ body: (BSONView) -> Result) -> Result? {
     if knownNames.isEmpty { knownNames.reserveCapacity(16) }
     knownNames.append(name)
+    guard nameLengths &>> UInt64(name.utf8.count) & 1 == 1 else { return nil }
     var name = name
     return name.withUTF8 { wanted in
       source.withView { view in
@@ -82,6 +94,9 @@ package final class Options {
       }
     }
   }
+
+  /// Whether no field is left. Frequent commands then skip their rare options.
+  package var isFullyRead: Bool { consumed == all }
 
   /// Whether a field is present. This does not consume it.
   package func has(_ name: String) -> Bool { source.withView { $0.field(name) != nil } }

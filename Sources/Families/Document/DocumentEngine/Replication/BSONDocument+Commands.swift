@@ -47,6 +47,15 @@ extension BSONDocument {
     self["txnNumber"] != nil && (self["autocommit"] == nil || endsTransaction)
   }
 
+  /// The collections that a view definition or an `aggregate` command reads besides its own.
+  package var sourceNames: [String] {
+    let joined = (self["pipeline"]?.stages ?? []).compactMap { name, value -> String? in
+      if name == "$unionWith" { return value.text ?? value.document?["coll"]?.text }
+      return name == "$lookup" || name == "$graphLookup" ? value.document?["from"]?.text : nil
+    }
+    return joined + [self["viewOn"]?.text].compactMap { $0 }
+  }
+
   var sessionID: [UInt8]? { self["lsid"]?.document?["id"]?.binary }
 }
 

@@ -64,9 +64,9 @@ package struct DocumentShard {
     }
     try run(command, in: database, check: nil)
     var documents = client.batch?.documents ?? []
-    while let id = client.batch?.id, id != 0 {
+    while let id = client.batch?.id, id != 0, let collection = client.batch?.collection {
       client.batch = nil
-      try run(["getMore": .int64(id)], in: database, check: nil)
+      try run(["getMore": .int64(id), "collection": .string(collection)], in: database, check: nil)
       documents += client.batch?.documents ?? []
     }
     return documents

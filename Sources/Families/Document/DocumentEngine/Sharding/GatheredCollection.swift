@@ -36,8 +36,9 @@ package struct GatheredCollection {
       BSONOrder.compare($0.id, $1.id) == 0
     }
     for index in indexes where !hasDuplicates || index["name"] != "_id_" {
-      try collection.addIndex(try Definitions(engine, engine.catalog).index(index), nil)
+      collection.indexes.append(try Definitions(engine, engine.catalog).index(index))
     }
+    try collection.rebuildIndexes()
     return collection
   }
 }

@@ -55,11 +55,11 @@ package struct InterceptedCommand {
     let entry = CommandTable.Entry(handler: { (command) throws(EngineError) in
       let results = ResultList()
       let collection = command[command.name]?.text ?? "$cmd.\(command.name)"
-      let batchSize = try command.integerField("batchSize")
+      let batchSize = command["cursor"]?.document?["batchSize"] ?? command["batchSize"]
       return try command.reply(
         DocumentStream(ListProducer(documents), results, results),
         Namespace(database: command.database, collection: collection),
-        batchSize: command["cursor"]?.document?["batchSize"]?.integer ?? batchSize,
+        batchSize: batchSize?.integer,
         isSingle: command["singleBatch"]?.isTrue ?? false)
     })
     return try engine.execute(document, entry, named: name, in: database, session: client)
@@ -69,8 +69,7 @@ package struct InterceptedCommand {
   package func statements() throws(EngineError) -> [BSONDocument] {
     let context = engine.context(for: database, engine.catalog)
     let command = Command(engine, client, name: name, document, context)
-    let required = name == "update" ? "u" : "limit"
-    return try Writing.statements(name + "s", requiring: required, command).compactMap(\.document)
+    return try WriteRequest(command).statements.map(\.document)
   }
 
   /// The document with a generated `_id` if it has none.

@@ -95,7 +95,7 @@ final class DirectCalls {
       function.object === known,
       let collection = engine.catalog.collection(
         Namespace(database: object.database.name, collection: object.name)),
-      !collection.isView
+      !collection.isView, collection.collation == nil
     else { return nil }
     return Call(head: head, method: method, object: object, collection: collection)
   }

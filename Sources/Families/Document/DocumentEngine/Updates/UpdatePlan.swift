@@ -28,6 +28,12 @@ final class UpdatePlan {
 
   var isReplacement: Bool { if case .replacement = kind { true } else { false } }
 
+  /// The paths that the operators change; nil for a replacement or a pipeline.
+  var changedPaths: [String]? {
+    guard case .steps(let steps, let renames) = kind else { return nil }
+    return steps.map(\.path) + renames.flatMap { [$0.from, $0.to] }
+  }
+
   init(
     _ update: BSONValue, arrayFilters: [BSONValue], lets: BSONDocument, _ context: CommandContext
   ) throws(EngineError) {

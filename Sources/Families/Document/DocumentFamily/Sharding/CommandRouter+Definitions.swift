@@ -19,7 +19,9 @@ extension CommandRouter {
       throw ShardingErrors.unsupported("making an existing index unique")
     }
     for index in command["indexes"]?.array ?? [] {
-      if let index = index.document, !key.allows(index: index) {
+      if let index = index.document,
+        !key.allows(index: index.setting("collation", collation(index["collation"]) ?? .null))
+      {
         throw ShardingErrors.uniqueIndex(index, key)
       }
     }

@@ -18,7 +18,7 @@ extension CommandRouter {
     // A view's filter applies to its output, and a self-join needs the whole collection.
     let isFiltered = !isView && !others.contains(namespace)
     let filter = isFiltered ? Self.filter(of: query) : [:]
-    let nodes = nodes(for: filter, collation: query["collation"], key)
+    let nodes = nodes(for: filter, collation: collation(query["collation"]), key)
     if nodes.count == 1, others.isEmpty { return try run(on: nodes[0]) }
     if !isView, let reply = try count(on: nodes) { return reply }
     // A plan over the prefiltered documents would report too few examined documents.
@@ -92,13 +92,7 @@ extension CommandRouter {
   /// The collections and views that a query reads through joins, unions and views.
   func otherCollections(readBy query: BSONDocument) -> [Namespace] {
     func sources(of definition: BSONDocument) -> [Namespace] {
-      let joined = (definition["pipeline"]?.stages ?? []).compactMap { name, value -> String? in
-        if name == "$unionWith" { return value.text ?? value.document?["coll"]?.text }
-        return name == "$lookup" || name == "$graphLookup" ? value.document?["from"]?.text : nil
-      }
-      return (joined + [definition["viewOn"]?.text].compactMap { $0 }).map {
-        Namespace(database: namespace.database, collection: $0)
-      }
+      definition.sourceNames.map { Namespace(database: namespace.database, collection: $0) }
     }
     var found: [Namespace] = []
     var pending = sources(of: query) + sources(of: definition(of: namespace)?.options ?? [:])

@@ -81,7 +81,7 @@ extension CommandRouter {
     for statement in statements {
       let write = Write(
         filter: statement["q"]?.document ?? [:],
-        collation: statement["collation"] ?? command["collation"], hint: statement["hint"],
+        collation: collation(statement["collation"]), hint: statement["hint"],
         variables: statement["c"] ?? command["let"], update: isUpdate ? statement["u"] : nil,
         isMulti: isUpdate ? statement["multi"]?.isTrue == true : statement["limit"]?.integer != 1,
         isUpsert: isUpdate && statement["upsert"]?.isTrue == true)
@@ -105,7 +105,7 @@ extension CommandRouter {
 
   func findAndModify(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
     let write = Write(
-      filter: command["query"]?.document ?? [:], collation: command["collation"],
+      filter: command["query"]?.document ?? [:], collation: collation(command["collation"]),
       hint: command["hint"], variables: command["let"], update: command["update"],
       isUpsert: command["upsert"]?.isTrue == true && command["update"] != nil)
     return try run(try targeted(write, key), as: command.document, key).get()[0]

@@ -140,6 +140,12 @@ struct CommandRouter {
     return NodeSet(values.map { owner(of: $0, key) }).nodes
   }
 
+  /// The requested collation, or else the collection's default.
+  func collation(_ requested: BSONValue?) -> BSONValue? {
+    requested?.document?.isEmpty == false
+      ? requested : definition(of: namespace)?.options["collation"]
+  }
+
   func definition(of namespace: Namespace) -> GatheredCollection? {
     transport.definition(of: namespace)
   }

@@ -51,10 +51,10 @@ extension CollectionObject {
     var statement = fields
     if case .object(let object) = call[options] {
       for (name, value) in try this(call).shell.document(object) {
-        if concerns.contains(name) {
+        if concerns.contains(name) || name == "bypassDocumentValidation" || name == "maxTimeMS" {
           command.append(name, value)
         } else {
-          statement.append(name, value)
+          statement.set(name, name == "multi" || name == "upsert" ? .bool(value.isTrue) : value)
         }
       }
     }

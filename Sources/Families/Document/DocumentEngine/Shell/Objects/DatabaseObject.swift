@@ -255,7 +255,7 @@ extension Shell {
   /// Adds the fields of an object of options.
   func add(_ options: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
     guard case .object(let object) = options else { return }
-    for (name, value) in try document(object) { command.append(name, value) }
+    for (name, value) in try document(object) { command.set(name, value) }
   }
 
   /// `{user: "ann", …}` becomes `{createUser: "ann", …}`.
