@@ -163,7 +163,8 @@ let libraries: [Target] = [
   module("Libraries/Digests", uses: ["Core"]),
   module("Libraries/Geo", uses: ["Core"]),
   module(
-    "Libraries/JavaScript", uses: ["DateTime", "EngineAPI", "RegularExpressions", "UnicodeText"]),
+    "Libraries/JavaScript",
+    uses: ["Collations", "DateTime", "EngineAPI", "RegularExpressions", "UnicodeText"]),
   module("Libraries/RegularExpressions", uses: ["CPCRE2", "EngineAPI"]),
   module("Libraries/Storage", uses: ["Compression", "Containers", "Core", "EngineAPI"]),
   module("Libraries/TextAnalysis", uses: ["CStemmer", "Core", "UnicodeText"], library: "stemmer"),

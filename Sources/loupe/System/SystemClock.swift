@@ -1,4 +1,5 @@
 import EngineAPI
+import JavaScript
 #if canImport(Glibc)
   import Glibc
 #else
@@ -6,12 +7,14 @@ import EngineAPI
 #endif
 
 /// The system's clocks.
-final class SystemClock: TimeSource {
+final class SystemClock: WaitingClock {
   var nowMilliseconds: Int64 {
     var time = timespec()
     clock_gettime(CLOCK_REALTIME, &time)
     return Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000
   }
+
+  func wait(milliseconds: Int64) { usleep(UInt32(clamping: milliseconds * 1000)) }
 
   var monotonicNanoseconds: UInt64 {
     var time = timespec()

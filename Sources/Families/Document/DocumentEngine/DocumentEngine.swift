@@ -49,6 +49,10 @@ final class DocumentEngine {
   var lastUpdate: (document: BSONDocument, plan: UpdatePlan)?
   /// Commands so far, by their names.
   var commandCounts: [String: Int] = [:]
+  /// The time within the running statement that a script has last seen. Commands add it to their
+  /// clock, so that `$$NOW` is never before an earlier `new Date()`.
+  var elapsedMilliseconds: Int64 = 0
+  var nowMilliseconds: Int64 { environment.time.nowMilliseconds + elapsedMilliseconds }
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -86,7 +90,7 @@ final class DocumentEngine {
   var openTransactions: [Transaction] { clients.compactMap(\.transaction) }
 
   func makeObjectID() -> ObjectID {
-    identifiers.objectID(atMilliseconds: environment.time.nowMilliseconds)
+    identifiers.objectID(atMilliseconds: nowMilliseconds)
   }
 
   func makeUUID() -> [UInt8] { identifiers.uuid() }
@@ -105,7 +109,7 @@ final class DocumentEngine {
   ///   opening does leaves the generators where they were.
   func context(for database: String, _ catalog: Catalog, seed: UInt64 = 0) -> CommandContext {
     CommandContext(
-      nowMilliseconds: environment.time.nowMilliseconds, clusterTime: operations.last,
+      nowMilliseconds: nowMilliseconds, clusterTime: operations.last,
       random: SeededRandom(seed: seed), budget: environment.budget,
       scriptRunner: scriptRunner, engine: self, database: database, catalog: catalog,
       stackSizeBytes: environment.stackSizeBytes)

@@ -24,7 +24,6 @@ extension Compiler {
     layout = Layout(parent: outer.0, isFunction: !isArrow)
     let own = Names(parent: outer.1)
     names = own
-    // A generator goes back into its loops.
     (isInLoop, isInFunction, labels, loopLabels) = (false, true, [], [])
     let plainCount = declarePlainParameters(syntax, own)
     let prepare = try preparation(syntax, plainCount, own)
@@ -37,8 +36,9 @@ extension Compiler {
     if let result = syntax.result {
       body = .value(try value(result))
     } else if syntax.isGenerator {
-      throw Fault(
-        message: "generator functions are not supported: return an array", range: syntax.range)
+      let inner = try openBody(syntax.body, own)
+      let statements = try resumable(syntax.body.statements)
+      body = .generator(.sequence([.plain(guarded({ _ in .normal }, inner)), statements]))
     } else {
       body = .statements(try functionBody(syntax.body, own))
     }
@@ -86,7 +86,8 @@ extension Compiler {
     }
   }
 
-  private func functionBody(_ body: Block, _ own: Names) throws(Fault) -> Execution {
+  /// Declares the names of a function's body.
+  private func openBody(_ body: Block, _ own: Names) throws(Fault) -> Names {
     var hoisted: [String] = []
     Declarations.hoisted(in: body.statements, into: &hoisted)
     hoisted += Declarations.functions(in: body.statements).map(\.name)
@@ -95,9 +96,12 @@ extension Compiler {
       own.declare(name, Binding(layout))
     }
     // Names of the body hide the parameters.
-    let inner = Names(parent: own)
-    names = inner
-    try declare(Declarations.lexical(in: body.statements), in: inner)
+    return try openNames(
+      lexical: Declarations.lexical(in: body.statements), functions: [], isOwnScope: false)
+  }
+
+  private func functionBody(_ body: Block, _ own: Names) throws(Fault) -> Execution {
+    let inner = try openBody(body, own)
     let functions = try functionDeclarations(body.statements)
     let statements = try list(body.statements)
     return guarded(

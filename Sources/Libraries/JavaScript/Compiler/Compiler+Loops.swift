@@ -14,7 +14,7 @@ extension Compiler {
     }
   }
 
-  private func takeLoopLabels() -> [Int] {
+  func takeLoopLabels() -> [Int] {
     defer { loopLabels = [] }
     return loopLabels
   }
@@ -81,7 +81,7 @@ extension Compiler {
       let step = try value(ifAny: loop.step)
       let body = try statement(loop.body)
       let turns = LoopParts(test: test, step: step, body: body, labels: labels)
-      let run = isFresh ? Self.freshTurns(turns, layout) : Self.turns(turns)
+      let run = isFresh ? Self.freshTurns(turns) : Self.turns(turns)
       guard let start else { return run }
       return { scope throws(ScriptFault) in
         _ = try start(scope)
@@ -119,7 +119,7 @@ extension Compiler {
   }
 
   /// Each turn runs in a copy of the scope of the one before it.
-  private static func freshTurns(_ parts: LoopParts, _ layout: Layout) -> Execution {
+  private static func freshTurns(_ parts: LoopParts) -> Execution {
     let (test, body, labels) = (parts.test, parts.body, parts.labels)
     let step = parts.step ?? { _ in .undefined }
     return { first throws(ScriptFault) in
@@ -133,8 +133,7 @@ extension Compiler {
         case .end: return .normal
         case .leave: return end
         }
-        let next = Scope(count: layout.count, parent: scope.parent, realm: scope.realm)
-        for index in 0..<layout.count { next.values[index] = scope.values[index] }
+        let next = scope.copy()
         scope.releaseOwnFunctions()
         scope = next
         _ = try step(scope)

@@ -132,11 +132,7 @@ final class Compiler {
     let (outerNames, outerLayout) = (names, layout)
     defer { (names, layout) = (outerNames, outerLayout) }
     let isOwnScope = hasFunctions && (isInLoop || isFresh)
-    if isOwnScope { layout = Layout(parent: outerLayout, isFunction: false) }
-    let own = Names(parent: outerNames)
-    names = own
-    try declare(lexical, in: own)
-    for function in functions { own.declare(function.name, Binding(layout)) }
+    let own = try openNames(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
     let body = guarded(try compile(), own)
     guard isOwnScope else { return body }
     let count = layout.count
@@ -145,6 +141,18 @@ final class Compiler {
       defer { inner.releaseOwnFunctions() }
       return try body(inner)
     }
+  }
+
+  /// Makes new names visible. The caller restores ``names`` and ``layout``.
+  func openNames(
+    lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax], isOwnScope: Bool
+  ) throws(Fault) -> Names {
+    if isOwnScope { layout = Layout(parent: layout, isFunction: false) }
+    let own = Names(parent: names)
+    names = own
+    try declare(lexical, in: own)
+    for function in functions { own.declare(function.name, Binding(layout)) }
+    return own
   }
 
   func declare(_ lexical: [(name: String, isConstant: Bool)], in own: Names) throws(Fault) {

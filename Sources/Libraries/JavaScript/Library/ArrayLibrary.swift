@@ -185,6 +185,15 @@ extension Realm {
       "toString": { call throws(ScriptFault) in
         .string(try call.realm.joinedText(of: call.this, ","))
       },
+      "toLocaleString": { call throws(ScriptFault) in
+        let realm = call.realm
+        let texts = try realm.values(of: call.this).map { element throws(ScriptFault) in
+          if element.isNothing { return element }
+          let method = try realm.get(element, "toLocaleString")
+          return try realm.call(method, this: element, call.arguments)
+        }
+        return .string(try realm.joinedText(of: .object(try realm.array(texts)), ","))
+      },
       "at": { call throws(ScriptFault) in
         let elements = try call.realm.elements(of: call.this)
         let place = try call.realm.integer(of: call[0])

@@ -9,7 +9,7 @@ extension Realm {
     return time
   }
 
-  private var now: Double { Double(time.nowMilliseconds) }
+  private var now: Double { Double(nowMilliseconds) }
 
   func addDateMethods(to prototype: ScriptObject) {
     addDateGetters(to: prototype)
@@ -101,10 +101,11 @@ extension Realm {
           var parts = [
             now.year, now.month, now.day, now.hour, now.minute, now.second, now.millisecond,
           ].map(Double.init)
-          for (index, value) in call.arguments.enumerated() where place + index < parts.count {
-            parts[place + index] = try call.realm.number(of: value)
+          // A setter takes the parts from its own to the day, or to the milliseconds.
+          for index in 0..<min(max(call.count, 1), (place < 3 ? 3 : 7) - place) {
+            parts[place + index] = try call.realm.number(of: call[index])
           }
-          let changed = time.isNaN && place > 0 ? .nan : DateText.time(parts)
+          let changed = time.isNaN && place > 0 ? .nan : DateText.time(parts, isYearFull: true)
           call.this.object?.content = .date(changed)
           return .number(changed)
         }
@@ -118,6 +119,12 @@ extension Realm {
     { call throws(ScriptFault) in
       let time = try time(call)
       return .string(time.isNaN ? "Invalid Date" : write(time))
+    }
+  }
+
+  private static func localeText(_ method: String, hasDate: Bool, hasTime: Bool) -> NativeFunction {
+    { call throws(ScriptFault) in
+      try text(try LocaleDate(call, method, hasDate: hasDate, hasTime: hasTime).text)(call)
     }
   }
 
@@ -135,9 +142,9 @@ extension Realm {
       "toString": text { "\(DateText.day($0)) \(DateText.timeOfDay($0))" },
       "toDateString": text(DateText.day), "toTimeString": text(DateText.timeOfDay),
       "toUTCString": text(DateText.utc), "toGMTString": text(DateText.utc),
-      "toLocaleString": text { DateText.locale($0, hasDate: true, hasTime: true) },
-      "toLocaleDateString": text { DateText.locale($0, hasDate: true, hasTime: false) },
-      "toLocaleTimeString": text { DateText.locale($0, hasDate: false, hasTime: true) },
+      "toLocaleString": localeText("toLocaleString", hasDate: true, hasTime: true),
+      "toLocaleDateString": localeText("toLocaleDateString", hasDate: true, hasTime: false),
+      "toLocaleTimeString": localeText("toLocaleTimeString", hasDate: false, hasTime: true),
     ]
   }
 }

@@ -32,13 +32,14 @@ public enum DateText {
   }
 
   /// The moment of some parts, each of which may be out of its range.
-  static func time(_ parts: [Double]) -> Double {
+  /// - Parameter isYearFull: years below 100 do not stand for the twentieth century.
+  static func time(_ parts: [Double], isYearFull: Bool = false) -> Double {
     guard parts.allSatisfy({ $0.isFinite && $0.magnitude < 1e15 }) else { return .nan }
     func part(_ index: Int, _ missing: Double) -> Double {
       index < parts.count ? parts[index].rounded(.towardZero) : missing
     }
     var year = part(0, 1970)
-    if year >= 0, year < 100 { year += 1900 }
+    if !isYearFull, year >= 0, year < 100 { year += 1900 }
     let months = year * 12 + part(1, 0)
     let (whole, month) = ((months / 12).rounded(.down), months - (months / 12).rounded(.down) * 12)
     guard whole.magnitude < 300_000 else { return .nan }
@@ -88,19 +89,6 @@ public enum DateText {
       + "\(padded(parts.year, 4)) \(clock(parts)) GMT"
   }
 
-  /// As people in the USA write it: `1/15/2024`, `10:30:00 AM`.
-  static func locale(_ time: Double, hasDate: Bool, hasTime: Bool) -> String {
-    let parts = Parts(time)
-    var pieces: [String] = []
-    if hasDate { pieces.append("\(parts.month + 1)/\(parts.day)/\(parts.year)") }
-    if hasTime {
-      let hour = parts.hour % 12 == 0 ? 12 : parts.hour % 12
-      pieces.append(
-        "\(hour):\(padded(parts.minute)):\(padded(parts.second)) \(parts.hour < 12 ? "AM" : "PM")")
-    }
-    return pieces.joined(separator: ", ")
-  }
-
   // Reading.
 
   /// What a text says; NaN if it is no date. Forms with `-` are ISO's; others are read by their
@@ -131,27 +119,39 @@ public enum DateText {
     return scanner.isAtEnd ? east.map { Double($0 * 1000) } : nil
   }
 
+  private static let zoneHours: [String: Double] = [
+    "edt": -4, "est": -5, "cdt": -5, "cst": -6, "mdt": -6, "mst": -7, "pdt": -7, "pst": -8,
+  ]
+
   private static func looseTime(_ text: String) -> Double? {
     var parts: [Double?] = [nil, nil, nil, 0, 0, 0, 0]
     var numbers: [Double] = []
     var offset = 0.0
-    for word in text.split(whereSeparator: { $0 == " " || $0 == "," }) {
+    for word in text.prefix(while: { $0 != "(" }).split(whereSeparator: { $0 == " " || $0 == "," })
+    {
       let lower = word.lowercased()
-      if word.contains(":") {
-        let clock = word.split(separator: ":").map { Double($0) }
-        for (index, number) in clock.enumerated() where index < 3 { parts[3 + index] = number }
+      if word.first?.isNumber == true, word.contains(":") {
+        let clock = word.split(separator: ":").compactMap { Double($0) }
+        guard clock.count == word.count(where: { $0 == ":" }) + 1, clock.count <= 3 else {
+          return nil
+        }
+        for (index, number) in clock.enumerated() { parts[3 + index] = number }
+        parts[6] = ((parts[5] ?? 0).truncatingRemainder(dividingBy: 1) * 1000).rounded()
+      } else if let hours = zoneHours[lower] {
+        offset = hours * 3_600_000
       } else if lower == "pm" || lower == "am" {
         let hour = parts[3] ?? 0
         parts[3] = hour.truncatingRemainder(dividingBy: 12) + (lower == "pm" ? 12 : 0)
       } else if let month = months.firstIndex(where: { lower.hasPrefix($0.lowercased()) }) {
         parts[1] = Double(month)
       } else if lower.hasPrefix("gmt") || lower.hasPrefix("utc") || lower.hasPrefix("+")
-        || lower == "z" || lower.hasPrefix("(")
+        || lower.hasPrefix("-")
+        || lower == "z"
       {
         var scanner = DateScanner(String(lower.drop { $0.isLetter }))
         offset = zone(&scanner) ?? 0
-      } else if word.contains("/") {
-        let date = word.split(separator: "/").compactMap { Double($0) }
+      } else if word.dropFirst().contains(where: "/-".contains) {
+        let date = word.split(whereSeparator: "/-".contains).compactMap { Double($0) }
         guard date.count == 3 else { return nil }
         let isYearFirst = date[0] > 31
         parts[0] = isYearFirst ? date[0] : date[2]

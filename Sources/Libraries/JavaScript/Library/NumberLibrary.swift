@@ -96,50 +96,10 @@ extension Realm {
       },
       "toLocaleString": { call throws(ScriptFault) in
         let number = try subject(number: call)
-        return .string(try call.realm.localeText(of: number, options: call[1]))
+        return .string(try LocaleNumber(call).text(of: number))
       },
       "valueOf": { call throws(ScriptFault) in .number(try subject(number: call)) },
     ]
-  }
-
-  /// As people in the USA write it: `1,234.5`.
-  private func localeText(of number: Double, options: ScriptValue) throws(ScriptFault) -> String {
-    var (min, max, sign, end) = (0, 3, "", "")
-    var number = number
-    if case .object(let object) = options {
-      switch try get(object, "style") {
-      case .string("currency"):
-        (min, max) = (2, 2)
-        let currency = try text(of: try get(object, "currency"))
-        sign =
-          ["USD": "$", "EUR": "€", "GBP": "£", "JPY": "¥", "INR": "₹"][currency] ?? "\(currency) "
-      case .string("percent"):
-        max = 0
-        number *= 100
-        end = "%"
-      default: break
-      }
-      let (least, most) = (
-        try get(object, "minimumFractionDigits"), try get(object, "maximumFractionDigits")
-      )
-      if !least.isNothing { min = Int(Swift.max(0, Swift.min(20, try integer(of: least)))) }
-      max = Swift.max(min, max)
-      if !most.isNothing { max = Int(Swift.max(0, Swift.min(20, try integer(of: most)))) }
-    }
-    guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-∞" : "∞" }
-    var digits = NumberText.fixed(number.magnitude, decimals: max)
-    while max > min, digits.last == "0" {
-      digits.removeLast()
-      max -= 1
-    }
-    if digits.last == "." { digits.removeLast() }
-    let whole = digits.prefix { $0 != "." }
-    var grouped = ""
-    for (index, digit) in whole.enumerated() {
-      if index > 0, (whole.count - index) % 3 == 0 { grouped += "," }
-      grouped.append(digit)
-    }
-    return (number < 0 ? "-" : "") + sign + grouped + digits.dropFirst(whole.count) + end
   }
 
   func addBooleanMethods(to prototype: ScriptObject) {
@@ -201,7 +161,9 @@ extension Realm {
       [
         "toString": { call throws(ScriptFault) in .string(try call.realm.text(of: call.this)) },
         "toLocaleString": { call throws(ScriptFault) in
-          .string(try call.realm.text(of: call.this))
+          let text = try call.realm.text(of: call.this)
+          let digits = String(text.drop { $0 == "-" })
+          return .string(try LocaleNumber(call).text(ofDigits: digits, isNegative: digits != text))
         },
       ])
     addClass("BigInt", 1, to: prototype) { call throws(ScriptFault) in

@@ -28,7 +28,8 @@ extension Realm {
     case .map: addMapMethods(to: prototype)
     case .set: addSetMethods(to: prototype)
     case .promise: addPromiseMethods(to: prototype)
-    case .iterator, .generator: addIteratorMethods(to: prototype)
+    case .iterator: addIteratorMethods(to: prototype)
+    case .generator: addGeneratorMethods(to: prototype)
     default: addErrorMethods(to: prototype, name: intrinsic.errorName ?? "Error")
     }
   }
@@ -54,6 +55,7 @@ extension Realm {
       "Object", "Function", "Math", "JSON", "globalThis", "NaN", "Infinity", "undefined",
       "parseInt", "parseFloat", "isNaN", "isFinite", "encodeURIComponent", "decodeURIComponent",
       "encodeURI", "decodeURI", "structuredClone", "queueMicrotask", "WeakMap", "WeakSet",
+      "console",
     ]
 
   private static let classes: [String: Intrinsic] = [
@@ -74,6 +76,7 @@ extension Realm {
     case "WeakSet": return prototype(.set).own("constructor")
     case "NaN": return .number(.nan)
     case "Infinity": return .number(.infinity)
+    case "console": return .object(ConsoleLibrary().makeObject(in: self))
     case "Math": return .object(makeMath())
     case "JSON": return .object(makeJSON())
     case "globalThis": return .object(object(of: GlobalObject(), prototype: objectPrototype))
@@ -108,8 +111,9 @@ extension Realm {
         .string(URIText.encoded(try call.realm.text(of: call[0]), keeping: kept))
       }
     case "decodeURIComponent", "decodeURI":
+      let kept = name == "decodeURI" ? URIText.reserved : ""
       return function(name, 1) { call throws(ScriptFault) in
-        guard let text = URIText.decoded(try call.realm.text(of: call[0])) else {
+        guard let text = URIText.decoded(try call.realm.text(of: call[0]), keeping: kept) else {
           throw call.realm.throwing(.object(call.realm.error("URIError", "URI malformed")))
         }
         return .string(text)
@@ -137,7 +141,7 @@ extension Realm {
     case .date(let time): return .object(date(time))
     case .function:
       throw typeError("\(try text(of: value)) could not be cloned.")
-    case .host: return value
+    case .host, .regularExpression: return value
     case .map(let table), .set(let table):
       let copy = ScriptTable()
       var index = 0
@@ -188,7 +192,7 @@ enum URIText {
   }
 
   /// - Returns: nil if a `%` has no two digits behind it, or the bytes are no text.
-  static func decoded(_ text: String) -> String? {
+  static func decoded(_ text: String, keeping kept: String) -> String? {
     let bytes = Array(text.utf8)
     var result: [UInt8] = []
     var index = 0
@@ -198,7 +202,7 @@ enum URIText {
           let value = UInt8(
             String(decoding: bytes[index + 1...index + 2], as: UTF8.self), radix: 16)
         else { return nil }
-        result.append(value)
+        result += kept.utf8.contains(value) ? bytes[index...index + 2] : [value]
         index += 3
       } else {
         result.append(bytes[index])

@@ -185,12 +185,27 @@ extension Realm {
     ]
   }
 
+  /// The string of a case conversion. Languages with their own rules for case are refused.
+  private static func localeSubject(_ call: Invocation, _ method: String) throws(ScriptFault)
+    -> String
+  {
+    try LocaleOptions.read(call, of: method) { options throws(ScriptFault) in
+      let language = options.locale.prefix { $0 != "-" }
+      if ["tr", "az", "lt", "el"].contains(language) { throw options.unsupportedLocale }
+    }
+    return try subject(call)
+  }
+
   private static var stringForms: KeyValuePairs<String, NativeFunction> {
     [
       "toUpperCase": { call throws(ScriptFault) in .string(try subject(call).uppercased()) },
       "toLowerCase": { call throws(ScriptFault) in .string(try subject(call).lowercased()) },
-      "toLocaleUpperCase": { call throws(ScriptFault) in .string(try subject(call).uppercased()) },
-      "toLocaleLowerCase": { call throws(ScriptFault) in .string(try subject(call).lowercased()) },
+      "toLocaleUpperCase": { call throws(ScriptFault) in
+        .string(try localeSubject(call, "toLocaleUpperCase").uppercased())
+      },
+      "toLocaleLowerCase": { call throws(ScriptFault) in
+        .string(try localeSubject(call, "toLocaleLowerCase").lowercased())
+      },
       "trim": { call throws(ScriptFault) in .string(NumberText.trimmed(try subject(call))) },
       "trimStart": { call throws(ScriptFault) in
         .string(NumberText.trimmed(try subject(call), atEnd: false))

@@ -57,7 +57,7 @@ extension Realm {
   func run(_ code: FunctionCode, _ scope: Scope) throws(ScriptFault) -> ScriptValue {
     try step()
     try checkDepth()
-    if code.isGenerator { return try generator(code, scope) }
+    if code.isGenerator { return try result(of: code, scope) }
     defer { if code.hasFunctions { scope.releaseOwnFunctions() } }
     guard code.isAsynchronous else { return try result(of: code, scope) }
     do throws(ScriptFault) {
@@ -71,6 +71,8 @@ extension Realm {
   private func result(of code: FunctionCode, _ scope: Scope) throws(ScriptFault) -> ScriptValue {
     switch code.body {
     case .value(let evaluate): return try evaluate(scope)
+    case .generator(let body):
+      return try generatorObject(body, scope, isAsynchronous: code.isAsynchronous)
     case .statements(let execute):
       guard case .returning = try execute(scope) else { return .undefined }
       defer { returned = .undefined }

@@ -5,6 +5,11 @@ public final class ScriptIterator {
 
   /// The object that `next` holds, so that ``Release`` can follow it.
   let source: ScriptObject?
+  /// Is called when a loop ends before the last value.
+  var close: (() throws(ScriptFault) -> Void)?
+  var generator: Generator?
+  /// Its `next` method returns promises.
+  var isAsynchronous = false
 
   init(over source: ScriptObject?, _ next: @escaping () throws(ScriptFault) -> ScriptValue?) {
     self.source = source
@@ -44,49 +49,18 @@ extension Realm {
           guard try body(.object(try array([entry.key, entry.value]))) else { return }
         }
         return
-      case .iterator(let iterator):
-        while let value = try iterator.next() { guard try body(value) else { return } }
-        return
-      case .host(let host):
-        if let next = host.iterator(in: self) {
-          while let value = try next() { guard try body(value) else { return } }
-          return
-        }
       default: break
       }
     default: break
     }
-    try forEach(byProtocolOf: subject, body)
+    let iterator = try iterator(of: subject)
+    while let value = try iterator.next() {
+      let goesOn = try closing(iterator) { () throws(ScriptFault) in try body(value) }
+      guard goesOn else { return try close(iterator) }
+    }
   }
 
-  private func forEach(
-    byProtocolOf subject: ScriptValue, _ body: (ScriptValue) throws(ScriptFault) -> Bool
-  ) throws(ScriptFault) {
-    var method = ScriptValue.undefined
-    if !subject.isNothing { method = try get(subject, iteratorSymbol) }
-    guard case .object(let function) = method, function.isCallable else {
-      throw typeError("\(shownForLoop(subject)) is not iterable")
-    }
-    let iterator = try call(method, this: subject, [])
-    if case .object(let object) = iterator, case .iterator(let native) = object.content {
-      while let value = try native.next() { guard try body(value) else { return } }
-      return
-    }
-    let next = try get(iterator, "next")
-    while true {
-      try step()
-      let result = try call(next, this: iterator, [])
-      guard case .object = result else {
-        throw typeError("Iterator result \(try inspected(result)) is not an object")
-      }
-      if try get(result, "done").isTrue { return }
-      guard try body(try get(result, "value")) else { break }
-    }
-    let close = try get(iterator, "return")
-    if !close.isNothing { _ = try call(close, this: iterator, []) }
-  }
-
-  private func shownForLoop(_ value: ScriptValue) -> String {
+  func shownForLoop(_ value: ScriptValue) -> String {
     switch value {
     case .object(let object): object.isCallable ? "function" : "object"
     case .string, .undefined, .null, .absent: Self.nothing(value)

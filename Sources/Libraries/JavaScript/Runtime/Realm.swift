@@ -35,6 +35,10 @@ public final class Realm {
   /// Gives each statement that asks for randomness a seed.
   private let makeSeed: () -> UInt64
   private var generator: SeededRandom?
+  /// How long the statement has slept under a virtual clock.
+  var sleptMilliseconds: Int64 = 0
+  /// Is told the real time that has passed within the statement, whenever a script reads it.
+  public var noteElapsed: ((Int64) -> Void)?
   let stackSizeBytes: Int
   var stack: StackMeter
 
@@ -124,6 +128,7 @@ public final class Realm {
   func begin() {
     stack = StackMeter(sizeBytes: stackSizeBytes)
     generator = nil
+    sleptMilliseconds = 0
     reuse = nil
   }
 
@@ -174,7 +179,7 @@ public final class Realm {
     if takenBytes >= StatementBudget.batchSizeBytes { try poll(taking: takenBytes) }
   }
 
-  private func poll(taking sizeBytes: Int) throws(ScriptFault) {
+  func poll(taking sizeBytes: Int) throws(ScriptFault) {
     takenBytes = 0
     guard let stop = budget.poll(taking: sizeBytes) else { return }
     switch stop {

@@ -48,6 +48,10 @@ struct Release {
       object.content = .plain
     case .iterator(let iterator):
       if let source = iterator.source { objects.append(source) }
+      // A loop elsewhere may still hold the generator, so it is not finished here.
+      if let generator = iterator.generator {
+        scopes += [generator.scope].compactMap { $0 } + generator.frames.compactMap(\.scope)
+      }
       object.content = .plain
     case .map(let table), .set(let table):
       var values = table.takeAll()

@@ -43,6 +43,13 @@ final class Scope {
     return parent
   }
 
+  /// A new scope with the same values, for the next turn of a loop.
+  func copy() -> Scope {
+    let next = Scope(count: count, parent: parent, realm: realm)
+    next.values.update(from: values, count: count)
+    return next
+  }
+
   /// The scope so many steps outside.
   func outer(_ distance: Int) -> Scope {
     var scope = self

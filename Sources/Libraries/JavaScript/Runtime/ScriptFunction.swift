@@ -96,6 +96,7 @@ final class FunctionCode {
     /// `x => x + 1`
     case value(Evaluation)
     case statements(Execution)
+    case generator(Resumable)
   }
 
   let name: String

@@ -2,14 +2,14 @@ import DateTime
 
 /// Reads moments as ISO 8601 writes them: `2024-01-15T10:30:00.000Z`, `2024-01-15`.
 enum ISODate {
-  private static let syntax = ISO8601(
-    [
-      .optionalSeparators, .partialDate, .spaceSeparator, .lowercaseSeparator, .hourOnly, .hour24,
-      .leapSecond, .decimalComma, .anyFractionLength,
-    ], signedYearDigits: 6...6)
-
   /// Milliseconds since 1970; nil if the text is no moment. Without a zone it is in UTC.
-  static func milliseconds(of text: String) -> Int64? {
+  /// - Parameter rollsOver: February 30 is a day in March, as it is for JavaScript's `Date`.
+  static func milliseconds(of text: String, rollsOver: Bool = false) -> Int64? {
+    let syntax = ISO8601(
+      [
+        .optionalSeparators, .partialDate, .spaceSeparator, .lowercaseSeparator, .hourOnly, .hour24,
+        .leapSecond, .decimalComma, .anyFractionLength, rollsOver ? .dayOverflow : [],
+      ], signedYearDigits: 6...6)
     var scanner = DateScanner(text)
     guard let fields = syntax.dateTime(&scanner), fields.month != nil || fields.hour == nil,
       scanner.isAtEnd || fields.hour != nil

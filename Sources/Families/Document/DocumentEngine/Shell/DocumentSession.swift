@@ -30,6 +30,7 @@ final class DocumentSession: Session {
     let client = shell.connection.client
     client.lastCommand = .script
     engine.lastClient = nil
+    defer { engine.elapsedMilliseconds = 0 }
     do throws(EngineError) {
       let outcome = try run(statement, parameters)
       explainedClient = engine.lastClient

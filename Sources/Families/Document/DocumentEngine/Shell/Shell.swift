@@ -50,6 +50,7 @@ final class Shell {
       stackSizeBytes: environment.stackSizeBytes / stackShare,
       makeSeed: { [unowned engine] in engine.takeRandom() })
     realm.showsDatesAsCalls = true
+    realm.noteElapsed = { [unowned engine] in engine.elapsedMilliseconds = $0 }
     realm.literalReader = DataReader(self)
     realm.hostNames = ShellGlobals.names
     realm.makeGlobal = { [unowned self] name throws(ScriptFault) in try makeGlobal(name) }

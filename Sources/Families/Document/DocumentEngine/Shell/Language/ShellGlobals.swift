@@ -5,7 +5,8 @@ import JavaScript
 enum ShellGlobals {
   static let names: [String] =
     Array(Shell.classNames.keys) + [
-      "db", "print", "printjson", "tojson", "load", "sleep", "EJSON", "console", "connect", "Mongo",
+      "db", "print", "printjson", "tojson", "load", "sleep", "EJSON", "bsonsize", "connect",
+      "Mongo",
       "rs", "sh", "version", "ISODate", "UUID", "BinData", "HexData", "MD5", "DBRef", "quit",
       "exit",
       "cls", "GridFSBucket", "passwordPrompt", "use", "assert", "process",
@@ -17,7 +18,6 @@ extension Shell {
   func makeGlobal(_ name: String) throws(ScriptFault) -> ScriptValue? {
     if let type = Self.classNames[name] { return prototype(type).own("constructor") }
     switch name {
-    case "console": return .object(makeConsole())
     case "EJSON": return .object(makeEJSON())
     case "assert": return .object(makeAssert())
     case "process": return .object(makeProcess())
@@ -62,21 +62,6 @@ extension Shell {
     }
   }
 
-  private func makeConsole() -> ScriptObject {
-    let console = ScriptObject(in: realm)
-    for name in ["log", "info", "warn", "error", "debug", "table", "dir"] {
-      let write = realm.function(name) { call throws(ScriptFault) in
-        try call.realm.write(line: try call.realm.line(of: call.arguments))
-        return .undefined
-      }
-      console.define(name, .object(write))
-    }
-    for name in ["clear", "time", "timeEnd", "group", "groupEnd", "count"] {
-      console.define(name, .object(realm.function(name) { _ in .undefined }))
-    }
-    return console
-  }
-
   // Values.
 
   private func valueFunction(_ name: String) -> ScriptObject? {
@@ -84,11 +69,11 @@ extension Shell {
     case "ISODate":
       return realm.function(name, 1, isConstructor: true) { call throws(ScriptFault) in
         guard !call[0].isNothing else {
-          return .object(call.realm.date(Double(call.realm.time.nowMilliseconds)))
+          return .object(call.realm.date(Double(call.realm.nowMilliseconds)))
         }
         if case .date? = call[0].object?.content { return call[0] }
         let text = try call.realm.text(of: call[0])
-        guard let time = ISODate.milliseconds(of: text) else {
+        guard let time = ISODate.milliseconds(of: text, rollsOver: true) else {
           throw call.realm.throwing(
             .object(
               call.realm.error("Error", "\"\(text)\" is not a valid ISODate")))
@@ -159,8 +144,14 @@ extension Shell {
         return .boolean(true)
       }
     case "sleep":
-      // Time stands still while a statement runs, so there is nothing to wait for.
-      return realm.function(name, 1) { _ in .undefined }
+      return realm.function(name, 1) { call throws(ScriptFault) in
+        try call.realm.sleep(milliseconds: try call.realm.number(of: call[0]))
+        return .undefined
+      }
+    case "bsonsize":
+      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
+        .number(Double(try document(try needObject(call, 0, "bsonsize")).sizeBytes))
+      }
     case "connect":
       return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
         let address = try call.realm.text(of: call[0])
@@ -181,59 +172,6 @@ extension Shell {
           "passwordPrompt() is not supported: Loupe does not check passwords")
       }
     default: return nil
-    }
-  }
-}
-
-extension Shell {
-  /// `EJSON`: Extended JSON in and out.
-  fileprivate func makeEJSON() -> ScriptObject {
-    let ejson = ScriptObject(in: realm)
-    realm.addMethods(
-      to: ejson,
-      [
-        "stringify": { [unowned self] call throws(ScriptFault) in
-          var (indentation, isRelaxed) = (ScriptValue.undefined, true)
-          for argument in call.arguments.dropFirst() {
-            switch argument {
-            case .number, .string: indentation = argument
-            case .object(let options) where !options.isCallable && !options.isArray:
-              let relaxed = try call.realm.get(options, "relaxed")
-              if !relaxed.isNothing { isRelaxed = relaxed.isTrue }
-            default: break
-            }
-          }
-          let text = ExtendedJSONWriter.text(
-            of: try bson(call[0]), isRelaxed ? .relaxed : .canonical)
-          guard !indentation.isNothing, case .object(let json)? = try call.realm.global("JSON")
-          else {
-            return .string(text)
-          }
-          // Laid out as JSON is.
-          let parse = try call.realm.get(json, "parse")
-          let parsed = try call.realm.call(parse, this: .undefined, [.string(text)])
-          return try call.realm.call(
-            try call.realm.get(json, "stringify"), this: .undefined, [parsed, .null, indentation])
-        },
-        "serialize": { [unowned self] call throws(ScriptFault) in
-          let text = ExtendedJSONWriter.text(of: try bson(call[0]), .canonical)
-          guard case .object(let json)? = try call.realm.global("JSON") else { return .undefined }
-          return try call.realm.call(
-            try call.realm.get(json, "parse"), this: .undefined, [.string(text)])
-        },
-        "deserialize": { [unowned self] call throws(ScriptFault) in
-          try script(try extended(ExtendedJSONWriter.text(of: try bson(call[0]), .relaxed)))
-        },
-        "parse": { [unowned self] call throws(ScriptFault) in
-          try script(try extended(try call.realm.text(of: call[0])))
-        },
-      ])
-    return ejson
-  }
-
-  private func extended(_ text: String) throws(ScriptFault) -> BSONValue {
-    do throws(EngineError) { return try ExtendedJSONReader.value(text) } catch {
-      throw realm.throwing(.object(realm.error("SyntaxError", error.message)))
     }
   }
 }

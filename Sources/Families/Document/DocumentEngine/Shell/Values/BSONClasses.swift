@@ -19,8 +19,28 @@ extension Shell {
       type.rawValue, 1, to: made,
       { [unowned self] call throws(ScriptFault) in
         scalar(try value(of: type, call))
-      }, statics: type == .objectID ? objectIDStatics : type == .binary ? binaryStatics : [:])
+      }, statics: statics(of: type))
     return made
+  }
+
+  private func statics(of type: BSONClass) -> KeyValuePairs<String, NativeFunction> {
+    let convert: NativeFunction = { [unowned self] call throws(ScriptFault) in
+      guard call.count <= 1 else {
+        throw realm.unsupported(
+          "only one argument is supported when converting to \(type.rawValue)")
+      }
+      return scalar(try value(of: type, call))
+    }
+    switch type {
+    case .objectID: return objectIDStatics
+    case .binary: return binaryStatics
+    case .long:
+      return [
+        "fromString": convert, "fromNumber": convert, "fromInt": convert, "fromBigInt": convert,
+      ]
+    case .decimal: return ["fromString": convert]
+    default: return [:]
+    }
   }
 
   /// The other names of constructors, of the old shell and of the new one.
@@ -41,7 +61,19 @@ extension Shell {
 
   private static var scalarMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "toString": { call throws(ScriptFault) in .string(try scalar(call).plainText) },
+      "toString": { call throws(ScriptFault) in
+        let own = try scalar(call)
+        switch (own.value, call[0]) {
+        case (_, .undefined), (.objectID, .string("hex")): return .string(own.plainText)
+        case (.binary(let bytes, _), .string("hex")): return .string(Hexadecimal.text(of: bytes))
+        case (.binary(let bytes, _), .string("base64")): return .string(Base64.text(of: bytes))
+        case (.binary(let bytes, _), .string("utf8")):
+          return .string(String(decoding: bytes, as: UTF8.self))
+        case (.int64(let number), .number(let radix)) where (2...36).contains(radix):
+          return .string(String(number, radix: Int(radix)))
+        default: throw call.realm.unsupported("this argument of toString() is not supported")
+        }
+      },
       "toJSON": { call throws(ScriptFault) in
         let value = try scalar(call)
         if case .objectID(let id) = value.value { return .string(id.text) }
@@ -57,6 +89,7 @@ extension Shell {
         if let other = call[0].object?.host as? BSONScalar {
           return .boolean(BSONOrder.compare(own.value, other.value) == 0)
         }
+        if case .number(let number) = call[0] { return .boolean(own.value.double == number) }
         return .boolean(call[0].string == own.plainText)
       },
     ]
@@ -140,10 +173,9 @@ extension Shell {
           $1 == 0 ? (0, false) : $0.remainderReportingOverflow(dividingBy: $1)
         }
       },
-      "compare": { call throws(ScriptFault) in
-        let other = try operand(call)
-        return .number(Double(BSONOrder.compare(try scalar(call).value, .int64(other))))
-      },
+      "compare": { call throws(ScriptFault) in .number(Double(try order(call))) },
+      "greaterThan": { call throws(ScriptFault) in .boolean(try order(call) > 0) },
+      "lessThan": { call throws(ScriptFault) in .boolean(try order(call) < 0) },
       "isZero": { call throws(ScriptFault) in .boolean(try scalar(call).value.double == 0) },
       "isNegative": { call throws(ScriptFault) in
         .boolean((try scalar(call).value.double ?? 0) < 0)
@@ -151,7 +183,12 @@ extension Shell {
     ]
   }
 
+  private static func order(_ call: Invocation) throws(ScriptFault) -> Int {
+    BSONOrder.compare(try scalar(call).value, .int64(try operand(call))).signum()
+  }
+
   private static func operand(_ call: Invocation) throws(ScriptFault) -> Int64 {
+    if let whole = call[0].string.flatMap({ Int64($0) }) { return whole }
     if let other = call[0].object?.host as? BSONScalar, let whole = other.value.integer {
       return Int64(whole)
     }
@@ -162,7 +199,9 @@ extension Shell {
   private static func arithmetic(
     _ call: Invocation, _ apply: (Int64, Int64) -> (partialValue: Int64, overflow: Bool)
   ) throws(ScriptFault) -> ScriptValue {
-    let own = Int64(try scalar(call).value.integer ?? 0)
+    guard case .int64(let own) = try scalar(call).value else {
+      throw call.realm.typeError("this method needs a Long")
+    }
     let value = apply(own, try operand(call)).partialValue
     guard let prototype = call.this.object?.prototype else { return .undefined }
     return .object(call.realm.object(of: BSONScalar(.int64(value)), prototype: prototype))
@@ -195,7 +234,7 @@ extension Shell {
         guard let bytes = Hexadecimal.bytes(of: Array(try call.realm.text(of: call[0]).utf8)) else {
           throw invalid("invalid hexadecimal string")
         }
-        return scalar(.binary(bytes, subtype: 0))
+        return scalar(try binary(Base64.text(of: bytes), subtype: call[1]))
       },
     ]
   }
@@ -218,7 +257,8 @@ extension Shell {
     case .objectID: return try objectID(given)
     case .long:
       if let whole = scalar?.value.integer { return .int64(Int64(whole)) }
-      if case .string(let text) = given {
+      if given.string != nil || given.typeName == "bigint" {
+        let text = try realm.text(of: given)
         guard let whole = Int64(text) else { throw invalid("\(text) is not a 64-bit integer") }
         return .int64(whole)
       }

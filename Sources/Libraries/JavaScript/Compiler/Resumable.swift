@@ -1,0 +1,32 @@
+/// A statement of a generator function, in a form that can stop at a `yield` and continue later.
+///
+/// Only statements that contain a `yield` need their own case. All others run as ordinary closures.
+indirect enum Resumable {
+  typealias Evaluation = FunctionCode.Evaluation
+
+  struct Loop {
+    var test: (Scope) throws(ScriptFault) -> Bool
+    var step: Evaluation?
+    var body: Resumable
+    var labels: [Int]
+    /// `do … while`
+    var startsWithBody = false
+    /// Each turn runs in a copy of the scope, because functions may keep its variables.
+    var copiesScope = false
+  }
+
+  case plain(FunctionCode.Execution)
+  /// Leaves the value that the caller sends, or the result of `yield*`, in ``Realm/returned``.
+  case yield(Evaluation?, isDelegating: Bool)
+  case sequence([Resumable])
+  case scoped(Layout, Resumable)
+  /// Runs the parts from the chosen one on, or only that one.
+  case choice((Scope) throws(ScriptFault) -> Int, [Resumable], fallsThrough: Bool)
+  case loop(Loop)
+  /// The body finds each value in ``Realm/returned``.
+  case each((Scope) throws(ScriptFault) -> ScriptIterator, body: Resumable, labels: [Int])
+  /// The handler finds the exception in ``Realm/returned``.
+  case trying(Resumable, handler: Resumable?, finally: Resumable?)
+  /// Ends normally after a `break` with this label; 0 stands for a `switch`.
+  case breakable(Int, Resumable)
+}
